@@ -42,6 +42,19 @@ test('a failed migration is rolled back completely, and earlier ones stay', asyn
   assert.deepEqual(rows[0], { c: 'uji_c', d: null })
 })
 
+test('a register that applied migration 0036 before it got two lines of comment starts', async () => {
+  const all = readMigrations(join(import.meta.dirname, '..', '..', 'migrations'))
+  const lines = all.find(({ nama }) => nama === '0036-angka-keliru')?.sql.split('\n') ?? []
+  const store = (text: string) =>
+    testDb.owner.query(`update migrasi set sidik = encode(sha256($1), 'hex') where nama like '0036-%'`, [
+      text,
+    ])
+  await store(lines.toSpliced(2, 1).join('\n'))
+  await assert.rejects(migrate(testDb.owner, all), LaunchProblem)
+  await store(lines.toSpliced(2, 2).join('\n'))
+  assert.deepEqual(await migrate(testDb.owner, all), [])
+})
+
 test('refuses a migration that was changed after it was applied', async () => {
   await migrate(testDb.owner, [migration('9005-e', 'select 1')])
   await assert.rejects(migrate(testDb.owner, [migration('9005-e', 'select 2')]), /9005-e/)

@@ -15,6 +15,10 @@ export interface Migration {
 }
 
 const FILE = /^\d{4}-[a-z0-9-]+\.sql$/
+/** Releases carried these migrations with another checksum. Only their comments differ. */
+const ALSO_RELEASED: Readonly<Record<string, string>> = {
+  '0036-angka-keliru': '8d942fc004ef71acf38f5ed1c472a1800ac8d324633370e4f66dcd4e625cafdb',
+}
 const MIGRATION_LOCK = 5_374_103
 
 /**
@@ -71,7 +75,7 @@ export async function migrate(
 function isApplied(migration: Migration, applied: Map<string, string>): boolean {
   const sidik = applied.get(migration.nama)
   if (sidik === undefined) return false
-  if (sidik === migration.sidik) return true
+  if (sidik === migration.sidik || sidik === ALSO_RELEASED[migration.nama]) return true
   throw new LaunchProblem(
     `Migrasi ${migration.nama} sudah diterapkan, tetapi berkasnya berubah sesudah itu.`,
     'Kembalikan berkas itu seperti semula, dan tulis perubahan sebagai migrasi baru.',
