@@ -852,7 +852,7 @@ create table alur (
   syarat text not null,
   primary key (jenis, jalur, dari, tindakan, ke, peran, kelas, peran_kedua, kelas_kedua, jendela, beralasan, syarat),
   check ((beralasan = any (array['', 'alasan', 'kata', 'alasan+kata']))),
-  check ((syarat = any (array['', 'sekali', 'kembali', 'desa_lain'])))
+  check (((syarat = any (array['', 'sekali', 'kembali', 'desa_lain'])) or starts_with(syarat, 'tanpa_')))
 );
 grant select on alur to setara_nasional, setara_pekerja, setara_petugas;
 
@@ -984,6 +984,8 @@ create table peristiwa (
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  pencatatan_id uuid,
+  pihak_luar text,
   primary key (perkara_id, urutan, kode_kabkota),
   constraint peristiwa_sekali_kirim unique (peristiwa_id, kode_kabkota),
   constraint peristiwa_ujung unique (perkara_id, urutan, ke, kode_kabkota),
@@ -993,12 +995,14 @@ create table peristiwa (
   constraint peristiwa_dua_orang check ((((kelas_kedua = '') = (petugas_kedua_id is null))
       and (petugas_kedua_id <> petugas_id))),
   constraint peristiwa_orang check ((((petugas_id is null) = (tugas is null)) and ((petugas_id is not null)
-      or (peran = any (array['pembuat', 'subjek', 'sistem']))))),
+      or (peran = any (array['pembuat', 'subjek', 'sistem', 'luar']))))) not valid,
   constraint peristiwa_pendataan check (((tindakan <> 'submitPendataan') or (acuan is not null))),
   constraint peristiwa_saat_buka check ((((jendela = '') = (jendela_wilayah is null)) and ((jendela_wilayah = '0000')
       or (jendela_wilayah = kode_kabkota)))),
   constraint peristiwa_sistem check ((((peran = 'sistem') = (dasar is not null)) and ((peran <> 'sistem')
       or (petugas_id is null)))),
+  constraint peristiwa_tercatat check ((((peran = 'luar') = (pencatatan_id is not null)) and ((peran <> 'luar')
+      or (petugas_id is null)))) not valid,
   check (urutan >= 1),
   constraint peristiwa_wilayah check (case syarat when 'desa_lain' then (tugas <> kode_desa) else starts_with(kode_desa,
       tugas) end),
@@ -1011,11 +1015,14 @@ create table peristiwa (
       references jendela_hari(jendela, kode_wilayah, hari, periode),
   constraint peristiwa_kembali foreign key (perkara_id, urutan_kembali, ke, kode_kabkota)
       references peristiwa(perkara_id, urutan, ke, kode_kabkota),
+  constraint peristiwa_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null not valid,
   constraint peristiwa_paraf foreign key (perkara_id, urutan_sebelum, tindakan, petugas_kedua_id, akar_id, peran_kedua,
       kelas_kedua, kode_desa, kode_kabkota) references paraf(perkara_id, urutan, tindakan, petugas_id, akar_id, peran, kelas,
       kode_desa, kode_kabkota),
   constraint peristiwa_pelaku foreign key (akar_id, petugas_id, kelas, kode_kabkota)
       references pelaku(akar_id, petugas_id, kelas, kode_kabkota),
+  constraint peristiwa_pencatatan foreign key (pencatatan_id, kelas, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota) not valid,
   constraint peristiwa_perkara foreign key (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
       references perkara(perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
   constraint peristiwa_rantai foreign key (perkara_id, urutan_sebelum, dari, kode_kabkota)
@@ -1027,8 +1034,11 @@ create unique index peristiwa_sekali on peristiwa (perkara_id, petugas_id, tinda
 create policy baca on peristiwa for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur));
 create policy buat on peristiwa for insert with check (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
-    and perkara_tampak(akar_id) and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi())
-      and baru_saja(waktu) and ((peran <> 'sistem') or (current_user = 'setara_pekerja')));
+    and perkara_tampak(akar_id) and (((not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()))
+      or ((peran = 'luar') and ((peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem')
+      and (current_user = 'setara_pekerja'))))) and baru_saja(waktu) and ((peran <> 'sistem')
+      or (current_user = 'setara_pekerja')) and ((not starts_with(syarat, 'tanpa_'))
+      or (syarat = ('tanpa_' || pihak_luar))));
 grant insert, select on peristiwa to setara_nasional, setara_pekerja, setara_petugas;
 
 create table tiket (
@@ -1124,6 +1134,7 @@ create table usul_tindakan (
   kode_kabkota text not null,
   sebab_penolakan text,
   primary key (usul_id, kode_kabkota),
+  constraint usul_pengusul unique (usul_id, petugas_id, peran, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, kode_kabkota),
   constraint usul_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -3838,6 +3849,46 @@ create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())));
 grant insert, select, update (jumlah, sidik) on penerima_berkas to setara_nasional, setara_pekerja, setara_petugas;
+
+create table pihak_luar (
+  pihak text not null,
+  primary key (pihak),
+  check ((pihak = any (array['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati'])))
+);
+grant select on pihak_luar to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+
+create table pencatatan (
+  pencatatan_id uuid not null,
+  pihak text not null,
+  pihak_luar text,
+  nomor text not null,
+  tanggal date not null,
+  berkas text,
+  petugas_kedua_id uuid not null,
+  peran_kedua text not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (pencatatan_id, kode_kabkota),
+  unique (pencatatan_id, pihak, kode_kabkota),
+  constraint pencatatan_dua_orang check (petugas_kedua_id <> petugas_id),
+  check (nomor ~ '\S'),
+  check (peran = 'kepala_opd'),
+  check (peran_kedua = 'verifikator'),
+  constraint pencatatan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint pencatatan_disiapkan foreign key (pencatatan_id, petugas_kedua_id, peran_kedua, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, peran, kode_kabkota),
+  constraint pencatatan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null
+);
+create policy baca on pencatatan for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pihak_luar = pihak));
+grant select on pencatatan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on pencatatan to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

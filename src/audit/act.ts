@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 import type { IsolationLevel } from 'kysely'
+import type { Pihak } from '../db/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
 import type { FileStore } from '../keys/file-store.ts'
@@ -14,6 +15,10 @@ export interface Act {
   actor: Actor
   now: Date
   keystore: Keystore
+  /** The parties that are not on this installation. */
+  luar: readonly Pihak[]
+  /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts). */
+  pencatatan?: { pencatatan_id: string; pihak: Pihak }
   /** Days of duty that are already recorded (duty.ts). */
   duty: ReadonlySet<string>
   /** Files stored outside the database: see `getFileStore`. */
@@ -45,7 +50,8 @@ export async function runAct<T>(
   isolation?: IsolationLevel,
 ): Promise<T> {
   const duty = notedDuty(db)
-  const once = () => runTx(db, actor, (tx, now) => fn({ ...more, tx, actor, now, keystore, duty }), isolation)
+  const once = () =>
+    runTx(db, actor, (tx, now, luar) => fn({ ...more, tx, actor, now, luar, keystore, duty }), isolation)
   let tries = MOST_TRIES
   for (;;)
     try {

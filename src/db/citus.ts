@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import pg from 'pg'
 import type { Tx } from './transaction.ts'
 
@@ -12,9 +12,13 @@ export async function isCitus(tx: Tx): Promise<boolean> {
 
 /**
  * Sets session settings for the rest of this transaction. On Citus it uses `set local`, because set_config() does not
- * reach the other machines of the cluster. Also returns the database's clock, which saves the caller a query.
+ * reach the other machines of the cluster. Also returns the columns `also`, which saves the caller a query.
  */
-export async function setLocal(tx: Tx, settings: Readonly<Record<string, string>>): Promise<Date> {
+export async function setLocal<R extends object = object>(
+  tx: Tx,
+  settings: Readonly<Record<string, string>>,
+  also: RawBuilder<unknown> = sql`true`,
+): Promise<R> {
   const list = Object.entries(settings)
   const isSpread = await isCitus(tx)
   if (isSpread) {
@@ -26,8 +30,8 @@ export async function setLocal(tx: Tx, settings: Readonly<Record<string, string>
     await sql`do ${sql.lit(body)}`.execute(tx)
   }
   const set = isSpread ? [] : list.map(([name, value]) => sql`set_config(${name}, ${value}, true)`)
-  const { rows } = await sql<{ now: Date }>`select ${sql.join([...set, sql`jam() as now`])}`.execute(tx)
+  const { rows } = await sql<R>`select ${sql.join([...set, also])}`.execute(tx)
   const row = rows[0]
-  if (!row) throw new Error('jam() gave no row')
-  return row.now
+  if (!row) throw new Error('the settings gave no row')
+  return row
 }

@@ -1038,6 +1038,22 @@ export const COLUMNS = {
     sidik_kunci: 'text',
     kode_kabkota: 'text',
   },
+  pencatatan: {
+    pencatatan_id: 'uuid',
+    pihak: 'text',
+    pihak_luar: 'text',
+    nomor: 'text',
+    tanggal: 'date',
+    berkas: 'text',
+    petugas_kedua_id: 'uuid',
+    peran_kedua: 'text',
+    petugas_id: 'uuid',
+    peran: 'text',
+    tugas: 'text',
+    waktu: 'timestamp with time zone',
+    hari: 'date',
+    kode_kabkota: 'text',
+  },
   pendamping: {
     pendamping_id: 'uuid',
     lembaga_id: 'uuid',
@@ -1324,6 +1340,8 @@ export const COLUMNS = {
     hari: 'date',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    pencatatan_id: 'uuid',
+    pihak_luar: 'text',
   },
   peristiwa_penting: {
     peristiwa_penting_id: 'uuid',
@@ -1499,6 +1517,9 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kedaluwarsa: 'timestamp with time zone',
     dicabut: 'timestamp with time zone',
+  },
+  pihak_luar: {
+    pihak: 'text',
   },
   pindah: {
     pindah_id: 'uuid',

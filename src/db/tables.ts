@@ -1130,6 +1130,23 @@ export interface Penandatangan {
   kode_kabkota: string
 }
 
+export interface Pencatatan {
+  pencatatan_id: string
+  pihak: string
+  pihak_luar: string | null
+  nomor: string
+  tanggal: string
+  berkas: string | null
+  petugas_kedua_id: string
+  peran_kedua: string
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface Pendamping {
   pendamping_id: string
   lembaga_id: string
@@ -1439,6 +1456,8 @@ export interface Peristiwa {
   hari: GeneratedAlways<string>
   kode_desa: string
   kode_kabkota: string
+  pencatatan_id: string | null
+  pihak_luar: string | null
 }
 
 export interface PeristiwaPenting {
@@ -1628,6 +1647,10 @@ export interface PetugasUndangan {
   created_at: Generated<Date>
   kedaluwarsa: Date
   dicabut: Date | null
+}
+
+export interface PihakLuar {
+  pihak: string
 }
 
 export interface Pindah {
@@ -2044,6 +2067,7 @@ export interface DB {
   pembayaran: Pembayaran
   pembayaran_berkas: PembayaranBerkas
   penandatangan: Penandatangan
+  pencatatan: Pencatatan
   pendamping: Pendamping
   pendamping_daftar: PendampingDaftar
   pendamping_hari: PendampingHari
@@ -2082,6 +2106,7 @@ export interface DB {
   petugas_sesi: PetugasSesi
   petugas_token: PetugasToken
   petugas_undangan: PetugasUndangan
+  pihak_luar: PihakLuar
   pindah: Pindah
   pindah_program: PindahProgram
   pratinjau: Pratinjau

@@ -1,7 +1,8 @@
-import type { IsolationLevel, Transaction } from 'kysely'
+import { type IsolationLevel, sql, type Transaction } from 'kysely'
 import { setLocal } from './citus.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
+import type { Pihak } from './pihak.ts'
 import type { Database } from './pool.ts'
 import type { DB } from './tables.ts'
 
@@ -37,12 +38,12 @@ export const NATIONAL_ROLES: readonly string[] = ['pemilik_program', 'pusdatin',
 /**
  * Runs `fn` in one transaction with the actor's scope. The scope is set for this transaction only, so a pooled
  * connection keeps nothing of it. `now` is the database's clock `jam()`, the same for the act, its window and its
- * rows.
+ * rows. `luar`: the parties that are not on this installation.
  */
 export async function runTx<T>(
   db: Database,
   actor: Actor,
-  fn: (tx: Tx, now: Date) => Promise<T>,
+  fn: (tx: Tx, now: Date, luar: readonly Pihak[]) => Promise<T>,
   isolation: IsolationLevel = 'read committed',
 ): Promise<T> {
   try {
@@ -50,12 +51,21 @@ export async function runTx<T>(
       poolOf(db, actor.peran)
         .transaction()
         .setIsolationLevel(isolation)
-        .execute(async (tx) => fn(tx, await setLocal(tx, sessionSettings(actor)))),
+        .execute(async (tx) => {
+          const { now, luar } = await setLocal<{ now: Date; luar: Pihak[] }>(
+            tx,
+            sessionSettings(actor),
+            BEGINNING,
+          )
+          return fn(tx, now, luar)
+        }),
     )
   } catch (error) {
     throw nameConstraint(error)
   }
 }
+
+const BEGINNING = sql`jam() as now, array(select pihak from pihak_luar) as luar`
 
 function poolOf(db: Database, peran: string) {
   if (peran === 'sistem' || peran === 'mitra') return db.pekerja

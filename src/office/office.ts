@@ -122,7 +122,7 @@ export function isStepOf({ tindakan }: CaseAct, step: Step): boolean {
 }
 
 /** Roles that are not officers: citizens have their own pages, and the system needs none. */
-const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem']
+const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem', 'luar']
 
 function isHuman({ kind, tindakan, through }: CaseAct): boolean {
   return !through && kind.steps.some((step) => step.tindakan === tindakan && !OTHERS.includes(step.peran))

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { PLAN_ONCE } from '../db/plan-once.ts'
 import type { CaseAct } from '../perkara/act.ts'
-import type { Kind, Step } from '../perkara/steps.ts'
+import { type Kind, type Step, stepsOn } from '../perkara/steps.ts'
 
 /** Cases per page. */
 export const PAGE = 25
@@ -50,7 +50,7 @@ export function findTurns(act: Act, acts: readonly CaseAct[]): Turn[] {
     const asideOf = new Map(
       own.filter(({ through }) => !through).map(({ tindakan, aside }) => [tindakan, aside === true]),
     )
-    const steps = kind.steps.filter(({ tindakan, dari, peran: second, peran_kedua: first }) => {
+    const steps = stepsOn(kind, act.luar).filter(({ tindakan, dari, peran: second, peran_kedua: first }) => {
       const isAside = asideOf.get(tindakan)
       if (isAside === undefined || dari === 'belum_ada') return false
       return isAside ? first !== '' && first !== peran && second === peran : [second, first].includes(peran)

@@ -2,7 +2,7 @@ import type { Act } from '../audit/act.ts'
 import { Problem, type ProblemCode } from '../lib/problem.ts'
 import type { CaseAct } from './act.ts'
 import type { Perkara } from './perkara-store.ts'
-import type { Step } from './steps.ts'
+import { isOn, type Step } from './steps.ts'
 
 /** A possible next step for a case, and why this officer can't take it now. */
 export interface Option {
@@ -24,10 +24,10 @@ export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]
     const only = declared.follow?.(perkara)
     const steps = declared.kind
       .find(declared.tindakan, perkara.jalur, perkara.status)
-      .filter(({ ke }) => !declared.follow || ke === only)
+      .filter((step) => isOn(step, act.luar) && (!declared.follow || step.ke === only))
     // Several rows may lead to the same outcome for other roles or windows. Use the one that this officer can take.
     return [...Map.groupBy(steps, (step) => step.ke).values()].flatMap((rows) => {
-      const { peran } = act.actor
+      const { peran } = takerOf(act, rows)
       const own = rows.filter((step) => step.peran === peran || step.peran_kedua === peran)
       const options = (own.length > 0 ? own : rows.slice(0, 1)).map((step) =>
         optionOf(act, perkara, declared, step),
@@ -35,6 +35,15 @@ export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]
       return options.find(({ problem }) => problem === null) ?? options.slice(0, 1)
     })
   })
+}
+
+/** Who takes one of these steps: the outside party if the act carries its record, otherwise the actor. */
+export function takerOf(
+  { actor, pencatatan }: Act,
+  steps: readonly Step[],
+): Pick<Act['actor'], 'peran' | 'petugas_id' | 'dasar'> {
+  const isRecorded = steps.some(({ peran, kelas }) => peran === 'luar' && kelas === pencatatan?.pihak)
+  return isRecorded ? { peran: 'luar', petugas_id: null } : actor
 }
 
 function optionOf(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Option {
@@ -63,7 +72,7 @@ function findProblem(
   step: Step,
   isParaf: boolean,
 ): Problem | null {
-  const { petugas_id, peran } = act.actor
+  const { petugas_id, peran } = takerOf(act, [step])
   const no = (code: ProblemCode, data: Readonly<Record<string, string>> = {}) =>
     new Problem(code, { tindakan: step.tindakan, ...data })
   if (step.peran !== peran && !isParaf) return no('perkara.peran_lain', { peran: step.peran })

@@ -186,7 +186,8 @@ export async function findTaken(
   if (old.length === 0) return new Map()
   const { rows } = await sql<{ peristiwa_id: string; ke: string }>`
     select peristiwa_id, ke from peristiwa
-    where petugas_id is not distinct from ${act.actor.petugas_id}::uuid and tindakan = ${tindakan}
+    where tindakan = ${tindakan} and case when peran = 'luar' then pencatatan_id = ${act.pencatatan?.pencatatan_id ?? null}::uuid
+        else petugas_id is not distinct from ${act.actor.petugas_id}::uuid end
       and perkara_id = any (${old.map((input) => input.perkara_id)}::uuid[])
       and peristiwa_id = any (${old.map((input) => input.peristiwa_id)}::uuid[])`.execute(act.tx)
   return new Map(rows.map((row) => [row.peristiwa_id, row.ke]))

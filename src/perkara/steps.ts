@@ -1,5 +1,6 @@
 import type { TProperties, TSchema } from 'typebox'
 import type { Act } from '../audit/act.ts'
+import type { Pihak } from '../db/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'
@@ -7,9 +8,9 @@ import type { DueRule } from './due.ts'
 
 /**
  * Who acts on cases. `pembuat` created the case; `subjek` is the person whom it is about, if somebody else created
- * it.
+ * it. `luar` is a party that is not on this installation: its class names the party, and two officers record its step.
  */
-export type Peran = 'pembuat' | 'subjek' | 'sistem' | PeranPetugas
+export type Peran = 'pembuat' | 'subjek' | 'sistem' | 'luar' | PeranPetugas
 
 /** What a step must give to the person: a reason from the catalogue, a text, or both. */
 type ReasonNeeded = '' | 'alasan' | 'kata' | 'alasan+kata'
@@ -24,7 +25,7 @@ type Requirement = '' | 'sekali' | 'kembali' | 'desa_lain'
  * Roles with their class, which is the kind of work that the person does. One person can have only one class on a
  * case and its related cases.
  */
-type ByRole = { readonly [P in Peran]?: string }
+type ByRole = { readonly [P in Peran]?: P extends 'luar' ? Pihak : string }
 
 /** One line of a step table: the old statuses, the act, the roles that can do it, and the new statuses. */
 export interface Row {
@@ -39,6 +40,10 @@ export interface Row {
   /** The role that must initial the act before it is done. */
   readonly kedua?: ByRole
   readonly syarat?: Requirement
+  /** Only while this party is not on the installation. Such a row has no other `syarat`. */
+  readonly tanpa?: Pihak
+  /** Only while this party is on the installation. The steps of its own roles need not say so. */
+  readonly dengan?: Pihak
 }
 export type StepTable = readonly Row[]
 
@@ -55,7 +60,9 @@ export interface Step {
   kelas_kedua: string
   jendela: WindowedKegiatan | ''
   beralasan: ReasonNeeded
-  syarat: Requirement
+  syarat: Requirement | `tanpa_${string}`
+  /** Not stored: a step that was taken stays true when its party leaves. */
+  dengan?: Pihak
 }
 
 type Statuses<S extends StepTable> = KeyOf<S[number]['ke']>
@@ -95,14 +102,50 @@ export function defineKind<const S extends StepTable, D>(jenis: string, spec: Ki
 
 /** Every combination that a table allows. */
 function* flatten(jenis: string, branches: readonly string[], table: StepTable): Generator<Step> {
-  for (const { tindakan, jendela = '', syarat = '', kedua = { '': '' }, ...row } of table)
+  for (const { tindakan, jendela = '', kedua = { '': '' }, dengan, ...row } of table)
     for (const jalur of row.jalur ?? branches)
       for (const dari of row.dari)
         for (const [peran, kelas] of Object.entries(row.oleh))
           for (const [peran_kedua, kelas_kedua] of Object.entries(kedua))
-            for (const [ke, beralasan] of Object.entries(row.ke))
+            for (const [ke, beralasan] of Object.entries(row.ke)) {
+              const syarat = syaratOf(row, peran === 'luar' ? kelas : row.tanpa)
               // biome-ignore format: the columns of a row
-              yield { jenis, jalur, dari, tindakan, ke, peran, kelas, peran_kedua, kelas_kedua, jendela, beralasan, syarat }
+              const step: Step = { jenis, jalur, dari, tindakan, ke, peran, kelas, peran_kedua, kelas_kedua, jendela, beralasan, syarat }
+              yield dengan ? { ...step, dengan } : step
+            }
+}
+
+function syaratOf({ syarat = '' }: Pick<Row, 'syarat'>, tanpa: string | undefined): Step['syarat'] {
+  if (tanpa === undefined) return syarat
+  if (syarat !== '') throw new Error(`a step without ${tanpa} can't also be ${syarat}`)
+  return `tanpa_${tanpa}`
+}
+
+/** The roles that exist only where their party is on the installation. */
+export const PIHAK_OF: Readonly<Record<string, Pihak>> = {
+  menteri: 'kementerian',
+  pusdatin: 'kementerian',
+  pemilik_program: 'kementerian',
+  dukcapil: 'dukcapil',
+  perguruan_tinggi: 'perguruan_tinggi',
+}
+
+/** The party whose absence this step stands in for, or null. */
+export function tanpaOf({ syarat }: Pick<Step, 'syarat'>): string | null {
+  return syarat.startsWith('tanpa_') ? syarat.slice('tanpa_'.length) : null
+}
+
+/** Whether a step exists on an installation that does without these parties. */
+export function isOn(step: Step, luar: readonly string[]): boolean {
+  const tanpa = tanpaOf(step)
+  if (tanpa !== null && !luar.includes(tanpa)) return false
+  const needed = step.dengan ?? PIHAK_OF[step.peran]
+  return needed === undefined || !luar.includes(needed)
+}
+
+/** The steps of a kind on an installation that does without these parties. */
+export function stepsOn({ steps }: Pick<Kind, 'steps'>, luar: readonly string[]): Step[] {
+  return steps.filter((step) => isOn(step, luar))
 }
 
 /** The names of all acts in a table. Each act needs a declaration. */

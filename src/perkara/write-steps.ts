@@ -11,9 +11,9 @@ import type { JsonObject } from '../lib/jcs.ts'
 import { Problem } from '../lib/problem.ts'
 import type { Case, CaseAct, CaseInput } from './act.ts'
 import { type DueRule, dueOf, isHourly } from './due.ts'
-import { findOpen, findParaf, type Option, tugasFor } from './options.ts'
+import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
-import type { Kind } from './steps.ts'
+import { type Kind, tanpaOf } from './steps.ts'
 
 type Taken = Case<Perkara, CaseInput & { alasan?: string; kata?: string }> & { option: Option }
 
@@ -57,7 +57,7 @@ async function insertPelaku(act: Act, taken: readonly Taken[]): Promise<void> {
   const { petugas_id } = act.actor
   if (petugas_id === null) return
   const rows = taken
-    .filter(({ perkara }) => !(petugas_id in perkara.pelaku))
+    .filter(({ perkara, option }) => option.step.peran !== 'luar' && !(petugas_id in perkara.pelaku))
     .map(({ perkara: { akar_id, kode_kabkota }, option: { step, isParaf: initials } }) => {
       return { akar_id, petugas_id, kelas: initials ? step.kelas_kedua : step.kelas, kode_kabkota }
     })
@@ -113,10 +113,10 @@ function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule
 }
 
 async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
-  const { petugas_id, dasar = null } = act.actor
   const keyOf = await openKeys(act, declared.kind, taken)
   const rows = taken.map(({ perkara, input, option: { step } }) => {
     const { perkara_id, akar_id, periode, kode_desa, kode_kabkota } = perkara
+    const { petugas_id, dasar = null } = takerOf(act, [step])
     const urutan = perkara.urutan + 1
     if (step.beralasan.endsWith('kata') && !input.kata?.trim())
       throw new Problem('perkara.alasan_kosong', { isian: 'kata' })
@@ -127,6 +127,8 @@ async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Take
         alasan: input.alasan ?? null,
         acuan: input.acuan ?? declared.refer?.(perkara, input),
       },
+      pencatatan_id: step.peran === 'luar' ? act.pencatatan?.pencatatan_id : null,
+      pihak_luar: tanpaOf(step),
       tugas: petugas_id === null ? null : tugasFor(act, perkara, step),
       petugas_kedua_id: step.peran_kedua === '' ? null : findParaf(perkara, step, petugas_id)?.petugas_id,
       jendela_wilayah: step.jendela === '' ? null : findOpen(perkara, step)?.kode_wilayah,

@@ -3,6 +3,7 @@ import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { continueImpor } from '../../src/impor/impor-jobs.ts'
+import { stepsOn } from '../../src/perkara/steps.ts'
 import { imporRoutes } from '../../src/impor/impor-routes.tsx'
 import { latihanRoutes } from '../../src/latihan/latihan-routes.tsx'
 import { Practice } from '../../src/latihan/practice.ts'
@@ -167,7 +168,7 @@ async function findCases(): Promise<State[]> {
   // what only hands over a ticket waits for nobody
   for (const { kind } of KINDS.filter((one) => Object.keys(one.kind.tempo).length > 0)) {
     const [begin] = kind.steps
-    const step = kind.steps.find(
+    const step = stepsOn(kind, []).find(
       ({ dari, jalur, peran }) => dari === begin?.ke && jalur === begin.jalur && isOfficer(peran),
     )
     if (!step || !isOfficer(step.peran)) throw new Error(`${kind.jenis} waits for nobody`)
@@ -186,7 +187,7 @@ async function findForms(): Promise<State[]> {
     acts
       .filter(({ begin }) => begin)
       .flatMap(({ tindakan }): State[] => {
-        const step = kind.steps.find((one) => one.tindakan === tindakan && isOfficer(one.peran))
+        const step = stepsOn(kind, []).find((one) => one.tindakan === tindakan && isOfficer(one.peran))
         return step ? [[playerOf(step.peran), `/petugas/${kind.jenis}/${tindakan}`]] : []
       }),
   )

@@ -5,7 +5,7 @@ import { ACTS } from '../../src/main/acts.ts'
 import { STEP_TABLES } from '../../src/main/kinds.ts'
 import { officeActsOf } from '../../src/office/office.ts'
 import type { CaseAct } from '../../src/perkara/act.ts'
-import type { Kind, Step } from '../../src/perkara/steps.ts'
+import { type Kind, type Step, stepsOn } from '../../src/perkara/steps.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { beginCase, samplesFor } from '../support/first-case.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
@@ -25,7 +25,7 @@ const ask = clientOf(app)
 type Door = 'api' | 'page'
 
 for (const kind of STEP_TABLES) {
-  const steps = kind.steps.filter(({ peran }) => isOfficer(peran))
+  const steps = stepsOn(kind, []).filter(({ peran }) => isOfficer(peran))
   for (const [tindakan, rows] of Map.groupBy(steps, (step) => step.tindakan)) {
     const declared = ACTS.find(
       (act): act is CaseAct => 'kind' in act && act.kind === kind && act.tindakan === tindakan,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { runAct } from '../../src/audit/act.ts'
+import { stepsOn } from '../../src/perkara/steps.ts'
 import { getSubjectKey } from '../../src/keys/keys-store.ts'
 import { jendelaFor } from '../../src/periode/periode.ts'
 import { ALASAN } from '../../src/usulan/alasan.ts'
@@ -117,7 +118,7 @@ function checkFold(kasus: OwnCaseRef, rows: readonly Baris[]): void {
     'fold: the status is not what the rows say',
   )
   assert.equal(kasus.periode, rows.at(-1)?.periode, 'fold: the month is not that of the last row')
-  const onward = usulan.steps.filter((step) => step.dari === at && step.jalur === kasus.jalur)
+  const onward = stepsOn(usulan, []).filter((step) => step.dari === at && step.jalur === kasus.jalur)
   // what was refused goes on by an appeal, or by a correction of its month
   const isContested = onward.every(
     ({ tindakan }) => tindakan === 'grantKeberatan' || at === 'tidak_ditetapkan',

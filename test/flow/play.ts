@@ -4,7 +4,7 @@ import pg from 'pg'
 import type { Actor } from '../../src/db/transaction.ts'
 import { Problem } from '../../src/lib/problem.ts'
 import { appointPenandatangan } from '../support/pengesahan.ts'
-import type { Step } from '../../src/perkara/steps.ts'
+import { type Step, stepsOn } from '../../src/perkara/steps.ts'
 import { usulan } from '../../src/usulan/steps.ts'
 import { createCase, holderOf, type Jalur, readCase } from '../support/cases.ts'
 import type { TestDatabase } from '../support/database.ts'
@@ -167,7 +167,7 @@ function refused(error: unknown): false {
 async function something(arena: Arena, perkara_id: string, move: Move): Promise<Try | undefined> {
   const { status } = await readCase(arena.regency, perkara_id)
   const jalur = await jalurOf(arena.regency, perkara_id)
-  const steps = usulan.steps.filter((row) => row.dari === status && row.jalur === jalur)
+  const steps = stepsOn(usulan, []).filter((row) => row.dari === status && row.jalur === jalur)
   const onward = steps.filter((row) => !ENDING.includes(row.tindakan))
   const choices = move.pick % 6 === 0 || onward.length === 0 ? steps : onward
   const step = choices[Math.floor(move.pick / 6) % choices.length]

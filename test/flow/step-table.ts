@@ -36,8 +36,10 @@ function render(head: readonly string[], rows: readonly (readonly string[])[]): 
 }
 
 const oneOf = (roles: object) =>
-  Object.keys(roles)
-    .map((peran) => say(`peran.${peran}`))
+  Object.entries(roles)
+    .map(([peran, kelas]) =>
+      peran === 'luar' ? `${say(`pihak.${kelas}`)} (dicatat)` : say(`peran.${peran}`),
+    )
     .join(' atau ')
 
 function humans({ oleh, kedua }: Row): string {
@@ -59,9 +61,12 @@ const SYARAT = {
   desa_lain: 'petugas desa lain',
 }
 
-function conditions({ jalur, jendela, syarat = '' }: Row, all: readonly string[]): string {
+function conditions({ jalur, jendela, syarat = '', tanpa, dengan }: Row, all: readonly string[]): string {
   const branches = jalur && jalur.length < all.length ? `jalur ${jalur.join(', ')}` : ''
-  return [branches, jendela ? `masa ${jendela} buka` : '', SYARAT[syarat]].filter(Boolean).join('; ')
+  const parties = [tanpa && `tanpa ${say(`pihak.${tanpa}`)}`, dengan && `dengan ${say(`pihak.${dengan}`)}`]
+  return [branches, jendela ? `masa ${jendela} buka` : '', SYARAT[syarat], ...parties]
+    .filter(Boolean)
+    .join('; ')
 }
 
 function sayDue(due: number | string | undefined): string {

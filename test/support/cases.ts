@@ -3,7 +3,7 @@ import type { Actor } from '../../src/db/transaction.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import type { AnyAct, CaseAct, CaseInput, Sent } from '../../src/perkara/act.ts'
 import { dateOf } from '../../src/periode/wib.ts'
-import type { Kind, Peran, Step } from '../../src/perkara/steps.ts'
+import { type Kind, type Peran, type Step, stepsOn } from '../../src/perkara/steps.ts'
 import { takeAll } from '../../src/perkara/take.ts'
 import { usulan } from '../../src/usulan/steps.ts'
 import { submitUsulan } from '../../src/usulan/submit-usulan.ts'
@@ -88,7 +88,7 @@ function operatorOf<N>(desa: string, nama: N): N | 'mimin' {
 /** The shortest way through the step table that does not need a second officer. */
 function pathTo(status: Status, jalur: Jalur): readonly Step[] {
   const ways = new Map<string, readonly Step[]>([['diajukan', []]])
-  const steps = usulan.steps.filter(
+  const steps = stepsOn(usulan, []).filter(
     (row) =>
       row.jalur === jalur &&
       row.peran_kedua === '' &&

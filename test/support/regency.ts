@@ -1,4 +1,5 @@
 import { insertRows } from '../../src/db/insert-rows.ts'
+import { PIHAK, type Pihak, recordPihakLuar } from '../../src/db/pihak.ts'
 import type { Actor } from '../../src/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../src/audit/act.ts'
 import { createKeystoreForTest } from './keystore.ts'
@@ -102,6 +103,14 @@ const WILAYAH: { readonly [N in OfficerName]?: string } = {
   gita: DESA.slice(0, 2),
 }
 const NATION: readonly string[] = ['pemilik_program', 'pusdatin', 'menteri'] satisfies PeranPetugas[]
+
+/** From now on the regency works without these parties: by default, with nobody else on the installation. */
+export function runWithout(
+  { testDb }: Pick<Regency, 'testDb'>,
+  luar: readonly Pihak[] = PIHAK,
+): Promise<void> {
+  return recordPihakLuar(testDb.owner, luar)
+}
 
 /** What the appointment of this role also names. */
 export function programOf(peran: string): { program?: string } {

@@ -1,7 +1,7 @@
 import type { Actor } from '../../src/db/transaction.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import type { PeranPetugas } from '../../src/petugas/petugas.ts'
-import type { Kind, Step } from '../../src/perkara/steps.ts'
+import { type Kind, type Step, stepsOn } from '../../src/perkara/steps.ts'
 import { WORDS, takeBare } from './cases.ts'
 import { act, actor, type OfficerName, type Regency } from './regency.ts'
 
@@ -41,7 +41,7 @@ export function playerOf(peran: string): OfficerName {
 
 /** The officer who plays a class in a role. */
 export function officerFor(kind: Kind, peran: PeranPetugas, kelas: string): OfficerName {
-  const steps = kind.steps.flatMap((step) => [
+  const steps = stepsOn(kind, []).flatMap((step) => [
     [step.peran, step.kelas],
     [step.peran_kedua, step.kelas_kedua],
   ])
@@ -62,7 +62,7 @@ export function wayTo(kind: Kind, from: string, goal: Step): Step[] {
   const isBack = goal.syarat === 'kembali'
   const target = isBack ? goal.ke : goal.dari
   const ways = new Map<string, Step[]>([[from, []]])
-  const usable = kind.steps.filter(
+  const usable = stepsOn(kind, []).filter(
     (row) =>
       row.jalur === goal.jalur &&
       row.peran_kedua === '' &&

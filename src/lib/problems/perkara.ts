@@ -41,6 +41,16 @@ export const perkara = {
     pesan: 'Langkah ini perlu dua petugas, dan petugas pertama belum memaraf.',
     langkah: 'Minta petugas pertama memaraf, lalu ulangi. Semua data tetap tersimpan.',
   },
+  'perkara.pihak_hadir': {
+    status: 409,
+    pesan: 'Pihak itu bekerja sendiri di pemasangan ini, jadi tindakannya tidak bisa dicatat oleh dinas.',
+    langkah: 'Minta petugasnya melakukannya dengan akunnya sendiri. Tidak ada data yang berubah.',
+  },
+  'perkara.dokumen_mendatang': {
+    status: 422,
+    pesan: 'Tanggal dokumen itu belum tiba.',
+    langkah: 'Salin tanggal yang tertulis pada dokumennya, lalu simpan lagi.',
+  },
   'perkara.jendela_tutup': {
     status: 409,
     pesan: 'Masa untuk langkah ini sedang tutup.',

@@ -1,0 +1,14 @@
+import type pg from 'pg'
+
+/** The parties of the procedure that a regency's installation may have to do without. */
+export const PIHAK = ['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati'] as const
+export type Pihak = (typeof PIHAK)[number]
+
+/** Stores which parties are not on this installation, as the owner. Cases under way follow at their next step. */
+export async function recordPihakLuar(owner: pg.Client, luar: readonly Pihak[]): Promise<void> {
+  await owner.query(
+    `with joined as (delete from pihak_luar where pihak <> all ($1::text[]))
+     insert into pihak_luar select unnest($1::text[]) on conflict do nothing`,
+    [luar],
+  )
+}
