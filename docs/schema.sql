@@ -2173,6 +2173,7 @@ create table padan_individu (
   diperiksa_pada timestamptz not null,
   kedaluwarsa timestamptz not null,
   kode_kabkota text not null,
+  tanggal_jawaban date,
   primary key (individu_id, kode_kabkota),
   constraint padan_individu_jawaban foreign key (pemadanan_id, individu_id, kode_kabkota)
       references pemadanan(pemadanan_id, individu_id, kode_kabkota)
@@ -2180,7 +2181,8 @@ create table padan_individu (
 create policy baca on padan_individu for select using dalam_lingkup(kode_kabkota, null);
 create policy tulis on padan_individu using (dalam_lingkup(kode_kabkota, null) and (current_user = 'setara_pekerja'));
 grant select on padan_individu to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (pemadanan_id, versi, diperiksa_pada, kedaluwarsa) on padan_individu to setara_pekerja;
+grant insert, update (pemadanan_id, versi, diperiksa_pada, kedaluwarsa,
+    tanggal_jawaban) on padan_individu to setara_pekerja;
 
 create table pemadanan_putaran (
   putaran_id uuid not null,

@@ -879,6 +879,7 @@ export const COLUMNS = {
     diperiksa_pada: 'timestamp with time zone',
     kedaluwarsa: 'timestamp with time zone',
     kode_kabkota: 'text',
+    tanggal_jawaban: 'date',
   },
   panggilan_balik: {
     perkara_id: 'uuid',

@@ -956,6 +956,7 @@ export interface PadanIndividu {
   diperiksa_pada: Date
   kedaluwarsa: Date
   kode_kabkota: string
+  tanggal_jawaban: string | null
 }
 
 export interface PanggilanBalik {

@@ -133,7 +133,8 @@ async function ask(line: Line, part: readonly PersonAsked[]): Promise<Found | 'b
 
 function readAnswer(kontrak: Line['kontrak'], text: string): Found {
   try {
-    return READ[kontrak](text)
+    // a row that was not understood is no answer: it is asked again, and counts for the breaker
+    return new Map([...READ[kontrak](text)].filter(([, { keadaan }]) => keadaan !== 'gangguan'))
   } catch {
     // not a valid answer of the registry
     return NOBODY

@@ -1,9 +1,11 @@
 import type { Flags, DataPadan, DukcapilAnswer, OtherAnswer, PadanColumn, PersonAsked } from './pemadanan.ts'
+import { isReason, readFlag, readRemark } from './read-remark.ts'
 
 /** One person as the registry's service sends them; every value is text. */
 type Baris = Readonly<Record<string, string | null>>
 
 const NIK = /^\d{16}$/
+const UNREADABLE: DukcapilAnswer = { keadaan: 'gangguan' }
 
 /** Our columns and their names in the service. */
 const COLUMN_NAMES: Readonly<Record<PadanColumn, string>> = {
@@ -34,15 +36,15 @@ export function writeQuestion(kontrak: 'data' | 'cocok', orangList: readonly Per
 /**
  * Parses the answer of the contract `data` without losing digits: a NIK may come as a JSON number, and NIKs from
  * Papua are above 2^53, so numbers are read as text. Different rows for one NIK give `ganda`; identical rows count as
- * one. Throws a SyntaxError for an invalid answer.
+ * one. A row that is not understood gives `gangguan`. Throws a SyntaxError for an invalid answer.
  */
 export function readAnswers(text: string): Map<string, DukcapilAnswer> {
-  return readContent(text, (baris) => ({ keadaan: 'aktif', data: toData(baris) }))
+  return readContent(text, toData)
 }
 
 /** Parses the answer of the contract `cocok`: whether each sent column agrees. */
 export function readMatches(text: string): Map<string, DukcapilAnswer> {
-  return readContent(text, (baris) => ({ keadaan: 'dibandingkan', flags: toFlags(baris) }))
+  return readContent(text, toFlags)
 }
 
 function readContent(text: string, read: (baris: Baris) => DukcapilAnswer): Map<string, DukcapilAnswer> {
@@ -56,7 +58,9 @@ function readContent(text: string, read: (baris: Baris) => DukcapilAnswer): Map<
     if (!NIK.test(nik)) throw new SyntaxError('an answer without a NIK')
     const row = JSON.stringify(baris)
     if (rows.get(nik) === row) continue
-    answers.set(nik, rows.has(nik) ? { keadaan: 'ganda' } : toAnswer(baris, read))
+    const answer = toAnswer(baris, read)
+    if (answer === UNREADABLE || answers.get(nik) === UNREADABLE) answers.set(nik, UNREADABLE)
+    else answers.set(nik, rows.has(nik) ? { keadaan: 'ganda' } : answer)
     rows.set(nik, row)
   }
   return answers
@@ -72,41 +76,57 @@ function parseNumbersAsText(text: string): unknown {
   return parse(text, (_key, value, context) => (typeof value === 'number' ? context?.source : value))
 }
 
-/** The registry's remarks, as they are written in RESPON; the first match counts. */
-const RESPON: readonly (readonly [RegExp, OtherAnswer])[] = [
-  [/tidak ditemukan/i, 'nik_tidak_ditemukan'],
-  [/meninggal/i, 'meninggal'],
-  [/pindah.*luar negeri/i, 'pindah_ln'],
-  [/ganda/i, 'ganda'],
-  [/nonaktif|blokir/i, 'nik_nonaktif'],
-]
+/** The values of RESPONSE_CODE that clients of the service have seen beside a remark. */
+const CODES: ReadonlyMap<string, OtherAnswer> = new Map([
+  ['11', 'meninggal'],
+  ['12', 'ganda'],
+  ['13', 'nik_tidak_ditemukan'],
+  ['14', 'nik_nonaktif'],
+  ['15', 'nik_tidak_ditemukan'],
+])
+const NO_FAULT = /^(0*|200)$/
 
+/** A remark that we don't know may be about our account or our quota, so it says nothing about the person. */
 function toAnswer(baris: Baris, read: (baris: Baris) => DukcapilAnswer): DukcapilAnswer {
-  const remark = RESPON.find(([words]) => words.test(baris.RESPON ?? ''))
-  if (remark) return { keadaan: remark[1] }
-  if (/belum rekam/i.test(baris.EKTP_STATUS ?? '')) return { keadaan: 'belum_rekam' }
+  const remark = readRemark(baris.RESPON ?? '')
+  if (remark === null || remark === 'tidak_sesuai') return UNREADABLE
+  if (isReason(remark)) return { keadaan: remark }
+  const code = baris.RESPONSE_CODE ?? ''
+  const coded = CODES.get(code)
+  if (coded) return { keadaan: coded }
+  if (!NO_FAULT.test(code)) return UNREADABLE
+  if (/belum\s+rekam/i.test(baris.EKTP_STATUS ?? '')) return { keadaan: 'belum_rekam' }
   return read(baris)
 }
 
-function toData(baris: Baris): DataPadan {
-  return {
+/** A value that is there but can't be read is not the same as none: it might differ from ours. */
+function toData(baris: Baris): DukcapilAnswer {
+  const data: DataPadan = {
     no_kk: baris.NO_KK && NIK.test(baris.NO_KK) ? baris.NO_KK : null,
     nama_lengkap: baris.NAMA_LGKP ?? '',
     tanggal_lahir: readCivilDate(baris.TGL_LHR ?? ''),
     jenis_kelamin: readJenisKelamin(baris.JENIS_KLMIN ?? ''),
     nama_ibu_kandung: baris.NAMA_LGKP_IBU || null,
   }
+  const isLost = COLUMNS.some(([kolom, nama]) => data[kolom] === null && !isEmpty(baris[nama]))
+  const hasName = /\p{L}/u.test(data.nama_lengkap) && readFlag(data.nama_lengkap) === null
+  return hasName && !isLost ? { keadaan: 'aktif', data } : UNREADABLE
 }
 
-/** `Sesuai` or `Tidak Sesuai`; for names also the similarity: `Tidak Sesuai (86)`. */
-function toFlags(baris: Baris): Flags {
+function toFlags(baris: Baris): DukcapilAnswer {
   const flags: Flags = {}
   for (const [kolom, nama] of COLUMNS) {
-    const [, tidak, score] = /^(tidak )?sesuai(?: ?\((\d{1,3})\))?$/i.exec(baris[nama] ?? '') ?? [null]
-    if (tidak === null) continue
-    flags[kolom] = { sesuai: tidak === undefined, score: score === undefined ? null : Number(score) }
+    const text = baris[nama]
+    if (!text) continue
+    const flag = readFlag(text)
+    if (flag === null) return UNREADABLE
+    flags[kolom] = flag
   }
-  return flags
+  return Object.keys(flags).length > 0 ? { keadaan: 'dibandingkan', flags } : UNREADABLE
+}
+
+function isEmpty(value: string | null | undefined): boolean {
+  return /^[-0]*$/.test(value ?? '')
 }
 
 const BULAN = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
@@ -122,8 +142,8 @@ export function readCivilDate(text: string): string | null {
 }
 
 function readJenisKelamin(text: string): 'L' | 'P' | null {
-  if (/^(1|l)/i.test(text)) return 'L'
-  return /^(2|p)/i.test(text) ? 'P' : null
+  if (/^(1|l|laki[ -]*laki|pria)$/i.test(text)) return 'L'
+  return /^(2|p|perempuan|wanita)$/i.test(text) ? 'P' : null
 }
 
 /** The NIKs in a message of the registry, as text or as JSON numbers. Throws a SyntaxError for an invalid message. */
@@ -137,9 +157,12 @@ export function readNikList(text: string): string[] {
 
 function toBaris(item: unknown): Baris {
   if (!isRecord(item)) throw new SyntaxError('not an answer of the civil registry')
-  return Object.fromEntries(
-    Object.entries(item).map(([name, value]) => [name, typeof value === 'string' ? value : null]),
-  )
+  return Object.fromEntries(Object.entries(item).map(([name, value]) => [name.toUpperCase(), toText(value)]))
+}
+
+function toText(value: unknown): string | null {
+  if (value === null) return null
+  return typeof value === 'string' ? value.trim() : JSON.stringify(value)
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

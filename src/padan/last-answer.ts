@@ -24,7 +24,7 @@ export async function findLastAnswer(
     is_valid: boolean
   }>`
     select m.status, m.kolom_beda, s.diperiksa_pada as pada,
-      s.kedaluwarsa > ${act.now} and s.versi >= ${versi} as is_valid
+      s.kedaluwarsa > ${act.now} and s.versi >= ${versi} and s.tanggal_jawaban is not null as is_valid
     from padan_individu s
     join pemadanan m on m.pemadanan_id = s.pemadanan_id and m.kode_kabkota = s.kode_kabkota
     where s.individu_id = ${individu_id} and s.kode_kabkota = ${kode_kabkota}`.execute(act.tx)

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { insertRows } from '../db/insert-rows.ts'
+import { dateOf } from '../periode/wib.ts'
 import { PADAN_COLUMNS, type StatusPadan } from './pemadanan.ts'
 import type { PadanResult } from './record-padan.ts'
 
@@ -42,16 +43,18 @@ const DAY_MS = 86_400_000
 
 /** Stores the current results, each with the history row that gave it first. */
 export async function setPadan(act: Act, list: readonly PadanResult[]): Promise<void> {
-  const rows = list.map(({ individu_id, pemadanan_id, versi, berlaku_hari, kode_kabkota }) => ({
+  const rows = list.map(({ individu_id, pemadanan_id, versi, berlaku_hari, tanggal, kode_kabkota }) => ({
     ...{ individu_id, pemadanan_id, versi, kode_kabkota, diperiksa_pada: act.now },
     kedaluwarsa: new Date(act.now.getTime() + berlaku_hari * DAY_MS),
+    tanggal_jawaban: tanggal ?? dateOf(act.now),
   }))
   await insertRows(
     act.tx,
     'padan_individu',
     rows,
     sql`(individu_id, kode_kabkota) do update set pemadanan_id = excluded.pemadanan_id, versi = excluded.versi,
-      diperiksa_pada = excluded.diperiksa_pada, kedaluwarsa = excluded.kedaluwarsa`,
+      diperiksa_pada = excluded.diperiksa_pada, kedaluwarsa = excluded.kedaluwarsa,
+      tanggal_jawaban = excluded.tanggal_jawaban`,
   )
 }
 

@@ -40,8 +40,8 @@ export async function findCasesToMatch(
 ): Promise<Page<CaseToMatch, string>> {
   const { rows } = await sql<Omit<CaseToMatch, keyof OrangRegister> & Place>`
     select u.perkara_id, u.urutan, i.individu_id, i.kode_desa, i.kode_kabkota, e.dari = 'dikirim' as sudah_gangguan,
-      case when m.status = 'padan' and s.kedaluwarsa > ${act.now} and s.versi >= i.versi then s.pemadanan_id end
-        as jawaban_id
+      case when m.status = 'padan' and s.kedaluwarsa > ${act.now} and s.versi >= i.versi
+        and s.tanggal_jawaban is not null then s.pemadanan_id end as jawaban_id
     from perkara u
     join peristiwa e on e.perkara_id = u.perkara_id and e.urutan = u.urutan and e.kode_kabkota = u.kode_kabkota
     join individu i on i.individu_id = u.individu_id and i.kode_kabkota = u.kode_kabkota
@@ -87,7 +87,7 @@ export async function findOrangDue(
   const { kode_kabkota, kursor_desa, kursor_individu, semua, mulai_pada } = input
   const due = semua
     ? sql`(s.diperiksa_pada is null or s.diperiksa_pada < ${mulai_pada})`
-    : sql`(s.kedaluwarsa is null or s.kedaluwarsa <= ${mulai_pada} or s.versi < i.versi)`
+    : sql`(s.tanggal_jawaban is null or s.kedaluwarsa <= ${mulai_pada} or s.versi < i.versi)`
   const from = kursor_desa === '' ? `${kode_kabkota}000000` : kursor_desa
   const rows = await selectOrang(
     act,
@@ -115,7 +115,7 @@ export async function findOrangById(act: Act, individu_id: string): Promise<Oran
 async function selectOrang(act: Act, where: RawBuilder<unknown>, limit: number): Promise<Place[]> {
   const { rows } = await sql<Place>`
     select i.individu_id, i.kode_desa, i.kode_kabkota from individu i
-    left join lateral (select x.versi, x.diperiksa_pada, x.kedaluwarsa from padan_individu x
+    left join lateral (select x.versi, x.diperiksa_pada, x.kedaluwarsa, x.tanggal_jawaban from padan_individu x
       where x.individu_id = i.individu_id and x.kode_kabkota = i.kode_kabkota limit 1) s on true
     where ${where} and i.digabung_ke is null order by i.kode_desa, i.individu_id limit ${limit}`.execute(
     act.tx,

@@ -102,7 +102,7 @@ export interface Comparison {
 export function comparePadan(orang: OrangPadan, jawaban: DukcapilAnswer): Comparison {
   if (orang.nik === null) return { status: 'tanpa_dokumen', kolom_beda: [] }
   if (jawaban.keadaan === 'gangguan') return { status: 'layanan_gangguan', kolom_beda: [] }
-  if (jawaban.keadaan === 'dibandingkan') return judgeFlags(jawaban.flags)
+  if (jawaban.keadaan === 'dibandingkan') return judgeFlags(orang, jawaban.flags)
   if (jawaban.keadaan !== 'aktif') return { status: jawaban.keadaan, kolom_beda: [] }
   const { data } = jawaban
   const kolom_beda = PADAN_COLUMNS.filter((kolom) => differs(kolom, orang, data))
@@ -115,13 +115,16 @@ const SIMILAR_NAME_SCORE = 80
 
 /**
  * The same decision from flags only: a name that is not similar means another person; every other difference is for
- * an officer. An answer without any flag counts as an outage.
+ * an officer. A match needs the registry's word on the name, and on the birth date if we sent one; with less, the
+ * answer counts as an outage.
  */
-function judgeFlags(flags: Flags): Comparison {
-  const judged = PADAN_COLUMNS.filter((kolom) => flags[kolom])
-  if (judged.length === 0) return { status: 'layanan_gangguan', kolom_beda: [] }
-  const kolom_beda = judged.filter((kolom) => flags[kolom]?.sesuai === false)
-  if (kolom_beda.length === 0) return { status: 'padan', kolom_beda }
+function judgeFlags(orang: OrangPadan, flags: Flags): Comparison {
+  const kolom_beda = PADAN_COLUMNS.filter((kolom) => flags[kolom]?.sesuai === false)
+  if (kolom_beda.length === 0) {
+    const hasDate = orang.tanggal_lahir !== null && orang.presisi_tanggal === 'hari'
+    const isProven = flags.nama_lengkap && (flags.tanggal_lahir || !hasDate)
+    return { status: isProven ? 'padan' : 'layanan_gangguan', kolom_beda }
+  }
   const isOther = kolom_beda.includes('nama_lengkap') && (flags.nama_lengkap?.score ?? 0) < SIMILAR_NAME_SCORE
   return { status: isOther ? 'tidak_padan' : 'padan_sebagian', kolom_beda }
 }

@@ -35,6 +35,8 @@ export interface PadanResult {
   versi: number
   /** For how many days the answer is valid. */
   berlaku_hari: number
+  /** The day of the letter, for an answer that came as a file. */
+  tanggal?: string
   sumber: string
 }
 
