@@ -1186,7 +1186,7 @@ create table kabar (
   check ((kanal = any (array['sms', 'surat']))),
   check ((pembawa = any (array['desa', 'tim']))),
   constraint kabar_sampai check (((status = 'sampai') = (sampai_pada is not null))),
-  check ((status = any (array['antre', 'terkirim', 'sampai']))),
+  check ((status = any (array['antre', 'terkirim', 'sampai', 'batal']))) not valid,
   constraint kabar_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index kabar_antre on kabar (kode_kabkota, kanal, created_at) where (status = 'antre');
@@ -3170,12 +3170,15 @@ create table kepesertaan (
   petugas_id uuid,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  pencatatan_id uuid,
   primary key (kepesertaan_id, kode_kabkota),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint kepesertaan_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
   check ((status = any (array['ikut', 'berhenti', 'menolak']))),
   constraint kepesertaan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
-  constraint kepesertaan_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
+  constraint kepesertaan_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota),
+  constraint kepesertaan_pencatatan foreign key (pencatatan_id, kode_kabkota)
+      references pencatatan(pencatatan_id, kode_kabkota) not valid
 );
 create index kepesertaan_individu_id on kepesertaan (individu_id) where (individu_id is not null);
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
@@ -3184,6 +3187,8 @@ create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, 
     or (individu_id = any (individu_sesi()))) and dalam_program(program));
 create policy buat on kepesertaan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program));
+create policy tercatat on kepesertaan for insert with check ((pencatatan_id is null) or (peran_sesi() = 'kepala_opd')
+    or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja')));
 grant insert, select on kepesertaan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table diberitahu (
@@ -3220,13 +3225,15 @@ create table kelayakan (
   primary key (perkara_id, kode_kabkota),
   constraint kelayakan_jalur unique (perkara_id, jalur, kode_kabkota),
   constraint kelayakan_program unique (perkara_id, program, kode_kabkota),
+  constraint kelayakan_dihentikan check (((sumber_kelayakan <> 'kementerian') or (not terbuka))) not valid,
   check (jenis = 'kelayakan'),
   constraint kelayakan_komponen check (((komponen_bi is null) or (program = 'PKH'))),
   check ((octet_length(komponen_bi) = 16)),
-  check (((program ~ '^[A-Z][A-Z0-9_]{1,23}$') and (program <> 'PBI'))),
+  check (((program ~ '^[A-Z][A-Z0-9_]{1,23}$') and ((program <> 'PBI')
+      or (sumber_kelayakan = 'kementerian')))) not valid,
   constraint kelayakan_sumber check (((jalur = 'keinginan_sendiri') = (sumber_kelayakan = 'keinginan_sendiri'))),
   check ((sumber_kelayakan = any (array['sanggahan', 'lapangan', 'catatan_lain', 'aturan', 'sementara',
-      'keinginan_sendiri']))),
+      'keinginan_sendiri', 'kementerian']))) not valid,
   constraint kelayakan_perkara foreign key (perkara_id, perkara_id, jenis, jalur, kode_desa, kode_kabkota)
       references perkara(perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
 );
@@ -3891,6 +3898,23 @@ create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabko
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pihak_luar = pihak));
 grant select on pencatatan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan to setara_petugas;
+
+create table pencatatan_batal (
+  pencatatan_id uuid not null,
+  pembatal_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (pencatatan_id, kode_kabkota),
+  constraint batal_lain check (pembatal_id <> pencatatan_id),
+  constraint batal_pembatal foreign key (pembatal_id, kode_kabkota) references pencatatan(pencatatan_id, kode_kabkota),
+  constraint batal_pencatatan foreign key (pencatatan_id, kode_kabkota)
+      references pencatatan(pencatatan_id, kode_kabkota)
+);
+create policy baca on pencatatan_batal for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on pencatatan_batal for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and ((peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja'))));
+grant select on pencatatan_batal to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on pencatatan_batal to setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -648,6 +648,7 @@ export const COLUMNS = {
     petugas_id: 'uuid',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    pencatatan_id: 'uuid',
   },
   kunjungan_keluarga: {
     kunjungan_id: 'uuid',
@@ -1053,6 +1054,12 @@ export const COLUMNS = {
     tugas: 'text',
     waktu: 'timestamp with time zone',
     hari: 'date',
+    kode_kabkota: 'text',
+  },
+  pencatatan_batal: {
+    pencatatan_id: 'uuid',
+    pembatal_id: 'uuid',
+    waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
   pendamping: {

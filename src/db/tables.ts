@@ -704,6 +704,7 @@ export interface Kepesertaan {
   petugas_id: string | null
   created_at: Generated<Date>
   kode_kabkota: string
+  pencatatan_id: string | null
 }
 
 export interface KunjunganKeluarga {
@@ -1145,6 +1146,13 @@ export interface Pencatatan {
   tugas: string
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
+export interface PencatatanBatal {
+  pencatatan_id: string
+  pembatal_id: string
+  waktu: Generated<Date>
   kode_kabkota: string
 }
 
@@ -2069,6 +2077,7 @@ export interface DB {
   pembayaran_berkas: PembayaranBerkas
   penandatangan: Penandatangan
   pencatatan: Pencatatan
+  pencatatan_batal: PencatatanBatal
   pendamping: Pendamping
   pendamping_daftar: PendampingDaftar
   pendamping_hari: PendampingHari

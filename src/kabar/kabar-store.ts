@@ -65,5 +65,5 @@ export async function reachKabar(
   const people = cases.flatMap(({ individu_id }) => individu_id ?? [])
   await sql`update kabar set status = 'sampai', sampai_pada = ${act.now}
     where individu_id = any (${people}::uuid[]) and perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[])
-      and status <> 'sampai'`.execute(act.tx)
+      and status in ('antre', 'terkirim')`.execute(act.tx)
 }

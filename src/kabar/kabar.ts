@@ -62,6 +62,12 @@ export const KABAR = {
     'Bantuan atau pendataan Anda berakhir bulan ini. Lihat alasannya dengan tiket dan PIN, atau tanya di kantor desa. Anda boleh mengajukan keberatan.',
   'kelayakan.dipulihkan':
     'Anda masuk daftar lagi. Bantuan yang tidak Anda terima sementara itu tetap menjadi hak Anda.',
+  'kelayakan.dihentikan':
+    'Kementerian Sosial menghentikan bantuan atau pendataan Anda. Anda boleh mengajukan keberatan dalam 30 hari kerja sejak kabar ini sampai.',
+  'kelayakan.dilanjutkan':
+    'Nama Anda ada lagi di daftar Kementerian Sosial. Lihat dengan tiket dan PIN, atau tanya di kantor desa.',
+  'kabar.ralat':
+    'Kabar kami tentang keputusan Kementerian Sosial salah catat. Mohon maaf. Lihat yang benar dengan tiket dan PIN, atau tanya di kantor desa.',
   'individu.darurat':
     'Data Anda yang dilindungi dibuka petugas selama satu jam karena keadaan darurat. Dua petugas menyetujuinya. Tanya sebabnya di Dinas Sosial.',
   'pembayaran.dibayar':
@@ -87,7 +93,11 @@ export function findPembawa({ jenis, jalur }: { jenis: string; jalur: string }):
  * Always a letter, also for people who asked for SMS: it starts a time to answer, and has the reason and a PIN, which
  * others who use the telephone must not read.
  */
-export const LETTER_ONLY: readonly KodeKabar[] = ['kelayakan.diusulkan', 'pbi.akan_berakhir']
+export const LETTER_ONLY: readonly KodeKabar[] = [
+  'kelayakan.diusulkan',
+  'kelayakan.dihentikan',
+  'pbi.akan_berakhir',
+]
 
 /** Only for people who asked for SMS: nobody carries a letter to each house for each payment. */
 export const SMS_ONLY: readonly KodeKabar[] = ['pembayaran.dibayar', 'pembayaran.tertahan']

@@ -83,6 +83,7 @@ async function findFirst(
 export async function findTold(act: Act, { perkara_id, individu_id }: PerkaraRow): Promise<Date | null> {
   const { rows } = await sql<{ sampai_pada: Date | null }>`
     select sampai_pada from kabar where individu_id = ${individu_id}::uuid and perkara_id = ${perkara_id}
+      and status <> 'batal'
     order by created_at desc limit 1`.execute(act.tx)
   return rows[0]?.sampai_pada ?? null
 }

@@ -31,7 +31,7 @@ export const SUMBER_PETUGAS = ['lapangan', 'catatan_lain', 'keinginan_sendiri'] 
  * or what a field officer saw on a visit.
  */
 export const SUMBER_RUJUKAN = ['sanggahan', 'aturan', 'sementara', 'lapangan'] as const
-type SumberKelayakan = (typeof SUMBER_PETUGAS)[number] | (typeof SUMBER_RUJUKAN)[number]
+type SumberKelayakan = (typeof SUMBER_PETUGAS)[number] | (typeof SUMBER_RUJUKAN)[number] | 'kementerian'
 
 /** How many whole days the person has for an answer, after the day on which the notice reached them. */
 export const ANSWER_DAYS = 14

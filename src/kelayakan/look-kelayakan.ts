@@ -42,6 +42,7 @@ const SUMBER: Readonly<Record<Kelayakan['sumber_kelayakan'], string>> = {
   aturan: 'Peringkat, aturan, atau kuota bulan ini',
   sementara: 'Pendataannya hanya untuk sementara',
   keinginan_sendiri: 'Keinginannya sendiri',
+  kementerian: 'Dihentikan dalam jawaban kementerian',
 }
 
 /** What an officer sees: whom and what it is about, when the person was told, and the findings. */
@@ -91,7 +92,9 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
 
 /** Whether the person still has what they may leave. */
 async function tellPlace(act: Act, { individu_id, status }: Perkara, { program }: Kelayakan): Promise<Cell> {
-  if (status === 'dikecualikan') return 'berakhir'
+  if (status === 'dikecualikan' || status === 'dihentikan') return 'berakhir'
+  if (status === 'menunggu_daftar') return 'kembali bila kementerian mencantumkannya lagi'
+  if (status === 'dilanjutkan' || status === 'dibatalkan') return 'lihat halaman orangnya'
   if (status === 'dipulihkan') return 'kembali dengan penetapan berikutnya'
   if (individu_id === null) return 'jalan terus, bila ada'
   const places = await findPlaces(act, await findRecord(act, individu_id))

@@ -5,6 +5,7 @@ const CITIZEN = { pembuat: 'pengisi', subjek: 'pengisi' } as const
 const VERIFIKATOR = { verifikator: 'verifikator' } as const
 const HEADS = { kepala_opd: 'kepala_opd' } as const
 const SISTEM = { sistem: 'sistem' } as const
+const MINISTRY = { luar: 'kementerian' } as const
 /** Two officers have agreed that the person leaves, and the aid still goes on. */
 const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
 
@@ -12,7 +13,8 @@ const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
  * Does somebody who is in the register, or who receives aid, still qualify? (keadaan.md section 12,
  * docs/alur/kelayakan.md) The aid goes on until the month's decision takes it away, and that needs a notice that
  * reached the person, time to answer, a second officer and the regent's letter. The branch `keinginan_sendiri` is the
- * person's own wish to leave.
+ * person's own wish to leave. Where the ministry is not on the installation, a stop in its recorded answer is a case of this kind
+ * too: it begins at `dihentikan` (penghentian.ts).
  */
 export const kelayakan = defineKind('kelayakan', {
   jalur: ['lain', 'keinginan_sendiri'],
@@ -20,6 +22,7 @@ export const kelayakan = defineKind('kelayakan', {
   details: readKelayakan,
   tempo: {
     diperiksa: 14,
+    menunggu_daftar: 'month',
     diusulkan_tidak_layak: 21,
     disetujui: 'close',
     menunggu_pengesahan: 'close',
@@ -29,6 +32,8 @@ export const kelayakan = defineKind('kelayakan', {
     disetujui: 'kelayakan.disetujui',
     dikecualikan: 'kelayakan.berhenti',
     dipulihkan: 'kelayakan.dipulihkan',
+    dihentikan: 'kelayakan.dihentikan',
+    dilanjutkan: 'kelayakan.dilanjutkan',
   },
   // biome-ignore format: one row of the table, one line
   table: [
@@ -49,5 +54,9 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['diperiksa', 'diusulkan_tidak_layak', ...AGREED], tindakan: 'stopKelayakan', oleh: CITIZEN, ke: { layak: '' }, jalur: ['keinginan_sendiri'] },
     { dari: ['dikecualikan'], tindakan: 'restoreKelayakan', oleh: { ...VERIFIKATOR, ...HEADS }, ke: { dipulihkan: '' } },
     { dari: ['dikecualikan'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { dipulihkan: '' }, kedua: { verifikator: 'penelaah' } },
+    { dari: ['belum_ada'], tindakan: 'recordPenghentian', oleh: MINISTRY, ke: { dihentikan: 'alasan' }, jalur: ['lain'] },
+    { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'endPenghentian', oleh: MINISTRY, ke: { dilanjutkan: '' } },
+    { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '' }, jalur: ['lain'] },
+    { dari: ['dilanjutkan'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '', dihentikan: '', menunggu_daftar: '' } },
   ],
 })

@@ -16,7 +16,16 @@ export interface Kepesertaan {
   tanggal_sumber: string
 }
 
-export type NewKepesertaan = Kepesertaan & { kepesertaan_id: string; kode_kabkota: string }
+export interface NewKepesertaan extends Kepesertaan {
+  kepesertaan_id: string
+  /** The record of the ministry's answer that says so. */
+  pencatatan_id?: string | null
+  kode_kabkota: string
+}
+
+/** Fact `b` of `kepesertaan` counts: it is about aid, and its record was not taken back. */
+export const COUNTS = sql`b.program <> 'DTKS' and (b.pencatatan_id is null or not exists (
+  select from pencatatan_batal x where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota))`
 
 /** Stores facts; one whose id exists is not stored again. Writes no audit entry. Returns how many are new. */
 export async function recordKepesertaanBulk(act: Act, rows: readonly NewKepesertaan[]): Promise<number> {
@@ -24,9 +33,19 @@ export async function recordKepesertaanBulk(act: Act, rows: readonly NewKepesert
   return insertRows(
     act.tx,
     'kepesertaan',
-    rows.map((row) => ({ ...row, petugas_id, created_at: act.now })),
+    rows.map((row) => ({ pencatatan_id: null, ...row, petugas_id, created_at: act.now })),
     sql`do nothing`,
   )
+}
+
+/** Takes a record back: its facts stay as history and count for nothing. `act` carries the record of the taking back. */
+export async function cancelPencatatan(
+  act: Act & Required<Pick<Act, 'pencatatan'>>,
+  pencatatan_id: string,
+  kode_kabkota: string,
+): Promise<void> {
+  const row = { pencatatan_id, pembatal_id: act.pencatatan.pencatatan_id, kode_kabkota }
+  await insertRows(act.tx, 'pencatatan_batal', [row], sql`do nothing`)
 }
 
 /**
@@ -40,8 +59,8 @@ export async function findKepesertaan(
 ): Promise<Kepesertaan[]> {
   const { rows } = await sql<Kepesertaan>`
     select distinct on (program, individu_id, keluarga_id) program, status, individu_id, keluarga_id, sumber, tanggal_sumber
-    from kepesertaan
-    where kode_kabkota = ${whose.kode_kabkota}
+    from kepesertaan b
+    where kode_kabkota = ${whose.kode_kabkota} and ${COUNTS}
       and (individu_id = any (${whose.individuIds}::uuid[]) or keluarga_id = any (${whose.keluargaIds}::uuid[]))
       and (${before}::timestamptz is null or created_at < ${before}::timestamptz)
     order by program, individu_id, keluarga_id, tanggal_sumber desc, created_at desc, kepesertaan_id`.execute(

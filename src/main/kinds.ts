@@ -8,6 +8,7 @@ import {
 import { akses, lookAkses, openAkses } from '../individu/akses.ts'
 import { lookKelayakan } from '../kelayakan/look-kelayakan.ts'
 import { openKelayakan, referKelayakan, requestKelayakan } from '../kelayakan/open-kelayakan.ts'
+import { endPenghentian, recordPenghentian, undoPenghentian } from '../kelayakan/penghentian.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
 import { decideKeberatan, reviewKeberatan, withdrawKeberatan } from '../keberatan/decide-keberatan.ts'
 import { grantKeberatan } from '../keberatan/grant-keberatan.ts'
@@ -132,6 +133,9 @@ const KELAYAKAN = {
   ...{ openKelayakan, referKelayakan, requestKelayakan, verifyKelayakan, assessKelayakan, answerKelayakan },
   ...{ confirmKelayakan, ...KELAYAKAN_BATCH, determine: endAid, stopKelayakan, restoreKelayakan },
   grantKeberatan: grantKelayakan,
+  recordPenghentian,
+  endPenghentian,
+  undoPenghentian,
 }
 
 /** The acts on an objection to somebody else's data. */

@@ -93,6 +93,22 @@ const ALASAN_JAMINAN = {
   },
 } as const satisfies Record<string, Alasan>
 
+const RECORDED = {
+  dasar: 'UU 13/2011 Pasal 11',
+  bukti: 'Jawaban Kementerian Sosial yang dicatat dua petugas.',
+  ubah: 'Jika ini keliru, ajukan keberatan. Anda juga boleh mengusulkan lagi kapan saja.',
+} as const
+/** Reasons of a recorded answer. The ministry's own words stand beside them, whatever they are. */
+const ALASAN_KEMENTERIAN = {
+  'kementerian.beralasan': { ...RECORDED, kata: 'Kementerian Sosial memberi alasan ini:' },
+  'kementerian.tanpa_alasan': { ...RECORDED, kata: 'Kementerian Sosial tidak menyebut alasannya.' },
+} as const satisfies Record<string, Alasan>
+
+/** The reason's code for what the ministry wrote about somebody, or did not. */
+export function alasanKementerian(kata: string | null | undefined): keyof typeof ALASAN_KEMENTERIAN {
+  return kata?.trim() ? 'kementerian.beralasan' : 'kementerian.tanpa_alasan'
+}
+
 /** Reasons of the monthly penetapan: one for each line of the list. */
 export const ALASAN_PENETAPAN = {
   'dtks.ditetapkan': {
@@ -104,7 +120,12 @@ export const ALASAN_PENETAPAN = {
   ...ALASAN_PROGRAM,
 } as const satisfies Record<string, Alasan>
 
-const BERKATA = { ...ALASAN_TIDAK_LAYAK, ...ALASAN_JAMINAN, ...ALASAN_PENETAPAN } as const
+const BERKATA = {
+  ...ALASAN_TIDAK_LAYAK,
+  ...ALASAN_JAMINAN,
+  ...ALASAN_KEMENTERIAN,
+  ...ALASAN_PENETAPAN,
+} as const
 /** Every reason that has its own text. */
 export type KodeAlasan = keyof typeof BERKATA
 

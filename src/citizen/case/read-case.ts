@@ -48,7 +48,7 @@ interface Step {
 /** Kinds of case whose reasons are in the catalogue (src/usulan/alasan.ts). */
 const WITH_REASONS: readonly string[] = ['usulan', 'pbi', 'kelayakan']
 /** The eligibility that was in doubt holds, or holds again. */
-const STAYS: readonly string[] = ['layak', 'dipulihkan']
+const STAYS: readonly string[] = ['layak', 'dipulihkan', 'dilanjutkan', 'dibatalkan']
 /** Steps whose text the person wrote themselves: they don't hide what an officer wrote before. */
 const OWN_WORDS: readonly string[] = ['answerPbi']
 

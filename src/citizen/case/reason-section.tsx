@@ -14,18 +14,20 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
   const words = own.reason && sayAlasan(context.bahasa, own.reason)
   const officer = own.status === 'perlu_dilengkapi' ? null : own.words
   if (!words && officer === null) return null
+  // the text is the ministry's own, and no officer's explanation
+  const isQuoted = own.reason?.kode === 'kementerian.beralasan'
   return (
     <>
       <section>
         <h2 class="govuk-heading-m">{kata.alasan}</h2>
-        {words && (officer === null || context.bahasa !== 'id') && (
+        {words && (officer === null || isQuoted || context.bahasa !== 'id') && (
           <p class="govuk-body" lang={words.lang}>
             {words.kata}
           </p>
         )}
         {officer !== null && (
           <p class="govuk-body">
-            <strong>{kata.perkara.penjelasan}:</strong> <span lang="id">{officer}</span>
+            {!isQuoted && <strong>{kata.perkara.penjelasan}:</strong>} <span lang="id">{officer}</span>
           </p>
         )}
         {own.reason && words && (

@@ -28,8 +28,16 @@ export function wordsOfStatus(
   return words
 }
 
-const GRANTED = ['ditetapkan', 'dikabulkan', 'aktif', 'diubah', 'dipulihkan']
-const REFUSED = ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan', 'ditolak', 'dikecualikan', 'nonaktif']
+const GRANTED = ['ditetapkan', 'dikabulkan', 'aktif', 'diubah', 'dipulihkan', 'dilanjutkan']
+const REFUSED = [
+  'tidak_disepakati',
+  'tidak_layak',
+  'tidak_ditetapkan',
+  'ditolak',
+  'dikecualikan',
+  'dihentikan',
+  'nonaktif',
+]
 const ASKED = ['perlu_dilengkapi', 'perlu_perbaikan', 'diusulkan_tidak_layak', 'penghapusan_diusulkan']
 
 /** The class of a status's tag: approval, refusal, and what waits for the reader look different. */

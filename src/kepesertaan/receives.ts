@@ -1,0 +1,127 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../audit/act.ts'
+import { nextPeriode } from '../periode/wib.ts'
+import { COUNTS, type Kepesertaan } from './kepesertaan-store.ts'
+import { PROGRAM_BANTUAN } from './program-bantuan.ts'
+
+/** Whom and which day a question is about. Without ids: everybody in the regency. */
+export interface Asked {
+  kode_kabkota: string | readonly string[]
+  /** YYYY-MM-DD: what was true on this day. By default the newest word counts. */
+  hari?: string
+  /** Own lists after this month don't count. By default the month of `hari`. */
+  periode?: string
+  program?: string
+  individuIds?: readonly string[]
+  /** Own lists are searched by family, so a question about people names their families too. */
+  keluargaIds?: readonly string[]
+}
+
+/** What holds for one programme and one person or family. */
+export interface Receives extends Omit<Kepesertaan, 'tanggal_sumber'> {
+  /** Null for a place in health insurance that BPJS has not confirmed yet. */
+  tanggal_sumber: string | null
+  /** Only from an own list: that list, and the member who receives. */
+  periode: string | null
+  penerima_id: string | null
+  /** Only from a recorded answer. */
+  pencatatan_id: string | null
+}
+
+const KNOWN: readonly string[] = Object.keys(PROGRAM_BANTUAN)
+const PERSONAL = Object.entries(PROGRAM_BANTUAN).flatMap(([kode, { unit }]) =>
+  unit === 'individu' ? kode : [],
+)
+
+/**
+ * Who receives what: one row of `Receives`, with `kode_kabkota`, for each programme and holder. `status = 'ikut'` receives. Where an
+ * own list or the ledger of health insurance has the word, only a later recorded answer of the ministry changes it; elsewhere the
+ * newest word of any source holds.
+ */
+export function receivesSql(asked: Asked): RawBuilder<unknown> {
+  // `anggota`: a local programme may serve several members of one family
+  return sql`
+    select program, status, individu_id, keluarga_id, sumber, tanggal_sumber, periode, penerima_id, pencatatan_id, kode_kabkota
+    from (
+      select distinct on (kode_kabkota, program, individu_id, keluarga_id, anggota) *
+      from (${wordsSql(asked)} union all ${linesSql(asked)} union all ${insuredSql(asked)}) r
+      order by kode_kabkota, program, individu_id, keluarga_id, anggota, tanggal_sumber desc, created_at desc nulls last,
+        kepesertaan_id) r`
+}
+
+/** `receivesSql`, ordered by programme. */
+export async function findReceives({ tx }: Pick<Act, 'tx'>, asked: Asked): Promise<Receives[]> {
+  const { rows } =
+    await sql<Receives>`${receivesSql(asked)} order by program, individu_id, keluarga_id`.execute(tx)
+  return rows
+}
+
+/** The own list that is in force for each programme: `program`, `periode`, the day `hari` on which it was decided, `kode_kabkota`. */
+export function listsSql(asked: Pick<Asked, 'kode_kabkota' | 'hari' | 'periode'>): RawBuilder<unknown> {
+  const month = asked.periode ?? asked.hari?.slice(0, 7)
+  return sql`
+    select p.program, p.periode, k.hari, p.kode_kabkota
+    from (
+      select distinct on (kode_kabkota) kode_kabkota, periode, hari from penetapan_kabkota k
+      where ${within({ kode_kabkota: asked.kode_kabkota }, 'k')} ${month === undefined ? sql`` : sql`and periode < ${nextPeriode(month)}`}
+      order by kode_kabkota, periode desc) k
+    join penetapan_program p on p.kode_kabkota = k.kode_kabkota and p.periode = k.periode
+    where ${within(asked, 'p')}`
+}
+
+function wordsSql(asked: Asked): RawBuilder<unknown> {
+  const { hari, individuIds = [], keluargaIds = [] } = asked
+  const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
+  return sql`
+    select b.program, b.status, b.individu_id, b.keluarga_id, b.sumber, b.tanggal_sumber, null::text as periode,
+      null::uuid as penerima_id, null::uuid as anggota, b.pencatatan_id, b.created_at, b.kepesertaan_id, b.kode_kabkota
+    from kepesertaan b
+    left join (${listsSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
+    left join pbi_tempat t on t.program = b.program and t.individu_id = b.individu_id and t.kode_kabkota = b.kode_kabkota
+      ${hari === undefined ? sql`` : sql`and t.aktif_sejak <= ${hari}::date`}
+    where ${within(asked, 'b')} and ${COUNTS} ${isAboutSome(asked) ? whose : sql``}
+      ${hari === undefined ? sql`` : sql`and b.tanggal_sumber <= ${hari}::date`}
+      and case when b.pencatatan_id is null then l.program is null and t.tempat_id is null
+        else l.program is null or b.tanggal_sumber >= l.hari end`
+}
+
+function linesSql(asked: Asked): RawBuilder<unknown> {
+  const { individuIds = [], keluargaIds = [] } = asked
+  const isPersonal = sql`b.program = any (${PERSONAL}::text[])`
+  const whose = sql`and b.keluarga_id = any (${[...keluargaIds, ...individuIds]}::uuid[])
+    and (not ${isPersonal} or b.individu_id = any (${individuIds}::uuid[]))`
+  return sql`
+    select b.program, 'ikut', case when ${isPersonal} then b.individu_id end, case when not ${isPersonal} then b.keluarga_id end,
+      'penetapan', l.hari, b.periode, b.individu_id, case when b.program <> all (${KNOWN}::text[]) then b.individu_id end,
+      null::uuid, null::timestamptz, null::uuid, b.kode_kabkota
+    from (${listsSql(asked)}) l
+    join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
+    where ${within(asked, 'b')} and b.nomor is not null ${isAboutSome(asked) ? whose : sql``}`
+}
+
+function insuredSql(asked: Asked): RawBuilder<unknown> {
+  const { hari, individuIds = [] } = asked
+  return sql`
+    select t.program, 'ikut', t.individu_id, null::uuid, 'bpjs', t.aktif_sejak, null::text, null::uuid, null::uuid, null::uuid,
+      null::timestamptz, null::uuid, t.kode_kabkota
+    from pbi_tempat t
+    where ${within(asked, 't')} and t.individu_id is not null
+      ${isAboutSome(asked) ? sql`and t.individu_id = any (${individuIds}::uuid[])` : sql``}
+      ${hari === undefined ? sql`` : sql`and t.aktif_sejak <= ${hari}::date`}`
+}
+
+function isAboutSome({ individuIds, keluargaIds }: Asked): boolean {
+  return individuIds !== undefined || keluargaIds !== undefined
+}
+
+function within(
+  { kode_kabkota, program }: Pick<Asked, 'kode_kabkota' | 'program'>,
+  table: string,
+): RawBuilder<unknown> {
+  const column = sql.ref(`${table}.kode_kabkota`)
+  const region =
+    typeof kode_kabkota === 'string'
+      ? sql`${column} = ${kode_kabkota}`
+      : sql`${column} = any (${kode_kabkota}::text[])`
+  return program === undefined ? region : sql`${region} and ${sql.ref(`${table}.program`)} = ${program}`
+}
