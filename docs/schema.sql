@@ -1199,8 +1199,9 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
-grant insert, select, update (pembawa, status, sampai_pada) on kabar to setara_nasional, setara_pekerja,
-    setara_petugas;
+grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pembawa, status, sampai_pada) on kabar to setara_nasional, setara_petugas;
+grant update (kanal, pembawa, status, sampai_pada) on kabar to setara_pekerja;
 
 create table sms_tujuan (
   individu_id uuid not null,
@@ -4419,3 +4420,22 @@ begin
     from semua a join public.individu i on i.individu_id = a.individu_id and i.kode_kabkota = kabkota);
 end $$;
 -- may call it: setara_publik
+
+create or replace function kabar_ke_tim(orang uuid[])
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  utama uuid[];
+  tersembunyi uuid[];
+begin
+  -- merged records are one person
+  utama := array(select coalesce(i.digabung_ke, i.individu_id) from public.individu i where i.individu_id = any (orang));
+  orang := utama || array(select i.individu_id from public.individu i where i.digabung_ke = any (utama));
+  tersembunyi := array(select coalesce(i.digabung_ke, i.individu_id) from public.perkara p
+    join public.individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where p.individu_id = any (orang) and right(p.jalur, 6) = 'khusus');
+  if cardinality(tersembunyi) = 0 then return; end if;
+  tersembunyi := tersembunyi || array(select i.individu_id from public.individu i where i.digabung_ke = any (tersembunyi));
+  update public.kabar k set pembawa = 'tim'
+  where k.individu_id = any (tersembunyi) and k.status = 'antre' and k.pembawa = 'desa';
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas

@@ -4,7 +4,7 @@ import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { pointIndividu } from '../penduduk/merged-store.ts'
-import { handToTeam } from '../kabar/kabar-store.ts'
+import { handToTeam, hideFromVillage } from '../kabar/kabar-store.ts'
 import { setTersegel, undoTersegel } from '../penduduk/seal.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
 import { Uuid } from '../perkara/fields.ts'
@@ -35,6 +35,7 @@ export async function mergeIndividu(
   }
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
+  await hideFromVillage(act, [individu_id_tujuan])
   await recordBoth(act, pasangan, 'individu.merge', { penggabungan_id, individu_id_tujuan })
 }
 

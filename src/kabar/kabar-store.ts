@@ -20,8 +20,8 @@ export interface NewKabar {
 
 /**
  * The only function that creates notices, in the transaction of the act that they are about. People who asked for SMS
- * get an SMS; the others get a letter, which `pembawa` hands over. The village never brings one to a sealed person. Nobody
- * writes to a child who was recorded by mistake.
+ * get an SMS; the others get a letter, which `pembawa` hands over. The village never brings one to a sealed person,
+ * nor to one with a case on the special path. Nobody writes to a child who was recorded by mistake.
  */
 export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<void> {
   if (list.length === 0) return
@@ -46,6 +46,15 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     })),
     sql`do nothing`,
   )
+  await hideFromVillage(
+    act,
+    told.map(({ individu_id }) => individu_id),
+  )
+}
+
+/** Of these people, those with a case on the special path get all their waiting letters from their case team. */
+export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
+  if (people.length > 0) await sql`select kabar_ke_tim(${people}::uuid[])`.execute(act.tx)
 }
 
 /** The waiting letters of people who are being sealed: from now on their case team brings them. */

@@ -18,6 +18,7 @@ import { SANGGAHAN_JOB } from '../sanggahan/open-store.ts'
 import { continueSanggahan } from '../sanggahan/sanggahan-jobs.ts'
 import { followPhone, PHONE_JOB } from '../kabar/follow-phone.ts'
 import { OFFER_JOB, takePhone } from '../kabar/offer-phone.ts'
+import { LETTER_JOB, sendLetters } from '../kabar/send-letters.ts'
 import { ALIVE_JOB } from '../penduduk/record-kematian.ts'
 import { KELAHIRAN_JOB } from '../penduduk/tell-kelahiran.ts'
 import {
@@ -198,7 +199,7 @@ function createPadanJobs(
   }
 }
 
-/** Expired conversations are deleted every hour. Notices are sent every minute, if an SMS operator is configured. */
+/** Expired conversations are deleted every hour. Notices are sent every minute, by SMS or else as letters. */
 function createSmsJobs(
   setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
   sistem: Actor,
@@ -210,12 +211,17 @@ function createSmsJobs(
     },
   }
   const deps = createSendDeps(setara)
-  if (!deps) return { [SMS_CLEAN]: bersih }
+  const surat: Job = {
+    cron: '* * * * *',
+    atStart: true,
+    run: () => sendLetters(setara, sistem, deps !== null),
+  }
+  if (!deps) return { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat }
   const kirim: Job = {
     cron: '* * * * *',
     run: async () => {
       await sendKabar(deps, sistem)
     },
   }
-  return { [SMS_CLEAN]: bersih, [KABAR_SMS]: kirim }
+  return { [SMS_CLEAN]: bersih, [KABAR_SMS]: kirim, [LETTER_JOB]: surat }
 }

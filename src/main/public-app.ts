@@ -69,7 +69,7 @@ import { sistemOf } from './job-list.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
 import { createOfficeDeps } from './office.ts'
 import type { Setara } from './setara.ts'
-import { createSmsDesk } from './sms.ts'
+import { createSmsDesk, findSmsNumber } from './sms.ts'
 import { DEMO_SMS, smsSimulatorRoutes } from './sms-simulator.tsx'
 
 const PROXIES = { tidak: 0, ya: 1, dua: 2 } as const
@@ -87,7 +87,7 @@ export function createSetaraApp(
   const { db, config, log } = setara
   const { wilayah, status, batas, lock, desk, sharedCounts } = publik
   const now = () => new Date()
-  const nomorSms = config.smpp_nomor || (setara.purpose === 'contoh' ? DEMO_SMS : '')
+  const nomorSms = findSmsNumber(config) || (setara.purpose === 'contoh' ? DEMO_SMS : '')
   const service = new ServiceWatch(
     () => findOffices(db.publik, wilayah),
     nomorSms,
@@ -225,7 +225,7 @@ function petugasRoutes(
       imporRoutes(createImporDeps(setara, wilayah)),
       panggilanPetugasRoutes({ db, keystore, wilayah }),
       (app) =>
-        addEntryRoutes(app, { db, keystore, wilayah, sms: config.smpp_nomor, padan: openModelIndividu }),
+        addEntryRoutes(app, { db, keystore, wilayah, sms: findSmsNumber(config), padan: openModelIndividu }),
     ]),
     pendampingRoutes({
       db,

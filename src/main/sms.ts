@@ -23,6 +23,11 @@ export function smppOf(config: Config): SmppOptions | null {
   }
 }
 
+/** The number that pages and papers name; '' while no operator answers it. */
+export function findSmsNumber(config: Config): string {
+  return smppOf(config)?.nomor ?? ''
+}
+
 export function createSmsDesk(
   { db, keystore, log }: Pick<Setara, 'db' | 'keystore' | 'log'>,
   publik: PublicParts,

@@ -5,7 +5,7 @@ import { jenisOf } from '../audit/entry.ts'
 import { enqueue } from '../db/enqueue.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { findPembawa } from '../kabar/kabar.ts'
-import { insertKabar } from '../kabar/kabar-store.ts'
+import { hideFromVillage, insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../keys/keys-store.ts'
 import type { JsonObject } from '../lib/jcs.ts'
 import { Problem } from '../lib/problem.ts'
@@ -91,6 +91,10 @@ async function insertPerkara(act: Act, taken: readonly Taken[]): Promise<void> {
     }
   })
   await insertRows(act.tx, 'perkara', rows)
+  await hideFromVillage(
+    act,
+    rows.flatMap(({ jalur, individu_id }) => (jalur.endsWith('khusus') ? (individu_id ?? []) : [])),
+  )
 }
 
 /**

@@ -70,7 +70,7 @@ export class FormPages {
         hasIsian={hasDraft}
         asked={this.#firstPage()}
         typed={typed}
-        read={this.#readOut(this.#firstPage())}
+        read={this.#readOut(request, this.#firstPage())}
       />,
     )
   }
@@ -233,7 +233,7 @@ export class FormPages {
         {...{ pertanyaan, beside, typed, step }}
         {...(galat && { galat })}
         kembali={this.#back(draft, pertanyaan.nama)}
-        read={this.#readOut([pertanyaan, ...beside], draft.answers)}
+        read={this.#readOut(request, [pertanyaan, ...beside], draft.answers)}
       >
         {pertanyaan.nama === 'tempat' && this.#tempat.chosen(context, typed)}
       </QuestionPage>
@@ -241,9 +241,9 @@ export class FormPages {
     return sendPage(reply, galat ? 422 : 200, page)
   }
 
-  #readOut(page: readonly Question[], answers: Answers = {}): ReadOut {
+  #readOut(request: FastifyRequest, page: readonly Question[], answers: Answers = {}): ReadOut {
     return (bahasa) => {
-      const words = this.#deps.wordsIn(bahasa, answers)
+      const words = this.#deps.wordsIn(bahasa, answers, hasSms(request))
       return page.flatMap(({ nama, kendali }) => readOut(wordsOfQuestion(words, nama), kendali))
     }
   }
@@ -290,8 +290,13 @@ export class FormPages {
 
   #context(request: FastifyRequest, answers: Answers = {}): FormContext {
     const context = pageContext(request)
-    return { context, kata: this.#deps.wordsIn(context.bahasa, answers), dasar: this.#deps.dasar }
+    const kata = this.#deps.wordsIn(context.bahasa, answers, hasSms(request))
+    return { context, kata, dasar: this.#deps.dasar }
   }
+}
+
+function hasSms({ server }: FastifyRequest): boolean {
+  return server.service().nomorSms !== ''
 }
 
 function sendPage(reply: FastifyReply, status: number, page: VNode): FastifyReply {

@@ -12,8 +12,8 @@ export interface FormDeps {
   form: Form
   /** `/usul` */
   dasar: string
-  /** The texts of the form; they may depend on the answers. */
-  wordsIn(bahasa: Bahasa, answers: Answers): FormWords
+  /** The texts of the form; they may depend on the answers, and on whether notices can go by SMS. */
+  wordsIn(bahasa: Bahasa, answers: Answers, hasSms: boolean): FormWords
   tempat: PlaceChooser
   sayWilayah(wilayah: Wilayah): string
   /** The office of a village, for the receipt. Forms that are about an office itself have none. */

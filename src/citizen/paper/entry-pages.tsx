@@ -152,7 +152,13 @@ function ConditionFields(props: EntryProps) {
         legend={`9. ${formulir.caraLain}`}
         list={WAYS.map((kode) => [kode, formulir.caraLainKata[kode]])}
       />
-      <Box {...props} name="telepon" label={`10. ${formulir.telepon}`} kode="telepon" isDigits />
+      <Box
+        {...props}
+        name="telepon"
+        label={`10. ${props.context.service?.nomorSms ? formulir.telepon : formulir.teleponSaja}`}
+        kode="telepon"
+        isDigits
+      />
       <CorrectionFields {...props} />
       <Checkbox
         {...props}

@@ -30,6 +30,7 @@ export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
   const { formulir: kata, depan } = wordsIn(bahasa)
   const lembar = await Promise.all(Array.from({ length: cetak.jumlah }, () => createSheet(bahasa)))
   const shared = {
+    telepon: nomorSms === '' ? kata.teleponSaja : kata.telepon,
     kesulitanKata: Object.values(optionsOf(bahasa, 'kesulitan', RANAH)),
     keliruKata: Object.values(optionsOf(bahasa, 'keliru', KOLOM_PERUBAHAN)),
   }

@@ -29,8 +29,8 @@ function sayWish(bahasa: Bahasa, kode: string): { teks: string; petunjuk?: strin
  * The texts of the form: each question says whom it is about. Somebody who proposes another person gets no notices
  * about them, and the text does not promise any.
  */
-export function sayUsul(bahasa: Bahasa, answers: Answers): FormWords {
-  const all = sayWishes(bahasa)
+export function sayUsul(bahasa: Bahasa, answers: Answers, hasSms = true): FormWords {
+  const all = hasSms ? sayWishes(bahasa) : withoutSms(bahasa, sayWishes(bahasa), answers)
   const untuk = FOR_WHOM.find((one) => one === answers['untuk']?.['untuk'])
   const usul = untuk === undefined ? all : { ...all, pertanyaan: titledFor(all, untuk) }
   if (isCorrection(answers)) return correctionWords(usul, answers)
@@ -42,6 +42,20 @@ export function sayUsul(bahasa: Bahasa, answers: Answers): FormWords {
     ...usul,
     terimaLangkah: [read, temui, untuk === 'lain' ? usul.lain.terimaHasil : result, ...more],
   }
+}
+
+/** The telephone number is only for calls. Title and hint are sentences that the voice has recorded. */
+function withoutSms(bahasa: Bahasa, usul: UsulWords, answers: Answers): UsulWords {
+  const { berhenti, kunjungi, usul: own } = wordsIn(bahasa)
+  const { singkat, isian } = own.pertanyaan.kabar
+  const isOwn = answers['untuk']?.['untuk'] === 'diri'
+  const kabar = {
+    judul: isOwn ? berhenti.pertanyaan.telepon.judul : own.lain.judul.kabar,
+    singkat,
+    petunjuk: kunjungi.teleponPetunjuk,
+    isian: { telepon: { label: isian.telepon.label, petunjuk: own.tanpaSms } },
+  }
+  return { ...usul, pertanyaan: { ...usul.pertanyaan, kabar } }
 }
 
 /** The questions, with the titles for oneself, for a relative or for somebody else. */

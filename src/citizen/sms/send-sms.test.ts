@@ -103,7 +103,7 @@ test('a retry never replaces another notice to the same telephone', async () => 
   )
 })
 
-test('refused by the operator: retried later, six tries in total, then the notice waits at the counter', async () => {
+test('refused by the operator: retried later, six tries in total, and no seventh', async () => {
   const melati = await tell('Melati', '62800000004')
   const at = new Date('2026-11-10T09:00:00+07:00')
   for (let round = 1; round <= 7; round += 1) {

@@ -7,6 +7,7 @@ import { openSubjectKeys } from '../../keys/keys-store.ts'
 import { toGsm7 } from '../../lib/gsm7.ts'
 import { uuidBytes } from '../../lib/uuid.ts'
 import { KABAR } from '../../kabar/kabar.ts'
+import { SMS_TRIES } from '../../kabar/send-letters.ts'
 import { targetCell } from '../../kabar/sms-target.ts'
 import { type SmppLink, SmppRefused } from './smpp-link.ts'
 
@@ -18,8 +19,6 @@ export interface SendDeps extends ActDeps {
 }
 
 const AT_ONCE = 100
-/** After this many tries the notice waits at the counter, like those of people without SMS. */
-const TRIES = 6
 
 interface Outgoing {
   kabar_id: string
@@ -63,7 +62,7 @@ const DUE = sql`
   join sms_tujuan t using (individu_id, kode_kabkota)
   left join sms_kirim k using (kabar_id, kode_kabkota)
   where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null
-    and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(TRIES)}
+    and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
 
 /** Regencies with notices to send. */
