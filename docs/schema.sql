@@ -986,12 +986,15 @@ create table peristiwa (
   kode_kabkota text not null,
   pencatatan_id uuid,
   pihak_luar text,
+  untuk text default '' not null,
   primary key (perkara_id, urutan, kode_kabkota),
   constraint peristiwa_sekali_kirim unique (peristiwa_id, kode_kabkota),
   constraint peristiwa_ujung unique (perkara_id, urutan, ke, kode_kabkota),
   constraint peristiwa_awal check (((urutan = 1) = (dari = 'belum_ada'))),
   constraint peristiwa_beralasan check ((((not starts_with(beralasan, 'alasan')) or (alasan is not null))
       and ((beralasan <> all (array['kata', 'alasan+kata'])) or (kata_enc is not null)))),
+  constraint peristiwa_disiapkan check (((untuk = '') or (not starts_with(untuk, (perkara_id)))
+      or (untuk = (((perkara_id) || '/') || (urutan))))) not valid,
   constraint peristiwa_dua_orang check ((((kelas_kedua = '') = (petugas_kedua_id is null))
       and (petugas_kedua_id <> petugas_id))),
   constraint peristiwa_orang check ((((petugas_id is null) = (tugas is null)) and ((petugas_id is not null)
@@ -1021,8 +1024,8 @@ create table peristiwa (
       kode_desa, kode_kabkota),
   constraint peristiwa_pelaku foreign key (akar_id, petugas_id, kelas, kode_kabkota)
       references pelaku(akar_id, petugas_id, kelas, kode_kabkota),
-  constraint peristiwa_pencatatan foreign key (pencatatan_id, kelas, kode_kabkota)
-      references pencatatan(pencatatan_id, pihak, kode_kabkota) not valid,
+  constraint peristiwa_pencatatan foreign key (pencatatan_id, kelas, untuk, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, untuk, kode_kabkota) not valid,
   constraint peristiwa_perkara foreign key (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
       references perkara(perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
   constraint peristiwa_rantai foreign key (perkara_id, urutan_sebelum, dari, kode_kabkota)
@@ -1133,17 +1136,28 @@ create table usul_tindakan (
   diambil_pada timestamptz,
   kode_kabkota text not null,
   sebab_penolakan text,
+  perkara_id uuid,
+  urutan integer,
+  isi_enc bytea,
+  untuk text generated always as (case when (sebab_penolakan is null) then coalesce((((perkara_id) || '/') || (urutan + 1)), '') else null end) stored,
   primary key (usul_id, kode_kabkota),
   constraint usul_pengusul unique (usul_id, petugas_id, peran, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, kode_kabkota),
+  constraint usul_untuk unique (usul_id, untuk, kode_kabkota),
+  constraint usul_perkara_utuh check (((num_nonnulls(perkara_id, urutan, isi_enc) = any (array[0, 3]))
+      and ((perkara_id is null) or ((isi = '{}'::jsonb) and (peran = 'verifikator'))))),
   constraint usul_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
 );
+create index usul_perkara on usul_tindakan (perkara_id) where (perkara_id is not null);
+create unique index usul_perkara_satu on usul_tindakan (perkara_id, urutan, kode_kabkota)
+    where ((perkara_id is not null) and (diambil_pada is null));
 create policy ambil on usul_tindakan for update using ((diambil_pada is null) and (dalam_lingkup(kode_kabkota, null)
     or (kode_kabkota = '0000'))) with check (baru_saja(diambil_pada) and ((petugas_id <> petugas_sesi())
       or (sebab_penolakan is not null)));
-create policy baca on usul_tindakan for select using (dalam_lingkup(kode_kabkota, null) or (kode_kabkota = '0000'));
+create policy baca on usul_tindakan for select using ((dalam_lingkup(kode_kabkota, null) or (kode_kabkota = '0000'))
+    and ((perkara_id is null) or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem']))));
 create policy buat on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and (diambil_pada is null));
 grant insert, select on usul_tindakan to setara_nasional, setara_pekerja, setara_petugas;
@@ -3882,7 +3896,9 @@ create table pencatatan (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  untuk text default '' not null,
   primary key (pencatatan_id, kode_kabkota),
+  constraint pencatatan_langkah unique (pencatatan_id, pihak, untuk, kode_kabkota),
   unique (pencatatan_id, pihak, kode_kabkota),
   constraint pencatatan_dua_orang check (petugas_kedua_id <> petugas_id),
   check (nomor ~ '\S'),
@@ -3892,7 +3908,9 @@ create table pencatatan (
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
   constraint pencatatan_disiapkan foreign key (pencatatan_id, petugas_kedua_id, peran_kedua, kode_kabkota)
       references usul_tindakan(usul_id, petugas_id, peran, kode_kabkota),
-  constraint pencatatan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null
+  constraint pencatatan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
+  constraint pencatatan_untuk foreign key (pencatatan_id, untuk, kode_kabkota)
+      references usul_tindakan(usul_id, untuk, kode_kabkota)
 );
 create policy baca on pencatatan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabkota, null)

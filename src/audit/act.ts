@@ -17,8 +17,8 @@ export interface Act {
   keystore: Keystore
   /** The parties that are not on this installation. */
   luar: readonly Pihak[]
-  /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts). */
-  pencatatan?: { pencatatan_id: string; pihak: Pihak }
+  /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts); `untuk`: the one step that it is for. */
+  pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Days of duty that are already recorded (duty.ts). */
   duty: ReadonlySet<string>
   /** Files stored outside the database: see `getFileStore`. */

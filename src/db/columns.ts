@@ -1055,6 +1055,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    untuk: 'text',
   },
   pencatatan_batal: {
     pencatatan_id: 'uuid',
@@ -1350,6 +1351,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     pencatatan_id: 'uuid',
     pihak_luar: 'text',
+    untuk: 'text',
   },
   peristiwa_penting: {
     peristiwa_penting_id: 'uuid',
@@ -1768,6 +1770,10 @@ export const COLUMNS = {
     diambil_pada: 'timestamp with time zone',
     kode_kabkota: 'text',
     sebab_penolakan: 'text',
+    perkara_id: 'uuid',
+    urutan: 'integer',
+    isi_enc: 'bytea',
+    untuk: 'text',
   },
   usulan: {
     perkara_id: 'uuid',

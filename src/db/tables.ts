@@ -1147,6 +1147,7 @@ export interface Pencatatan {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  untuk: Generated<string>
 }
 
 export interface PencatatanBatal {
@@ -1467,6 +1468,7 @@ export interface Peristiwa {
   kode_kabkota: string
   pencatatan_id: string | null
   pihak_luar: string | null
+  untuk: Generated<string>
 }
 
 export interface PeristiwaPenting {
@@ -1923,6 +1925,10 @@ export interface UsulTindakan {
   diambil_pada: Date | null
   kode_kabkota: string
   sebab_penolakan: string | null
+  perkara_id: string | null
+  urutan: number | null
+  isi_enc: Buffer | null
+  untuk: GeneratedAlways<string | null>
 }
 
 export interface Usulan {

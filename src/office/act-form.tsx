@@ -1,6 +1,7 @@
 import { type TProperties, Type } from 'typebox'
 import type { AnyAct } from '../perkara/act.ts'
 import type { Option } from '../perkara/options.ts'
+import { DOKUMEN } from '../perkara/pencatatan.ts'
 import type { Perkara } from '../perkara/perkara-store.ts'
 import { Fields, type FormState } from './fields.tsx'
 import { findWords, say } from './words.ts'
@@ -71,8 +72,8 @@ function CaseSteps({
 }: CaseRow & { isMany: boolean; form: FormState }) {
   const at = `${perkara.perkara_id}.`
   const open = options.filter(isOpen)
-  const asked = open.map(({ act, step, isParaf }) =>
-    isParaf ? {} : { ...act.ke[step.ke], ...(!isMany && act.fields) },
+  const asked = open.map(({ act, step, isParaf, isPreparing }) =>
+    isParaf ? {} : { ...act.ke[step.ke], ...(!isMany && act.fields), ...(isPreparing && DOKUMEN) },
   )
   const [tindakan, ...others] = new Set(open.map(({ act }) => act.tindakan))
   const only = others.length === 0 && tindakan !== undefined ? { tindakan } : {}
@@ -130,6 +131,7 @@ function Choice(props: {
   const { option, n, name, checked, type, hasKey } = props
   const { langkah, isParaf, step } = option
   const hint = isParaf ? say('paraf', { peran: step.peran }) : findWords(`${langkah}.petunjuk`)
+  const record = option.isPreparing && say('pencatatan.siapkan', { pihak: step.kelas })
   return (
     <label class="pilih">
       <input
@@ -142,6 +144,7 @@ function Choice(props: {
       {hasKey && ' '}
       {hasKey && <kbd>{n}</kbd>}
       {hint && <span class="hint">{hint}</span>}
+      {record && <span class="hint">{record}</span>}
     </label>
   )
 }

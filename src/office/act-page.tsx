@@ -1,6 +1,6 @@
 import { csvLine } from '../lib/csv-write.ts'
 import type { AnyAct } from '../perkara/act.ts'
-import type { Section } from '../perkara/look.ts'
+import type { Cell, Section } from '../perkara/look.ts'
 import type { Usul } from '../perkara/usul-store.ts'
 import type { Verdict } from '../perkara/take.ts'
 import { ActForm, type ActFormProps } from './act-form.tsx'
@@ -117,7 +117,9 @@ export function tellUsul({ tindakan, waktu }: Pick<Usul, 'tindakan' | 'waktu'>):
 export function UsulCard(props: UsulView) {
   const { usul_id, noun, tindakan, isi, isMine, isOwn, page, sebab_penolakan } = props
   const said = Object.entries(isi).filter(([, value]) => !NOT_SAID.test(String(value)))
-  const rows = said.map(([name, value]) => [say(name), say([`${name}.${value}`, String(value)])])
+  const rows: Cell[][] = said.map(([name, value]) => [say(name), say([`${name}.${value}`, String(value)])])
+  if ('berkas_dokumen' in isi)
+    rows.push([say('berkas_dokumen'), { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }])
   return (
     <form method="post" action={`/petugas/${noun}/${tindakan}`} class="card" enctype="multipart/form-data">
       <Sections sections={[{ title: tellUsul(props), rows }]} />

@@ -10,7 +10,7 @@ import { openPerson } from '../individu/open-person.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuid7 } from '../lib/uuid.ts'
 import { findFakta } from '../penduduk/open-individu.ts'
-import type { AnyAct, CaseAct, OfficeAct } from '../perkara/act.ts'
+import { type AnyAct, type CaseAct, type OfficeAct, takersOf } from '../perkara/act.ts'
 import { Uuid } from '../perkara/fields.ts'
 import { findOptions } from '../perkara/options.ts'
 import { findRefusedUsul, findUsul, findWaitingUsul } from '../perkara/usul-store.ts'
@@ -25,9 +25,10 @@ import { addFormPage, atOf, type FormPage, type FormRequest } from './form-page.
 import { readFrame } from './frame-store.ts'
 import { nameCases } from './name-cases.ts'
 import {
-  hasPart,
   isDerived,
+  isOffered,
   isReader,
+  isStandIn,
   isTypable,
   isUuid,
   kindsOf,
@@ -39,6 +40,7 @@ import {
 import { draftHref } from './program/program-page.tsx'
 import { findTurns, PAGE, readQueue } from './queue-store.ts'
 import { aloneFields, type FormBody, takeAlone, takeMarked } from './take-form.ts'
+import { WAITING_NOUN } from './waiting-records.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
@@ -102,6 +104,9 @@ function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: strin
       // back to the page that the form was opened from
       const isOfPerson = declared.noun === 'individu' || 'individu_id' in query
       const person = isOfPerson ? pageOfThing('individu', body) : undefined
+      // a record is not saved before the head has confirmed it
+      const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
+      if (isWaiting) return { verdicts, next: async () => `/petugas/${WAITING_NOUN}` }
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }
@@ -182,24 +187,27 @@ async function findMarkable(act: Act, declared: CaseAct, picked: readonly string
   const due = ids.flatMap((id) => known.get(id) ?? [])
   const cases = (await nameCases(act, due)).map((one) => ({
     ...one,
-    options: findOptions(act, one.perkara, [declared]).filter(({ step }) => declared.bulk?.includes(step.ke)),
+    options: findOptions(act, one.perkara, [declared]).filter(
+      ({ step }) => step.peran !== 'luar' && declared.bulk?.includes(step.ke),
+    ),
   }))
   // a case that was picked for another act stays in its queue
   return cases.filter(({ options }) => options.length > 0)
 }
 
 function addNounPage(scope: FastifyInstance, deps: OfficeDeps, noun: string): void {
-  const all = officeActsOf(deps.acts).filter((act) => act.noun === noun)
   scope.get(`/petugas/${noun}`, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
-    const acts = all.filter((act) => hasPart(act, actor.peran))
-    if (acts.length === 0 && !isReader(noun, deps, actor.peran)) throw new Problem('sesi.peran_salah')
-    // the second of two officers confirms what the first one sent, and starts nothing
-    const begun = acts.filter(({ kedua }) => kedua === undefined || kedua === actor.peran)
-    const typable = begun.filter((act) => !act.isFromRow && isTypable(act, deps))
     const html = await runAct(deps, actor, async (act) => {
+      const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
+      const acts = offered.filter((one) => one.noun === noun)
+      if (acts.length === 0 && !isReader(noun, deps, act)) throw new Problem('sesi.peran_salah')
+      // the second of two officers confirms what the first one sent, and starts nothing
+      const begun = acts.filter((one) => [undefined, actor.peran].includes(takersOf(one, act.luar).kedua))
+      const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
       const frame = await readFrame(act, deps, atOf(request))
-      const usulList = await readUsul(act, deps, acts)
+      const standIns = offered.filter((one) => isStandIn(one, act.luar))
+      const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
       const { cari = '' } = request.query
       const look = (await deps.nouns[noun]?.(act, cari)) ?? { sections: [] }
       // a link to one thing searches for its id, which nobody should read
@@ -240,7 +248,7 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
     if (!declared) continue
     const isi = await tellInput(act, deps, declared, one.isi)
     const isOwn = one.petugas_id === act.actor.petugas_id
-    const isMine = acts.some((own) => mayTake(act.actor, own, one))
+    const isMine = acts.some((own) => mayTake(act, own, one))
     const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
     views.push({ ...one, isi, isMine, isOwn, page: href })
   }

@@ -23,7 +23,7 @@ import { renderPage } from '../web/page.tsx'
 import { BatchPage } from './batch-page.tsx'
 import { atOf } from './form-page.tsx'
 import { readFrame } from './frame-store.ts'
-import { hasPart, isReader, mayTake, type OfficeDeps, officeActsOf, requirePart } from './office.ts'
+import { isOffered, isReader, mayTake, type OfficeDeps, officeActsOf, requirePart } from './office.ts'
 import { say } from './words.ts'
 
 const DESA_LENGTH = 10
@@ -45,7 +45,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
     .get('/petugas/pengesahan/:pengesahan_id', { schema }, async (request, reply) => {
       const place = request.query.wilayah ?? ''
       const html = await runAct(deps, requireActor(request), async (act) => {
-        const isSignatory = isReader('pengesahan', deps, act.actor.peran)
+        const isSignatory = isReader('pengesahan', deps, act)
         if (!isSignatory) requirePart(act, endorse)
         const batch = await getPengesahan(act, request.params.pengesahan_id)
         const sent = batch.status === 'beku' ? await findSentLetter(act, batch) : null
@@ -53,7 +53,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           frame: await readFrame(act, deps, atOf(request)),
           ...{ batch, sent, people: await findBatchPeople(act, batch) },
           problem: sent && (await findSignedProblem(act, batch, sent)),
-          isMine: sent !== null && mayTake(act.actor, endorse, { ...sent, tindakan: endorse.tindakan }),
+          isMine: sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan }),
           gone: await findGone(act, batch),
           leftOut: await findLeftOut(act, batch),
           leaving: await lookFrozen(act, batch),
@@ -61,7 +61,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           isPlace: place !== '',
           caseOf: caseCellOf(isSignatory),
           since: await noteLook(act, batch),
-          acts: acts.filter((one) => isPossible(act, one.tindakan, batch) && hasPart(one, act.actor.peran)),
+          acts: acts.filter((one) => isPossible(act, one.tindakan, batch) && isOffered(one, act)),
           villageOf: deps.wilayah.nama.bind(deps.wilayah),
         }
         return renderPage(<BatchPage {...shown} />)
@@ -90,7 +90,7 @@ const caseCellOf =
 async function openPlace(act: Act, deps: OfficeDeps, batch: PengesahanRow, place: string): Promise<Cell[][]> {
   if (place.length === DESA_LENGTH)
     return (await findInVillage(act, batch, place)).map(({ perkara_id, status }) => [
-      caseCellOf(isReader('pengesahan', deps, act.actor.peran))(perkara_id),
+      caseCellOf(isReader('pengesahan', deps, act))(perkara_id),
       say(`status.${status}`),
     ])
   return (await countPlaces(act, batch, place)).map(({ kode, jumlah }) => [

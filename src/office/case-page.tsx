@@ -1,5 +1,7 @@
 import { PERAN_CARI } from '../ganda/search/search-fields.ts'
+import type { Pencatatan } from '../perkara/read-pencatatan.ts'
 import type { TakenStep } from '../perkara/read-steps.ts'
+import { formatTanggal } from '../web/words/format.ts'
 import { ActForm, type ActFormProps } from './act-form.tsx'
 import type { CaseView } from './case-store.ts'
 import { formatDay } from './clock.ts'
@@ -7,6 +9,7 @@ import { lastOf } from '../periode/wib.ts'
 import { FotoForm } from './foto-form.tsx'
 import { type Frame, OfficePage, tellCount } from './frame.tsx'
 import { Again, type Sent } from './again.tsx'
+import { documentHref, PreparedCard } from './prepared-card.tsx'
 import { MOST_COUNTED } from './queue-store.ts'
 import { Sections } from './sections.tsx'
 import { findWords, say } from './words.ts'
@@ -46,7 +49,7 @@ export function CasePage({
   form,
   peristiwa_id,
 }: CasePageProps) {
-  const { perkara, title, look, options, steps, others } = view
+  const { perkara, title, look, steps, others } = view
   const { status, tenggat, created_at } = perkara
   const last = steps.at(-1)
   const wish = last && ASKS.includes(last.tindakan) ? last.kata : null
@@ -88,7 +91,7 @@ export function CasePage({
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
         <div class="card">
           <h2>{say('yang_berubah')}</h2>
-          <Steps steps={steps.filter(({ urutan }) => urutan > seen)} />
+          <Steps perkara_id={perkara.perkara_id} steps={steps.filter(({ urutan }) => urutan > seen)} />
         </div>
       )}
       <div class="two">
@@ -97,13 +100,29 @@ export function CasePage({
             <Sections sections={look.sections} />
           </div>
         </div>
-        <ActForm cases={[{ perkara, options }]} form={form} peristiwa_id={peristiwa_id} />
+        <Decide view={view} form={form} peristiwa_id={peristiwa_id} />
         <div>
           {foto !== null && <FotoForm action={`/petugas/kasus/${perkara.perkara_id}/foto`} result={foto} />}
-          <History steps={steps} />
+          <History perkara_id={perkara.perkara_id} steps={steps} />
         </div>
       </div>
     </OfficePage>
+  )
+}
+
+/** The possible steps, and above them a record that was prepared. */
+function Decide({ view, form, peristiwa_id }: Pick<CasePageProps, 'view' | 'form' | 'peristiwa_id'>) {
+  const { perkara, options, prepared } = view
+  // the id of a record belongs to that record, also after its confirmation failed
+  const isUsed = form.body['peristiwa_id'] === prepared?.usul_id
+  const own = isUsed ? { ...form, body: { ...form.body, peristiwa_id } } : form
+  const steps = <ActForm cases={[{ perkara, options }]} form={own} peristiwa_id={peristiwa_id} />
+  if (!prepared) return steps
+  return (
+    <div class="prepared">
+      <PreparedCard view={prepared} choices={form.choices} />
+      {(!prepared.isWaiting || options.some(({ problem }) => problem === null)) && steps}
+    </div>
   )
 }
 
@@ -126,16 +145,21 @@ function Neighbour({ href, shortcut, text }: { href: string | undefined; shortcu
 }
 
 /** The history, newest first, with the texts that the person got. */
-function History({ steps }: { steps: readonly TakenStep[] }) {
+function History({ perkara_id, steps }: StepsProps) {
   return (
     <details class="card">
       <summary>{say('riwayat', { jumlah: steps.length })}</summary>
-      <Steps steps={steps} />
+      <Steps perkara_id={perkara_id} steps={steps} />
     </details>
   )
 }
 
-function Steps({ steps }: { steps: readonly TakenStep[] }) {
+interface StepsProps {
+  perkara_id: string
+  steps: readonly TakenStep[]
+}
+
+function Steps({ perkara_id, steps }: StepsProps) {
   return (
     <div class="slide" tabIndex={0} role="region" aria-label={say('riwayat_judul')}>
       <table>
@@ -147,11 +171,17 @@ function Steps({ steps }: { steps: readonly TakenStep[] }) {
           </tr>
         </thead>
         <tbody>
-          {steps.toReversed().map(({ waktu, tindakan, peran, ke, alasan, kata }) => (
+          {steps.toReversed().map(({ waktu, tindakan, peran, ke, alasan, kata, pencatatan }) => (
             <tr>
               <td>{formatDay(waktu)}</td>
               <td>{say(tindakan)}</td>
-              <td>{say(`peran.${peran}`)}</td>
+              <td>
+                {pencatatan ? (
+                  <Recorded perkara_id={perkara_id} pencatatan={pencatatan} />
+                ) : (
+                  say(`peran.${peran}`)
+                )}
+              </td>
               <td>{say(`status.${ke}`)}</td>
               <td class="said">
                 {[alasan && (findWords(`alasan.${alasan}`) ?? alasan), kata].filter(Boolean).join('. ')}
@@ -161,5 +191,17 @@ function Steps({ steps }: { steps: readonly TakenStep[] }) {
         </tbody>
       </table>
     </div>
+  )
+}
+
+/** Who decided, by which document, and who recorded it. */
+function Recorded({ perkara_id, pencatatan }: { perkara_id: string; pencatatan: Pencatatan }) {
+  const { pencatatan_id, pihak, nomor, tanggal, berkas, petugas } = pencatatan
+  const [pertama, kedua] = petugas
+  return (
+    <>
+      {say('pencatatan.riwayat', { pihak, nomor, hari: formatTanggal('id', tanggal), pertama, kedua })}{' '}
+      {berkas !== null && <a href={documentHref(perkara_id, pencatatan_id)}>{say('pencatatan.unduh')}</a>}
+    </>
   )
 }

@@ -5,6 +5,7 @@ import type { Act } from '../audit/act.ts'
 import { requireActor } from '../http/session.ts'
 import { kodeOf, uuid7 } from '../lib/uuid.ts'
 import type { Perkara } from '../perkara/perkara-store.ts'
+import { findPrepared } from '../perkara/prepared-store.ts'
 import type { Kind } from '../perkara/steps.ts'
 import { errorsOf } from './again.tsx'
 import { type Around, CasePage } from './case-page.tsx'
@@ -19,7 +20,7 @@ import { withQuery } from './queue-address.ts'
 import { QUEUE_QUERY, type QueueQuery } from './queue-routes.tsx'
 import { findTurns, type QueueRow } from './queue-store.ts'
 import { askAboutCase } from './sides.ts'
-import { takeChosen } from './take-form.ts'
+import { idOf, takeChosen } from './take-form.ts'
 import { say } from './words.ts'
 
 /**
@@ -31,6 +32,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
   addFormPage(scope, deps, {
     path: '/petugas/kasus/:perkara_id',
     acts,
+    hasDokumen: true,
     // the page itself never waits for the civil registry
     ask: async (request) =>
       request.query['dukcapil'] === undefined
@@ -42,7 +44,11 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const askHref = withQuery(`/petugas/kasus/${id}`, { ...part, dukcapil: 'ya' })
       const view = await readCase(act, deps, id, { asked, askHref })
       const { perkara, look, options } = view
-      const fields = options.flatMap(({ act: one, step }) => [one.fields, one.ke[step.ke] ?? {}])
+      const asking = [
+        ...options.map(({ act: one }) => one),
+        ...(view.prepared ? [view.prepared.declared] : []),
+      ]
+      const fields = asking.flatMap((one) => [one.fields, ...Object.values(one.ke)])
       const values = Object.entries(look.values ?? {}).map(([name, value]) => [
         `${perkara.perkara_id}.${name}`,
         value,
@@ -74,6 +80,8 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       return {
         verdicts,
         async next(then) {
+          // who prepared a record sees that it is not yet a step
+          if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
           if (isVisit(then, kind)) return `/petugas/rute?baru=${kodeOf(perkara_id)}`
           const part = partOf(request.query)
           const { next } = await findAround(then, deps, perkara, { ...part, baru: kodeOf(perkara_id) })
@@ -82,6 +90,11 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       }
     },
   })
+}
+
+async function isPrepared(act: Act, kind: Kind, perkara: Perkara, usul_id: string): Promise<boolean> {
+  if (act.luar.length === 0 || act.actor.peran !== 'verifikator') return false
+  return (await findPrepared(act, kind, perkara)).some((one) => one.usul_id === usul_id)
 }
 
 /** For who visits, the next case follows the route, not the due date. */

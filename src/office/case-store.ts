@@ -9,8 +9,11 @@ import { periodeOf } from '../periode/wib.ts'
 import type { Look } from '../perkara/look.ts'
 import { findOptions, type Option } from '../perkara/options.ts'
 import { getPerkara, type Perkara } from '../perkara/perkara-store.ts'
+import { findPrepared } from '../perkara/prepared-store.ts'
 import { readSteps, type TakenStep } from '../perkara/read-steps.ts'
-import { hasPart, type KindOfCase, kindsOf, type OfficeDeps } from './office.ts'
+import { DECIDERS } from '../usulan/look-usulan.ts'
+import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from './office.ts'
+import { type PreparedView, viewPrepared } from './prepared-card.tsx'
 import { type Beside, lookSides } from './sides.ts'
 import { say } from './words.ts'
 
@@ -25,6 +28,7 @@ export interface CaseView extends Pick<KindOfCase, 'kind'> {
   look: Look
   options: readonly Option[]
   steps: readonly TakenStep[]
+  prepared: PreparedView | null
   /** Colleagues in the same role who opened it a moment ago. */
   others: readonly string[]
 }
@@ -40,7 +44,7 @@ export async function readCase(
   perkara_id: string,
   { asked, askHref }: { asked: Beside | null; askHref: string | null } = { asked: null, askHref: null },
 ): Promise<CaseView> {
-  const { perkara, kind, options } = await openCase(act, deps, perkara_id)
+  const { perkara, kind, acts, options } = await openCase(act, deps, perkara_id)
   const isHospital = act.actor.peran === 'petugas_faskes'
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   const isProtected = await isSealed(act, perkara)
@@ -55,9 +59,13 @@ export async function readCase(
     individu_id && declared
       ? await lookSides(act, { individu_id, declared }, asked, mayAsk ? askHref : null)
       : []
-  const steps = await readSteps(act, kind, perkara)
+  const steps = (await readSteps(act, kind, perkara)).map(hideDokumen(act, isProtected))
+  const records = act.luar.length > 0 ? await findPrepared(act, kind, perkara) : []
+  const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
-    ...{ kind, options },
+    kind,
+    prepared,
+    options: prepared?.isWaiting ? options.filter(({ step }) => step.peran !== 'luar') : options,
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
     title: look.title ?? `${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`,
@@ -93,7 +101,7 @@ export async function openCase(
   if (!Value.Check(Uuid, perkara_id)) throw new Problem('perkara.tidak_ada')
   const { perkara, of } = await getPerkara(act, kindsOf(acts), perkara_id)
   const { peran } = act.actor
-  if (!of.acts.some((one) => hasPart(one, peran))) throw new Problem('sesi.peran_salah')
+  if (!of.acts.some((one) => isOffered(one, act))) throw new Problem('sesi.peran_salah')
   const options = findOptions(act, perkara, of.acts)
   if (GUESTS.includes(peran) && options.every(({ problem }) => problem?.code === 'perkara.peran_lain'))
     throw new Problem('perkara.tidak_ada')
@@ -115,5 +123,19 @@ async function isSealed(act: Act, { individu_id, kode_kabkota }: Perkara): Promi
 function hideWords(options: readonly Option[]) {
   const isAsked = options.some(({ problem }) => problem === null)
   return (step: TakenStep, n: number, all: readonly TakenStep[]): TakenStep =>
-    isAsked && n === all.length - 1 ? step : { ...step, alasan: null, kata: null }
+    isAsked && n === all.length - 1 ? step : { ...withoutFile(step), alasan: null, kata: null }
+}
+
+/**
+ * The document of a list names other people, so only the office that decides gets it. The village gets that of one case,
+ * where it may read the person's name and the step's words.
+ */
+function hideDokumen({ actor }: Act, isProtected: boolean): (step: TakenStep) => TakenStep {
+  const mayReadOne = !isProtected && actor.peran !== 'petugas_faskes'
+  return (step) =>
+    DECIDERS.includes(actor.peran) || (mayReadOne && step.pencatatan?.isOfOne) ? step : withoutFile(step)
+}
+
+function withoutFile(step: TakenStep): TakenStep {
+  return step.pencatatan ? { ...step, pencatatan: { ...step.pencatatan, berkas: null } } : step
 }

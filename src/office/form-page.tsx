@@ -38,6 +38,8 @@ export interface FormPage {
   path: string
   /** The acts that its form can perform; their files are stored. */
   acts: readonly AnyAct[]
+  /** Its form may carry the document of a record. */
+  hasDokumen?: true
   /** Asks the civil registry for the page, before its transaction: nobody else's database connection waits for it. */
   ask?(request: FormRequest): Promise<Beside | null>
   /** Renders the page, with the earlier values when something has to be corrected. */
@@ -68,7 +70,7 @@ const FILE_BYTES = 20_000_000
  * the browser is redirected to the next page.
  */
 export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: FormPage): void {
-  const bodyLimit = page.acts.some(hasFile) ? FILE_BYTES : FORM_BYTES
+  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? FILE_BYTES : FORM_BYTES
   scope.get(page.path, (request: FormRequest, reply) => show(request, reply))
   scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
     const actor = requireActor(request)

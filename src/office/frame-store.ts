@@ -4,7 +4,17 @@ import { findWaitingUsul, type Usul } from '../perkara/usul-store.ts'
 import { findPlace } from '../periode/periode-store.ts'
 import { tellClock } from './clock.ts'
 import type { Frame, MenuLink } from './frame.tsx'
-import { hasOwnPage, hasPart, isTypable, kindsOf, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
+import {
+  hasOwnPage,
+  isOffered,
+  isStandIn,
+  isTypable,
+  kindsOf,
+  mayTake,
+  type OfficeDeps,
+  officeActsOf,
+  sectionsOf,
+} from './office.ts'
 import { countWaiting, findTurns, type Turn, type Waiting } from './queue-store.ts'
 import { say } from './words.ts'
 
@@ -16,7 +26,7 @@ export async function readFrame(
   deps: OfficeDeps,
   { officer, path, isDemo }: { officer: SignedIn; path: string; isDemo: boolean },
 ): Promise<OfficeFrame> {
-  const { kabkota, peran } = act.actor
+  const { kabkota } = act.actor
   const kinds = kindsOf(deps.acts)
   const turns = findTurns(
     act,
@@ -28,9 +38,7 @@ export async function readFrame(
     { title: say('menunggu_anda'), links: waitingLinks(turns, waiting) },
     {
       title: say('pekerjaan_lain'),
-      links: deps.sections
-        .filter((section) => section.peran.includes(peran))
-        .map((section) => ({ href: section.path, text: section.nama })),
+      links: sectionsOf(act, deps).map((section) => ({ href: section.path, text: section.nama })),
     },
     { title: say('kantor'), links: nounLinks(act, deps, await findWaitingUsul(act)) },
   ]
@@ -55,13 +63,15 @@ function waitingLinks(turns: readonly Turn[], waiting: readonly Waiting[]): Menu
  * Menu links to nouns with something to show: existing data, or a form to start. Each has the number of acts that
  * wait for this officer as the second one.
  */
-function nounLinks({ actor }: Act, deps: OfficeDeps, usulList: readonly Usul[]): MenuLink[] {
-  const own = officeActsOf(deps.acts).filter((act) => hasPart(act, actor.peran))
+function nounLinks(asking: Act, deps: OfficeDeps, usulList: readonly Usul[]): MenuLink[] {
+  const own = officeActsOf(deps.acts).filter((act) => isOffered(act, asking))
   const shown = own.filter(
     (act) => !hasOwnPage(act.noun, deps) && (act.noun in deps.nouns || isTypable(act, deps)),
   )
   return [...new Set(shown.map(({ noun }) => noun))].map((noun) => {
-    const waiting = usulList.filter((one) => own.some((act) => act.noun === noun && mayTake(actor, act, one)))
+    // the home page lists what stands in for an absent party (waiting-records.ts)
+    const plain = own.filter((act) => act.noun === noun && !isStandIn(act, asking.luar))
+    const waiting = usulList.filter((one) => plain.some((act) => mayTake(asking, act, one)))
     const link = { href: `/petugas/${noun}`, text: say(`noun.${noun}`) }
     return waiting.length > 0 ? { ...link, jumlah: waiting.length } : link
   })

@@ -20,12 +20,14 @@ interface HomePageProps {
   first: string | undefined
   /** Pages other than queues, with the number of waiting items. */
   sections: readonly CountedSection[]
+  /** Records that wait for this officer's confirmation and stand in no queue. */
+  records: readonly MenuLink[]
   now: Date
 }
 
 /** The start page: the work that waits for an officer. */
-export function HomePage({ frame, work, first, sections, now }: HomePageProps) {
-  const usulLinks = findUsulLinks(frame, work)
+export function HomePage({ frame, work, first, sections, records, now }: HomePageProps) {
+  const usulLinks = [...records, ...findUsulLinks(frame, work)]
   const [waiting = [], others = []] = [true, false].map((isWaiting) =>
     sections.filter(({ jumlah }) => Boolean(jumlah) === isWaiting),
   )

@@ -15,6 +15,7 @@ import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
 import { addMultipart } from './multipart.ts'
 import type { OfficeDeps } from './office.ts'
+import { addDokumenRoutes } from './dokumen-routes.ts'
 import { addFotoRoutes } from './foto-routes.ts'
 import { addPenerimaRoutes } from './penerima-routes.ts'
 import { addProgramPages } from './program/program-routes.tsx'
@@ -39,6 +40,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addVisitsPage(scope, deps)
       addAgreementPage(scope, deps)
       addFotoRoutes(scope, deps)
+      addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
       addActPages(scope, deps)
       addPenerimaRoutes(scope, deps)

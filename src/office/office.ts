@@ -2,12 +2,12 @@ import { type TSchema, Type } from 'typebox'
 import type { Act, ActDeps } from '../audit/act.ts'
 import type { Actor } from '../db/transaction.ts'
 import { Problem } from '../lib/problem.ts'
-import type { AnyAct, CaseAct, OfficeAct } from '../perkara/act.ts'
+import { type AnyAct, type CaseAct, findAbsence, type OfficeAct, takersOf } from '../perkara/act.ts'
 import { Uuid } from '../perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from '../perkara/look.ts'
 import type { RegistryDoor } from '../padan/registry-door.ts'
 import type { Usul } from '../perkara/usul-store.ts'
-import type { Kind, Step } from '../perkara/steps.ts'
+import { isOn, type Kind, PIHAK_OF, RECORDERS, type Step } from '../perkara/steps.ts'
 import type { OfficeSection } from '../petugas/home.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
@@ -55,31 +55,67 @@ function isOfficeAct(act: AnyAct): act is OfficeAct {
   return 'oleh' in act
 }
 
-/** Does this role take part in an act, as the first or the second officer? */
+/** Does this role take part in an act, as the first or the second officer, on any installation? */
 export function hasPart(act: AnyAct, peran: string): boolean {
-  if (isOfficeAct(act)) return act.oleh.some((one) => one === peran) || act.kedua === peran
-  if (!isCaseAct(act)) return false
-  return act.kind.steps.some(
-    (step) => isStepOf(act, step) && (step.peran === peran || step.peran_kedua === peran),
+  return rolesOf(act).includes(peran)
+}
+
+/** Does this officer take part in it, given who is on this installation? */
+export function isOffered(declared: AnyAct, { actor, luar }: Pick<Act, 'actor' | 'luar'>): boolean {
+  return !isOutside(actor.peran, luar) && rolesOf(declared, luar).includes(actor.peran)
+}
+
+function isOutside(peran: string, luar: Act['luar']): boolean {
+  return luar.some((pihak) => pihak === PIHAK_OF[peran])
+}
+
+/** The roles that take part in an act: without these parties, or on any installation. */
+export function rolesOf(act: AnyAct, luar?: Act['luar']): string[] {
+  if (isOfficeAct(act)) {
+    if (luar && findAbsence(act, luar)) return []
+    const takers = luar ? [takersOf(act, luar)] : [act, act.instead ?? act]
+    return takers.flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
+  }
+  if (!isCaseAct(act)) return []
+  return act.kind.steps
+    .filter((step) => isStepOf(act, step) && (!luar || isOn(step, luar)))
+    .flatMap((step) => [
+      ...(step.peran === 'luar' && !act.through ? RECORDERS : [step.peran]),
+      step.peran_kedua,
+    ])
+    .filter(Boolean)
+}
+
+/** Does the office take this act here only because a party is not on the installation? */
+export function isStandIn({ pihak, instead }: OfficeAct, luar: Act['luar']): boolean {
+  return luar.some((one) => one === (pihak ?? instead?.tanpa))
+}
+
+/** The pages of this officer's role that have a use on this installation. */
+export function sectionsOf(
+  { actor, luar }: Act,
+  { sections }: Pick<OfficeDeps, 'sections'>,
+): OfficeSection[] {
+  if (isOutside(actor.peran, luar)) return []
+  return sections.filter(
+    ({ peran, tanpa, dengan }) =>
+      peran.includes(actor.peran) && (!tanpa || luar.includes(tanpa)) && !(dengan && luar.includes(dengan)),
   )
 }
 
 /** May this role only read the page of a noun? Then a section leads there. */
-export function isReader(
-  noun: string,
-  { sections, acts }: Pick<OfficeDeps, 'sections' | 'acts'>,
-  peran: string,
-): boolean {
-  const own = sections.filter(({ path }) => path.split('#')[0] === `/petugas/${noun}`)
-  const isActor = officeActsOf(acts).some((act) => act.noun === noun && hasPart(act, peran))
-  return !isActor && own.some((section) => section.peran.includes(peran))
+export function isReader(noun: string, deps: Pick<OfficeDeps, 'sections' | 'acts'>, act: Act): boolean {
+  const isActor = officeActsOf(deps.acts).some((one) => one.noun === noun && isOffered(one, act))
+  return !isActor && sectionsOf(act, deps).some(({ path }) => path.split('#')[0] === `/petugas/${noun}`)
 }
 
 const { pattern: UUID }: { pattern?: string; type: string } = Uuid
 
 /** Throws sesi.peran_salah unless the officer's role takes part in the act, whatever they send. */
-export function requirePart({ actor }: Act, declared: AnyAct): void {
-  if (!hasPart(declared, actor.peran)) throw new Problem('sesi.peran_salah')
+export function requirePart({ actor, luar }: Act, declared: AnyAct): void {
+  if (rolesOf(declared, luar).includes(actor.peran)) return
+  const absence = isOfficeAct(declared) && hasPart(declared, actor.peran) && findAbsence(declared, luar)
+  throw new Problem(absence || 'sesi.peran_salah')
 }
 
 /**
@@ -109,20 +145,21 @@ export function isDerived(noun: string, { sections }: Pick<OfficeDeps, 'sections
 
 /** May this officer be the second of two, and confirm what another one proposed? */
 export function mayTake(
-  { petugas_id, peran }: Pick<Actor, 'petugas_id' | 'peran'>,
-  { tindakan, oleh }: OfficeAct,
+  { actor: { petugas_id, peran }, luar }: Pick<Act, 'actor' | 'luar'>,
+  declared: OfficeAct,
   usul: Pick<Usul, 'tindakan' | 'petugas_id'>,
 ): boolean {
   const isOwn = usul.petugas_id === petugas_id
-  return usul.tindakan === tindakan && !isOwn && oleh.some((one) => one === peran)
+  if (usul.tindakan !== declared.tindakan || isOwn || findAbsence(declared, luar)) return false
+  return takersOf(declared, luar).oleh.some((one) => one === peran)
 }
 
-export function isStepOf({ tindakan }: CaseAct, step: Step): boolean {
+function isStepOf({ tindakan }: CaseAct, step: Step): boolean {
   return step.tindakan === tindakan
 }
 
 /** Roles that are not officers: citizens have their own pages, and the system needs none. */
-const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem', 'luar']
+const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem']
 
 function isHuman({ kind, tindakan, through }: CaseAct): boolean {
   return !through && kind.steps.some((step) => step.tindakan === tindakan && !OTHERS.includes(step.peran))

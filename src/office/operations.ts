@@ -4,14 +4,17 @@ import { problemBody } from '../http/problem-page.tsx'
 import { Problem, PROBLEMS } from '../lib/problem.ts'
 import type { AnyAct, CaseAct, Sent } from '../perkara/act.ts'
 import { Uuid } from '../perkara/fields.ts'
+import { DOKUMEN } from '../perkara/pencatatan.ts'
 import { outcomeFields, strict } from '../perkara/read-input.ts'
+import { takeOne } from '../perkara/record-step.ts'
+import { recordedSteps } from '../perkara/steps.ts'
 import type { Verdict } from '../perkara/take.ts'
 import { readCase } from './case-store.ts'
 import {
   hasPart,
-  isStepOf,
   type KindOfCase,
   requirePart,
+  rolesOf,
   kindsOf,
   type OfficeDeps,
   officeActsOf,
@@ -99,7 +102,12 @@ function listOperation(of: KindOfCase): Operation {
 }
 
 function readOperation(deps: OfficeDeps): Operation {
-  const step = { tindakan: Type.String(), ke: Type.String(), paraf: Type.Boolean() }
+  const step = {
+    tindakan: Type.String(),
+    ke: Type.String(),
+    paraf: Type.Boolean(),
+    pencatatan: Type.Optional(Type.Literal(true)),
+  }
   return {
     ...{ method: 'GET', path: CASE, tag: 'perkara', summary: say('api.kasus') },
     answer: Type.Object({
@@ -107,16 +115,29 @@ function readOperation(deps: OfficeDeps): Operation {
       ...{ periode: Type.String(), kode_desa: Type.String(), tenggat: TimeOrNull },
       ...{ judul: Type.String(), bagian: Type.Array(Section) },
       langkah: Type.Array(Type.Object({ ...step, masalah: Type.Optional(ProblemBody) })),
+      disiapkan: Type.Optional(
+        Type.Object({ peristiwa_id: Uuid, tindakan: Type.String(), isi: Type.Object({}) }),
+      ),
     }),
     async run(act, { params }) {
-      const { perkara, options, title: judul, look } = await readCase(act, deps, params['perkara_id'] ?? '')
+      const {
+        perkara,
+        options,
+        title: judul,
+        look,
+        prepared,
+      } = await readCase(act, deps, params['perkara_id'] ?? '')
       const { perkara_id, jenis, status, urutan, periode, kode_desa, tenggat } = perkara
-      const langkah = options.map(({ step: { tindakan, ke }, isParaf: paraf, problem }) => ({
+      const langkah = options.map(({ step: { tindakan, ke }, isParaf: paraf, isPreparing, problem }) => ({
         ...{ tindakan, ke, paraf },
+        ...(isPreparing && { pencatatan: true }),
         ...(problem && { masalah: problemBody(problem) }),
       }))
       const stand = { perkara_id, jenis, status, urutan, periode, kode_desa, tenggat }
-      return { ...stand, judul, bagian: look.sections, langkah }
+      const disiapkan = prepared?.isWaiting
+        ? { peristiwa_id: prepared.usul_id, tindakan: prepared.tindakan, isi: prepared.input }
+        : undefined
+      return { ...stand, judul, bagian: look.sections, langkah, disiapkan }
     },
   }
 }
@@ -127,13 +148,15 @@ function oneOperation(declared: CaseAct): Operation {
   const ids = { peristiwa_id: Uuid, urutan: Type.Optional(Type.Integer()) }
   return {
     ...{ method: 'POST', path: `${CASE}/${tindakan}`, tag: kind.jenis, summary: say(tindakan) },
-    roles: rolesOf(declared),
-    body: anyOf(outcomesOf(declared).map((own) => strict({ ...ids, ...fields, ...own }))),
+    roles: [...new Set(rolesOf(declared))],
+    body: anyOf([
+      ...outcomesOf(declared).map((own) => strict({ ...ids, ...fields, ...own })),
+      ...recordBodies(declared, ids),
+    ]),
     answer: verdictOf(declared),
     async run(act, { params, body }) {
       requirePart(act, declared)
-      const perkara = [{ ...readObject(body), ...params }]
-      const [verdict] = await declared.call(act, { perkara })
+      const [verdict] = await takeOne(act, declared, { ...readObject(body), ...params })
       if (verdict?.masalah) throw verdict.masalah
       return verdict && tellVerdict(verdict)
     },
@@ -146,7 +169,7 @@ function manyOperation(declared: CaseAct): Operation {
   const one = anyOf(bulk.map((ke) => strict({ perkara_id: Uuid, ...outcomeFields(declared, ke) })))
   return {
     ...{ method: 'POST', path: `/api/v1/${kind.jenis}/${tindakan}`, tag: kind.jenis },
-    ...{ summary: say('api.sekaligus', { tindakan: say(tindakan) }), roles: rolesOf(declared) },
+    ...{ summary: say('api.sekaligus', { tindakan: say(tindakan) }), roles: [...new Set(rolesOf(declared))] },
     body: strict({ peristiwa_id: Uuid, ...fields, perkara: Type.Array(one, { maxItems: MOST_CASES }) }),
     answer: Type.Array(verdictOf(declared)),
     async run(act, { body }) {
@@ -166,10 +189,10 @@ function manyOperation(declared: CaseAct): Operation {
 const MOST_CASES = 1000
 
 function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Operation {
-  const { noun, tindakan, fields, oleh, kedua } = declared
+  const { noun, tindakan, fields } = declared
   return {
     ...{ method: 'POST', path: `/api/v1/${noun}/${tindakan}`, tag: noun, summary: say(tindakan) },
-    roles: [...(kedua ? [kedua] : []), ...oleh],
+    roles: [...new Set(rolesOf(declared))],
     body: strict({ peristiwa_id: Uuid, ...fields }),
     answer: verdictOf(declared),
     async run(act, { body }) {
@@ -204,9 +227,13 @@ function anyOf(schemas: TSchema[]): TSchema {
   return more.length === 0 ? first : Type.Union(schemas)
 }
 
-function rolesOf(declared: CaseAct): string[] {
-  const steps = declared.kind.steps.filter((step) => isStepOf(declared, step))
-  return [...new Set(steps.flatMap(({ peran, peran_kedua }) => [peran, peran_kedua]))].filter(Boolean)
+/** For the steps of an outside party: what the verifikator sends, and what the head sends to confirm it. */
+function recordBodies(declared: CaseAct, ids: TProperties): TSchema[] {
+  const outcomes = [...new Set(recordedSteps(declared).map(({ ke }) => ke))]
+  const prepared = outcomes.map((ke) =>
+    strict({ ...ids, ...declared.fields, ...outcomeFields(declared, ke), ...DOKUMEN }),
+  )
+  return outcomes.length === 0 ? [] : [...prepared, strict({ peristiwa_id: Uuid })]
 }
 
 function verdictOf({ hands = Type.Null() }: AnyAct): TSchema {

@@ -15,7 +15,7 @@ import { renderPage } from '../web/page.tsx'
 import { atOf } from './form-page.tsx'
 import { readFrame } from './frame-store.ts'
 import { HomePage, type WaitingWork } from './home-page.tsx'
-import { hasPart, isTypable, type KindOfCase, kindsOf, type OfficeDeps } from './office.ts'
+import { isOffered, isTypable, type KindOfCase, kindsOf, type OfficeDeps, sectionsOf } from './office.ts'
 import { hrefOf } from './queue-address.ts'
 import { ORDER_NAMES, readSorted } from './queue-order.ts'
 import { QueuePage } from './queue-page.tsx'
@@ -30,6 +30,7 @@ import {
   type Turn,
   type Waiting,
 } from './queue-store.ts'
+import { findWaitingRecords } from './waiting-records.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
 export const QUEUE_QUERY = Type.Object({
@@ -54,9 +55,13 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
         const frame = await readFrame(act, deps, atOf(request))
         const waiting = frame.waiting.filter((one) => one.jenis === jenis)
         const { rows, last, marks } = await findPage(act, of, query, waiting)
-        const own = of.acts.filter((one) => hasPart(one, act.actor.peran))
+        const own = of.acts.filter((one) => isOffered(one, act))
         const bulk = own.filter((one) => one.bulk && hasWaiting(act, one, waiting))
-        const choosable = new Set(findTurns(act, bulk).map(({ status }) => status))
+        const choosable = new Set(
+          findTurns(act, bulk)
+            .filter(isDirect)
+            .map(({ status }) => status),
+        )
         const begin = own.filter((one) => one.begin && isTypable(one, deps))
         const villageOf = (kode: string) => deps.wilayah.path(kode).slice(-2).toReversed()
         const ids = rows.map((row) => row.perkara_id)
@@ -75,8 +80,17 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
 }
 
 function hasWaiting(act: Act, declared: KindOfCase['acts'][number], waiting: readonly Waiting[]): boolean {
-  const statuses = new Set(findTurns(act, [declared]).map(({ status }) => status))
+  const statuses = new Set(
+    findTurns(act, [declared])
+      .filter(isDirect)
+      .map(({ status }) => status),
+  )
   return waiting.some(({ status }) => statuses.has(status))
+}
+
+/** Records of an outside party's steps are made one case at a time. */
+function isDirect({ steps }: Turn): boolean {
+  return steps.some(({ peran }) => peran !== 'luar')
 }
 
 /** The cases of a page, and for officers who decide how many people have which mark, from one reading of the queue. */
@@ -123,7 +137,7 @@ function turnsOf(
   waiting: readonly Waiting[] | undefined,
 ): readonly Turn[] {
   const { peran, kabkota } = act.actor
-  if (!acts.some((one) => hasPart(one, peran))) throw new Problem('sesi.peran_salah')
+  if (!acts.some((one) => isOffered(one, act))) throw new Problem('sesi.peran_salah')
   const isAll = bagian === 'semua'
   if (isAll && kabkota === '*' && wilayah === '') throw new Problem('masukan.tidak_sah', { isian: 'wilayah' })
   // a hospital sees its own patients only, on their own page
@@ -161,9 +175,10 @@ function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
         const acts = actsOf(turns, one)
         return first ? [{ ...one, acts, href: hrefOfWork(act, deps, one, acts), tenggat: first.tenggat }] : []
       })
-      const sections = await countSections(act, deps.sections)
+      const sections = await countSections(act, sectionsOf(act, deps))
+      const records = await findWaitingRecords(act, deps)
       const first = (firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id
-      return renderPage(<HomePage {...{ frame, work, first, sections, now: act.now }} />)
+      return renderPage(<HomePage {...{ frame, work, first, sections, now: act.now }} records={records} />)
     })
     return sendAnswer(reply, htmlAnswer(html))
   })

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { PLAN_ONCE } from '../db/plan-once.ts'
 import type { CaseAct } from '../perkara/act.ts'
+import { hasWaitingSql } from '../perkara/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../perkara/steps.ts'
 
 /** Cases per page. */
@@ -53,6 +54,8 @@ export function findTurns(act: Act, acts: readonly CaseAct[]): Turn[] {
     const steps = stepsOn(kind, act.luar).filter(({ tindakan, dari, peran: second, peran_kedua: first }) => {
       const isAside = asideOf.get(tindakan)
       if (isAside === undefined || dari === 'belum_ada') return false
+      if (second === 'luar' && first !== peran)
+        return peran === 'kepala_opd' || (peran === 'verifikator' && !isAside)
       return isAside ? first !== '' && first !== peran && second === peran : [second, first].includes(peran)
     })
     return [...Map.groupBy(steps, (step) => step.dari)].map(([status, all]) => ({ kind, status, steps: all }))
@@ -212,6 +215,7 @@ function isTurn({ actor }: Act, steps: readonly Step[]): RawBuilder<unknown> {
   const [step] = steps
   if (!step) return sql`false`
   const { petugas_id, peran, tugas } = actor
+  if (step.peran === 'luar' && step.peran_kedua !== peran) return isRecordTurn(actor, step, steps)
   const initials = step.peran !== peran
   const classes = step.peran === step.peran_kedua ? [step.kelas, step.kelas_kedua] : []
   const kelas = classes.length > 0 ? classes : [initials ? step.kelas_kedua : step.kelas]
@@ -228,6 +232,17 @@ function isTurn({ actor }: Act, steps: readonly Step[]): RawBuilder<unknown> {
         ]
       : []),
     ...(step.peran_kedua === '' ? [] : [hasParaf(step, initials, own)]),
+  ]
+  return sql`(${sql.join(conditions, sql` and `)})`
+}
+
+/** The step of an outside party waits for a verifikator until its record is prepared, and then for another human who is a head. */
+function isRecordTurn(actor: Act['actor'], step: Step, steps: readonly Step[]): RawBuilder<unknown> {
+  const prepared = sql`u.tindakan = ${sql.lit(step.tindakan)} and u.petugas_id <> ${actor.petugas_id}::uuid`
+  const conditions = [
+    sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
+    actor.peran === 'kepala_opd' ? hasWaitingSql(prepared) : sql`not ${hasWaitingSql()}`,
+    ...villagesOf(actor.tugas),
   ]
   return sql`(${sql.join(conditions, sql` and `)})`
 }

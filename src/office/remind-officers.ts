@@ -4,7 +4,7 @@ import type { Actor } from '../db/transaction.ts'
 import { addDays } from '../lib/date.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import type { CaseAct } from '../perkara/act.ts'
-import type { Kind } from '../perkara/steps.ts'
+import { type Kind, stepsOn } from '../perkara/steps.ts'
 import { formatTanggal } from '../periode/calendar.ts'
 import { closeOf, type Place, type WindowedKegiatan } from '../periode/periode.ts'
 import { findPlace } from '../periode/periode-store.ts'
@@ -57,8 +57,9 @@ function lastDayOf(kegiatan: WindowedKegiatan, now: Date, place: Place): string 
 }
 
 /** The window in which a regency's list of these cases is made: what is not ready by then waits for the next month. */
-function windowOf({ steps }: Kind): string | undefined {
-  return steps.find(({ tindakan, peran }) => tindakan === 'freezeBatch' && peran !== 'sistem')?.jendela
+function windowOf(kind: Kind, { luar }: Act): string | undefined {
+  return stepsOn(kind, luar).find(({ tindakan, peran }) => tindakan === 'freezeBatch' && peran !== 'sistem')
+    ?.jendela
 }
 
 async function remind(
@@ -67,7 +68,7 @@ async function remind(
   { kegiatan, hari }: { kegiatan: WindowedKegiatan; hari: string },
   acts: readonly CaseAct[],
 ): Promise<void> {
-  const turns = findTurns(act, acts).filter(({ kind }) => windowOf(kind) === kegiatan)
+  const turns = findTurns(act, acts).filter(({ kind }) => windowOf(kind, act) === kegiatan)
   const waiting = await countWaiting(act, turns)
   const jumlah = waiting.reduce((sum, one) => sum + one.jumlah, 0)
   if (jumlah === 0) return

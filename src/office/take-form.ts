@@ -3,7 +3,10 @@ import { type Act, getFileStore } from '../audit/act.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import type { AnyAct, CaseAct } from '../perkara/act.ts'
+import { DOKUMEN } from '../perkara/pencatatan.ts'
 import { readForm } from '../perkara/read-input.ts'
+import { takeOne } from '../perkara/record-step.ts'
+import { recordedSteps } from '../perkara/steps.ts'
 import type { Verdict } from '../perkara/take.ts'
 import type { FormState } from './fields.tsx'
 
@@ -25,8 +28,13 @@ export function takeChosen(
   const declared = acts.find((one) => one.tindakan === tindakan)
   if (!declared)
     throw new Problem('masukan.tidak_sah', {}, undefined, { [`${perkara_id}.langkah`]: 'galat.langkah' })
-  const typed = readCase({ ...declared.fields, ...declared.ke[ke] }, body, perkara_id)
-  return declared.call(act, { perkara: [{ ...typed, ke, peristiwa_id: idOf(body) }] })
+  const isRecorded = recordedSteps(declared).some((step) => step.ke === ke)
+  const typed = readCase(
+    { ...declared.fields, ...declared.ke[ke], ...(isRecorded && DOKUMEN) },
+    body,
+    perkara_id,
+  )
+  return takeOne(act, declared, { ...typed, ke, peristiwa_id: idOf(body) })
 }
 
 /** Takes one act on every selected case; fields that are asked once apply to all of them. */

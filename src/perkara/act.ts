@@ -1,5 +1,6 @@
 import type { Static, TObject, TProperties, TSchema } from 'typebox'
 import type { Act } from '../audit/act.ts'
+import type { Pihak } from '../db/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import { Problem, type ProblemCode } from '../lib/problem.ts'
 import type { JsonObject } from '../lib/jcs.ts'
@@ -7,7 +8,7 @@ import { inSpan } from '../lib/span.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
 import type { Section } from './look.ts'
-import { endUsul, findUsul, proposeAct } from './usul-store.ts'
+import { endUsul, findUsul, proposeAct, type Usul } from './usul-store.ts'
 import { readOffice } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
@@ -139,15 +140,39 @@ export function defineAct<
 }
 
 /** An act that is not about a case, as pages and the API see it. */
-export interface OfficeAct extends AnyAct {
+export interface OfficeAct extends AnyAct, Takers, Parties {
+  /** Started from a link beside the thing that it is about, so the page has no button for it. */
+  readonly isFromRow?: true
+}
+
+interface Takers {
   readonly oleh: readonly [Peran, ...Peran[]]
   /**
    * For acts that need two officers: the role of the first one, who proposes it. The second has a role in `oleh` and
    * must be another person.
    */
   readonly kedua?: Peran
-  /** Started from a link beside the thing that it is about, so the page has no button for it. */
-  readonly isFromRow?: true
+}
+
+/** How an office act depends on who is on the installation. */
+interface Parties {
+  /** It stands in for this party, and exists only while the party is not on the installation. */
+  readonly pihak?: Pihak
+  /** It exists only while this party is on the installation. */
+  readonly dengan?: Pihak
+  /** Who takes it while the party `tanpa` is not on the installation. */
+  readonly instead?: Takers & { readonly tanpa: Pihak }
+}
+
+/** Who takes an office act on an installation that does without these parties. */
+export function takersOf(declared: Takers & Parties, luar: readonly Pihak[]): Takers {
+  return declared.instead && luar.includes(declared.instead.tanpa) ? declared.instead : declared
+}
+
+/** Why an office act does not exist on such an installation, or null. */
+export function findAbsence({ pihak, dengan }: Parties, luar: readonly Pihak[]): ProblemCode | null {
+  if (pihak && !luar.includes(pihak)) return 'perkara.pihak_hadir'
+  return dengan && luar.includes(dengan) ? 'perkara.pihak_luar' : null
 }
 
 /** The first of two officers, as recorded in the second one's act. */
@@ -161,7 +186,7 @@ export interface Proposer {
 export function defineOfficeAct<F extends TProperties, R extends TSchema = TSchema>(
   noun: string,
   tindakan: string,
-  spec: {
+  spec: Parties & {
     oleh: readonly [Peran, ...Peran[]]
     kedua?: Peran
     isFromRow?: true
@@ -184,13 +209,15 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   }
   const call: AnyAct['call'] = async (act, sent) => {
     const { peran } = act.actor
-    const mayTake = spec.oleh.some((one) => one === peran)
-    if (!mayTake && spec.kedua !== peran) throw new Problem('perkara.peran_lain', { peran: spec.oleh[0] })
-    const found = spec.kedua ? await findUsul(act, sent.peristiwa_id ?? '') : null
-    const proposed = found?.tindakan === tindakan ? found : null
+    const { oleh, kedua } = takersOf(spec, act.luar)
+    const mayTake = oleh.some((one) => one === peran)
+    if (!mayTake && kedua !== peran) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
+    const absence = findAbsence(spec, act.luar)
+    if (absence) throw new Problem(absence)
+    const proposed = kedua ? await findProposed(act, tindakan, sent) : null
     if (proposed?.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
-    if (spec.kedua && !proposed) {
-      if (spec.kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: spec.kedua })
+    if (kedua && !proposed) {
+      if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
       const input = readOffice(spec.fields, sent)
       await spec.check?.(act, input)
       await requireSigned(act, input)
@@ -198,10 +225,10 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
       return [{ perkara_id: '', status: 'diusulkan' }]
     }
     if (proposed?.petugas_id === act.actor.petugas_id) {
-      if (spec.kedua === peran) return [{ perkara_id: '', status: 'diusulkan' }]
+      if (kedua === peran) return [{ perkara_id: '', status: 'diusulkan' }]
       throw new Problem('perkara.orang_sama')
     }
-    if (!mayTake) throw new Problem('perkara.peran_lain', { peran: spec.oleh[0] })
+    if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
     const input = readOffice(spec.fields, proposed?.isi ?? sent)
     await requireSigned(act, input)
     const hasil = await spec.run(act, input, proposed)
@@ -211,10 +238,18 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   const traced: AnyAct['call'] = (act, sent) => inSpan(`${noun}/${tindakan}`, () => call(act, sent))
   const { preview, ...more } = spec
   const shown = preview && {
-    preview: (act: Act, sent: Sent) => preview(act, readOffice(spec.fields, sent)),
+    preview: async (act: Act, sent: Sent) =>
+      preview(act, readOffice(spec.fields, (await findProposed(act, tindakan, sent))?.isi ?? sent)),
   }
   return { ...more, ...shown, noun, tindakan, ke: {}, call: traced }
 }
+
+/** What the first of two officers sent under this id. */
+async function findProposed(act: Act, tindakan: string, { peristiwa_id = '' }: Sent): Promise<Usul | null> {
+  const found = await findUsul(act, peristiwa_id)
+  return found?.tindakan === tindakan && found.perkara_id === null ? found : null
+}
+
 export type OfficeInput<F> = { peristiwa_id: string } & Fields<F>
 
 /** One declaration for each act of the kind's step table, stored under the act's name. */

@@ -1,8 +1,9 @@
 import type { Act } from '../audit/act.ts'
+import type { Pihak } from '../db/pihak.ts'
 import { Problem, type ProblemCode } from '../lib/problem.ts'
 import type { CaseAct } from './act.ts'
 import type { Perkara } from './perkara-store.ts'
-import { isOn, type Step } from './steps.ts'
+import { isOn, RECORDERS, type Step } from './steps.ts'
 
 /** A possible next step for a case, and why this officer can't take it now. */
 export interface Option {
@@ -12,6 +13,8 @@ export interface Option {
   langkah: string
   /** This officer only initials the step; another one completes it. */
   isParaf: boolean
+  /** It is the step of an outside party: this officer prepares its record, and a head confirms it. */
+  isPreparing: boolean
   problem: Problem | null
 }
 
@@ -28,7 +31,10 @@ export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]
     // Several rows may lead to the same outcome for other roles or windows. Use the one that this officer can take.
     return [...Map.groupBy(steps, (step) => step.ke).values()].flatMap((rows) => {
       const { peran } = takerOf(act, rows)
-      const own = rows.filter((step) => step.peran === peran || step.peran_kedua === peran)
+      const own = [
+        ...rows.filter((step) => step.peran === peran || step.peran_kedua === peran),
+        ...rows.filter((step) => isRecordedBy(act, declared, step)),
+      ]
       const options = (own.length > 0 ? own : rows.slice(0, 1)).map((step) =>
         optionOf(act, perkara, declared, step),
       )
@@ -48,8 +54,27 @@ export function takerOf(
 
 function optionOf(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Option {
   const isParaf = isInitials(act, perkara, step)
-  const problem = findProblem(act, perkara, declared, step, isParaf)
-  return { act: declared, step, langkah: `${step.tindakan}.${step.ke}`, isParaf, problem }
+  const isRecord = !isParaf && isRecordedBy(act, declared, step)
+  const problem = isRecord
+    ? findRecordProblem(act, perkara, declared, step)
+    : findProblem(act, perkara, declared, step, isParaf)
+  const isPreparing = isRecord && act.actor.peran === 'verifikator'
+  return { act: declared, step, langkah: `${step.tindakan}.${step.ke}`, isParaf, isPreparing, problem }
+}
+
+/** Whether this officer is one of the two who record this step for one case, and has not confirmed a record yet. */
+function isRecordedBy({ actor, pencatatan }: Act, { through }: CaseAct, step: Step): boolean {
+  return step.peran === 'luar' && !through && !pencatatan && RECORDERS.includes(actor.peran)
+}
+
+/** A record is judged as the party's own step would be. Classes don't count, because recording judges nothing. */
+function findRecordProblem(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Problem | null {
+  const { tindakan } = step
+  if (tugasFor(act, perkara, step) === undefined) return new Problem('perkara.wilayah_lain', { tindakan })
+  const pencatatan = { pencatatan_id: '', pihak: step.kelas as Pihak }
+  const problem = findProblem({ ...act, pencatatan }, perkara, declared, step, false)
+  if (problem || act.actor.peran === 'verifikator') return problem
+  return new Problem('perkara.belum_disiapkan', { tindakan })
 }
 
 /**

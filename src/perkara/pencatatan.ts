@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { type Static, type TObject, type TProperties, type TSchema, Type } from 'typebox'
-import { type Act, requireTugas } from '../audit/act.ts'
+import { type Act, getFileStore, requireTugas } from '../audit/act.ts'
 import { recordAudit } from '../audit/audit-store.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import type { Pihak } from '../db/pihak.ts'
@@ -43,6 +43,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
 ) {
   const check = async (act: Act, input: RecordedInput<F>) => {
     checkDokumen(act, spec.pihak, input)
+    await checkBerkas(act, input)
     await spec.check?.(act, input)
   }
   const { tanda, preview, ...plain } = spec
@@ -69,7 +70,14 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
 /** Refuses a record for a party that acts here itself, and a document of a day that has not come. */
 export function checkDokumen(act: Act, pihak: Pihak, { tanggal_dokumen }: Dokumen): void {
   if (!act.luar.includes(pihak)) throw new Problem('perkara.pihak_hadir')
-  if (tanggal_dokumen > dateOf(act.now)) throw new Problem('perkara.dokumen_mendatang')
+  if (tanggal_dokumen > dateOf(act.now))
+    throw new Problem('perkara.dokumen_mendatang', {}, undefined, { tanggal_dokumen: 'galat.belum_tiba' })
+}
+
+/** Refuses the name of a file that was never uploaded: the record would promise a document that nobody can open. */
+export async function checkBerkas(act: Act, { berkas_dokumen }: Dokumen): Promise<void> {
+  if (berkas_dokumen !== undefined && !(await getFileStore(act).get(berkas_dokumen)))
+    throw new Problem('masukan.tidak_sah', {}, undefined, { berkas_dokumen: 'galat.belum_diunggah' })
 }
 
 export type RecordingAct = Act & Required<Pick<Act, 'pencatatan'>>
@@ -77,7 +85,7 @@ export type RecordingAct = Act & Required<Pick<Act, 'pencatatan'>>
 /** Stores the record as the confirming head, once for each id. Returns the act that may take the party's steps. */
 export async function confirmPencatatan(
   act: Act,
-  { pencatatan_id, pihak, ...dokumen }: Dokumen & { pencatatan_id: string; pihak: Pihak },
+  { pencatatan_id, pihak, untuk = '', ...dokumen }: Dokumen & RecordingAct['pencatatan'],
   first: Pick<Proposer, 'petugas_id' | 'tugas'>,
 ): Promise<RecordingAct> {
   const kode_kabkota = first.tugas.slice(0, 4)
@@ -86,6 +94,7 @@ export async function confirmPencatatan(
     ...named,
     pencatatan_id,
     pihak_luar: pihak,
+    untuk,
     berkas: dokumen.berkas_dokumen ?? null,
     petugas_kedua_id: first.petugas_id,
     peran_kedua: 'verifikator',
@@ -98,7 +107,7 @@ export async function confirmPencatatan(
     const isi = { ...named, pencatatan_id }
     await recordAudit(act, { jenis: 'pencatatan.confirm', kode_kabkota, subject_id: null, isi })
   }
-  return withPencatatan(act, { pencatatan_id, pihak })
+  return withPencatatan(act, { pencatatan_id, pihak, untuk })
 }
 
 /** For a job that carries out a confirmed record. The database refuses steps whose record does not exist. */

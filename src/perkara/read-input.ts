@@ -7,6 +7,10 @@ import { Uuid } from './fields.ts'
 export const strict = (properties: TProperties): TObject =>
   Type.Object(properties, { additionalProperties: false })
 
+export function isUuidText(text: unknown): boolean {
+  return Value.Check(Uuid, text)
+}
+
 /** The fields for this outcome. When an act has only one outcome, `ke` is optional. */
 export function outcomeFields({ ke }: AnyAct, outcome: string): TProperties {
   const literal = Type.Literal(outcome)

@@ -148,6 +148,17 @@ export function stepsOn({ steps }: Pick<Kind, 'steps'>, luar: readonly string[])
   return steps.filter((step) => isOn(step, luar))
 }
 
+/** Who records what an outside party did: the first prepares it, the second confirms it. */
+export const RECORDERS: readonly string[] = ['verifikator', 'kepala_opd']
+
+/** The steps of an act that are recorded case by case. Those of whole lists come `through` an office act. */
+export function recordedSteps(declared: { kind: Kind; tindakan: string; through?: string }): Step[] {
+  if (declared.through) return []
+  return declared.kind.steps.filter(
+    ({ tindakan, peran }) => peran === 'luar' && tindakan === declared.tindakan,
+  )
+}
+
 /** The names of all acts in a table. Each act needs a declaration. */
 export type ActName<S extends StepTable> = S[number]['tindakan']
 

@@ -145,6 +145,7 @@ async function judge(act: Act, declared: CaseAct, { perkara, input }: Case): Pro
   if (!option)
     throw new Problem('perkara.langkah_salah', { status: perkara.status, tindakan: declared.tindakan })
   if (option.problem) throw option.problem
+  if (option.isPreparing) throw new Problem('perkara.satu_satu')
   if (!option.isParaf) await declared.check?.(act, { perkara, input })
   return option
 }

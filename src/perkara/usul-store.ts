@@ -12,9 +12,12 @@ export interface Usul extends Proposer {
   waktu: Date
   /** Why it is not done; null: it was, or still waits. */
   sebab_penolakan: string | null
+  /** Set for the record of a step on one case (prepared-store.ts); its `isi` is empty. */
+  perkara_id: string | null
   kode_kabkota: string
 }
-const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, tugas, hari, waktu, sebab_penolakan, kode_kabkota`
+const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, tugas, hari, waktu, sebab_penolakan, perkara_id,
+  kode_kabkota`
 
 /** What the first officer sent for an act that needs two officers, or null. */
 export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> {
@@ -47,7 +50,7 @@ export async function proposeAct(act: Act, { noun, tindakan, input }: NewUsul): 
  */
 export async function endUsul(
   act: Act,
-  { usul_id, kode_kabkota }: Usul,
+  { usul_id, kode_kabkota }: Pick<Usul, 'usul_id' | 'kode_kabkota'>,
   sebab_penolakan: string | null = null,
 ): Promise<boolean> {
   const { numAffectedRows } = await sql`
@@ -60,7 +63,7 @@ export async function endUsul(
 export async function findRefusedUsul(act: Act): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
-    where petugas_id = ${act.actor.petugas_id} and sebab_penolakan is not null
+    where petugas_id = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
       and diambil_pada > jam() - interval '14 days' order by diambil_pada desc, usul_id limit 20`.execute(
     act.tx,
   )
@@ -71,6 +74,8 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
 export async function findWaitingUsul(act: Act): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
-    where diambil_pada is null order by waktu desc, usul_id desc limit 100`.execute(act.tx)
+    where diambil_pada is null and perkara_id is null order by waktu desc, usul_id desc limit 100`.execute(
+    act.tx,
+  )
   return rows.toReversed()
 }

@@ -13,7 +13,7 @@ import type { Case, CaseAct, CaseInput } from './act.ts'
 import { type DueRule, dueOf, isHourly } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
-import { type Kind, tanpaOf } from './steps.ts'
+import { isOn, type Kind, tanpaOf } from './steps.ts'
 
 type Taken = Case<Perkara, CaseInput & { alasan?: string; kata?: string }> & { option: Option }
 
@@ -106,7 +106,11 @@ function tenggatOf(act: Act, { perkara, input, option }: Taken): Date | null {
   const own = ruleOf({ perkara, option })
   if (own === undefined) return null
   const next = option.act.kind.steps.find(
-    ({ dari, jalur, jendela }) => jendela !== '' && dari === option.step.ke && jalur === perkara.jalur,
+    (step) =>
+      step.jendela !== '' &&
+      step.dari === option.step.ke &&
+      step.jalur === perkara.jalur &&
+      isOn(step, act.luar),
   )
   return dueOf(own, act.now, perkara.periode, next?.jendela)
 }
@@ -132,6 +136,7 @@ async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Take
         acuan: input.acuan ?? declared.refer?.(perkara, input),
       },
       pencatatan_id: step.peran === 'luar' ? act.pencatatan?.pencatatan_id : null,
+      untuk: (step.peran === 'luar' && act.pencatatan?.untuk) || '',
       pihak_luar: tanpaOf(step),
       tugas: petugas_id === null ? null : tugasFor(act, perkara, step),
       petugas_kedua_id: step.peran_kedua === '' ? null : findParaf(perkara, step, petugas_id)?.petugas_id,

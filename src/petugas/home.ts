@@ -1,4 +1,5 @@
 import type { Act } from '../audit/act.ts'
+import type { Pihak } from '../db/pihak.ts'
 
 /** A kind of work for officers, with the page where it is done. */
 export interface OfficeSection {
@@ -11,6 +12,10 @@ export interface OfficeSection {
   count: ((act: Act) => Promise<number>) | null
   /** The page itself is derived from the acts of its noun. */
   isDerived?: true
+  /** Only while this party is not on the installation. */
+  tanpa?: Pihak
+  /** Only while it is. */
+  dengan?: Pihak
 }
 
 /** A kind of work with the number of items for one officer. */

@@ -5,14 +5,15 @@ import { ACTS } from '../../src/main/acts.ts'
 import { STEP_TABLES } from '../../src/main/kinds.ts'
 import { officeActsOf } from '../../src/office/office.ts'
 import type { CaseAct } from '../../src/perkara/act.ts'
-import { type Kind, type Step, stepsOn } from '../../src/perkara/steps.ts'
+import { type Kind, type Step, tanpaOf } from '../../src/perkara/steps.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { beginCase, samplesFor } from '../support/first-case.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { readCase } from '../support/cases.ts'
-import { createRegency } from '../support/regency.ts'
+import { createRegency, runWithout } from '../support/regency.ts'
 import { isOfficer, officerFor, walk, wayTo } from '../support/walk.ts'
+import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/without.ts'
 
 // For every act that an officer has in a step table, each of its results is tested through its page and through the
 // API. The list comes from the step tables, so an act without a page or API fails here.
@@ -24,14 +25,22 @@ const ask = clientOf(app)
 
 type Door = 'api' | 'page'
 
-for (const kind of STEP_TABLES) {
-  const steps = stepsOn(kind, []).filter(({ peran }) => isOfficer(peran))
+/** For each kind: the steps of officers where everybody is on the installation, and those that stand in for somebody. */
+const TABLES = STEP_TABLES.flatMap((kind) => {
+  const human = kind.steps.filter(({ peran }) => isOfficer(peran) || peran === 'luar')
+  const byParty = Map.groupBy(human, (step) =>
+    tanpaOf(step) === null ? '' : ` (${step.peran}, ${step.syarat})`,
+  )
+  return [...byParty].map(([mode, steps]) => ({ kind, mode, steps }))
+})
+
+for (const { kind, mode, steps } of TABLES) {
   for (const [tindakan, rows] of Map.groupBy(steps, (step) => step.tindakan)) {
     const declared = ACTS.find(
       (act): act is CaseAct => 'kind' in act && act.kind === kind && act.tindakan === tindakan,
     )
     if (declared?.through) {
-      test(`${kind.jenis} ${tindakan}: for a whole list, through ${declared.through}`, () => {
+      test(`${kind.jenis} ${tindakan}${mode}: for a whole list, through ${declared.through}`, () => {
         const doors = ACTS.map(
           (act) => `${'kind' in act ? (act as CaseAct).kind.jenis : act.noun}/${act.tindakan}`,
         )
@@ -41,7 +50,7 @@ for (const kind of STEP_TABLES) {
     }
     for (const goal of new Map(rows.map((row) => [row.ke, row])).values())
       for (const door of ['api', 'page'] as const)
-        test(`${kind.jenis} ${tindakan} to ${goal.ke}: ${door}`, async () => {
+        test(`${kind.jenis} ${tindakan} to ${goal.ke}${mode}: ${door}`, async () => {
           assert.ok(declared, 'no declaration')
           const first = rows.find((row) => row.ke === goal.ke) ?? goal
           await takeThrough(door, kind, declared, first)
@@ -50,10 +59,13 @@ for (const kind of STEP_TABLES) {
 }
 
 async function takeThrough(door: Door, kind: Kind, declared: CaseAct, goal: Step): Promise<void> {
-  const nama = `${declared.tindakan} ${goal.ke} ${door}`
+  const isStandIn = tanpaOf(goal) !== null
+  const nama = `${declared.tindakan} ${goal.ke} ${door}${isStandIn ? ` ${kind.jenis} ${goal.peran}` : ''}`
+  await runWithout(regency, [])
   const isNew = goal.dari === 'belum_ada'
   const perkara_id = isNew ? uuidFrom('baru', nama) : await beginCase(regency, kind, goal, nama)
-  if (!isNew) {
+  if (isStandIn) await (isNew ? runWithout(regency) : walkWithout(regency, kind, perkara_id, goal))
+  else if (!isNew) {
     const { status } = await readCase(regency, perkara_id)
     await walk(regency, kind, perkara_id, wayTo(kind, status, goal))
   }
@@ -61,7 +73,8 @@ async function takeThrough(door: Door, kind: Kind, declared: CaseAct, goal: Step
   const sent = sampleOf({ ...declared.fields, ...declared.ke[goal.ke] }, samples)
   const send = async (peran: string, kelas: string, input: object) => {
     assert.ok(isOfficer(peran))
-    const who = `${officerFor(kind, peran, kelas)}.${peran}` as const
+    const free = isStandIn ? await findFree(regency, perkara_id, peran, kelas) : null
+    const who = `${free ?? officerFor(kind, peran, kelas)}.${peran}` as const
     if (door === 'api') {
       const peristiwa_id = uuidFrom(nama, peran)
       const url = `/api/v1/perkara/${perkara_id}/${declared.tindakan}`
@@ -79,9 +92,28 @@ async function takeThrough(door: Door, kind: Kind, declared: CaseAct, goal: Step
   }
   // the first officer (paraf) sends no fields: the second one sends what the act asks for
   if (goal.peran_kedua !== '') await send(goal.peran_kedua, goal.kelas_kedua, {})
-  await send(goal.peran, goal.kelas, sent)
+  if (goal.peran === 'luar') {
+    await send('verifikator', '', { ...sent, ...DOKUMEN_SAMPLE })
+    await confirm(door, declared, perkara_id)
+  } else await send(goal.peran, goal.kelas, sent)
   if (isNew && door === 'page') return
   assert.equal((await readCase(regency, perkara_id)).status, goal.ke)
+}
+
+/** The head finds what was prepared, and sends only its id. */
+async function confirm(door: Door, { tindakan }: CaseAct, perkara_id: string): Promise<void> {
+  const before = await readCase(regency, perkara_id)
+  const url = `/api/v1/perkara/${perkara_id}`
+  const { disiapkan } = (await ask('hendra', 'GET', url)).json<{ disiapkan?: { peristiwa_id: string } }>()
+  assert.ok(disiapkan, 'nothing waits for the head')
+  const { peristiwa_id } = disiapkan
+  if (door === 'page')
+    await fillForm(app, 'hendra', `/petugas/kasus/${perkara_id}`, [['peristiwa_id', peristiwa_id]])
+  else {
+    const answer = await ask('hendra', 'POST', `${url}/${tindakan}`, { peristiwa_id })
+    assert.equal(answer.statusCode, 200, answer.body)
+  }
+  assert.ok((await readCase(regency, perkara_id)).urutan > before.urutan)
 }
 
 test('every act that is not about a case has a page and an API', () => {

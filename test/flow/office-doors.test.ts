@@ -8,8 +8,9 @@ import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
-import { createRegency } from '../support/regency.ts'
+import { createRegency, runWithout } from '../support/regency.ts'
 import { playerOf } from '../support/walk.ts'
+import { DOKUMEN_SAMPLE } from '../support/without.ts'
 
 // Tests every act that is not about a case through its page and through the API, each time in another month.
 const testDb = await createTestDatabase()
@@ -26,13 +27,24 @@ async function nextMonth() {
   return { periode, hari: `${periode}-10` }
 }
 
-for (const declared of officeActsOf(ACTS))
+/** An act that other roles take while a party is absent is tested with these roles too. */
+const WAYS = officeActsOf(ACTS).flatMap((declared) => {
+  const { instead } = declared
+  return instead
+    ? [declared, { ...declared, kedua: undefined, ...instead, pihak: instead.tanpa } as OfficeAct]
+    : [declared]
+})
+
+for (const declared of WAYS)
   for (const door of ['api', 'page'] as const)
-    test(`${declared.noun} ${declared.tindakan}: ${door}`, async () => {
+    test(`${declared.noun} ${declared.tindakan}${declared.pihak ? ` without ${declared.pihak}` : ''}: ${door}`, async () => {
+      await runWithout(regency, [])
       const prepare = OFFICE_INPUTS[declared.tindakan]
       assert.ok(prepare, 'test/support/office-inputs.ts does not say what it asks for')
       const month = await nextMonth()
-      const samples = { dasar: 'SK 9/2026', ...(await prepare({ regency, ...month })) }
+      const own = await prepare({ regency, ...month })
+      const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
+      if (declared.pihak) await runWithout(regency)
       const sent = sampleOf(declared.fields, samples)
       await (door === 'api' ? takeByApi(declared, sent) : takeByPage(declared, sent))
     })
@@ -50,9 +62,12 @@ async function takeByApi({ noun, tindakan, oleh: [peran], kedua }: OfficeAct, se
 }
 
 /** Ids are in the URL, because an officer comes from the page of a person, a pair or a case. */
-async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields }: OfficeAct, sent: object) {
+async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak }: OfficeAct, sent: object) {
   const ids = Object.entries(sent).filter(([name]) => fields[name] && isUuid(fields[name]))
   const url = `/petugas/${noun}/${tindakan}?${new URLSearchParams(ids)}`
   await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent))
-  if (kedua) await fillForm(app, playerOf(peran), `/petugas/${noun}`, [], `/petugas/${noun}/${tindakan}`)
+  const waiting = `/petugas/${pihak ? 'usul_tindakan' : noun}`
+  if (pihak && kedua)
+    assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}"`))
+  if (kedua) await fillForm(app, playerOf(peran), waiting, [], `/petugas/${noun}/${tindakan}`)
 }

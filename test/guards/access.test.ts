@@ -8,6 +8,7 @@ import { continueImpor } from '../../src/impor/impor-jobs.ts'
 import { sealIndividu } from '../../src/penduduk/change-individu.ts'
 import type { AnyAct, CaseAct, OfficeAct } from '../../src/perkara/act.ts'
 import { getRow } from '../../src/perkara/perkara-store.ts'
+import { stepsOn } from '../../src/perkara/steps.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../src/petugas/petugas.ts'
 import { createPenugasan, createPetugas } from '../../src/petugas/petugas-store.ts'
 import { createToken } from '../../src/petugas/token-store.ts'
@@ -83,6 +84,9 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     open: [...SEARCHERS, 'perguruan_tinggi', 'dukcapil', 'petugas_faskes'],
     plain: SEARCHERS,
   },
+  // no step of these cases was recorded
+  'GET /petugas/kasus/:perkara_id/dokumen/:pencatatan_id': { open: [] },
+  'GET /petugas/dokumen/:pencatatan_id': { open: [] },
   'GET /petugas/foto/:foto_id': { open: WORKERS },
   // these two people's home has no photo
   'GET /petugas/foto-hunian/:foto_id': { open: [] },
@@ -190,8 +194,10 @@ function rolesOf(route: string): Entry | undefined {
   )
   const acts = ACTS.filter((act) => !('through' in act && act.through))
   const own = acts.filter((act) => nounOf(act) === noun || noun === 'perkara')
-  const open = own.filter((act) => tindakan === undefined || act.tindakan === tindakan).flatMap(humansOf)
-  return written || open.length > 0 ? { open, ...written } : undefined
+  const named = own.filter((act) => tindakan === undefined || act.tindakan === tindakan)
+  // every party is on this installation: what stands in for one has no page, and its officers are told why
+  const open = named.filter((act) => !('pihak' in act && route.startsWith('GET'))).flatMap(humansOf)
+  return written || named.length > 0 ? { open, ...written } : undefined
 }
 
 function nounOf(act: AnyAct): string {
@@ -200,7 +206,7 @@ function nounOf(act: AnyAct): string {
 
 function humansOf(act: AnyAct): Role[] {
   const steps =
-    'kind' in act ? (act as CaseAct).kind.steps.filter((step) => step.tindakan === act.tindakan) : []
+    'kind' in act ? stepsOn((act as CaseAct).kind, []).filter((step) => step.tindakan === act.tindakan) : []
   const { oleh = [], kedua = '' } = act as Partial<OfficeAct>
   const roles: string[] = [...steps.flatMap((step) => [step.peran, step.peran_kedua]), ...oleh, kedua]
   return ALL.filter((role) => roles.includes(role))

@@ -9,7 +9,7 @@ import { act, actor, type OfficerName, type Regency } from './regency.ts'
  * Which officers play each role. One person can have only one class on a case, so each class of a role needs another
  * person.
  */
-const OFFICERS: Readonly<Record<PeranPetugas, readonly OfficerName[]>> = {
+export const OFFICERS: Readonly<Record<PeranPetugas, readonly OfficerName[]>> = {
   operator_desa: ['rina'],
   camat: ['darma'],
   petugas_lapangan: ['asep', 'dewi'],
@@ -57,17 +57,22 @@ export function actorFor(kind: Kind, peran: string, kelas: string): Actor {
 }
 
 /** The shortest way through the step table from a status to the start of a step. */
-export function wayTo(kind: Kind, from: string, goal: Step): Step[] {
+export function wayTo(
+  kind: Kind,
+  from: string,
+  goal: Step,
+  steps: readonly Step[] = stepsOn(kind, []),
+): Step[] {
   // a step that returns to the previous status is reached from that status
   const isBack = goal.syarat === 'kembali'
   const target = isBack ? goal.ke : goal.dari
   const ways = new Map<string, Step[]>([[from, []]])
-  const usable = stepsOn(kind, []).filter(
+  const usable = steps.filter(
     (row) =>
       row.jalur === goal.jalur &&
       row.peran_kedua === '' &&
       row.syarat !== 'kembali' &&
-      (isOfficer(row.peran) || row.peran === 'sistem'),
+      (isOfficer(row.peran) || ['sistem', 'luar'].includes(row.peran)),
   )
   for (const [status, way] of ways)
     for (const row of usable) if (row.dari === status && !ways.has(row.ke)) ways.set(row.ke, [...way, row])

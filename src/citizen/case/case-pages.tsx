@@ -25,6 +25,7 @@ import { RecordedSection } from './recorded-section.tsx'
 import { RujukanSection } from './referral-sheet.tsx'
 import { RelatedSection, StatusSection } from './status-section.tsx'
 import { titleOf, wordsOfStatus } from './status-words.ts'
+import { tellStep } from './step-words.ts'
 import { stepsAhead } from './steps-ahead.ts'
 import { SuratSection } from './surat-pages.tsx'
 import { SubjectSection } from './subject-section.tsx'
@@ -217,10 +218,9 @@ function FotoBanner({ context, foto }: { context: PageContext; foto: FotoGalat |
 /** What was done and written, oldest first; while the case is open, where it stands and what is still to come. */
 function History({ context, own }: { context: PageContext; own: OwnCase }) {
   const { kasus: kata, bulan } = wordsIn(context.bahasa)
-  const words: Readonly<Record<string, string>> = bulan.langkahKata
   const said: Readonly<Record<string, string>> = kata.tindakan.catatan
   const rows = [
-    ...own.steps.map(({ tindakan, waktu }) => ({ waktu, text: words[tindakan] ?? bulan.langkahKata.lain })),
+    ...own.steps.map((step) => ({ waktu: step.waktu, text: tellStep(context.bahasa, step) })),
     ...own.notes.map(({ jenis, waktu }) => ({ waktu, text: said[jenis] ?? bulan.langkahKata.lain })),
   ]
   const ahead = stepsAhead(own)

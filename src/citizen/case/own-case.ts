@@ -3,6 +3,7 @@ import type { Kelayakan } from '../../kelayakan/details.ts'
 import { Kata } from '../../perkara/fields.ts'
 import type { Option } from '../../perkara/options.ts'
 import type { PerkaraRow } from '../../perkara/perkara-store.ts'
+import type { Pencatatan } from '../../perkara/read-pencatatan.ts'
 import { REAKTIVASI, SUMBER_USULAN } from '../../pbi/details.ts'
 import type { JenisCatatan } from '../../perkara/catatan.ts'
 import type { Payment } from '../../pembayaran/payment-store.ts'
@@ -34,7 +35,14 @@ export interface OwnCase {
   /** Until when all steps have ended, for a holder who may not know which is the next. */
   end?: Date | null
   isLate: boolean
-  steps: readonly { tindakan: string; waktu: Date }[]
+  steps: readonly {
+    tindakan: string
+    waktu: Date
+    /** For the step of a party that is not on this installation. */
+    dokumen?: Pick<Pencatatan, 'pihak' | 'nomor' | 'tanggal'> | undefined
+  }[]
+  /** The parties that are not on this installation: nobody here knows when they act. */
+  luar?: readonly string[]
   notes: readonly { jenis: JenisCatatan; waktu: Date }[]
   /** The reason for a refusal. */
   reason: (Alasan & { kode: string }) | null

@@ -3,6 +3,7 @@ import type { Act } from '../../audit/act.ts'
 import type { CaseAct } from '../../perkara/act.ts'
 import { findOptions } from '../../perkara/options.ts'
 import { getPerkara, type Perkara } from '../../perkara/perkara-store.ts'
+import { readPencatatan } from '../../perkara/read-pencatatan.ts'
 import type { Kind } from '../../perkara/steps.ts'
 import { wordsCell, subjectOf } from '../../perkara/write-steps.ts'
 import { getSubjectKey } from '../../keys/keys-store.ts'
@@ -43,6 +44,7 @@ interface Step {
   waktu: Date
   alasan: string | null
   kata_enc: Buffer | null
+  pencatatan_id: string | null
 }
 
 /** Kinds of case whose reasons are in the catalogue (src/usulan/alasan.ts). */
@@ -89,6 +91,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     steps: steps.filter((step) =>
       (step.perkara_id === perkara.perkara_id ? audience : child?.audience)?.hears(step),
     ),
+    luar: act.luar,
     notes: await findNotes(act, perkara),
     reason: isLost ? findAlasan('meninggal') : reasonOf(perkara, told),
     words: told && (await openWords(act, of.kind, perkara, told)),
@@ -209,10 +212,11 @@ function dueOf({ now }: Act, until: Date | null): Pick<OwnCase, 'due' | 'isLate'
 
 async function findSteps(act: Act, cases: readonly Perkara[]): Promise<Step[]> {
   const { rows } = await sql<Step>`
-    select perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc from peristiwa
+    select perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc, pencatatan_id from peristiwa
     where perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[]) and kode_kabkota = ${cases[0]?.kode_kabkota}
     order by waktu, perkara_id <> akar_id, urutan`.execute(act.tx)
-  return rows
+  const records = await readPencatatan(act, cases[0]?.kode_kabkota ?? '', rows)
+  return rows.map((row) => (row.pencatatan_id ? { ...row, dokumen: records.get(row.pencatatan_id) } : row))
 }
 
 /** What an officer wrote for the person with a step. */

@@ -14,12 +14,13 @@ interface StepAhead {
  * them. Nothing for other kinds, and for somebody who may not know how far it is.
  */
 export function stepsAhead(
-  own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode'>,
+  own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar'>,
 ): StepAhead[] {
   const { jenis, due, isLate, steps } = own
   if (jenis !== 'usulan' || due === null) return []
+  const isOutside = own.luar?.includes('kementerian') === true
   // also when a month was decided without a place for them
-  if (own.status === 'lolos') return [{ tindakan: 'determine', until: due }]
+  if (own.status === 'lolos') return [{ tindakan: 'determine', until: isOutside ? null : due }]
   const isDone = (tindakan: string) => steps.some((step) => step.tindakan === tindakan)
   const next = periodeTujuan('pengesahan', due)
   const periode = next > own.periode && !isDone('recordPengesahan') ? next : own.periode
@@ -28,7 +29,7 @@ export function stepsAhead(
     { tindakan: 'recordVerifikasiLapangan', until: null },
     { tindakan: 'verifyUsulan', until: null },
     { tindakan: 'recordPengesahan', until: knownOf(closeOf('pengesahan', periode)) },
-    { tindakan: 'determine', until: knownOf(startOfDate(`${nextPeriode(periode)}-01`)) },
+    { tindakan: 'determine', until: isOutside ? null : knownOf(startOfDate(`${nextPeriode(periode)}-01`)) },
   ]
   return all.slice(all.findLastIndex(({ tindakan }) => isDone(tindakan)) + 1)
 }

@@ -46,6 +46,26 @@ export const perkara = {
     pesan: 'Pihak itu bekerja sendiri di pemasangan ini, jadi tindakannya tidak bisa dicatat oleh dinas.',
     langkah: 'Minta petugasnya melakukannya dengan akunnya sendiri. Tidak ada data yang berubah.',
   },
+  'perkara.pihak_luar': {
+    status: 409,
+    pesan: 'Pihak itu tidak bekerja di pemasangan ini, jadi tidak ada yang akan menerimanya di sini.',
+    langkah: 'Urus lewat surat, lalu minta verifikator mencatat hasilnya. Tidak ada data yang berubah.',
+  },
+  'perkara.belum_disiapkan': {
+    status: 409,
+    pesan: 'Keputusan pihak luar dicatat dua petugas, dan verifikator belum menyiapkan catatannya.',
+    langkah: 'Minta verifikator menyiapkannya dari dokumennya, lalu setujui di halaman kasus.',
+  },
+  'perkara.sudah_disiapkan': {
+    status: 409,
+    pesan: 'Untuk kasus ini sudah ada catatan yang menunggu kepala dinas.',
+    langkah: 'Baca catatan itu di halaman kasus. Kalau keliru, catatan itu ditarik atau ditolak dulu.',
+  },
+  'perkara.catatan_usang': {
+    status: 409,
+    pesan: 'Kasus ini sudah berubah sejak catatannya disiapkan, jadi catatan itu tidak bisa disetujui.',
+    langkah: 'Baca riwayat kasusnya. Kalau dokumennya masih berlaku, verifikator menyiapkannya lagi.',
+  },
   'perkara.dokumen_mendatang': {
     status: 422,
     pesan: 'Tanggal dokumen itu belum tiba.',

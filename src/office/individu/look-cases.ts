@@ -14,7 +14,7 @@ import { PERAN_FOTO } from '../../usulan/foto.ts'
 import { listFoto } from '../../usulan/foto-store.ts'
 import { formatDay } from '../clock.ts'
 import { lastOf } from '../../periode/wib.ts'
-import { hasPart, type KindOfCase, kindsOf, type OfficeDeps } from '../office.ts'
+import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../office.ts'
 import { say } from '../words.ts'
 
 /** The oldest month with decisions in the database. */
@@ -39,7 +39,7 @@ export async function lookCases(
   person: Person,
   before: Date | null,
 ): Promise<Section[]> {
-  const kinds = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => hasPart(one, act.actor.peran)))
+  const kinds = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
   const rows = await readCases(act, person, kinds, before)
   const isOpen = ({ jenis, status, tenggat }: Row) =>
     before === null

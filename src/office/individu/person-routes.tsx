@@ -27,7 +27,7 @@ import { atOf } from '../form-page.tsx'
 import { PHOTOGRAPHERS } from '../foto-routes.ts'
 import type { Frame } from '../frame.tsx'
 import { readFrame } from '../frame-store.ts'
-import { hasPart, kindsOf, type OfficeDeps, officeActsOf } from '../office.ts'
+import { hasPart, isOffered, kindsOf, type OfficeDeps, officeActsOf } from '../office.ts'
 import { say } from '../words.ts'
 import { lookCases } from './look-cases.ts'
 import { PersonPage, SealedPage, WhyPage } from './person-page.tsx'
@@ -105,7 +105,7 @@ async function showPerson(
   const sections = [...letter, ...look.sections, ...group, ...answers, ...cases]
   const idle = await findIdleActs(act, person)
   const acts = [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts: own }) => own)]
-    .filter((one) => hasPart(one, act.actor.peran) && mayChange(one, person, today))
+    .filter((one) => isOffered(one, act) && mayChange(one, person, today))
     .filter(({ tindakan }) => !idle.includes(tindakan))
     .map(({ noun, tindakan, ...one }) => ({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun }))
   const { individu_id } = person

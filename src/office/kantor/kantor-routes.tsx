@@ -7,7 +7,7 @@ import type { Section } from '../../perkara/look.ts'
 import { renderPage } from '../../web/page.tsx'
 import { atOf } from '../form-page.tsx'
 import { readFrame } from '../frame-store.ts'
-import { hasPart, type OfficeDeps } from '../office.ts'
+import { isOffered, type OfficeDeps } from '../office.ts'
 import { KANTOR, KANTOR_READERS } from './kantor.ts'
 import { lookCadangan, lookInstallation } from './look-installation.ts'
 import { findContact, findTodos, lookCalendar, lookRoles } from './look-kantor.ts'
@@ -31,9 +31,7 @@ export function addKantorPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const look = async (noun: string): Promise<readonly Section[]> =>
         (await deps.nouns[noun]?.(act, ''))?.sections ?? []
       const actsOf = (noun: keyof typeof ACTS) =>
-        ACTS[noun].filter((name) =>
-          deps.acts.some((one) => one.tindakan === name && hasPart(one, actor.peran)),
-        )
+        ACTS[noun].filter((name) => deps.acts.some((one) => one.tindakan === name && isOffered(one, act)))
       const parts = [
         { noun: 'petugas', sections: [await lookRoles(act)], acts: actsOf('petugas') },
         {

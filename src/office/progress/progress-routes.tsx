@@ -2,16 +2,17 @@ import { Readable } from 'node:stream'
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
-import { runAct } from '../../audit/act.ts'
+import { type Act, runAct } from '../../audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../http/answer.ts'
 import { requireActor } from '../../http/session.ts'
 import { Problem } from '../../lib/problem.ts'
 import { XLSX_TYPE } from '../../lib/xlsx-write.ts'
+import { stepsOn, tanpaOf } from '../../perkara/steps.ts'
 import { isPeranPetugas } from '../../petugas/petugas.ts'
 import { renderPage } from '../../web/page.tsx'
 import { atOf } from '../form-page.tsx'
 import { readFrame } from '../frame-store.ts'
-import { hasPart, kindsOf, type OfficeDeps } from '../office.ts'
+import { isOffered, kindsOf, type OfficeDeps } from '../office.ts'
 import { say } from '../words.ts'
 import { progressCsv, progressXlsx } from './progress-files.ts'
 import { PROGRESS, ProgressPage } from './progress-page.tsx'
@@ -40,7 +41,8 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
       ? say('kemajuan.seluruh', { nama: deps.wilayah.nama(kode.slice(0, 4)) })
       : deps.wilayah.nama(kode)
   }
-  const ownerOf = (station: Pick<Station, 'jenis' | 'status'>) => tellOwner(deps, station)
+  const ownersOf = (luar: Act['luar']) => (station: Pick<Station, 'jenis' | 'status'>) =>
+    tellOwner(deps, luar, station)
 
   typed.get(PROGRESS, { schema }, async (request, reply) => {
     const actor = requireReader(request)
@@ -48,7 +50,7 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
       const progress = await readProgress(act, request.query.wilayah)
       const frame = await readFrame(act, deps, atOf(request))
       const { kode, isPublicRule } = progress
-      const open = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => hasPart(one, actor.peran)))
+      const open = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
       const hrefOf = ({ jenis, status }: Pick<Station, 'jenis' | 'status'>) =>
         !isPublicRule && open.some(({ kind }) => kind.jenis === jenis)
           ? `/petugas/${jenis}?${new URLSearchParams({ status, bagian: 'semua', wilayah: kode })}`
@@ -57,7 +59,7 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
         .filter((length) => length < kode.length)
         .map((length) => kode.slice(0, length))
         .filter((one) => actor.tugas.some((own) => one.startsWith(own)))
-      const shown = { frame, progress, now: act.now, namaOf, ownerOf, hrefOf, above }
+      const shown = { frame, progress, now: act.now, namaOf, ownerOf: ownersOf(act.luar), hrefOf, above }
       return renderPage(<ProgressPage {...shown} />)
     })
     return sendAnswer(reply, htmlAnswer(html))
@@ -69,11 +71,12 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
   ] as const)
     typed.get(`${PROGRESS}.${type}`, { schema }, async (request, reply) => {
       const actor = requireReader(request)
-      const [progress, now] = await runAct(deps, actor, async (act) => [
-        await readProgress(act, request.query.wilayah),
-        act.now,
-      ])
-      const body = Readable.from(write(progress, now, { namaOf, ownerOf }))
+      const [progress, now, luar] = await runAct(
+        deps,
+        actor,
+        async (act) => [await readProgress(act, request.query.wilayah), act.now, act.luar] as const,
+      )
+      const body = Readable.from(write(progress, now, { namaOf, ownerOf: ownersOf(luar) }))
       const name = `kemajuan-${progress.kode || 'nasional'}.${type}`
       reply.header('content-disposition', `attachment; filename="${name}"`)
       return reply.type(media).header('cache-control', 'no-store').send(body)
@@ -86,11 +89,25 @@ function requireReader(request: FastifyRequest) {
   return actor
 }
 
-/** The roles whose turn it is in a status; the program itself when no human has to act. */
-function tellOwner({ acts }: OfficeDeps, { jenis, status }: Pick<Station, 'jenis' | 'status'>): string {
+/** The roles or outside parties whose turn it is in a status; the program itself when no human has to act. */
+function tellOwner(
+  { acts }: OfficeDeps,
+  luar: Act['luar'],
+  { jenis, status }: Pick<Station, 'jenis' | 'status'>,
+): string {
   const of = kindsOf(acts).find(({ kind }) => kind.jenis === jenis)
   const due = new Set(of?.acts.filter(({ aside }) => !aside).map(({ tindakan }) => tindakan))
-  const steps = of?.kind.steps.filter(({ dari, tindakan }) => dari === status && due.has(tindakan)) ?? []
-  const roles = [...new Set(steps.map(({ peran }) => peran))].filter((peran) => isPeranPetugas(peran))
-  return (roles.length > 0 ? roles : ['sistem']).map((peran) => say(`peran.${peran}`)).join(', ')
+  const single = new Set(of?.acts.map(({ tindakan }) => tindakan))
+  const here = (of ? stepsOn(of.kind, luar) : []).filter(({ dari }) => dari === status)
+  const own = here.filter(({ tindakan }) => due.has(tindakan))
+  // where a party is absent, lists too wait for humans: first for the office, then for that party
+  const lists = here.filter((step) => !single.has(step.tindakan) && tanpaOf(step) !== null)
+  const steps = [own, lists.filter(({ peran }) => isPeranPetugas(peran)), lists].find((some) =>
+    some.some(({ peran }) => peran === 'luar' || isPeranPetugas(peran)),
+  )
+  const owners = (steps ?? []).flatMap(({ peran, kelas }) => {
+    if (peran === 'luar') return say('pencatatan.ditunggu', { pihak: kelas })
+    return isPeranPetugas(peran) ? say(`peran.${peran}`) : []
+  })
+  return [...new Set(owners)].join(', ') || say('peran.sistem')
 }

@@ -1,0 +1,33 @@
+import type { Act } from '../audit/act.ts'
+import { findWaitingOnEnded } from '../perkara/prepared-store.ts'
+import { RECORDERS } from '../perkara/steps.ts'
+import { findWaitingUsul } from '../perkara/usul-store.ts'
+import type { MenuLink } from './frame.tsx'
+import { isStandIn, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
+import { say } from './words.ts'
+
+/** The page with every act that waits for a second officer, whatever its noun. */
+export const WAITING_NOUN = 'usul_tindakan'
+
+/**
+ * What waits for this officer's confirmation only because a party is not on the installation, and stands in no queue:
+ * records of lists, the ministry's own acts, and records on cases that have ended.
+ */
+export async function findWaitingRecords(act: Act, deps: OfficeDeps): Promise<MenuLink[]> {
+  if (act.luar.length === 0 || !RECORDERS.includes(act.actor.peran)) return []
+  const acts = officeActsOf(deps.acts).filter((one) => isStandIn(one, act.luar))
+  const waiting = (await findWaitingUsul(act)).filter((usul) => acts.some((one) => mayTake(act, one, usul)))
+  const ended = act.actor.peran === 'kepala_opd' ? await findWaitingOnEnded(act) : []
+  return [
+    ...[...Map.groupBy(waiting, ({ tindakan }) => tindakan)].map(([tindakan, own]) => ({
+      href: `/petugas/${WAITING_NOUN}`,
+      text: say(tindakan),
+      jumlah: own.length,
+    })),
+    ...ended.map(({ perkara_id, tindakan }) => ({
+      href: `/petugas/kasus/${perkara_id}`,
+      text: say(tindakan),
+      jumlah: 1,
+    })),
+  ]
+}
