@@ -16,6 +16,7 @@ create table installation (
   kode_wilayah text,
   pengelola text,
   kontak text,
+  wajib_diakui boolean default true not null,
   primary key (single),
   check ((jenis = any (array['nyata', 'latihan', 'contoh']))),
   check (single)
@@ -97,6 +98,7 @@ create table keys.subject_key (
   check ((octet_length(wrapped) = 40))
 );
 create policy lingkup on keys.subject_key using dalam_lingkup(kode_kabkota, null);
+create policy penelaah_baca on keys.subject_key for select to setara_petugas using ditelaah_sesi(subject_id);
 grant insert, select on keys.subject_key to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, update (wrapped, kek_version) on keys.subject_key to setara_pekerja;
 
@@ -161,6 +163,8 @@ create index audit_subject on audit (subject_id) where (subject_id is not null);
 create policy baca on audit for select using (dalam_lingkup(kode_kabkota, null) and (not oleh_pendamping()));
 create policy buat on audit for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy penelaah_buat on audit for insert to setara_petugas with check (ditelaah_sesi(subject_id)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert, select on audit to setara_nasional, setara_pekerja, setara_petugas;
 
 create table bukaan (
@@ -218,6 +222,7 @@ create table petugas (
 create policy baca on petugas for select using true;
 create policy buat on petugas for insert with check ((current_user = 'setara_pekerja')
     or (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])));
+create policy penelaah on petugas for insert with check (peran_sesi() = 'kepala_opd');
 create policy ubah on petugas for update using (petugas_id = petugas_sesi()) with check (petugas_id = petugas_sesi());
 grant insert, select on petugas to setara_nasional, setara_pekerja, setara_petugas;
 grant update (surel) on petugas to setara_nasional, setara_petugas;
@@ -309,6 +314,7 @@ create table petugas_undangan (
   created_at timestamptz default jam() not null,
   kedaluwarsa timestamptz not null,
   dicabut timestamptz,
+  penelaah_id uuid,
   primary key (kode_hash),
   constraint petugas_undangan_kunci unique (kode_hash, petugas_id, kode_wilayah, jenis, kedaluwarsa),
   check ((jenis = any (array['pertama', 'pulih', 'sendiri', 'operator']))),
@@ -322,6 +328,7 @@ create table petugas_undangan (
   constraint petugas_undangan_lewat foreign key (lewat_kunci, petugas_id, kode_wilayah)
       references petugas_kunci(kunci_id, petugas_id, kode_wilayah),
   foreign key (oleh_petugas_id) references petugas(petugas_id),
+  constraint petugas_undangan_penelaah foreign key (penelaah_id) references penelaah_luar(petugas_id) not valid,
   foreign key (petugas_id) references petugas(petugas_id),
   foreign key (saksi_petugas_id) references petugas(petugas_id)
 );
@@ -334,6 +341,9 @@ create policy buat on petugas_undangan for insert with check ((current_user = 's
 create policy cabut on petugas_undangan for update using (dicabut is null) with check ((dicabut is not null)
     and ((current_user = 'setara_pekerja') or (petugas_id = petugas_sesi())
       or (peran_sesi() = any (array['admin_kabkota', 'pusdatin']))));
+create policy penelaah on petugas_undangan for insert with check ((peran_sesi() = 'kepala_opd')
+    and (oleh_petugas_id = petugas_sesi()) and (penelaah_id = petugas_id) and (jenis = 'pertama') and (kode_wilayah <> '')
+      and dalam_lingkup(kode_wilayah, null) and baru_saja(created_at));
 grant insert, select, update (dicabut) on petugas_undangan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table petugas_kunci (
@@ -638,6 +648,7 @@ create policy lingkup on individu for select using (dalam_lingkup(kode_kabkota, 
     and ((not oleh_pendamping()) or (individu_id = any (individu_sesi())))
       and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])) and ((protection_level = 'biasa')
       or (peran_sesi() <> 'mitra')));
+create policy penelaah_baca on individu for select to setara_petugas using ditelaah_sesi(individu_id);
 create policy ubah on individu for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((not oleh_pendamping())
     or (individu_id = any (individu_sesi()))) and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])));
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
@@ -755,6 +766,7 @@ create table hunian (
 );
 create index hunian_kabkota on hunian using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
 create policy lingkup on hunian using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra'));
+create policy penelaah_baca on hunian for select to setara_petugas using ditelaah_sesi(keluarga_id);
 grant insert, select on hunian to setara_nasional, setara_pekerja, setara_petugas;
 
 create table desil (
@@ -793,6 +805,7 @@ create table kematian_keterangan (
   constraint kematian_kata unique (individu_id, urutan, sumber, oleh, arah, kode_kabkota),
   constraint kematian_sekali unique (keterangan_id, kode_kabkota),
   constraint kematian_bukti check (((sumber = 'dukcapil') or (bukti_enc is not null))),
+  constraint kematian_diakui check (diakui_sesi()) not valid,
   check ((arah = any (array['meninggal', 'hidup']))),
   check ((kode_kabkota = left(kode_desa, 4))),
   check ((sumber = any (array['dukcapil', 'keluarga', 'desa', 'fasilitas_kesehatan', 'kunjungan']))),
@@ -907,6 +920,8 @@ create policy baca on perkara for select using (dalam_lingkup(kode_kabkota, desa
     and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur));
 create policy buat on perkara for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and perkara_tampak(akar_id));
+create policy penelaah_baca on perkara for select to setara_petugas using ditelaah_sesi(perkara_id);
+create policy penelaah_ubah on perkara for update to setara_petugas using ditelaah_sesi(perkara_id);
 create policy ubah on perkara for update using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id));
 grant insert, select, update (individu_id, keluarga_id, status, urutan, paraf_urutan, periode,
@@ -925,6 +940,9 @@ create policy buat on pelaku for insert with check (dalam_lingkup(kode_kabkota, 
     and (petugas_id = petugas_sesi()));
 create policy pendamping on pelaku for insert with check (dalam_lingkup(kode_kabkota, null) and oleh_pendamping()
     and (kelas = 'pengisi'));
+create policy penelaah_baca on pelaku for select to setara_petugas using ditelaah_sesi(akar_id);
+create policy penelaah_buat on pelaku for insert to setara_petugas with check (ditelaah_sesi(akar_id)
+    and (kelas = 'penelaah') and (petugas_id = petugas_sesi()));
 grant insert, select on pelaku to setara_nasional, setara_pekerja, setara_petugas;
 
 create table paraf (
@@ -941,6 +959,7 @@ create table paraf (
   kode_desa text not null,
   kode_kabkota text not null,
   primary key (perkara_id, urutan, tindakan, petugas_id, akar_id, peran, kelas, kode_desa, kode_kabkota),
+  constraint paraf_diakui check (diakui_sesi()) not valid,
   constraint paraf_wilayah check (starts_with(kode_desa, tugas)),
   constraint paraf_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
@@ -950,6 +969,9 @@ create table paraf (
 create policy baca on paraf for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on paraf for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy penelaah_baca on paraf for select to setara_petugas using ditelaah_sesi(perkara_id);
+create policy penelaah_buat on paraf for insert to setara_petugas with check (ditelaah_sesi(perkara_id)
+    and (tindakan = 'grantKeberatan') and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert, select on paraf to setara_nasional, setara_pekerja, setara_petugas;
 
 create table peristiwa (
@@ -993,6 +1015,8 @@ create table peristiwa (
   constraint peristiwa_awal check (((urutan = 1) = (dari = 'belum_ada'))),
   constraint peristiwa_beralasan check ((((not starts_with(beralasan, 'alasan')) or (alasan is not null))
       and ((beralasan <> all (array['kata', 'alasan+kata'])) or (kata_enc is not null)))),
+  constraint peristiwa_diakui check (((petugas_id is null) or ((kelas = 'pengisi') and (kelas_kedua = ''))
+      or diakui_sesi())) not valid,
   constraint peristiwa_disiapkan check (((untuk = '') or (not starts_with(untuk, (perkara_id)))
       or (untuk = (((perkara_id) || '/') || (urutan))))) not valid,
   constraint peristiwa_dua_orang check ((((kelas_kedua = '') = (petugas_kedua_id is null))
@@ -1042,6 +1066,10 @@ create policy buat on peristiwa for insert with check (dalam_lingkup(kode_kabkot
       and (current_user = 'setara_pekerja'))))) and baru_saja(waktu) and ((peran <> 'sistem')
       or (current_user = 'setara_pekerja')) and ((not starts_with(syarat, 'tanpa_'))
       or (syarat = ('tanpa_' || pihak_luar))));
+create policy penelaah_baca on peristiwa for select to setara_petugas using ditelaah_sesi(perkara_id);
+create policy penelaah_buat on peristiwa for insert to setara_petugas with check (ditelaah_sesi(perkara_id)
+    and (tindakan = 'reviewKeberatan') and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
+      and ((not starts_with(syarat, 'tanpa_')) or (syarat = ('tanpa_' || pihak_luar))));
 grant insert, select on peristiwa to setara_nasional, setara_pekerja, setara_petugas;
 
 create table tiket (
@@ -1145,6 +1173,8 @@ create table usul_tindakan (
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, kode_kabkota),
   constraint usul_untuk unique (usul_id, untuk, kode_kabkota),
+  constraint usul_diakui check (((sebab_penolakan is not null) or diakui_sesi())) not valid,
+  constraint usul_penelaah check ((coalesce(current_setting('app.ditelaah', true), '') = '')) not valid,
   constraint usul_perkara_utuh check (((num_nonnulls(perkara_id, urutan, isi_enc) = any (array[0, 3]))
       and ((perkara_id is null) or ((isi = '{}'::jsonb) and (peran = 'verifikator'))))),
   constraint usul_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -1352,6 +1382,7 @@ create table keberatan (
 create unique index keberatan_satu on keberatan (akar_id, atas_urutan, coalesce(program, ''), coalesce(periode, ''),
     kode_kabkota) where berlaku;
 create policy lingkup on keberatan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id));
+create policy penelaah_baca on keberatan for select to setara_petugas using ditelaah_sesi(perkara_id);
 grant insert, select, update (berlaku) on keberatan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table pengaduan (
@@ -1437,6 +1468,7 @@ create index musyawarah_beda_perkara on musyawarah_beda (perkara_id);
 create policy baca on musyawarah_beda for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on musyawarah_beda for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (peran_sesi() = 'operator_desa'));
+create policy penelaah_baca on musyawarah_beda for select to setara_petugas using ditelaah_sesi(perkara_id);
 grant select on musyawarah_beda to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on musyawarah_beda to setara_petugas;
 
@@ -1452,6 +1484,7 @@ create table musyawarah_izin (
   perekam_id uuid not null,
   kode_kabkota text not null,
   primary key (musyawarah_id, kode_kabkota),
+  constraint musyawarah_izin_diakui check (diakui_sesi()) not valid,
   constraint musyawarah_izin_dua_orang check (petugas_id <> perekam_id),
   check (keterangan ~ '\S'),
   check (peran = 'camat'),
@@ -1518,6 +1551,7 @@ create policy baca on verifikasi for select using (dalam_lingkup(kode_kabkota, n
     and ((peran_sesi() <> 'perguruan_tinggi') or (petugas_id = petugas_sesi())));
 create policy buat on verifikasi for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and baru_saja(waktu));
+create policy penelaah_baca on verifikasi for select to setara_petugas using ditelaah_sesi(perkara_id);
 grant select on verifikasi to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on verifikasi to setara_nasional, setara_petugas;
 
@@ -2134,6 +2168,7 @@ create table impor_setuju (
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   primary key (impor_id, petugas_id, kode_kabkota),
+  constraint impor_setuju_diakui check (diakui_sesi()) not valid,
   foreign key (impor_id, kode_kabkota) references impor(impor_id, kode_kabkota)
 );
 create policy baca on impor_setuju for select using dalam_lingkup(kode_kabkota, null);
@@ -2314,6 +2349,7 @@ create table telaah (
   constraint telaah_hasil unique (pasangan_id, urutan, hasil, kode_kabkota),
   constraint telaah_kata unique (pasangan_id, urutan, putusan, petugas_id, dikukuhkan, kode_kabkota),
   constraint telaah_sekali_kirim unique (telaah_id, kode_kabkota),
+  constraint telaah_diakui check (diakui_sesi()) not valid,
   constraint telaah_dua_orang check (petugas_pertama <> petugas_id),
   constraint telaah_lintas check (((not lintas) or (peran = 'pusdatin'))),
   constraint telaah_menunjuk check (((petugas_pertama is null) or ((putusan = 'sama') and (urutan > 1)))),
@@ -3900,6 +3936,7 @@ create table pencatatan (
   primary key (pencatatan_id, kode_kabkota),
   constraint pencatatan_langkah unique (pencatatan_id, pihak, untuk, kode_kabkota),
   unique (pencatatan_id, pihak, kode_kabkota),
+  constraint pencatatan_diakui check (diakui_sesi()) not valid,
   constraint pencatatan_dua_orang check (petugas_kedua_id <> petugas_id),
   check (nomor ~ '\S'),
   check (peran = 'kepala_opd'),
@@ -3934,6 +3971,59 @@ create policy buat on pencatatan_batal for insert with check (dalam_lingkup(kode
     and ((peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja'))));
 grant select on pencatatan_batal to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan_batal to setara_pekerja, setara_petugas;
+
+create table pengakuan (
+  pengakuan_id uuid not null,
+  petugas_id uuid not null,
+  oleh_penugasan_id uuid,
+  oleh_petugas_id uuid,
+  oleh_peran text,
+  oleh_wilayah text,
+  waktu timestamptz default jam() not null,
+  primary key (pengakuan_id),
+  check (oleh_peran = 'kepala_opd'),
+  constraint pengakuan_orang_lain check (((oleh_petugas_id <> petugas_id)
+      and (num_nulls(oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah) = any (array[0, 4])))),
+  constraint pengakuan_oleh foreign key (oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah)
+      references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  foreign key (petugas_id) references petugas(petugas_id)
+);
+create index pengakuan_petugas on pengakuan (petugas_id);
+create policy baca on pengakuan for select using true;
+create policy buat on pengakuan for insert with check (baru_saja(waktu) and diakui_sesi()
+    and ((current_user = 'setara_pekerja') or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi()))));
+grant select on pengakuan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on pengakuan to setara_pekerja, setara_petugas;
+
+create table penelaah_luar (
+  petugas_id uuid not null,
+  perkara_id uuid not null,
+  urutan integer not null,
+  akar_id uuid not null,
+  individu_id uuid,
+  keluarga_id uuid,
+  kode_wilayah text not null,
+  sampai date not null,
+  dasar text not null,
+  oleh_penugasan_id uuid not null,
+  oleh_petugas_id uuid not null,
+  oleh_peran text not null,
+  oleh_wilayah text not null,
+  waktu timestamptz default jam() not null,
+  primary key (petugas_id),
+  constraint penelaah_luar_urutan unique (perkara_id, urutan),
+  check (dasar ~ '\S'),
+  check (kode_wilayah ~ '^[0-9]{4}$'),
+  check (oleh_peran = 'kepala_opd'),
+  constraint penelaah_luar_sah check (((oleh_petugas_id <> petugas_id) and starts_with(kode_wilayah, oleh_wilayah))),
+  constraint penelaah_luar_oleh foreign key (oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah)
+      references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  foreign key (petugas_id) references petugas(petugas_id)
+);
+create policy baca on penelaah_luar for select using true;
+create policy buat on penelaah_luar for insert with check ((oleh_petugas_id = petugas_sesi())
+    and (oleh_peran = peran_sesi()) and baru_saja(waktu) and diakui_sesi());
+grant insert, select on penelaah_luar to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
@@ -4044,6 +4134,11 @@ begin
   where g.petugas_id = oleh and g.peran = sebagai and g.mulai <= kini and (g.sampai is null or g.sampai > kini)
     and (starts_with(kabkota, g.kode_wilayah) or starts_with(g.kode_wilayah, kabkota))
   on conflict do nothing;
+  if sebagai = 'verifikator' and exists (select from public.penelaah_luar l
+      where l.petugas_id = oleh and l.kode_wilayah = kabkota and l.sampai > kini and public.ditelaah_sesi(l.perkara_id)) then
+    insert into public.penugasan_hari (petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+    values (oleh, sebagai, kabkota, kini, kabkota) on conflict do nothing;
+  end if;
   return exists (select from public.penugasan_hari h
     where h.petugas_id = oleh and h.peran = sebagai and h.hari = kini and h.kode_kabkota = kabkota);
 end $$;
@@ -4457,3 +4552,11 @@ begin
   where k.individu_id = any (tersembunyi) and k.status = 'antre' and k.pembawa = 'desa';
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas
+
+create or replace function diakui_sesi() returns boolean language sql stable parallel safe
+    return (coalesce(current_setting('app.belum_diakui', true), '') = '');
+-- may call it: everybody
+
+create or replace function ditelaah_sesi(id uuid) returns boolean language sql stable parallel safe
+    return (id = any ((string_to_array(nullif(current_setting('app.ditelaah', true), ''), ','))::uuid[]));
+-- may call it: everybody

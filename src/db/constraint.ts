@@ -8,18 +8,22 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   keberatan_satu: 'keberatan.sudah_ada',
   kelayakan_satu: 'kelayakan.sudah_ada',
   kematian_bukti: 'kematian.bukti_kosong',
+  kematian_diakui: 'petugas.belum_diakui',
   kematian_sekali: 'masukan.tidak_sah', // the id already belongs to another statement about a death
   kunci_berkode: 'pendamping.kode_salah',
   kunci_satu: 'pendamping.kode_salah', // a code can register only one passkey
   mitra_kode: 'mitra.kode_dipakai',
+  musyawarah_izin_diakui: 'petugas.belum_diakui',
   musyawarah_nomor: 'masukan.tidak_sah', // the number already belongs to another meeting
   panggilan_hasil: 'masukan.tidak_sah',
+  paraf_diakui: 'petugas.belum_diakui',
   paraf_pelaku: 'perkara.orang_sama',
   paraf_wilayah: 'perkara.wilayah_lain',
   pbi_pasangan_satu: 'pbi.sudah_berpasangan',
   pbi_reaktivasi_terbuka: 'pbi.sudah_ada',
   pbi_terbuka: 'pbi.sudah_ada',
   pencatatan_untuk: 'perkara.usul_ditolak',
+  pencatatan_diakui: 'petugas.belum_diakui',
   penetapan_satu: 'penetapan.sudah_ada',
   pengesahan_berkas: 'pengesahan.nomor_dipakai',
   pengesahan_dibandingkan: 'pengesahan.belum_dibandingkan',
@@ -31,6 +35,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   peristiwa_alur: 'perkara.langkah_salah',
   peristiwa_beralasan: 'perkara.alasan_kosong',
   peristiwa_disiapkan: 'perkara.catatan_usang',
+  peristiwa_diakui: 'petugas.belum_diakui',
   peristiwa_dua_orang: 'perkara.tanpa_paraf',
   peristiwa_jendela: 'perkara.jendela_tutup',
   peristiwa_paraf: 'perkara.tanpa_paraf',
@@ -47,12 +52,15 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   petugas_kunci_pertama: 'petugas.sudah_berkunci',
   petugas_kunci_satu: 'petugas.undangan_salah', // an invitation works once
   persetujuan_bukti: 'persetujuan.bukti_kosong',
+  impor_setuju_diakui: 'petugas.belum_diakui',
   impor_sekali: 'petugas.pengganti_salah',
   persetujuan_sehari: 'pendamping.sehari',
   dampingan_perubahan_sehari: 'pendamping.sehari',
   persetujuan_terbuka: 'pendamping.penuh',
   sanggahan_nomor: 'sanggahan.terlalu_banyak',
   setuju_waktu: 'kelayakan.belum_waktunya',
+  telaah_diakui: 'petugas.belum_diakui',
+  usul_diakui: 'petugas.belum_diakui',
   telaah_dua_orang: 'telaah.orang_sama',
 }
 

@@ -464,6 +464,7 @@ export interface Installation {
   kode_wilayah: string | null
   pengelola: string | null
   kontak: string | null
+  wajib_diakui: Generated<boolean>
 }
 
 export interface Isian {
@@ -1202,6 +1203,23 @@ export interface PendampingSesi {
   dicabut: Date | null
 }
 
+export interface PenelaahLuar {
+  petugas_id: string
+  perkara_id: string
+  urutan: number
+  akar_id: string
+  individu_id: string | null
+  keluarga_id: string | null
+  kode_wilayah: string
+  sampai: string
+  dasar: string
+  oleh_penugasan_id: string
+  oleh_petugas_id: string
+  oleh_peran: string
+  oleh_wilayah: string
+  waktu: Generated<Date>
+}
+
 export interface PenerimaBerkas {
   berkas_id: string
   kode: string
@@ -1332,6 +1350,16 @@ export interface Pengaduan {
   jenis_pengaduan: string
   isi_enc: Buffer
   kode_kabkota: string
+}
+
+export interface Pengakuan {
+  pengakuan_id: string
+  petugas_id: string
+  oleh_penugasan_id: string | null
+  oleh_petugas_id: string | null
+  oleh_peran: string | null
+  oleh_wilayah: string | null
+  waktu: Generated<Date>
 }
 
 export interface Pengesahan {
@@ -1658,6 +1686,7 @@ export interface PetugasUndangan {
   created_at: Generated<Date>
   kedaluwarsa: Date
   dicabut: Date | null
+  penelaah_id: string | null
 }
 
 export interface PihakLuar {
@@ -2089,6 +2118,7 @@ export interface DB {
   pendamping_hari: PendampingHari
   pendamping_kunci: PendampingKunci
   pendamping_sesi: PendampingSesi
+  penelaah_luar: PenelaahLuar
   penerima_berkas: PenerimaBerkas
   penetapan: Penetapan
   penetapan_butir: PenetapanButir
@@ -2100,6 +2130,7 @@ export interface DB {
   penetapan_sebab: PenetapanSebab
   penetapan_ulang: PenetapanUlang
   pengaduan: Pengaduan
+  pengakuan: Pengakuan
   pengesahan: Pengesahan
   pengesahan_butir: PengesahanButir
   pengesahan_dilihat: PengesahanDilihat

@@ -30,6 +30,10 @@ export interface Actor {
   perkara?: readonly string[]
   individu?: readonly string[]
   pendamping?: string
+  /** Nobody has confirmed whose key or token this is, so it does not count as another human. */
+  isUnconfirmed?: true
+  /** A reviewer from outside the office sees no region, only one appeal and the rows with these ids. */
+  ditelaah?: { perkara_id: string; ids: readonly string[] }
 }
 
 /** Roles of the ministry. They use their own database role, the only one whose scope may be the whole nation. */
@@ -73,18 +77,23 @@ function poolOf(db: Database, peran: string) {
   return NATIONAL_ROLES.includes(peran) ? db.nasional : db.petugas
 }
 
+/** Not '': the installation's own key is stored under that. */
+const NO_REGION = '-'
+
 /** The session settings that row-level security policies compare rows with. */
 export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, string>> {
   const { program = [], perkara = [], individu = [], pendamping = '', mitra } = actor
   return {
     'app.petugas': actor.petugas_id ?? '',
     'app.peran': actor.peran,
-    'app.kabkota': actor.kabkota,
+    'app.kabkota': actor.ditelaah ? NO_REGION : actor.kabkota,
     'app.desa': actor.desa,
     'app.program': program.join(),
     'app.perkara': perkara.join(),
     'app.individu': individu.join(),
     'app.pendamping': pendamping,
+    ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),
+    ...(actor.ditelaah && { 'app.ditelaah': actor.ditelaah.ids.join() }),
     ...(mitra && { 'app.mitra': mitra.mitra_id, 'app.kolom': mitra.kolom.join() }),
   }
 }

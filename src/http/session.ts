@@ -64,6 +64,17 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
     const session = isOfficers && from !== 'elsewhere' ? readSessionCookie(request) : undefined
     if (session !== undefined) request.actor = await findActor(session)
   })
+  app.addHook('onRequest', async ({ actor, url }) => {
+    if (actor?.ditelaah && !isForPenelaah(url, actor.ditelaah.perkara_id))
+      throw new Problem('sesi.peran_salah')
+  })
+}
+
+/** A reviewer from outside has the appeal, their account and the guides. The database shows them nothing else either. */
+function isForPenelaah(url: string, perkara_id: string): boolean {
+  const [path = ''] = url.split('?')
+  const own = /^\/petugas(\/(keberatan|akun|keluar|peran)|\/(masuk|undangan|panduan)(\/.*)?)?$/
+  return own.test(path) || path === `/petugas/kasus/${perkara_id}`
 }
 
 function isReading({ method }: FastifyRequest): boolean {

@@ -76,7 +76,7 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
   const href = `/petugas/kasus/${perkara.akar_id}`
   const text = `${atas.replaceAll('_', ' ')}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
   const rows = [
-    ['Keputusannya', { text, href }],
+    ['Keputusannya', act.actor.ditelaah ? text : { text, href }],
     ...(decision?.alasan ? [['Alasan waktu itu', findAlasan(decision.alasan).kata]] : []),
     ...(decision?.kata ? [['Penjelasan waktu itu', decision.kata]] : []),
   ]

@@ -13,6 +13,8 @@ import { askKuota, askPerpanjangan, refusePermintaan } from '../office/kantor/pe
 import { discardKerja, retryKerja } from '../office/kantor/kerja-acts.ts'
 import { recordKantor, recordKantorDesa } from '../office/kantor/record-kantor.ts'
 import { testSambungan } from '../office/kantor/sambungan-acts.ts'
+import { confirmPetugas } from '../office/pengakuan/confirm-petugas.ts'
+import { invitePenelaah } from '../office/stuck/invite-penelaah.ts'
 import { invitePetugasBulk } from '../office/invite-petugas-bulk.ts'
 import {
   appointPetugas,
@@ -108,6 +110,8 @@ const COUNTER: readonly AnyAct[] = [
 /** Acts on officers, and on what they opened. */
 const PETUGAS: readonly AnyAct[] = [
   ...[extendBukaan, checkBukaan],
+  confirmPetugas,
+  invitePenelaah,
   ...[invitePetugas, invitePetugasBulk, renewUndangan, recoverPetugas],
   ...[appointPetugas, endPenugasan, createToken, revokeToken, handOverWork],
 ]

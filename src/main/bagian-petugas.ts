@@ -17,6 +17,7 @@ import { handKabar } from '../office/kabar/hand-kabar.ts'
 import { countSurat } from '../office/kabar/surat.ts'
 import { KANTOR, KANTOR_READERS } from '../office/kantor/kantor.ts'
 import { countPermintaan, findTodos } from '../office/kantor/look-kantor.ts'
+import { PENGAKUAN_SECTIONS } from '../office/pengakuan/look-pengakuan.ts'
 import { PANGGILAN } from '../pendamping/callback-pages.tsx'
 import { countLetters, countPrinted } from '../pengesahan/look-pengesahan.ts'
 import { countPanggilan, PERAN_PANGGILAN } from '../pendamping/callback-store.ts'
@@ -43,6 +44,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     peran: KANTOR_READERS,
     count: async (act) => (await findTodos(act)).length,
   },
+  ...PENGAKUAN_SECTIONS,
   {
     path: '/petugas/permintaan',
     nama: 'Permintaan daerah',

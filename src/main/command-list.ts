@@ -188,6 +188,12 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-petugas-undang.ts'),
   },
   {
+    nama: 'petugas akui',
+    ringkas: 'Akui akun kepala dinas, sesudah ia sendiri mengatakan sudah masuk dengannya.',
+    argumen: ['NAMA'],
+    load: () => import('./command-petugas-akui.ts'),
+  },
+  {
     nama: 'petugas token',
     ringkas: 'Buat token masuk untuk seorang petugas.',
     argumen: ['NAMA'],

@@ -34,6 +34,7 @@ import { chooseKejadian, lookPendataan } from '../kejadian/look-kejadian.ts'
 import { chooseKelompok, lookKelompok } from '../kelompok/look-kelompok.ts'
 import { chooseImpor } from '../impor/choose-impor.ts'
 import { chooseBukaan, lookBukaan } from '../office/bukaan/look-bukaan.ts'
+import { chooseUnconfirmed, lookPengakuan } from '../office/pengakuan/look-pengakuan.ts'
 import { chooseKabar, lookKabar } from '../office/kabar/look-kabar.ts'
 import type { FindChoices, LookNoun } from '../perkara/look.ts'
 import { choosePengunjung, chooseVisitVillages, lookKunjungan } from '../verifikasi/look-kunjungan.ts'
@@ -45,6 +46,7 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   pendataan: lookPendataan,
   kelompok: lookKelompok,
   petugas: lookPetugas,
+  pengakuan: lookPengakuan,
   musyawarah: lookMusyawarah,
   kabar: lookKabar,
   kunjungan: lookKunjungan,
@@ -84,6 +86,7 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   pengganti_id: choosePengganti,
   petugas_id: choosePetugas,
   penerus_id: choosePetugas,
+  akun_diakui: chooseUnconfirmed,
   peran: choosePeran,
   hubungan_keluarga: chooseHubungan,
   anggota_ikut: chooseFamily,

@@ -73,6 +73,7 @@ const BEGINS: Readonly<Record<string, string>> = {
 const BEGUN_AT: Readonly<Record<string, string>> = {
   assignFamilies: '/petugas/giliran',
   recordKunjungan: '/petugas/giliran',
+  invitePenelaah: '/petugas',
   recordMedan: '/petugas/giliran',
   refuseUsul: '/petugas',
 }

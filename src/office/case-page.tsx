@@ -52,6 +52,7 @@ export function CasePage({
   const { perkara, title, look, steps, others } = view
   const { status, tenggat, created_at } = perkara
   const last = steps.at(-1)
+  const maySearch = PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah
   const wish = last && ASKS.includes(last.tindakan) ? last.kata : null
   const seen = Number(again?.body[`${perkara.perkara_id}.urutan`])
   return (
@@ -81,7 +82,7 @@ export function CasePage({
             .filter(Boolean)
             .join('. ')}
         </span>
-        {perkara.individu_id && look.sections.length > 0 && PERAN_CARI.includes(frame.officer.peran) && (
+        {perkara.individu_id && look.sections.length > 0 && maySearch && (
           <a href={`/petugas/individu/${perkara.individu_id}?keperluan=diperiksa`}>{say('orang.buka')}</a>
         )}
       </div>

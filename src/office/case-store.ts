@@ -15,6 +15,7 @@ import { DECIDERS } from '../usulan/look-usulan.ts'
 import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from './office.ts'
 import { type PreparedView, viewPrepared } from './prepared-card.tsx'
 import { type Beside, lookSides } from './sides.ts'
+import { REVIEW } from './stuck/invite-penelaah.ts'
 import { say } from './words.ts'
 
 /** Roles that see a case only while it waits for them. */
@@ -104,6 +105,8 @@ export async function openCase(
   if (!of.acts.some((one) => isOffered(one, act))) throw new Problem('sesi.peran_salah')
   const options = findOptions(act, perkara, of.acts)
   if (GUESTS.includes(peran) && options.every(({ problem }) => problem?.code === 'perkara.peran_lain'))
+    throw new Problem('perkara.tidak_ada')
+  if (act.actor.ditelaah && options.every(({ step }) => step.tindakan !== REVIEW))
     throw new Problem('perkara.tidak_ada')
   return { ...of, perkara, options: options.toSorted((a, b) => Number(isAside(a)) - Number(isAside(b))) }
 }

@@ -58,7 +58,7 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
         </a>
         <header class="top">
           <a href="/petugas">Setara</a>
-          {PERAN_CARI.includes(frame.officer.peran) && <Search />}
+          {PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah && <Search />}
           <a class="help" href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>
             {say('panduan')}
           </a>
@@ -71,13 +71,18 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
             {say('percontohan')}
           </section>
         )}
+        {frame.officer.isUnconfirmed && (
+          <section class="demo" aria-label={say('pengakuan.belum')}>
+            {say('pengakuan.akun_anda')}
+          </section>
+        )}
         {frame.officer.hasNewDevice && (
           <p class="demo" role="alert">
             {say('akun.baru')}. <a href="/petugas/akun">{say('akun.periksa')}</a>
           </p>
         )}
         <div class="frame">
-          <Menu {...frame} />
+          <Menu {...frame} menu={frame.officer.ditelaah ? [] : frame.menu} />
           <main id="halaman">
             {props.children}
             <Shortcuts />

@@ -1,7 +1,9 @@
+import type { Section } from '../perkara/look.ts'
 import type { CountedSection } from '../petugas/home.ts'
 import { type Frame, type MenuLink, OfficePage, tellCount } from './frame.tsx'
 import { Due } from './queue-rows.tsx'
 import type { Waiting } from './queue-store.ts'
+import { Sections } from './sections.tsx'
 import { say } from './words.ts'
 
 /** A status in which cases wait, with the possible acts. */
@@ -22,16 +24,18 @@ interface HomePageProps {
   sections: readonly CountedSection[]
   /** Records that wait for this officer's confirmation and stand in no queue. */
   records: readonly MenuLink[]
+  /** For the head: cases that no appointed officer may go on with. */
+  stuck: readonly Section[]
   now: Date
 }
 
 /** The start page: the work that waits for an officer. */
-export function HomePage({ frame, work, first, sections, records, now }: HomePageProps) {
+export function HomePage({ frame, work, first, sections, records, stuck, now }: HomePageProps) {
   const usulLinks = [...records, ...findUsulLinks(frame, work)]
   const [waiting = [], others = []] = [true, false].map((isWaiting) =>
     sections.filter(({ jumlah }) => Boolean(jumlah) === isWaiting),
   )
-  const isIdle = work.length + usulLinks.length + waiting.length === 0
+  const isIdle = work.length + usulLinks.length + waiting.length + stuck.length === 0
   return (
     <OfficePage frame={frame} title={say('menunggu_anda')}>
       <div class="row">
@@ -42,6 +46,7 @@ export function HomePage({ frame, work, first, sections, records, now }: HomePag
           </a>
         )}
       </div>
+      <Sections sections={stuck} />
       {work.length > 0 && <Work work={work} now={now} />}
       {usulLinks.map(({ href, text, jumlah = 0 }) => (
         <p>

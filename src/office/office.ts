@@ -96,7 +96,7 @@ export function sectionsOf(
   { actor, luar }: Act,
   { sections }: Pick<OfficeDeps, 'sections'>,
 ): OfficeSection[] {
-  if (isOutside(actor.peran, luar)) return []
+  if (isOutside(actor.peran, luar) || actor.ditelaah) return []
   return sections.filter(
     ({ peran, tanpa, dengan }) =>
       peran.includes(actor.peran) && (!tanpa || luar.includes(tanpa)) && !(dengan && luar.includes(dengan)),

@@ -31,6 +31,7 @@ import {
   type Waiting,
 } from './queue-store.ts'
 import { findWaitingRecords } from './waiting-records.ts'
+import { lookStuck } from './stuck/look-stuck.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
 export const QUEUE_QUERY = Type.Object({
@@ -176,9 +177,12 @@ function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
         return first ? [{ ...one, acts, href: hrefOfWork(act, deps, one, acts), tenggat: first.tenggat }] : []
       })
       const sections = await countSections(act, sectionsOf(act, deps))
+      const stuck = await lookStuck(act, deps)
       const records = await findWaitingRecords(act, deps)
       const first = (firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id
-      return renderPage(<HomePage {...{ frame, work, first, sections, now: act.now }} records={records} />)
+      return renderPage(
+        <HomePage {...{ frame, work, first, sections, now: act.now }} records={records} stuck={stuck} />,
+      )
     })
     return sendAnswer(reply, htmlAnswer(html))
   })

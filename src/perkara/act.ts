@@ -214,6 +214,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (!mayTake && kedua !== peran) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
     const absence = findAbsence(spec, act.luar)
     if (absence) throw new Problem(absence)
+    if (kedua && act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
     const proposed = kedua ? await findProposed(act, tindakan, sent) : null
     if (proposed?.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
     if (kedua && !proposed) {

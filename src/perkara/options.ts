@@ -71,6 +71,7 @@ function isRecordedBy({ actor, pencatatan }: Act, { through }: CaseAct, step: St
 function findRecordProblem(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Problem | null {
   const { tindakan } = step
   if (tugasFor(act, perkara, step) === undefined) return new Problem('perkara.wilayah_lain', { tindakan })
+  if (act.actor.isUnconfirmed) return new Problem('petugas.belum_diakui', { tindakan })
   const pencatatan = { pencatatan_id: '', pihak: step.kelas as Pihak }
   const problem = findProblem({ ...act, pencatatan }, perkara, declared, step, false)
   if (problem || act.actor.peran === 'verifikator') return problem
@@ -102,12 +103,8 @@ function findProblem(
     new Problem(code, { tindakan: step.tindakan, ...data })
   if (step.peran !== peran && !isParaf) return no('perkara.peran_lain', { peran: step.peran })
   if (petugas_id !== null) {
-    if (tugasFor(act, perkara, step) === undefined) return no('perkara.wilayah_lain')
-    const kelas = perkara.pelaku[petugas_id]
-    if (kelas !== undefined && kelas !== (isParaf ? step.kelas_kedua : step.kelas))
-      return no('perkara.orang_sama')
-    if (step.syarat === 'sekali' && perkara.langkah_saya.includes(step.tindakan))
-      return no('perkara.orang_sama')
+    const conflict = findConflict(act, perkara, step, isParaf)
+    if (conflict) return no(conflict)
   }
   if (step.jendela !== '' && !findOpen(perkara, step))
     return no('perkara.jendela_tutup', { jendela: step.jendela })
@@ -118,11 +115,31 @@ function findProblem(
   return null
 }
 
+type Officer = Pick<Act['actor'], 'petugas_id' | 'tugas' | 'isUnconfirmed'>
+
+/** Why this human can't have this part in a step on any day: their region, their account, or what they have done. */
+export function findConflict(
+  { actor }: { actor: Officer },
+  perkara: Pick<Perkara, 'kode_desa' | 'pelaku' | 'langkah_saya'>,
+  step: Step,
+  isParaf: boolean,
+): ProblemCode | null {
+  if (tugasFor({ actor }, perkara, step) === undefined) return 'perkara.wilayah_lain'
+  // anybody can fill in a form, also without an account
+  if (actor.isUnconfirmed && (step.kelas !== 'pengisi' || step.kelas_kedua !== ''))
+    return 'petugas.belum_diakui'
+  const kelas = perkara.pelaku[actor.petugas_id ?? '']
+  if (kelas !== undefined && kelas !== (isParaf ? step.kelas_kedua : step.kelas)) return 'perkara.orang_sama'
+  return step.syarat === 'sekali' && perkara.langkah_saya.includes(step.tindakan)
+    ? 'perkara.orang_sama'
+    : null
+}
+
 /**
  * The officer's appointment that allows the step: it must cover the village, or for `desa_lain` be in another place.
  */
 export function tugasFor(
-  { actor }: Act,
+  { actor }: { actor: Officer },
   { kode_desa }: Pick<Perkara, 'kode_desa'>,
   { syarat }: Pick<Step, 'syarat'>,
 ): string | undefined {

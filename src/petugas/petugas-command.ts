@@ -4,7 +4,9 @@ import { runAct } from '../audit/act.ts'
 import type { Keystore } from '../keys/keys.ts'
 import { hashKode } from '../keys/one-time-code.ts'
 import { Problem } from '../lib/problem.ts'
-import { revokeKunciAll } from './kunci-store.ts'
+import { uuid7 } from '../lib/uuid.ts'
+import { hasKunci, revokeKunciAll } from './kunci-store.ts'
+import { findUnconfirmed, recordPengakuan } from './pengakuan-store.ts'
 import { createPenugasan, createPetugas, findPetugas } from './petugas-store.ts'
 import { createToken, revokeToken } from './token-store.ts'
 import { inviteOfficer, undanganPath } from './undangan-store.ts'
@@ -72,6 +74,20 @@ export async function invitePetugas(setara: Setara, namaOrId: string): Promise<s
     const kode = await inviteOfficer(act, { petugas_id })
     await revokeKunciAll(act, petugas_id, hashKode(kode))
     return undanganPath(kode)
+  })
+}
+
+/**
+ * `setara petugas akui`: the operator has made sure whose account this is. False when its key needed no confirmation.
+ * Throws `pengakuan.tidak_menunggu` while its link is unused: nobody can tell yet who will use it.
+ */
+export async function confirmAccount(setara: Setara, namaOrId: string): Promise<boolean> {
+  const petugas_id = await getPetugasId(setara.db, namaOrId)
+  return runAct(setara, operator('petugas akui'), async (act) => {
+    const isWaiting = (await findUnconfirmed(act)).some((one) => one.petugas_id === petugas_id)
+    if (isWaiting) await recordPengakuan(act, uuid7(act.now), [petugas_id])
+    else if (!(await hasKunci(act, petugas_id))) throw new Problem('pengakuan.tidak_menunggu')
+    return isWaiting
   })
 }
 

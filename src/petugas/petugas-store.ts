@@ -110,7 +110,7 @@ export async function endPenugasan(act: Act, penugasan_id: string, sampai: strin
  * command line in the whole nation ('').
  */
 export function reachOf({ actor }: Act): string {
-  return actor.peran === 'admin_kabkota' ? (actor.kabkota.split(',')[0] ?? '') : ''
+  return ['admin_kabkota', 'kepala_opd'].includes(actor.peran) ? (actor.kabkota.split(',')[0] ?? '') : ''
 }
 
 /** The log of appointments is public, but the officer's identity is not: the entry has a pseudonym. */

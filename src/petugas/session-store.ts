@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import { PLAN_ONCE } from '../db/plan-once.ts'
 import type { Database } from '../db/pool.ts'
 import type { Actor } from '../db/transaction.ts'
+import { findPenelaah } from './penelaah-store.ts'
+import { IS_KUNCI_UNCONFIRMED, IS_PENGAKUAN_REQUIRED, IS_TOKEN_UNCONFIRMED } from './pengakuan-store.ts'
 import { BY_MINISTRY, PERAN_PETUGAS, type Tugas } from './petugas.ts'
 import { chooseActor, inForce, REGENCIES } from './petugas-store.ts'
 import { isAlive, MOST_SESSIONS, type SessionTimes } from './session.ts'
@@ -76,7 +78,7 @@ async function findBySession(db: Database, session: string): Promise<SignedIn | 
   }
 }
 
-interface Roles {
+interface Roles extends Pick<Actor, 'isUnconfirmed' | 'ditelaah'> {
   petugas_id: string
   nama: string
   tugas: Tugas[]
@@ -90,32 +92,38 @@ async function findRoles(
   db: Database,
   { token_hash = null, kunci_id = null }: Credential,
 ): Promise<Roles | null> {
-  const { rows } = await sql<Tugas & { petugas_id: string; nama: string }>`${PLAN_ONCE}
+  const { rows } = await sql<Tugas & { petugas_id: string; nama: string; belum: boolean }>`${PLAN_ONCE}
     with masuk as (
-      select petugas_id, kode_wilayah, peran from petugas_token t
+      select petugas_id, kode_wilayah, peran, ${IS_TOKEN_UNCONFIRMED} as belum from petugas_token t
       where token_hash = ${token_hash} and dicabut is null and kedaluwarsa > jam()
         and not exists (select from petugas_kunci k
           where k.petugas_id = t.petugas_id and k.urutan = 1 and k.created_at >= t.created_at)
       union all
-      select petugas_id, kode_wilayah, null from petugas_kunci where kunci_id = ${kunci_id} and dicabut is null)
-    select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota
+      select petugas_id, kode_wilayah, null, ${IS_KUNCI_UNCONFIRMED} from petugas_kunci k
+      where kunci_id = ${kunci_id} and dicabut is null)
+    select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota,
+      t.belum and ${IS_PENGAKUAN_REQUIRED} as belum
     from masuk t join petugas p on p.petugas_id = t.petugas_id
     left join penugasan g on g.petugas_id = p.petugas_id and ${inForce('g')}
       and starts_with(g.kode_wilayah, t.kode_wilayah) and (t.peran is null or g.peran = t.peran)
       and (t.kode_wilayah = '' or g.peran <> all (${BY_MINISTRY}::text[]))
     order by g.peran, g.kode_wilayah`.execute(db.petugas)
   const [first] = rows
-  return first
-    ? {
-        petugas_id: first.petugas_id,
-        nama: first.nama,
-        tugas: rows.filter(({ peran }) => peran !== null),
-      }
-    : null
+  if (!first) return null
+  const roles: Roles = {
+    petugas_id: first.petugas_id,
+    nama: first.nama,
+    tugas: rows.filter(({ peran }) => peran !== null),
+    ...(first.belum && { isUnconfirmed: true }),
+  }
+  const penelaah = roles.tugas.length === 0 && kunci_id ? await findPenelaah(db, first.petugas_id) : null
+  if (!penelaah) return roles
+  const { kode_wilayah, ditelaah } = penelaah
+  return { ...roles, ditelaah, tugas: [{ peran: 'verifikator', kode_wilayah, kabkota: null }] }
 }
 
-function signIn({ petugas_id, nama, tugas }: Roles, peran: string | undefined): SignedIn {
-  return { ...chooseActor(petugas_id, peran, tugas), nama, roles: rolesOf(tugas) }
+function signIn({ petugas_id, tugas, ...account }: Roles, peran: string | undefined): SignedIn {
+  return { ...chooseActor(petugas_id, peran, tugas), ...account, roles: rolesOf(tugas) }
 }
 
 /** Sorted from village roles to national roles. */

@@ -36,7 +36,7 @@ export async function mustSign(act: Pick<Act, 'tx' | 'actor'>): Promise<boolean>
   return petugas_id !== null && ((await isReal(act)) || (await hasKunci(act, petugas_id)))
 }
 
-async function isReal({ tx }: Pick<Act, 'tx'>): Promise<boolean> {
+export async function isReal({ tx }: Pick<Act, 'tx'>): Promise<boolean> {
   const { rows } = await sql`select from installation where jenis = 'nyata'`.execute(tx)
   return rows.length > 0
 }

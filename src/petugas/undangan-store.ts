@@ -33,7 +33,7 @@ export function undanganPath(kode: string): string {
  */
 export async function inviteOfficer(
   act: Act,
-  input: { petugas_id: string; undangan_id?: string; saksi_petugas_id?: string },
+  input: { petugas_id: string; undangan_id?: string; saksi_petugas_id?: string; isPenelaah?: true },
 ): Promise<string> {
   const { petugas_id, undangan_id, saksi_petugas_id = null } = input
   const { keystore, actor, now } = act
@@ -52,7 +52,7 @@ export async function inviteOfficer(
   await sql`update petugas_undangan set dicabut = jam() where petugas_id = ${petugas_id} and dicabut is null`.execute(
     act.tx,
   )
-  await insertRows(act.tx, 'petugas_undangan', [row])
+  await insertRows(act.tx, 'petugas_undangan', [input.isPenelaah ? { ...row, penelaah_id: petugas_id } : row])
   await recordPetugas(act, 'petugas.invite', petugas_id, { kedaluwarsa: kedaluwarsa.toISOString() })
   return kode
 }

@@ -1,5 +1,8 @@
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { askKuota } from '../../src/office/kantor/permintaan-acts.ts'
+import { submitKeberatan } from '../../src/keberatan/submit-keberatan.ts'
+import { createToken } from '../../src/petugas/token-store.ts'
+import { createCase, holderOf } from './cases.ts'
 import { act, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 
@@ -24,6 +27,25 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
     ...{ daftar_petugas: `Nama\tDesa\nOperator ${periode}\tPondok Rajeg`, mulai: hari },
   }),
   renewUndangan: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
+  async confirmPetugas(at) {
+    const { petugas_id } = await officerOf(at)
+    await act(at.regency, 'agus', (own) => createToken(own, { petugas_id, hari: 7 }))
+    return { akun_diakui: [petugas_id] }
+  },
+  async invitePenelaah({ regency, periode }) {
+    const { perkara_id: akar_id } = await createCase(regency, `Pelawan ${periode}`, 'tidak_layak', 'langsung')
+    const perkara_id = uuidFrom('keberatan', periode)
+    const said = { akar_id, kanal: 'web', isi: 'Saya keberatan.', ke: 'diajukan' } as const
+    await act(regency, holderOf(akar_id), (own) =>
+      submitKeberatan.take(own, [{ ...said, perkara_id, peristiwa_id: perkara_id }]),
+    )
+    await regency.testDb.owner.query(
+      `insert into pelaku select $1, petugas_id, 'pengisi', '3201' from penugasan where peran = 'verifikator'
+       on conflict do nothing`,
+      [akar_id],
+    )
+    return { perkara_id }
+  },
   recoverPetugas: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   handOverWork: async (at) => ({
     ...{ petugas_id: (await officerOf(at)).petugas_id, penerus_id: at.regency.petugas.asep },

@@ -82,6 +82,28 @@ export const petugas = {
     pesan: 'Tidak ada yang bisa memberi peran kepada dirinya sendiri.',
     langkah: 'Minta admin lain mencatatnya. Peran Anda tetap seperti semula.',
   },
+  'petugas.belum_diakui': {
+    status: 403,
+    pesan: 'Akun Anda belum diakui, jadi belum dihitung sebagai satu dari dua petugas.',
+    langkah:
+      'Minta kepala dinas atau wakilnya mengakuinya di "Akun yang belum diakui". Kepala yang pertama diakui pengelola mesin. Tidak ada yang berubah.',
+  },
+  'pengakuan.tidak_menunggu': {
+    status: 409,
+    pesan: 'Akun ini tidak menunggu pengakuan: undangannya belum dipakai, atau akunnya sudah diakui.',
+    langkah: 'Minta orangnya membuka undangan dan masuk dulu, lalu ulangi. Tidak ada yang berubah.',
+  },
+  'pengakuan.orang_sama': {
+    status: 409,
+    pesan: 'Ini akun Anda sendiri, atau Anda yang membuat tautannya.',
+    langkah: 'Minta kepala dinas yang lain atau pengelola mesin mengakuinya. Tidak ada yang berubah.',
+  },
+  'penelaah.tidak_perlu': {
+    status: 409,
+    pesan: 'Kasus ini tidak menunggu penelaah dari luar.',
+    langkah:
+      'Ia hanya diundang untuk keberatan yang tidak boleh ditelaah verifikator mana pun. Tidak ada yang berubah.',
+  },
   'petugas.penugasan_tidak_ada': {
     status: 404,
     pesan: 'Penugasan ini tidak ditemukan di wilayah Anda.',

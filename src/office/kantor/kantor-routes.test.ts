@@ -131,7 +131,7 @@ test('an office without somebody for each part of the work is told whom to invit
       ...[sampai, 'kepala_opd', regency.petugas.hendra],
     ])
   await until('2026-11-01')
-  assert.match(await pageOf('agus', '/petugas/kantor'), /Masih kurang 1 kepala dinas sosial/)
+  assert.match(await pageOf('agus', '/petugas/kantor'), /Masih kurang wakil kepala dinas/)
   await until(null)
 })
 

@@ -9,6 +9,9 @@ import { currentKantor } from '../../petugas/kantor-store.ts'
 import { listPermintaan, type Permintaan } from '../../petugas/permintaan-store.ts'
 import { inForce } from '../../petugas/petugas-store.ts'
 import { PERAN_PETUGAS } from '../../petugas/petugas.ts'
+import { findUnconfirmedRoles } from '../pengakuan/look-pengakuan.ts'
+import { findAppointed } from '../stuck/stuck-store.ts'
+import { findLacking } from './find-lacking.ts'
 import { KANTOR } from './kantor.ts'
 import { findFailed } from './kerja-acts.ts'
 import { isBackupLate } from './look-installation.ts'
@@ -21,9 +24,6 @@ export interface Todo {
 }
 
 const SOON_DAYS = 30
-
-/** Without one of these, proposals stay where they are. A refusal and its appeal need two heads of the office. */
-const NEEDED = { operator_desa: 1, petugas_lapangan: 1, verifikator: 1, kepala_opd: 2 } as const
 
 interface Counts {
   admins: number
@@ -53,15 +53,17 @@ export async function findTodos(act: Act): Promise<Todo[]> {
     from tugas t`.execute(act.tx)
   const { admins = 0, lockedOut = 0, ending = 0, signatories = 0, hasKantor = false } = rows[0] ?? {}
   const failed = await findFailed(act)
-  const missing = Object.entries(NEEDED).flatMap(([peran, most]) => {
-    const lacks = most - (rows[0]?.peran ?? []).filter((one) => one === peran).length
-    return lacks > 0 ? `${lacks} ${say(`peran.${peran}`)}` : []
-  })
+  const missing = findLacking(await findAppointed(act, kabkota))
+  const unconfirmed = await findUnconfirmedRoles(act)
+  const heads = (rows[0]?.peran ?? []).filter((one) => one === 'kepala_opd').length
+  const isHeadless = heads > 0 && unconfirmed.filter((roles) => roles.includes('kepala_opd')).length >= heads
   const todos: [isDue: boolean, name: string, jumlah: number, href: string][] = [
     [missing.length > 0, 'petugas', 0, '/petugas/petugas/invitePetugas'],
+    [isHeadless, 'akui_kepala', 0, '/petugas/panduan/kantor'],
+    [unconfirmed.length > 0, 'akui', unconfirmed.length, '/petugas/panduan/kantor'],
     [!hasKantor, 'kontak', 0, '/petugas/kantor/recordKantor'],
     [signatories === 0, 'penandatangan', 0, '/petugas/penandatangan/recordPenandatangan'],
-    [admins < 2, 'admin', 0, '/petugas/petugas'],
+    [admins < 2 && !act.luar.includes('kementerian'), 'admin', 0, '/petugas/petugas'],
     [lockedOut > 0, 'belum_masuk', lockedOut, '/petugas/petugas'],
     [ending > 0, 'berakhir', ending, '/petugas/petugas'],
     [await isBackupLate(act), 'cadangan', 0, `${KANTOR}#cadangan`],
