@@ -45,6 +45,7 @@ const ORDER = [
   ['penetapan'],
   ['mitra'],
   ['pembayaran'],
+  ['jawaban'],
   ['pengaduan'],
   ['sanggahan', 'pendamping'],
   ['keberatan'],

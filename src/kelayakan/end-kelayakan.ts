@@ -79,7 +79,7 @@ export const grantKelayakan = defineAct(kelayakan, 'grantKeberatan', {
 })
 
 /** The person stays, and is told so if they had been told that they may have to leave. */
-async function tellEnd(act: Act, cases: readonly Ended[]): Promise<void> {
+export async function tellEnd(act: Act, cases: readonly Ended[]): Promise<void> {
   await closeKelayakan(act, cases)
   const told = cases.flatMap(({ perkara }) => {
     const { individu_id, rinci } = perkara

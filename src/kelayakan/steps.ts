@@ -49,6 +49,8 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['menunggu_pengesahan'], tindakan: 'recordPengesahan', oleh: HEADS, ke: { disahkan: '' }, jendela: 'kelayakan' },
     { dari: ['menunggu_pengesahan', 'disetujui'], tindakan: 'rollOver', oleh: SISTEM, ke: { disetujui: '' } },
     { dari: ['disahkan'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { dikecualikan: 'alasan' } },
+    { dari: ['disahkan'], tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { dikecualikan: 'alasan', layak: '' } },
+    { dari: ['dikecualikan', 'layak'], tindakan: 'takeBackDecision', oleh: { luar: 'kementerian' }, ke: { disahkan: '' } },
     { dari: ['diperiksa', ...AGREED], tindakan: 'stopKelayakan', oleh: HEADS, ke: { layak: '' } },
     { dari: ['diusulkan_tidak_layak', ...AGREED], tindakan: 'stopKelayakan', oleh: VERIFIKATOR, ke: { layak: '' } },
     { dari: ['diperiksa', 'diusulkan_tidak_layak', ...AGREED], tindakan: 'stopKelayakan', oleh: CITIZEN, ke: { layak: '' }, jalur: ['keinginan_sendiri'] },

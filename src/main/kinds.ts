@@ -60,6 +60,7 @@ import { lookPerubahan } from '../perubahan/look-perubahan.ts'
 import { checkPerubahan, grantPerubahan, settlePerubahan } from '../perubahan/settle-perubahan.ts'
 import { perubahan } from '../perubahan/steps.ts'
 import { submitPerubahan } from '../perubahan/submit-perubahan.ts'
+import { reopenKelayakan, reopenPbi, reopenUsulan } from '../jawaban/reopen-cases.ts'
 import { endAid } from '../penetapan/determine-kelayakan.ts'
 import { determine } from '../penetapan/determine-usulan.ts'
 import { drawSample, recordQa } from '../penetapan/draw-sample.ts'
@@ -109,6 +110,7 @@ const USULAN = {
     mergeUsulan,
   },
   ...{ decideMusyawarah, recordVerifikasiLapangan, missVisit, verifyUsulan, confirmTidakLayak },
+  takeBackDecision: reopenUsulan,
   ...USULAN_BATCH,
   ...{ recordPemadanan, repairUsulan, recordNik, acceptMatch, acceptWithoutNik, grantKeberatan },
   ...{ drawSample, recordQa, determine },
@@ -130,6 +132,7 @@ const PERBAIKAN = {
 const RUJUKAN = { openRujukan, sendRujukan, returnRujukan, finishRujukan, closeRujukan }
 /** The acts on the question whether somebody still qualifies. */
 const KELAYAKAN = {
+  takeBackDecision: reopenKelayakan,
   ...{ openKelayakan, referKelayakan, requestKelayakan, verifyKelayakan, assessKelayakan, answerKelayakan },
   ...{ confirmKelayakan, ...KELAYAKAN_BATCH, determine: endAid, stopKelayakan, restoreKelayakan },
   grantKeberatan: grantKelayakan,
@@ -173,6 +176,7 @@ const PERUBAHAN = {
 
 /** The acts on health insurance paid by the state. */
 const PBI = {
+  takeBackDecision: reopenPbi,
   ...{
     startPbi,
     startReaktivasi,

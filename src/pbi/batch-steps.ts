@@ -1,5 +1,7 @@
+import { Type } from 'typebox'
 import type { Act } from '../audit/act.ts'
 import { type Case, defineAct } from '../perkara/act.ts'
+import { Kata } from '../perkara/fields.ts'
 import { pbi } from './steps.ts'
 import { releasePlaces } from './tempat.ts'
 
@@ -37,6 +39,15 @@ async function giveBack(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Prom
 
 /** The ministry's monthly decision takes these cases along. */
 export const determinePbi = defineAct(pbi, 'determine', {
-  ke: { ditetapkan: {} },
+  ke: {
+    ditetapkan: {},
+    ditolak: { alasan: Type.String({ maxLength: 100 }), kata: Type.Optional(Kata) },
+    aktif: {},
+  },
+  write: (act, cases) =>
+    giveBack(
+      act,
+      cases.filter(({ input }) => input.ke === 'ditolak'),
+    ),
   ...{ through: 'penetapan/determineMonth', audit: 'batch' },
 })

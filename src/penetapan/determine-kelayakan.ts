@@ -1,20 +1,27 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../audit/act.ts'
-import { closeKelayakan } from '../kelayakan/end-kelayakan.ts'
+import { closeKelayakan, tellEnd } from '../kelayakan/end-kelayakan.ts'
 import { mostLeaving } from '../kelayakan/leaving.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { isCorrection, monthOf, previousPeriode } from '../periode/periode.ts'
 import { defineAct } from '../perkara/act.ts'
+import { Kata } from '../perkara/fields.ts'
 import type { Scope } from './facts.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */
 export const endAid = defineAct(kelayakan, 'determine', {
-  ke: { dikecualikan: { alasan: Type.String({ maxLength: 100 }) } },
+  ke: { dikecualikan: { alasan: Type.String({ maxLength: 100 }), kata: Type.Optional(Kata) }, layak: {} },
   through: 'penetapan/determineMonth',
   audit: 'batch',
-  write: closeKelayakan,
+  async write(act, cases) {
+    await closeKelayakan(act, cases)
+    await tellEnd(
+      act,
+      cases.filter(({ input }) => input.ke === 'layak'),
+    )
+  },
 })
 
 interface Leaver {

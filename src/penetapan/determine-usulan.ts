@@ -5,6 +5,7 @@ import { uuidFrom } from '../lib/uuid.ts'
 import { nextPeriode } from '../periode/periode.ts'
 import { defineAct } from '../perkara/act.ts'
 import { dueOf } from '../perkara/due.ts'
+import { Kata } from '../perkara/fields.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { usulan } from '../usulan/steps.ts'
 import { asksNow, type Scope } from './facts.ts'
@@ -12,7 +13,11 @@ import { correctedOf, DTKS, type Passed, putusanOf, TOLD } from './rule.ts'
 
 /** Applies the month's list to a case that has passed all checks, or that the list had refused which this one corrects. */
 export const determine = defineAct(usulan, 'determine', {
-  ke: { ditetapkan: {}, tidak_ditetapkan: { alasan: Type.String({ maxLength: 100 }) }, lolos: {} },
+  ke: {
+    ditetapkan: {},
+    tidak_ditetapkan: { alasan: Type.String({ maxLength: 100 }), kata: Type.Optional(Kata) },
+    lolos: {},
+  },
   through: 'penetapan/determineMonth',
   kabar: 'penetapan.hasil',
   audit: 'batch',

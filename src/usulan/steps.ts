@@ -96,6 +96,8 @@ export const usulan = defineKind('usulan', {
     { dari: ['lolos'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { ditetapkan: '', tidak_ditetapkan: 'alasan' } },
     // by a correction of the month that refused it
     { dari: ['tidak_ditetapkan'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { ditetapkan: '', lolos: '' } },
+    { dari: DISAHKAN_TO_LOLOS, tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { ditetapkan: '', tidak_ditetapkan: 'alasan' } },
+    { dari: ['ditetapkan', 'tidak_ditetapkan'], tindakan: 'takeBackDecision', oleh: { luar: 'kementerian' }, ke: { disahkan: '', dikirim: '', perlu_perbaikan: '', menunggu_nik: '', padan: '', qa: '', lolos: '' } },
     { dari: BEFORE_DISAHKAN, tindakan: 'withdrawUsulan', oleh: MAKER, ke: { ditarik: '' } },
     { dari: DISAHKAN_TO_LOLOS, tindakan: 'withdrawUsulan', oleh: MAKER, ke: { ditarik: '' }, kedua: VERIFIKATOR },
     { dari: BEFORE_DISAHKAN, tindakan: 'mergeUsulan', oleh: HEADS, ke: { duplikat: '' }, kedua: VERIFIKATOR },
