@@ -19,6 +19,8 @@ export type Keperluan =
   | 'pbi'
   // a file of a village's people for another program
   | 'ekspor'
+  // a list for the civil registry office to check
+  | 'pemadanan'
   // a list of recipients for their programme
   | 'penyaluran'
   // to find out which records are the same person

@@ -12,6 +12,8 @@ const DIGITS = /^\d+$/
 export interface Workbook {
   /** Path of the first visible sheet inside the package. */
   sheet: string
+  /** Every sheet, in the order of the tabs. */
+  sheets: readonly { nama: string; isHidden: boolean; path: string }[]
   strings: readonly string[]
   /** Formats a number: YYYY-MM-DD if the style is a date, otherwise all its digits. */
   numberText(value: string, style: string | undefined): string
@@ -19,36 +21,47 @@ export interface Workbook {
 
 /** Reads the workbook parts that the sheet needs. Throws XlsxFault. */
 export async function readWorkbook(file: XlsxPackage): Promise<Workbook> {
-  const { sheetId, isDate1904 } = await readSheetList(file)
+  const { list, isDate1904 } = await readSheetList(file)
   const targets = new Map<string, string>()
   await readPart(file, 'xl/_rels/workbook.xml.rels', {
     open: (name, { Id, Target }) => {
       if (name === 'Relationship' && Id !== undefined && Target !== undefined) targets.set(Id, Target)
     },
   })
-  const target = targets.get(sheetId)
-  const sheet = target?.startsWith('/') ? target.slice(1) : `xl/${target}`
-  if (target === undefined || !file.entries.has(sheet)) throw new XlsxFault('broken', 'no sheet')
+  const sheets = list.map(({ id, ...named }) => {
+    const target = targets.get(id)
+    return { ...named, path: target?.startsWith('/') ? target.slice(1) : `xl/${target}` }
+  })
+  const sheet = sheets.find(({ isHidden }) => !isHidden)?.path ?? ''
+  if (!file.entries.has(sheet)) throw new XlsxFault('broken', 'no sheet')
   const dateStyles = await readDateStyles(file)
   return {
     sheet,
+    sheets,
     strings: await readStrings(file),
     numberText: (value, style) =>
       style !== undefined && dateStyles.has(Number(style)) ? dateText(value, isDate1904) : plainNumber(value),
   }
 }
 
-async function readSheetList(file: XlsxPackage): Promise<{ sheetId: string; isDate1904: boolean }> {
-  let sheetId = ''
+interface ListedSheet {
+  id: string
+  nama: string
+  isHidden: boolean
+}
+
+async function readSheetList(file: XlsxPackage): Promise<{ list: ListedSheet[]; isDate1904: boolean }> {
+  const list: ListedSheet[] = []
   let isDate1904 = false
   await readPart(file, 'xl/workbook.xml', {
     open: (name, attributes) => {
       if (name === 'workbookPr') isDate1904 = ['1', 'true'].includes(attributes.date1904 ?? '')
-      if (name === 'sheet' && sheetId === '' && (attributes.state ?? 'visible') === 'visible')
-        sheetId = Object.entries(attributes).find(([key]) => key.endsWith(':id'))?.[1] ?? ''
+      if (name !== 'sheet') return
+      const id = Object.entries(attributes).find(([key]) => key.endsWith(':id'))?.[1] ?? ''
+      list.push({ id, nama: attributes.name ?? '', isHidden: (attributes.state ?? 'visible') !== 'visible' })
     },
   })
-  return { sheetId, isDate1904 }
+  return { list, isDate1904 }
 }
 
 async function readStrings(file: XlsxPackage): Promise<string[]> {

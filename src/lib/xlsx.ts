@@ -1,6 +1,6 @@
 import type { FileRecord, FileSource } from './csv-file.ts'
 import { XlsxFault } from './xlsx-fault.ts'
-import { openXlsx, parsePart } from './xlsx-package.ts'
+import { openXlsx, parsePart, type XlsxPackage } from './xlsx-package.ts'
 import { appendText, readWorkbook, type Workbook } from './xlsx-parts.ts'
 
 const ROWS_MAX = 100_001
@@ -18,13 +18,36 @@ export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]
   const file = await openXlsx(source)
   try {
     const workbook = await readWorkbook(file)
-    const reader = new SheetReader(workbook)
-    for await (const _ of parsePart(file, workbook.sheet, reader)) {
-      const batch = reader.take()
-      if (batch.length > 0) yield batch
+    yield* readSheet(file, workbook, workbook.sheet)
+  } finally {
+    file.zip.close()
+  }
+}
+
+const SHEETS_MAX = 100
+
+/** Like `readXlsx`, for every sheet, also hidden ones. Read a sheet's batches before asking for the next sheet. */
+export async function* readXlsxSheets(
+  source: FileSource,
+): AsyncGenerator<{ nama: string; isHidden: boolean; batches: AsyncGenerator<FileRecord[]> }> {
+  const file = await openXlsx(source)
+  try {
+    const workbook = await readWorkbook(file)
+    if (workbook.sheets.length > SHEETS_MAX) throw new XlsxFault('too_large', 'sheets')
+    for (const { nama, isHidden, path } of workbook.sheets) {
+      if (!file.entries.has(path)) throw new XlsxFault('broken', 'no sheet')
+      yield { nama, isHidden, batches: readSheet(file, workbook, path) }
     }
   } finally {
     file.zip.close()
+  }
+}
+
+async function* readSheet(file: XlsxPackage, workbook: Workbook, path: string): AsyncGenerator<FileRecord[]> {
+  const reader = new SheetReader(workbook)
+  for await (const _ of parsePart(file, path, reader)) {
+    const batch = reader.take()
+    if (batch.length > 0) yield batch
   }
 }
 

@@ -50,6 +50,8 @@ import { openDarurat } from '../individu/open-darurat.ts'
 import { proposePerson } from '../individu/propose-person.ts'
 import { sealIndividu, unsealIndividu } from '../individu/seal-individu.ts'
 import { tellKematian } from '../padan/settle-kematian.ts'
+import { takeDaftarPadan } from '../padan/daftar-padan.ts'
+import { recordBerkasPadan } from '../padan/record-berkas-padan.ts'
 import { recordBerkasBpjs } from '../pbi/record-jawaban.ts'
 import { recordPerawatan } from '../pbi/record-perawatan.ts'
 import { recordPeserta } from '../pbi/record-peserta.ts'
@@ -172,6 +174,8 @@ const KELOMPOK: readonly AnyAct[] = [
 const ALONE: readonly AnyAct[] = [
   ...INDIVIDU,
   ...KELOMPOK,
+  takeDaftarPadan,
+  recordBerkasPadan,
   judgePasangan,
   unmergeIndividu,
   tellLintas,

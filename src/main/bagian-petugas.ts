@@ -19,6 +19,8 @@ import { KANTOR, KANTOR_READERS } from '../office/kantor/kantor.ts'
 import { countPermintaan, findTodos } from '../office/kantor/look-kantor.ts'
 import { PENGAKUAN_SECTIONS } from '../office/pengakuan/look-pengakuan.ts'
 import { PANGGILAN } from '../pendamping/callback-pages.tsx'
+import { tellKematian } from '../padan/settle-kematian.ts'
+import { countWaitingKematian, KEMATIAN_PAGE } from '../padan/waiting-kematian.ts'
 import { countLetters, countPrinted } from '../pengesahan/look-pengesahan.ts'
 import { countPanggilan, PERAN_PANGGILAN } from '../pendamping/callback-store.ts'
 import { chooseMusyawarah } from '../verifikasi/look-musyawarah.ts'
@@ -81,6 +83,13 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'Jaminan kesehatannya diminta aktif lagi, dan belum diputuskan.',
     peran: ['petugas_faskes'],
     count: countPatients,
+  },
+  {
+    path: KEMATIAN_PAGE,
+    nama: 'Kabar duka yang perlu dipastikan',
+    keterangan: 'Kematian baru berlaku sesudah petugas lain mencatat sumber kedua.',
+    peran: tellKematian.oleh,
+    count: countWaitingKematian,
   },
   {
     path: BOARD,

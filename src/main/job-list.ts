@@ -4,7 +4,8 @@ import { BUKAAN_JOB, deleteOldHours } from '../audit/opening-budget.ts'
 import { hasRecipient, runCadangan } from '../cadangan/run-cadangan.ts'
 import { isTrialDue, tryCadangan } from '../cadangan/try-cadangan.ts'
 import { IMPOR_JOB, continueImpor } from '../impor/impor-jobs.ts'
-import { MATCH_JOB, CHECK_JOB, PEMADANAN_PUTARAN } from '../padan/enqueue-padan.ts'
+import { runBerkasPadan } from '../padan/apply-berkas-padan.ts'
+import { MATCH_JOB, CHECK_JOB, FILE_JOB, PEMADANAN_PUTARAN } from '../padan/enqueue-padan.ts'
 import { runMatch, runCheck, runRounds } from '../padan/pemadanan-jobs.ts'
 import { runGanda, GANDA_JOB } from '../ganda/ganda-jobs.ts'
 import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from '../ganda/lintas-jobs.ts'
@@ -46,6 +47,7 @@ import {
 } from '../pengesahan/pengesahan-jobs.ts'
 import { LISTS_JOB, SAMPLE_JOB, runLists, runSamples } from '../penetapan/penetapan-jobs.ts'
 import { oweAlive } from '../penetapan/owe-alive.ts'
+import { runUnmatched, UNMATCHED_JOB } from '../penetapan/skip-checks.ts'
 import { REVIEW_JOB, referReviewed } from '../penetapan/refer-reviewed.ts'
 import { PREVIEW_JOB, runPreview } from '../penetapan/preview-month.ts'
 import { REPEAT_JOB, runRepeat } from '../penetapan/repeat-list.ts'
@@ -60,7 +62,7 @@ import { PEMADANAN_KLAIM } from '../usulan/record-nik-elsewhere.ts'
 import { keyDir, planCadangan } from './config.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { openModelIndividu } from './model-individu.ts'
-import { createPadanDeps } from './padan-deps.ts'
+import { createPadanDeps, validityOf } from './padan-deps.ts'
 import { openServer, type Setara } from './setara.ts'
 import { createSendDeps } from './sms.ts'
 import { createSurelJobs } from './surel-jobs.ts'
@@ -178,17 +180,29 @@ export function createBackupJob({ config, urls }: Pick<Setara, 'config' | 'urls'
   }
 }
 
-/** Without a civil registry no job is scheduled, and jobs enqueued by acts do nothing. */
+/** Without the registry's web service nobody is asked: jobs enqueued by acts do nothing, and cases go on unmatched. */
 function createPadanJobs(
   setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
   sistem: Actor,
 ): Readonly<Record<string, Job>> {
+  const { config } = setara
   const deps = createPadanDeps(setara)
-  if (!deps) {
-    const rest: Job = { run: async () => {} }
-    return { [MATCH_JOB]: rest, [CHECK_JOB]: rest, [PEMADANAN_PUTARAN]: rest }
-  }
+  const rest: Job = { run: async () => {} }
+  const byFile: Job = { run: (isi) => runBerkasPadan(setara, sistem, isi, validityOf(config)) }
+  if (!deps)
+    return {
+      [FILE_JOB]: byFile,
+      [UNMATCHED_JOB]: {
+        cron: '*/10 * * * *',
+        run: () => runUnmatched(setara, sistem, config.sampel_per_10000),
+      },
+      [MATCH_JOB]: rest,
+      [CHECK_JOB]: rest,
+      [PEMADANAN_PUTARAN]: rest,
+    }
   return {
+    [FILE_JOB]: byFile,
+    [UNMATCHED_JOB]: rest,
     [MATCH_JOB]: {
       cron: '10 * * * *',
       run: (isi, nomor) => runMatch(deps, sistem, isi, nomor),

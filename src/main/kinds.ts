@@ -64,6 +64,7 @@ import { reopenKelayakan, reopenPbi, reopenUsulan } from '../jawaban/reopen-case
 import { endAid } from '../penetapan/determine-kelayakan.ts'
 import { determine } from '../penetapan/determine-usulan.ts'
 import { drawSample, recordQa } from '../penetapan/draw-sample.ts'
+import { skipPemadanan, skipSample } from '../penetapan/skip-checks.ts'
 import { answerSanggahan, askAnswer, endAnswerTime, recordTold } from '../sanggahan/answer-sanggahan.ts'
 import { followSanggahan } from '../sanggahan/follow-sanggahan.ts'
 import { closeSanggahan, divertSanggahan, screenSanggahan } from '../sanggahan/screen-sanggahan.ts'
@@ -112,6 +113,8 @@ const USULAN = {
   ...{ decideMusyawarah, recordVerifikasiLapangan, missVisit, verifyUsulan, confirmTidakLayak },
   takeBackDecision: reopenUsulan,
   ...USULAN_BATCH,
+  skipPemadanan,
+  skipSample,
   ...{ recordPemadanan, repairUsulan, recordNik, acceptMatch, acceptWithoutNik, grantKeberatan },
   ...{ drawSample, recordQa, determine },
 }

@@ -17,6 +17,7 @@ import { chooseFamily } from '../individu/split-keluarga.ts'
 import { lookIndividu } from '../individu/look-pindah.ts'
 import { chooseKolomMitra, chooseMitra, chooseProgramMitra, lookMitra } from '../mitra/look-mitra.ts'
 import { lookPenduduk } from '../open/angka/record-penduduk.ts'
+import { lookBerkasPadan } from '../padan/look-berkas-padan.ts'
 import { lookDaftar } from '../open/daftar/look-daftar.ts'
 import { chooseList } from '../penetapan/correct-month.ts'
 import { lookBenih, lookKuota, lookPenetapan } from '../penetapan/look-penetapan.ts'
@@ -44,6 +45,7 @@ import { chooseMusyawarah, lookMusyawarah } from '../verifikasi/look-musyawarah.
 export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   individu: lookIndividu,
   pendataan: lookPendataan,
+  pemadanan: lookBerkasPadan,
   kelompok: lookKelompok,
   petugas: lookPetugas,
   pengakuan: lookPengakuan,

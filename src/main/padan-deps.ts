@@ -8,6 +8,7 @@ import { createDukcapilClient, type DukcapilOptions, type FindDukcapil } from '.
 import { openAgent } from '../padan/dukcapil-http.ts'
 import type { PadanDeps } from '../padan/match-usulan.ts'
 import type { PersonAsked } from '../padan/pemadanan.ts'
+import type { PadanValidity } from '../padan/tasks.ts'
 import type { Config } from './config.ts'
 
 const clients = new WeakMap<Config, FindDukcapil>()
@@ -25,8 +26,11 @@ export function createPadanDeps(setara: {
   if (config.dukcapil_url === '') return null
   const findDukcapil = clients.get(config) ?? createDukcapilClient(optionsOf(config, db))
   clients.set(config, findDukcapil)
-  const masa = { padan_hari: config.dukcapil_padan_hari, selisih_hari: config.dukcapil_selisih_hari }
-  return { db, keystore, findDukcapil, masa }
+  return { db, keystore, findDukcapil, masa: validityOf(config) }
+}
+
+export function validityOf(config: Config): PadanValidity {
+  return { padan_hari: config.dukcapil_padan_hari, selisih_hari: config.dukcapil_selisih_hari }
 }
 
 /** One call outside the limits, about nobody. Throws when the registry does not answer it. */

@@ -55,7 +55,7 @@ export async function readCase(
   }
   const { individu_id, tenggat } = perkara
   const { declared } = look
-  const mayAsk = deps.registry !== undefined && tenggat !== null && !isProtected
+  const mayAsk = deps.registry?.isConnected() === true && tenggat !== null && !isProtected
   const sides =
     individu_id && declared
       ? await lookSides(act, { individu_id, declared }, asked, mayAsk ? askHref : null)

@@ -17,6 +17,7 @@ import { addMultipart } from './multipart.ts'
 import type { OfficeDeps } from './office.ts'
 import { addDokumenRoutes } from './dokumen-routes.ts'
 import { addFotoRoutes } from './foto-routes.ts'
+import { addPadanPages } from './padan-routes.tsx'
 import { addPenerimaRoutes } from './penerima-routes.ts'
 import { addProgramPages } from './program/program-routes.tsx'
 import { addProgressPages } from './progress/progress-routes.tsx'
@@ -39,6 +40,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addCasePage(scope, deps)
       addVisitsPage(scope, deps)
       addAgreementPage(scope, deps)
+      addPadanPages(scope, deps)
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)

@@ -4,6 +4,7 @@ import type { Tx } from '../db/transaction.ts'
 /** Names of the matching jobs in the queue (pemadanan-jobs.ts). */
 export const MATCH_JOB = 'pemadanan.padankan'
 export const CHECK_JOB = 'pemadanan.periksa'
+export const FILE_JOB = 'pemadanan.berkas'
 export const PEMADANAN_PUTARAN = 'pemadanan.putaran'
 
 /** Enqueues matching for the sent cases of a regency now, instead of at the next full hour. */

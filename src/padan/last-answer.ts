@@ -44,7 +44,9 @@ function answerOf(status: StatusPadan, kolom_beda: readonly string[], orang: Ora
     case 'padan':
     case 'padan_sebagian':
     case 'tidak_padan': {
-      const known = PADAN_COLUMNS.filter((kolom) => orang[kolom])
+      // an office may write "Tidak Sesuai" without saying what differs
+      const isTold = status === 'padan' || kolom_beda.length > 0
+      const known = PADAN_COLUMNS.filter((kolom) => isTold && orang[kolom])
       const flags = known.map((kolom) => [kolom, { sesuai: !kolom_beda.includes(kolom), score: null }])
       return { keadaan: 'dibandingkan', flags: Object.fromEntries(flags) }
     }

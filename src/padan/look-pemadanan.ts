@@ -12,7 +12,7 @@ import { TUGAS_PADAN } from './tasks.ts'
  */
 const READERS: readonly string[] = ['operator_desa', 'verifikator', 'kepala_opd', 'pusdatin', 'dukcapil']
 
-const COLUMN_NAMES: Readonly<Record<PadanColumn, string>> = {
+export const COLUMN_NAMES: Readonly<Record<PadanColumn, string>> = {
   nama_lengkap: 'Nama',
   tanggal_lahir: 'Tanggal lahir',
   jenis_kelamin: 'Jenis kelamin',

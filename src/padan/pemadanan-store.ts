@@ -27,7 +27,7 @@ export interface CaseToMatch extends OrangRegister {
   sudah_gangguan: boolean
 }
 
-type Place = Pick<OrangRegister, 'individu_id' | 'kode_desa' | 'kode_kabkota'>
+export type Place = Pick<OrangRegister, 'individu_id' | 'kode_desa' | 'kode_kabkota'>
 
 /**
  * The next sent cases of a regency, after this one. Includes sealed people, because nobody sees this as a list. When the person's
@@ -124,7 +124,10 @@ async function selectOrang(act: Act, where: RawBuilder<unknown>, limit: number):
 }
 
 /** Decrypts the data to compare. People whose key was erased are left out. */
-async function openOrang<T extends Place>(act: Act, rows: readonly T[]): Promise<(T & OrangRegister)[]> {
+export async function openOrang<T extends Place>(
+  act: Act,
+  rows: readonly T[],
+): Promise<(T & OrangRegister)[]> {
   const ids = rows.map((row) => row.individu_id)
   const faktaOf = await findFaktaBulk(act, ids)
   const noKkOf = await findNoKkBulk(act, ids)

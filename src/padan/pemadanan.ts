@@ -125,6 +125,11 @@ function judgeFlags(orang: OrangPadan, flags: Flags): Comparison {
     const isProven = flags.nama_lengkap && (flags.tanggal_lahir || !hasDate)
     return { status: isProven ? 'padan' : 'layanan_gangguan', kolom_beda }
   }
+  return judgeDifference(flags, kolom_beda)
+}
+
+/** The result when the flags of these columns say that they differ. */
+export function judgeDifference(flags: Flags, kolom_beda: PadanColumn[]): Comparison {
   const isOther = kolom_beda.includes('nama_lengkap') && (flags.nama_lengkap?.score ?? 0) < SIMILAR_NAME_SCORE
   return { status: isOther ? 'tidak_padan' : 'padan_sebagian', kolom_beda }
 }

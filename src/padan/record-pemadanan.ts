@@ -15,6 +15,7 @@ import { type PadanResult, recordPadan } from './record-padan.ts'
  */
 export const recordPemadanan = defineAct(usulan, 'recordPemadanan', {
   ke: { padan: {}, perlu_perbaikan: {}, menunggu_nik: {}, dikirim: {} },
+  through: 'pemadanan/recordBerkasPadan',
   /** The new answer; missing when an earlier answer is still valid. */
   fields: { jawaban: Type.Optional(Type.Unsafe<PadanResult>(Type.Object({}))) },
   async write(act, cases) {

@@ -6,6 +6,8 @@ import { checkOrang } from './run-round.ts'
 
 /** The civil registry for somebody who waits in front of a page. */
 export interface RegistryDoor {
+  /** False without a web service: then no page offers to ask. */
+  isConnected(): boolean
   /** The answer about a person; `gangguan` when none comes in time. Call it outside a transaction. */
   ask(orang: OrangPadan, patience_ms?: number): Promise<DukcapilAnswer>
   /** Asks again and records the answer, which ends or replaces the person's tasks. False: it did not come soon. */
@@ -18,6 +20,7 @@ const PATIENCE_MS = 3_000
 /** `findDeps` returns null while there is no registry: then nothing is asked, and every answer is an outage. */
 export function openRegistryDoor(findDeps: () => PadanDeps | null, sistem: Actor): RegistryDoor {
   return {
+    isConnected: () => findDeps() !== null,
     async ask(orang, patience_ms = PATIENCE_MS) {
       const { nik } = orang
       const deps = findDeps()

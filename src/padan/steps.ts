@@ -28,6 +28,7 @@ export const perbaikan = defineKind('perbaikan', {
     { dari: ['terbuka'], tindakan: 'recordJawabanDukcapil', oleh: { dukcapil: 'dukcapil' }, ke: { terbuka: 'kata' }, jalur: ['nik_nonaktif', 'ganda'] },
     { dari: ['terbuka'], tindakan: 'settleKematian', oleh: CHECKER, ke: { meninggal: '', terbuka: '' }, jalur: ['meninggal'] },
     { dari: ['terbuka'], tindakan: 'acceptDifference', oleh: { pusdatin: 'pusdatin' }, ke: { diterima: '' }, kedua: { verifikator: 'verifikator' } },
+    { dari: ['terbuka'], tindakan: 'acceptDifference', oleh: { kepala_opd: 'kepala_opd' }, ke: { diterima: '' }, kedua: { verifikator: 'verifikator' }, tanpa: 'kementerian' },
     { dari: ['terbuka'], tindakan: 'closePerbaikan', oleh: SISTEM, ke: { selesai: '', berubah: '' } },
   ],
 })

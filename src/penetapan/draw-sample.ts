@@ -43,8 +43,7 @@ const CASES_AT_ONCE = 1_000
  * can repeat the draw later, because the seed is published when its month has ended.
  */
 export async function drawSamples(act: Act, kode_kabkota: string, per10000?: number): Promise<number> {
-  const seed = seedOf(act, periodeOf(act.now))
-  await requirePromise(act, seed)
+  const draw = await openDraw(act, per10000)
   const { rows } = await sql<{ perkara_id: string; urutan: number }>`
     select perkara_id, urutan from perkara
     where kode_kabkota = ${kode_kabkota} and jenis = 'usulan' and status = 'padan' and tenggat is not null
@@ -52,13 +51,20 @@ export async function drawSamples(act: Act, kode_kabkota: string, per10000?: num
   if (rows.length === 0) return 0
   const inputs = rows.map(({ perkara_id, urutan }) => ({
     ...{ perkara_id, peristiwa_id: uuidFrom('drawSample', perkara_id, String(urutan)) },
-    ke: isDrawn(seed.benih, perkara_id, per10000) ? ('qa' as const) : ('lolos' as const),
+    ke: draw(perkara_id),
   }))
   await drawSample.take(act, inputs)
   const qa = inputs.filter((input) => input.ke === 'qa').length
-  const isi = { jumlah: rows.length, periode: seed.periode, qa }
+  const isi = { jumlah: rows.length, periode: periodeOf(act.now), qa }
   await recordAudit(act, { jenis: 'usulan.draw_sample', kode_kabkota, subject_id: null, isi })
   return rows.length
+}
+
+/** This month's draw: the next status of a case. */
+export async function openDraw(act: Act, per10000?: number): Promise<(perkara_id: string) => 'qa' | 'lolos'> {
+  const seed = seedOf(act, periodeOf(act.now))
+  await requirePromise(act, seed)
+  return (perkara_id) => (isDrawn(seed.benih, perkara_id, per10000) ? 'qa' : 'lolos')
 }
 
 /** Commits the seeds of this month and the next, and publishes those of finished months. */

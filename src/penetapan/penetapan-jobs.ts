@@ -6,6 +6,7 @@ import { enqueue } from '../db/enqueue.ts'
 import type { Actor } from '../db/transaction.ts'
 import { drawSamples, keepSeeds } from './draw-sample.ts'
 import { findOpenLists } from './penetapan-store.ts'
+import { skipSamples } from './skip-checks.ts'
 import { writeList } from './write-list.ts'
 
 export const LISTS_JOB = 'penetapan.tulis'
@@ -37,15 +38,19 @@ async function spread(act: Act): Promise<void> {
 
 /**
  * Job sampel.undi: moves cases that match the civil registry to the next step, and sends a sample of them to a
- * university first.
+ * university first, if one is on the installation.
  */
 export async function runSamples(setara: ActDeps, sistem: Actor, per10000?: number): Promise<void> {
   await runAct(setara, sistem, keepSeeds)
   const { rows } = await runAct(setara, sistem, ({ tx }) =>
     sql<{ kode_kabkota: string }>`
       select distinct kode_kabkota from perkara
-      where jenis = 'usulan' and status = 'padan' and tenggat is not null order by 1`.execute(tx),
+      where jenis = 'usulan' and status in ('padan', 'qa') and tenggat is not null order by 1`.execute(tx),
   )
+  const pass = (act: Act, kode_kabkota: string) =>
+    act.luar.includes('perguruan_tinggi')
+      ? skipSamples(act, kode_kabkota)
+      : drawSamples(act, kode_kabkota, per10000)
   for (const { kode_kabkota } of rows)
-    while ((await runAct(setara, sistem, (act) => drawSamples(act, kode_kabkota, per10000))) > 0);
+    while ((await runAct(setara, sistem, (act) => pass(act, kode_kabkota))) > 0);
 }

@@ -116,6 +116,7 @@ const CHANGEABLE = [
   'update mitra_kunci', // its last day
   'update mitra_langganan', // until when it lasts, and what was told already
   'update mitra_pesan', // its answer
+  'update padan_berkas', // how many of its answers have taken effect
   'update padan_individu', // the current result; each answer stays in pemadanan
   'update panggilan_balik', // the client's answer
   'update pasangan', // a new score; the judgement

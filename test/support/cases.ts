@@ -93,6 +93,7 @@ function pathTo(status: Status, jalur: Jalur): readonly Step[] {
       row.jalur === jalur &&
       row.peran_kedua === '' &&
       row.syarat !== 'kembali' &&
+      row.tindakan !== 'skipPemadanan' &&
       // village officers can't see cases on this path
       (jalur !== 'khusus' || row.peran !== 'operator_desa'),
   )

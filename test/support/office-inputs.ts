@@ -6,6 +6,7 @@ import { sendPindah } from '../../src/individu/move-regency.ts'
 import { enterKelompok } from '../../src/kelompok/acts.ts'
 import { sealIndividu } from '../../src/individu/seal-individu.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
+import { takeDaftarPadan } from '../../src/padan/daftar-padan.ts'
 import { appointPenandatangan, BUPATI, print, scan } from './pengesahan.ts'
 import { nomorSementara } from '../../src/penduduk/individu.ts'
 import { createIndividuBulk } from '../../src/penduduk/individu-store.ts'
@@ -19,7 +20,7 @@ import { askAgain } from './pbi.ts'
 import { orang } from './people.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
-import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen } from './regency.ts'
+import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from './regency.ts'
 import {
   askRegency,
   batchOf,
@@ -46,6 +47,18 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,
   }),
+  async takeDaftarPadan({ regency, periode }) {
+    await patientOf(regency, periode)
+    return { isi_padan: 'semua' }
+  },
+  async recordBerkasPadan({ regency, periode, hari }) {
+    const nik = await patientOf(regency, periode)
+    await runWithout(regency)
+    const list = { peristiwa_id: uuidFrom('daftar padan', periode), isi_padan: 'semua' }
+    await sendOffice(regency, 'budi', takeDaftarPadan, list)
+    const berkas_padan = await getFileStore(regency.setara).put(Buffer.from(`NIK,Hasil\n${nik},Sesuai\n`))
+    return { berkas_padan, tanggal_dokumen: hari }
+  },
   startPerubahan: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Salah catat ${periode}`)).individu_id,
   }),

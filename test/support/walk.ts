@@ -72,6 +72,7 @@ export function wayTo(
       row.jalur === goal.jalur &&
       row.peran_kedua === '' &&
       row.syarat !== 'kembali' &&
+      row.tindakan !== 'skipPemadanan' &&
       (isOfficer(row.peran) || ['sistem', 'luar'].includes(row.peran)),
   )
   for (const [status, way] of ways)

@@ -22,7 +22,16 @@ function personOf(jenis: string): Audience {
     ...UNTOLD,
     usul_ditolak: REFUSED[jenis] ?? 'usul_ditolak',
   }
-  return { status: (status) => untold[status] ?? status, hears: ({ ke }) => !(ke in untold), hasDue: true }
+  return {
+    status: (status) => untold[status] ?? status,
+    hears: (step) => !(step.ke in untold) && !isUnanswered(step),
+    hasDue: true,
+  }
+}
+
+/** In an outage, and without a NIK, nothing was matched. */
+function isUnanswered({ tindakan, ke }: { tindakan: string; ke: string }): boolean {
+  return tindakan === 'recordPemadanan' && (ke === 'dikirim' || ke === 'menunggu_nik')
 }
 
 export const NEIGHBOUR_ACTS: readonly string[] = ['submitUsulan', 'requestCompletion', 'completeUsulan']

@@ -11,6 +11,22 @@ export const penduduk = {
     pesan: 'Orang ini tidak ditemukan di wilayah Anda.',
     langkah: 'Periksa nomornya, atau hubungi petugas wilayah tempat tinggalnya.',
   },
+  'pemadanan.daftar_kosong': {
+    status: 409,
+    pesan: 'Tidak ada orang ber-NIK yang perlu ditanyakan.',
+    langkah: 'Pilih seluruh register, atau ambil daftarnya sesudah ada usulan baru.',
+  },
+  'pemadanan.berkas_sudah': {
+    status: 409,
+    pesan: 'Berkas ini sudah pernah dicatat. Tidak ada yang berubah.',
+    langkah: 'Lihat di halaman Pemadanan lewat berkas. Bila ada jawaban baru, pilih berkas yang baru.',
+  },
+  'pemadanan.tanpa_jawaban': {
+    status: 422,
+    pesan: 'Berkas ini tidak berisi jawaban yang bisa disimpan.',
+    langkah:
+      'Sebabnya tertulis per baris pada pemeriksaan berkas. Tolak catatan ini, dan minta berkas yang benar.',
+  },
   'individu.nik_dipakai': {
     status: 409,
     pesan: 'NIK ini sudah tercatat untuk orang lain.',

@@ -5,6 +5,7 @@ import { findRepairs, type Repair } from '../../individu/mend-individu.ts'
 import { findPerson, openPerson } from '../../individu/open-person.ts'
 import { uuid7 } from '../../lib/uuid.ts'
 import { compareSides, type Side } from '../../padan/compare-sides.ts'
+import { findLastAnswer } from '../../padan/last-answer.ts'
 import { findOrangById } from '../../padan/pemadanan-store.ts'
 import type { DukcapilAnswer } from '../../padan/pemadanan.ts'
 import { TUGAS_PADAN } from '../../padan/tasks.ts'
@@ -50,8 +51,10 @@ export async function readMend(
   individu_id: string,
   isFollowing: boolean,
 ): Promise<Mend> {
-  const { orang, ...known } = await runAct(deps, actor, (act) => openMend(act, individu_id))
-  const answer = (await deps.registry?.ask(orang)) ?? { keadaan: 'gangguan' as const }
+  const { orang, last, ...known } = await runAct(deps, actor, (act) => openMend(act, individu_id))
+  // without a web service, the last file's answer is all that is known
+  const asked = deps.registry?.isConnected() ? await deps.registry.ask(orang) : last?.answer
+  const answer = asked ?? { keadaan: 'gangguan' as const }
   const sides = compareSides(orang, answer)
   const theirs = sides.flatMap(({ kolom, theirs: value, isSame }) =>
     isSame === false && value !== null ? [[kolom, value] as const] : [],
@@ -78,6 +81,7 @@ async function openMend(act: Act, asked: string) {
   })
   return {
     ...{ individu_id, kode_desa, orang: found.orang, findings, peristiwa_id: uuid7(act.now) },
+    last: await findLastAnswer(act, found),
     isListed: terdaftar_sejak !== null,
     repairs: repairs.map((one) => ({ ...one, tugas: tellTask(one) })),
   }
