@@ -122,7 +122,8 @@ function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule
 
 async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
   const keyOf = await openKeys(act, declared.kind, taken)
-  const rows = taken.map(({ perkara, input, option: { step } }) => {
+  const rows = taken.map(({ perkara, input, option }) => {
+    const { dengan: _notStored, ...step } = option.step
     const { perkara_id, akar_id, periode, kode_desa, kode_kabkota } = perkara
     const { petugas_id, dasar = null } = takerOf(act, [step])
     const urutan = perkara.urutan + 1
