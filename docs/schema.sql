@@ -820,6 +820,7 @@ create table kematian_keterangan (
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
+create index kematian_keterangan_kabkota on kematian_keterangan (kode_kabkota);
 create policy baca on kematian_keterangan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on kematian_keterangan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu)
@@ -3954,6 +3955,49 @@ create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabko
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pihak_luar = pihak));
 grant select on pencatatan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan to setara_petugas;
+
+create table padan_daftar (
+  daftar_id uuid not null,
+  individu_id uuid not null,
+  versi integer not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (daftar_id, individu_id, kode_kabkota),
+  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+);
+create index padan_daftar_individu on padan_daftar (individu_id, waktu);
+create index padan_daftar_waktu on padan_daftar (kode_kabkota, waktu);
+create policy baca on padan_daftar for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+create policy buat on padan_daftar for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and baru_saja(waktu));
+grant insert, select on padan_daftar to setara_petugas;
+
+create table padan_berkas (
+  pencatatan_id uuid not null,
+  pihak text default 'dukcapil' not null,
+  berkas text not null,
+  jawaban jsonb not null,
+  jumlah integer not null,
+  diterapkan integer default 0 not null,
+  kode_kabkota text not null,
+  primary key (pencatatan_id, kode_kabkota),
+  constraint padan_berkas_sekali unique (berkas, kode_kabkota),
+  check ((jumlah = jsonb_array_length(jawaban))),
+  check (pihak = 'dukcapil'),
+  constraint padan_berkas_dicatat foreign key (pencatatan_id, pihak, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota)
+);
+create policy baca on padan_berkas for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])));
+create policy buat on padan_berkas for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'kepala_opd') and (diterapkan = 0));
+create policy ubah on padan_berkas for update using (dalam_lingkup(kode_kabkota, null)
+    and (current_user = 'setara_pekerja'));
+grant update (diterapkan) on padan_berkas to setara_pekerja;
+grant select on padan_berkas to setara_pekerja, setara_petugas;
+grant insert on padan_berkas to setara_petugas;
 
 create table pencatatan_batal (
   pencatatan_id uuid not null,

@@ -874,6 +874,23 @@ export const COLUMNS = {
     individu_id: 'uuid',
     kode_kabkota: 'text',
   },
+  padan_berkas: {
+    pencatatan_id: 'uuid',
+    pihak: 'text',
+    berkas: 'text',
+    jawaban: 'jsonb',
+    jumlah: 'integer',
+    diterapkan: 'integer',
+    kode_kabkota: 'text',
+  },
+  padan_daftar: {
+    daftar_id: 'uuid',
+    individu_id: 'uuid',
+    versi: 'integer',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   padan_individu: {
     individu_id: 'uuid',
     pemadanan_id: 'uuid',

@@ -951,6 +951,25 @@ export interface NikIndeks {
   kode_kabkota: string
 }
 
+export interface PadanBerkas {
+  pencatatan_id: string
+  pihak: Generated<string>
+  berkas: string
+  jawaban: Json
+  jumlah: number
+  diterapkan: Generated<number>
+  kode_kabkota: string
+}
+
+export interface PadanDaftar {
+  daftar_id: string
+  individu_id: string
+  versi: number
+  petugas_id: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface PadanIndividu {
   individu_id: string
   pemadanan_id: string
@@ -2096,6 +2115,8 @@ export interface DB {
   musyawarah_izin: MusyawarahIzin
   musyawarah_kelompok: MusyawarahKelompok
   nik_indeks: NikIndeks
+  padan_berkas: PadanBerkas
+  padan_daftar: PadanDaftar
   padan_individu: PadanIndividu
   panggilan_balik: PanggilanBalik
   panggilan_janji: PanggilanJanji
