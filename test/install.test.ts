@@ -148,7 +148,7 @@ test('a service says its version, goes on after kill -9 of the program, and ends
 
 test('run again, it offers the old answers, and asks for no second administrator or key', async () => {
   const { code, screen } = await talk(
-    ['pasang'],
+    ['pasang', '--melayani', 'Kota Bogor'],
     [
       [/Benar\?/, ''],
       [/mana\? \[Kabupaten Bogor\]/, ''],
@@ -159,7 +159,7 @@ test('run again, it offers the old answers, and asks for no second administrator
     ],
   )
   assert.equal(code, 0, screen)
-  assert.match(screen, /Terpasang/)
+  assert.match(screen, /Terpasang[^]*Melayani: Kabupaten Bogor, Kota Bogor\./)
   assert.match(screen, /petugas\/undangan\/\S+/, 'she has not used the first link, which may be lost')
 })
 

@@ -17,6 +17,8 @@ export interface Act {
   keystore: Keystore
   /** The parties that are not on this installation. */
   luar: readonly Pihak[]
+  /** The regencies that it serves (db/layanan.ts). */
+  layanan: readonly string[]
   /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts); `untuk`: the one step that it is for. */
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Days of duty that are already recorded (duty.ts). */
@@ -51,7 +53,7 @@ export async function runAct<T>(
 ): Promise<T> {
   const duty = notedDuty(db)
   const once = () =>
-    runTx(db, actor, (tx, now, luar) => fn({ ...more, tx, actor, now, luar, keystore, duty }), isolation)
+    runTx(db, actor, (tx, now, luar, layanan) => fn({ ...more, tx, actor, now, luar, layanan, keystore, duty }), isolation)
   let tries = MOST_TRIES
   for (;;)
     try {

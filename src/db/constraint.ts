@@ -45,6 +45,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   peristiwa_sekali: 'perkara.orang_sama',
   peristiwa_sekali_kirim: 'masukan.tidak_sah', // the id already belongs to another act
   peristiwa_wilayah: 'perkara.wilayah_lain',
+  perkara_layanan: 'wilayah.tidak_dilayani',
   perkara_pkey: 'perkara.tidak_ada', // the id belongs to a case that this session can't see
   perpanjangan_satu: 'masukan.tidak_sah', // this letter has already extended this window
   petugas_kunci_akun: 'petugas.akun_dipakai',

@@ -42,12 +42,12 @@ export const NATIONAL_ROLES: readonly string[] = ['pemilik_program', 'pusdatin',
 /**
  * Runs `fn` in one transaction with the actor's scope. The scope is set for this transaction only, so a pooled
  * connection keeps nothing of it. `now` is the database's clock `jam()`, the same for the act, its window and its
- * rows. `luar`: the parties that are not on this installation.
+ * rows. `luar`: the parties that are not on this installation; `layanan`: the regencies that it serves.
  */
 export async function runTx<T>(
   db: Database,
   actor: Actor,
-  fn: (tx: Tx, now: Date, luar: readonly Pihak[]) => Promise<T>,
+  fn: (tx: Tx, now: Date, luar: readonly Pihak[], layanan: readonly string[]) => Promise<T>,
   isolation: IsolationLevel = 'read committed',
 ): Promise<T> {
   try {
@@ -56,12 +56,12 @@ export async function runTx<T>(
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
-          const { now, luar } = await setLocal<{ now: Date; luar: Pihak[] }>(
+          const { now, luar, layanan } = await setLocal<{ now: Date; luar: Pihak[]; layanan: string[] }>(
             tx,
             sessionSettings(actor),
             BEGINNING,
           )
-          return fn(tx, now, luar)
+          return fn(tx, now, luar, layanan)
         }),
     )
   } catch (error) {
@@ -69,7 +69,8 @@ export async function runTx<T>(
   }
 }
 
-const BEGINNING = sql`jam() as now, array(select pihak from pihak_luar) as luar`
+const BEGINNING = sql`jam() as now, array(select pihak from pihak_luar) as luar,
+  array(select kode_wilayah from layanan) as layanan`
 
 function poolOf(db: Database, peran: string) {
   if (peran === 'sistem' || peran === 'mitra') return db.pekerja

@@ -2,10 +2,12 @@ import { statfs } from 'node:fs/promises'
 import { hasRecipient } from '../cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { loadWilayah } from '../wilayah/wilayah.ts'
+import { askParties } from './ask-parties.ts'
 import { askSambungan } from './ask-sambungan.ts'
 import type { CheckedAddress } from './check-address.ts'
 import type { CommandInput } from './command.ts'
 import { showRecoveryKey } from './command-cadangkan.ts'
+import { type Reach, type ReachWish, readParties, readReach, readRegencies, recordReach, tellReach } from './install-parties.ts'
 import {
   ANSWERS,
   appointAdmin,
@@ -26,7 +28,8 @@ const ROOM_BYTES = 20e9
  * Sets up a register for real people: asks, checks each answer, and ends with the address to open and the next steps.
  * Run again, it offers the old answers.
  */
-export async function run({ config }: CommandInput): Promise<void> {
+export async function run({ config, options }: CommandInput): Promise<void> {
+  const flagged = readFlags(options)
   const terminal = openTerminal()
   let setara: Setara | null = null
   try {
@@ -38,7 +41,12 @@ export async function run({ config }: CommandInput): Promise<void> {
         `Di ${config.data} sudah ada register berisi orang buatan.`,
         'Pakai folder lain: SETARA_DATA=/srv/setara npm run setara -- pasang',
       )
+    const isNew = (await readInstallation(setara)).kode_wilayah === null
     const wilayah = await askOperator(setara, terminal)
+    // a script answers by position, so only a human gets this question
+    const isAsked = process.stdin.isTTY && !flagged.luar && !flagged.layanan
+    const wish = isAsked ? await askParties(terminal, await readReach(setara), isNew) : flagged
+    const reach = await recordReach(setara, wilayah, wish)
     const before = addressOf(config)
     const address = await terminal.ask(`Alamat situs [${before}]:`, (typed) =>
       ANSWERS.alamat(typed || before),
@@ -47,10 +55,17 @@ export async function run({ config }: CommandInput): Promise<void> {
     await askSambungan(config.data, terminal)
     const link = await askAdmin(setara, { wilayah, alamat: address.alamat }, terminal)
     if (!hasRecipient(config.data)) await showRecoveryKey(config.data, terminal)
-    console.log(tellNext(config.data, address, link))
+    console.log(tellNext(config.data, address, link, reach))
   } finally {
     terminal.close()
     await setara?.close()
+  }
+}
+
+function readFlags({ pihak, melayani }: CommandInput['options']): ReachWish {
+  return {
+    luar: pihak === undefined ? undefined : readParties(pihak),
+    layanan: melayani === undefined ? undefined : readRegencies(melayani),
   }
 }
 
@@ -114,17 +129,19 @@ async function askAdmin(
   return appointAdmin(setara, { nama, dasar, wilayah, alamat })
 }
 
-function tellNext(home: string, { alamat, kurang }: CheckedAddress, link: string | null): string {
+function tellNext(home: string, { alamat, kurang }: CheckedAddress, link: string | null, reach: Reach): string {
   const steps = [
     `Jalankan: ${writeCommand('server --pekerja', home)}`,
     link === null
       ? `Buka ${alamat}/petugas`
       : `Kirim tautan ini kepada administrator. Sekali pakai, berlaku 7 hari:\n   ${link}`,
+    'Administrator mengundang petugas dari halaman Pengelolaan kantor. Tanpa pengawas, pengaduan tidak diterima.',
     `Buat cadangan pertama: ${writeCommand('cadangkan', home)}`,
   ]
   return [
     `\nTerpasang. Alamatnya: ${alamat}`,
     ...(kurang === '' ? [] : [`Masih kurang: ${kurang}`]),
+    ...tellReach(reach),
     'Langkah berikut:',
     ...steps.map((step, n) => `${n + 1}. ${step}`),
     'Lebih lanjut: docs/operasi/README.md',

@@ -12,7 +12,9 @@ import { DoorPage } from '../office/sign-in-pages.tsx'
 import { Button } from '../web/components/button/button.tsx'
 import { ErrorSummary } from '../web/components/error-summary/error-summary.tsx'
 import { Input } from '../web/components/input/input.tsx'
+import { Radios } from '../web/components/radios/radios.tsx'
 import { type PageContext, renderPage } from '../web/page.tsx'
+import { type Reach, readParties, recordReach, tellReach } from './install-parties.ts'
 import {
   ANSWERS,
   appointAdmin,
@@ -36,10 +38,15 @@ const FIELDS = [
   ['nama', 'Nama administrator pertama', ''],
   ['dasar', 'Nomor surat keputusan yang mengangkatnya', 'Misalnya: SK 821/1/2026'],
 ] as const
-type Field = (typeof FIELDS)[number][0]
+const PARTIES = [
+  ['sendiri', 'Dinas Sosial sendiri, hanya untuk kabupaten atau kota ini'],
+  ['semua', 'Juga kementerian dan semua pihak lain, dengan akunnya sendiri'],
+] as const
+type Field = (typeof FIELDS)[number][0] | 'pihak'
 type Typed = Partial<Readonly<Record<Field, string>>>
 const Body = Type.Object({
   ...{ kode: Text, wilayah: Text, pengelola: Text, kontak: Text, alamat: Text, nama: Text, dasar: Text },
+  pihak: Type.Optional(Text),
 })
 
 /**
@@ -57,30 +64,30 @@ export async function openFirstStart(setara: Setara, app: FastifyInstance): Prom
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   routes.get(FIRST_START, (request, reply) => {
     requireOpen()
-    const page = <QuestionsPage context={pageContext(request)} typed={{ alamat: setara.config.alamat }} />
+    const page = <QuestionsPage context={pageContext(request)} typed={{ alamat: setara.config.alamat, pihak: 'sendiri' }} />
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
   })
   routes.post(FIRST_START, { schema: { body: Body } }, async (request, reply) => {
     requireOpen()
     takeOrRefuse(limit, 'pasang')
     const context = pageContext(request)
-    const answers = await readAnswers(request.body, code)
+    const answers = await readAnswers(setara, { pihak: '', ...request.body }, code)
     if (answers.problem) {
       const page = <QuestionsPage {...{ context, typed: request.body, ...answers }} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
     }
-    const { wilayah, pengelola, kontak, address, nama, dasar } = answers
+    const { wilayah, pengelola, kontak, address, nama, dasar, reach } = answers
     storeAddress(setara.config, address)
     const link = await appointAdmin(setara, { nama, dasar, wilayah, alamat: address.alamat })
     await recordInstallation(setara, { kode_wilayah: wilayah, pengelola, kontak })
     isOpen = false
-    return sendAnswer(reply, htmlAnswer(renderPage(<DonePage {...{ context, link, ...address }} />)))
+    return sendAnswer(reply, htmlAnswer(renderPage(<DonePage {...{ context, link, ...address }} reach={reach} />)))
   })
   return code
 }
 
 /** Reads each answer for real; the first one that does not fit is asked again. */
-async function readAnswers(typed: Required<Typed>, code: string) {
+async function readAnswers(setara: Setara, typed: Required<Typed>, code: string) {
   let field: Field = 'kode'
   const read = async <T,>(name: Field, reader: (text: string) => T | Promise<T>): Promise<T> => {
     field = name
@@ -88,7 +95,7 @@ async function readAnswers(typed: Required<Typed>, code: string) {
   }
   try {
     await read('kode', (text) => requireCode(text, code))
-    return {
+    const answers = {
       problem: null,
       wilayah: await read('wilayah', ANSWERS.wilayah),
       pengelola: await read('pengelola', ANSWERS.pengelola),
@@ -97,6 +104,11 @@ async function readAnswers(typed: Required<Typed>, code: string) {
       nama: await read('nama', ANSWERS.nama),
       dasar: await read('dasar', ANSWERS.dasar),
     }
+    // last, because it is stored at once: only storing shows whether it fits the register
+    const reach = await read('pihak', (text) =>
+      recordReach(setara, answers.wilayah, { luar: text === '' ? undefined : readParties(text) }),
+    )
+    return { ...answers, reach }
   } catch (problem) {
     if (problem instanceof LaunchProblem) return { problem, field }
     throw problem
@@ -133,17 +145,25 @@ function QuestionsPage(props: {
             error={problem && field === name ? { text: problem.message, prefix: 'Kesalahan' } : undefined}
           />
         ))}
+        <Radios
+          name="pihak"
+          fieldset={{ legend: { text: 'Siapa yang bekerja di sini?', classes: 'govuk-fieldset__legend--s' } }}
+          items={PARTIES.map(([value, text]) => ({ value, text, isChecked: typed.pihak === value }))}
+        />
         <Button>Pasang</Button>
       </form>
     </DoorPage>
   )
 }
 
-function DonePage(props: { context: PageContext; link: string; alamat: string; kurang: string }) {
+function DonePage(props: { context: PageContext; link: string; alamat: string; kurang: string; reach: Reach }) {
   const { context, link, alamat, kurang } = props
   return (
     <DoorPage context={context} judul="Terpasang" kembali="/">
       {kurang && <p class="govuk-body">{`Masih kurang: ${kurang}`}</p>}
+      {tellReach(props.reach).map((line) => (
+        <p class="govuk-body">{line}</p>
+      ))}
       <ol class="govuk-list govuk-list--number">
         <li>{`Mulai ulang programnya, supaya alamat ${alamat} berlaku: systemctl restart setara.`}</li>
         <li>

@@ -6,6 +6,13 @@ export const OPERATOR_COMMANDS: readonly Command[] = [
     nama: 'pasang',
     ringkas:
       'Siapkan register untuk orang sungguhan: beberapa pertanyaan, lalu alamat dan langkah berikutnya.',
+    opsi: {
+      pihak: {
+        nilai: 'DAFTAR',
+        arti: 'Siapa lagi yang bekerja di sini: sendiri, semua, atau misalnya kementerian,dukcapil',
+      },
+      melayani: { nilai: 'DAFTAR', arti: 'Kabupaten dan kota yang dilayani: semua, atau misalnya 3201,3271' },
+    },
     load: () => import('./command-pasang.ts'),
   },
   {

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import type { Cell, Choice, FindChoices, Look } from '../perkara/look.ts'
-import { BY_MINISTRY, PERAN_PETUGAS } from '../petugas/petugas.ts'
+import { BY_MINISTRY, listAbsentRoles, PERAN_PETUGAS } from '../petugas/petugas.ts'
 import { chooseKodeProgram } from '../program/publish-program.ts'
 import { say } from './words.ts'
 
@@ -85,9 +85,10 @@ function tellRow(row: Row): Cell[] {
 }
 
 /** The roles that this officer may give: those of the ministry are given by the ministry. */
-export async function choosePeran({ actor }: Act): Promise<Choice[]> {
+export async function choosePeran({ actor, luar }: Act): Promise<Choice[]> {
   const own = PERAN_PETUGAS.filter((peran) => actor.peran === 'pusdatin' || !BY_MINISTRY.includes(peran))
-  return own.map((value) => ({ value, text: say(`peran.${value}`) }))
+  const absent = listAbsentRoles(luar)
+  return own.filter((peran) => !absent.includes(peran)).map((value) => ({ value, text: say(`peran.${value}`) }))
 }
 
 /** The programmes that somebody may answer for, for those who may appoint them. */

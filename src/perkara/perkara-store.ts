@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { type Act, requireDuty } from '../audit/act.ts'
 import { PLAN_ONCE } from '../db/plan-once.ts'
 import { Problem } from '../lib/problem.ts'
+import { requireServed } from '../wilayah/require-served.ts'
 import type { CaseAct, CaseInput } from './act.ts'
 import type { Kind } from './steps.ts'
 
@@ -156,6 +157,7 @@ async function withDetails<D>(
 export async function beginPerkara(act: Act, { begin, kind }: CaseAct, input: CaseInput): Promise<Perkara> {
   if (!begin) throw new Problem('perkara.tidak_ada')
   const begun = await begin(act, input)
+  if (begun.akar_id === undefined) requireServed(act, begun.kode_desa)
   const { perkara_id } = input
   const kode_kabkota = begun.kode_desa.slice(0, 4)
   const pelaku = begun.akar_id === undefined ? {} : await findPelaku(act, begun.akar_id)

@@ -4,6 +4,7 @@ import { recordAuditBulk } from '../audit/audit-store.ts'
 import { jenisOf } from '../audit/entry.ts'
 import { enqueue } from '../db/enqueue.ts'
 import { insertRows } from '../db/insert-rows.ts'
+import { WHOLE_NATION } from '../db/layanan.ts'
 import { findPembawa } from '../kabar/kabar.ts'
 import { hideFromVillage, insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../keys/keys-store.ts'
@@ -87,6 +88,7 @@ async function insertPerkara(act: Act, taken: readonly Taken[]): Promise<void> {
     return {
       ...{ perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal },
       ...{ status: one.option.step.ke, urutan: 1, tenggat: tenggatOf(act, one) },
+      layanan: act.layanan.find((kode) => kode === WHOLE_NATION || kode === one.perkara.kode_kabkota) ?? null,
       kode_kabkota: one.perkara.kode_kabkota,
     }
   })

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { insertRows } from '../db/insert-rows.ts'
+import { isServed } from '../db/layanan.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, NATIONAL_ROLES } from '../db/transaction.ts'
 import type { Act } from '../audit/act.ts'
@@ -7,7 +8,7 @@ import { NASIONAL } from '../audit/entry.ts'
 import { recordAudit } from '../audit/audit-store.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuid7 } from '../lib/uuid.ts'
-import { actorOf, BY_MINISTRY, isPeranPetugas, type Tugas } from './petugas.ts'
+import { actorOf, BY_MINISTRY, isPeranPetugas, listAbsentRoles, type Tugas } from './petugas.ts'
 
 export interface NewPenugasan {
   penugasan_id?: string
@@ -44,7 +45,9 @@ export async function createPetugas(
  */
 export async function createPenugasan(act: Act, input: NewPenugasan): Promise<string> {
   const { petugas_id, peran, kode_wilayah, mulai, sampai, dasar, program = null } = input
+  if (listAbsentRoles(act.luar).includes(peran)) throw new Problem('petugas.pihak_luar', { peran })
   if (!isPeranPetugas(peran) || !mayGive(act.actor.peran, peran)) throw new Problem('petugas.peran_tidak_ada')
+  if (!isServed(act.layanan, kode_wilayah)) throw new Problem('petugas.luar_layanan', { kode_wilayah })
   if (kode_wilayah === '' && !NATIONAL_ROLES.includes(peran)) throw new Problem('petugas.tanpa_wilayah')
   if ((peran === 'pemilik_program') !== (program !== null)) throw new Problem('petugas.tanpa_program')
   if (petugas_id === act.actor.petugas_id) throw new Problem('petugas.diri_sendiri')

@@ -1,3 +1,4 @@
+import type { Pihak } from '../db/pihak.ts'
 import type { Actor } from '../db/transaction.ts'
 
 /**
@@ -30,6 +31,21 @@ export type PeranPetugas = (typeof PERAN_PETUGAS)[number]
  * would be both of the two who let somebody in again.
  */
 export const BY_MINISTRY: readonly string[] = ['admin_kabkota', 'pemilik_program', 'pusdatin', 'menteri']
+
+/** The accounts of each party. BPJS has none: it sends files. */
+const PERAN_OF: Readonly<Record<Pihak, readonly PeranPetugas[]>> = {
+  kementerian: ['menteri', 'pusdatin', 'pemilik_program'],
+  dukcapil: ['dukcapil'],
+  perguruan_tinggi: ['perguruan_tinggi'],
+  bpjs: [],
+  camat: ['camat'],
+  bupati: ['penandatangan'],
+}
+
+/** The roles that nobody can be given while these parties are not on the installation. */
+export function listAbsentRoles(luar: readonly Pihak[]): string[] {
+  return luar.flatMap((pihak) => PERAN_OF[pihak])
+}
 
 export function isPeranPetugas(text: string): text is PeranPetugas {
   return PERAN_PETUGAS.some((peran) => peran === text)

@@ -5,6 +5,7 @@ import type { Tx } from '../db/transaction.ts'
 import { derivedKode, hashKode, newKode } from '../keys/one-time-code.ts'
 import { Problem } from '../lib/problem.ts'
 import { hasKunci, listPasskeys } from './kunci-store.ts'
+import { listAbsentRoles } from './petugas.ts'
 import { inForce, reachOf, recordPetugas } from './petugas-store.ts'
 import { requireTanda } from './tanda-kunci.ts'
 
@@ -41,6 +42,7 @@ export async function inviteOfficer(
   if (jenis === 'pertama' && (await hasKunci(act, petugas_id))) throw new Problem('petugas.sudah_berkunci')
   if (actor.peran === 'admin_kabkota' && (await isAdmin(act, petugas_id)))
     throw new Problem('petugas.undang_admin')
+  if (await isAbsent(act, petugas_id)) throw new Problem('petugas.pihak_luar')
   const kode = undangan_id === undefined ? newKode() : derivedKode(keystore, `${undangan_id}/${petugas_id}`)
   const kedaluwarsa = new Date(now.getTime() + UNDANGAN_HARI * 24 * HOUR_MS)
   const row = {
@@ -55,6 +57,15 @@ export async function inviteOfficer(
   await insertRows(act.tx, 'petugas_undangan', [input.isPenelaah ? { ...row, penelaah_id: petugas_id } : row])
   await recordPetugas(act, 'petugas.invite', petugas_id, { kedaluwarsa: kedaluwarsa.toISOString() })
   return kode
+}
+
+/** Are all their roles those of parties that have left the installation? */
+async function isAbsent({ tx, luar }: Act, petugas_id: string): Promise<boolean> {
+  if (luar.length === 0) return false
+  const { rows } = await sql<{ isAbsent: boolean | null }>`
+    select bool_and(peran = any (${listAbsentRoles(luar)}::text[])) as "isAbsent" from penugasan
+    where petugas_id = ${petugas_id} and ${inForce()}`.execute(tx)
+  return rows[0]?.isAbsent ?? false
 }
 
 async function isAdmin({ tx }: Act, petugas_id: string): Promise<boolean> {

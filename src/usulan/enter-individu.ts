@@ -8,6 +8,7 @@ import { createIndividuBulk } from '../penduduk/individu-store.ts'
 import type { Kriteria262, NewKeluarga } from '../penduduk/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk, findKeluargaByNoKkBulk } from '../penduduk/keluarga-store.ts'
 import { dateOf } from '../periode/wib.ts'
+import { requireServed } from '../wilayah/require-served.ts'
 
 /**
  * How strictly to match a proposal with a person in the register. `semua`: by all facts (the proposer is not told the
@@ -64,6 +65,7 @@ export async function enterIndividu<T extends Described>(
   act: Act,
   inputs: readonly T[],
 ): Promise<{ placed: Entered<T>[]; taken: ReadonlyMap<string, string> }> {
+  for (const { fakta } of inputs) requireServed(act, fakta.kode_desa)
   const placed = await place(act, inputs)
   const taken = await createIndividu(
     act,

@@ -15,6 +15,7 @@ const PUBLIC = [
   'public.installation',
   'public.jendela_hari',
   'public.kantor', // only how to reach the office
+  'public.layanan',
   'public.migrasi',
   'public.perpanjangan',
   'public.rancangan', // changes of programmes that anybody may comment on

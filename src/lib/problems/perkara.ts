@@ -26,6 +26,11 @@ export const perkara = {
     pesan: 'Penugasan Anda tidak mencakup desa ini.',
     langkah: 'Minta petugas yang bertugas di sana. Semua data tetap tersimpan.',
   },
+  'wilayah.tidak_dilayani': {
+    status: 422,
+    pesan: 'Daerah itu tidak dilayani di situs ini.',
+    langkah: 'Datangi kantor desa atau Dinas Sosial di sana. Darurat? Langsung ke IGD rumah sakit, atau telepon 119.',
+  },
   'perkara.orang_sama': {
     status: 409,
     pesan: 'Anda sudah menangani bagian lain dari kasus ini.',

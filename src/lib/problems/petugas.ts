@@ -109,6 +109,17 @@ export const petugas = {
     pesan: 'Penugasan ini tidak ditemukan di wilayah Anda.',
     langkah: 'Pilih penugasan dari daftar petugas. Tidak ada yang berubah.',
   },
+  'petugas.pihak_luar': {
+    status: 409,
+    pesan: 'Peran itu milik pihak yang tidak bekerja di pemasangan ini.',
+    langkah:
+      'Verifikator dan kepala dinas mencatat tindakannya dari suratnya. Pihak itu mau bergabung? Minta pengelola mesin menjalankan setara pasang lagi.',
+  },
+  'petugas.luar_layanan': {
+    status: 409,
+    pesan: 'Wilayah itu tidak dilayani pemasangan ini.',
+    langkah: 'Periksa kode wilayahnya. Untuk menambah wilayah, minta pengelola mesin menjalankan setara pasang lagi.',
+  },
   'petugas.tanpa_wilayah': {
     status: 422,
     pesan: 'Hanya petugas kementerian yang bekerja untuk seluruh Indonesia.',

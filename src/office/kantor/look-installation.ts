@@ -1,6 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
 import type { Jenis } from '../../cadangan/record-outcome.ts'
+import { WHOLE_NATION } from '../../db/layanan.ts'
+import { PIHAK } from '../../db/pihak.ts'
 import { VERSI } from '../../lib/version.ts'
 import type { Cell, Section } from '../../perkara/look.ts'
 import { formatMinute } from '../clock.ts'
@@ -20,16 +22,30 @@ const SHOWN = 5
 const LATE_MS = 50 * 3_600_000
 
 /** What this installation is for, and whom to tell when the machine has a problem. */
-export async function lookInstallation({ tx }: Act): Promise<Section> {
+export async function lookInstallation(act: Act): Promise<Section> {
   const { rows } = await sql<{ jenis: string; pengelola: string | null; kontak: string | null }>`
-    select jenis, pengelola, kontak from installation`.execute(tx)
+    select jenis, pengelola, kontak from installation`.execute(act.tx)
   const { jenis = 'nyata', pengelola, kontak } = rows[0] ?? {}
   const rest = pengelola && kontak ? [[say('pengelola'), `${pengelola}, ${kontak}`]] : []
   const first = [
     [say('register'), say(`register.${jenis}`)],
     [say('versi'), VERSI],
   ]
-  return { title: say('noun.installation'), rows: [...first, ...rest] }
+  return { title: say('noun.installation'), rows: [...first, ...(await lookReach(act)), ...rest] }
+}
+
+/** Which regions are served, who works here, and what follows for the month. */
+async function lookReach({ tx, luar, layanan }: Act): Promise<string[][]> {
+  const { rows } = await sql<{ nama: string }>`
+    select nama from wilayah where kode = any (${layanan}::text[]) order by kode`.execute(tx)
+  const places = layanan.includes(WHOLE_NATION) ? say('pasang.nasional') : rows.map(({ nama }) => nama).join(', ')
+  const absent = PIHAK.filter((pihak) => luar.includes(pihak)).map((pihak) => say(`pasang.pihak.${pihak}`))
+  return [
+    [say('pasang.melayani'), places],
+    [say('pasang.pihak'), luar.length === 0 ? say('pasang.semua') : say('pasang.luar', { pihak: absent.join(', ') })],
+    [say('pasang.bulan'), say(luar.includes('kementerian') ? 'pasang.diserahkan' : 'pasang.terkirim')],
+    [say('pasang.ubah'), say('pasang.ubah_cara')],
+  ]
 }
 
 /** The last backups and restores of this installation, and what is wrong with them. */

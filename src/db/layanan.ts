@@ -1,0 +1,24 @@
+import type pg from 'pg'
+
+/** In the list of served regions: all of them. */
+export const WHOLE_NATION = '0000'
+
+/** Whether the installation serves this region of any level, or a part of it. */
+export function isServed(layanan: readonly string[], kode: string): boolean {
+  return layanan.some((one) => one === WHOLE_NATION || one.startsWith(kode.slice(0, 4)))
+}
+
+/** The codes of the regencies that this installation serves. */
+export async function listLayanan(client: Pick<pg.Pool, 'query'>): Promise<string[]> {
+  const { rows } = await client.query<{ kode_wilayah: string }>('select kode_wilayah from layanan order by 1')
+  return rows.map((row) => row.kode_wilayah)
+}
+
+/** Stores which regencies this installation serves, as the owner. Cases of the others stay stored. */
+export async function recordLayanan(owner: pg.Client, layanan: readonly string[]): Promise<void> {
+  await owner.query(
+    `with ended as (delete from layanan where kode_wilayah <> all ($1::text[]))
+     insert into layanan select unnest($1::text[]) on conflict do nothing`,
+    [layanan],
+  )
+}
