@@ -887,6 +887,7 @@ create table perkara (
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
   kode_provinsi text generated always as (left(kode_desa, 2)) stored not null,
+  layanan text default '0000',
   primary key (perkara_id, kode_kabkota),
   constraint perkara_akar unique (perkara_id, akar_id, kode_kabkota),
   constraint perkara_salinan unique (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
@@ -898,6 +899,7 @@ create table perkara (
   constraint perkara_induk foreign key (akar_id, akar_id, kode_kabkota)
       references perkara(perkara_id, akar_id, kode_kabkota),
   constraint perkara_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota),
+  constraint perkara_layanan foreign key (layanan) references layanan(kode_wilayah) on delete set null not valid,
   constraint perkara_ujung foreign key (perkara_id, urutan, status, kode_kabkota)
       references peristiwa(perkara_id, urutan, ke, kode_kabkota) deferrable initially deferred
 ) with (fillfactor=75);
@@ -920,7 +922,8 @@ create index perkara_provinsi on perkara (kode_provinsi, jenis, status, tenggat,
 create policy baca on perkara for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur));
 create policy buat on perkara for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
-    and perkara_tampak(akar_id));
+    and perkara_tampak(akar_id) and (((layanan = '0000') or (layanan = kode_kabkota)) or (akar_id <> perkara_id)
+      or (peran_sesi() = 'sistem')));
 create policy penelaah_baca on perkara for select to setara_petugas using ditelaah_sesi(perkara_id);
 create policy penelaah_ubah on perkara for update to setara_petugas using ditelaah_sesi(perkara_id);
 create policy ubah on perkara for update using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
@@ -1082,6 +1085,8 @@ create table tiket (
   pin_bi bytea,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  pin_sendiri boolean,
+  dibuka timestamptz[] default '{}'::timestamptz[] not null,
   primary key (tiket, kode_kabkota),
   constraint tiket_kiriman unique (kiriman_id, sebagai, kode_kabkota),
   check (starts_with(tiket, kode_kabkota)),
@@ -1091,7 +1096,7 @@ create table tiket (
 );
 create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant insert, select, update (pin_bi) on tiket to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select, update (pin_bi, pin_sendiri, dibuka) on tiket to setara_nasional, setara_pekerja, setara_petugas;
 
 create table catatan (
   catatan_id uuid not null,
@@ -3956,6 +3961,31 @@ create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabko
 grant select on pencatatan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan to setara_petugas;
 
+create table layanan (
+  kode_wilayah text not null,
+  primary key (kode_wilayah),
+  check (kode_wilayah ~ '^[0-9]{4}$')
+);
+grant select on layanan to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+
+create table jawaban_luar (
+  jawaban_id uuid not null,
+  perkara_id uuid not null,
+  akar_id uuid not null,
+  subject_id uuid not null,
+  kata_enc bytea not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (jawaban_id, kode_kabkota),
+  constraint jawaban_luar_perkara foreign key (perkara_id, akar_id, kode_kabkota)
+      references perkara(perkara_id, akar_id, kode_kabkota)
+);
+create index jawaban_luar_akar on jawaban_luar (akar_id);
+create policy baca on jawaban_luar for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
+    and (peran_sesi() = any (array['pembuat', 'subjek'])));
+grant select on jawaban_luar to setara_petugas;
+
 create table padan_daftar (
   daftar_id uuid not null,
   individu_id uuid not null,
@@ -4596,6 +4626,49 @@ begin
   where k.individu_id = any (tersembunyi) and k.status = 'antre' and k.pembawa = 'desa';
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas
+
+create or replace function perkara_luar()
+    returns table(perkara_id uuid, akar_id uuid, jenis text, jalur text, individu_id uuid, kode_desa text,
+      kode_kabkota text, created_at timestamptz,
+      dijawab timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+#variable_conflict use_column
+declare
+  kini date := (public.jam() at time zone 'Asia/Jakarta')::date;
+  oleh uuid := public.petugas_sesi();
+  sebagai text := public.peran_sesi();
+  dilayani text[] := array(select l.kode_wilayah from public.layanan l);
+  lain text[];
+begin
+  if '0000' = any (dilayani) or not exists (
+    select from public.penugasan g join public.layanan l on starts_with(l.kode_wilayah, g.kode_wilayah)
+    where g.petugas_id = oleh and g.peran = sebagai and g.peran in ('kepala_opd', 'verifikator', 'pengawas')
+      and g.mulai <= kini and (g.sampai is null or g.sampai > kini)) then
+    return;
+  end if;
+  lain := array(select w.kode from public.wilayah w join public.wilayah v on v.kode = w.kode_induk
+    where v.kode_induk is null and w.kode <> all (dilayani));
+  return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
+      (select max(j.waktu) from public.jawaban_luar j
+       where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
+    from public.perkara p
+    where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
+      and (p.jenis = 'pengaduan') = (sebagai = 'pengawas');
+end $$;
+-- may call it: setara_petugas
+
+create or replace function jawab_luar(jawaban uuid, kasus uuid, kunci uuid, kata bytea)
+    returns boolean language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  oleh uuid := public.petugas_sesi();
+  k record;
+begin
+  select * into k from public.perkara_luar() l where l.perkara_id = kasus;
+  if not found then return false; end if;
+  insert into public.jawaban_luar (jawaban_id, perkara_id, akar_id, subject_id, kata_enc, petugas_id, kode_kabkota)
+  values (jawaban, kasus, k.akar_id, kunci, kata, oleh, k.kode_kabkota) on conflict do nothing;
+  return true;
+end $$;
+-- may call it: setara_petugas
 
 create or replace function diakui_sesi() returns boolean language sql stable parallel safe
     return (coalesce(current_setting('app.belum_diakui', true), '') = '');

@@ -53,7 +53,12 @@ export async function runAct<T>(
 ): Promise<T> {
   const duty = notedDuty(db)
   const once = () =>
-    runTx(db, actor, (tx, now, luar, layanan) => fn({ ...more, tx, actor, now, luar, layanan, keystore, duty }), isolation)
+    runTx(
+      db,
+      actor,
+      (tx, now, luar, layanan) => fn({ ...more, tx, actor, now, luar, layanan, keystore, duty }),
+      isolation,
+    )
   let tries = MOST_TRIES
   for (;;)
     try {

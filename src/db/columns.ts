@@ -440,6 +440,16 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     disentuh: 'timestamp with time zone',
   },
+  jawaban_luar: {
+    jawaban_id: 'uuid',
+    perkara_id: 'uuid',
+    akar_id: 'uuid',
+    subject_id: 'uuid',
+    kata_enc: 'bytea',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   jendela_hari: {
     jendela: 'text',
     kode_wilayah: 'text',
@@ -690,6 +700,9 @@ export const COLUMNS = {
     ke: 'text',
     mulai: 'timestamp with time zone',
     kode_kabkota: 'text',
+  },
+  layanan: {
+    kode_wilayah: 'text',
   },
   lembaga: {
     lembaga_id: 'uuid',
@@ -1427,6 +1440,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
     kode_provinsi: 'text',
+    layanan: 'text',
   },
   perlindungan: {
     perlindungan_id: 'uuid',
@@ -1780,6 +1794,8 @@ export const COLUMNS = {
     pin_bi: 'bytea',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    pin_sendiri: 'boolean',
+    dibuka: 'timestamp with time zone[]',
   },
   tiket_gagal: {
     tiket: 'text',
@@ -1889,5 +1905,6 @@ export type ColumnType =
   | 'text'
   | 'text[]'
   | 'timestamp with time zone'
+  | 'timestamp with time zone[]'
   | 'uuid'
   | 'uuid[]'

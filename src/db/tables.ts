@@ -479,6 +479,17 @@ export interface Isian {
   disentuh: Generated<Date>
 }
 
+export interface JawabanLuar {
+  jawaban_id: string
+  perkara_id: string
+  akar_id: string
+  subject_id: string
+  kata_enc: Buffer
+  petugas_id: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface JendelaHari {
   jendela: string
   kode_wilayah: string
@@ -749,6 +760,10 @@ export interface Latihan {
   ke: string | null
   mulai: Generated<Date>
   kode_kabkota: string
+}
+
+export interface Layanan {
+  kode_wilayah: string
 }
 
 export interface Lembaga {
@@ -1550,6 +1565,7 @@ export interface Perkara {
   created_at: Generated<Date>
   kode_kabkota: string
   kode_provinsi: GeneratedAlways<string>
+  layanan: Generated<string | null>
 }
 
 export interface Perlindungan {
@@ -1936,6 +1952,8 @@ export interface Tiket {
   pin_bi: Buffer | null
   created_at: Generated<Date>
   kode_kabkota: string
+  pin_sendiri: boolean | null
+  dibuka: Generated<Date[]>
 }
 
 export interface TiketGagal {
@@ -2077,6 +2095,7 @@ export interface DB {
   individu_versi: IndividuVersi
   installation: Installation
   isian: Isian
+  jawaban_luar: JawabanLuar
   jendela_hari: JendelaHari
   jumlah_penduduk: JumlahPenduduk
   kabar: Kabar
@@ -2098,6 +2117,7 @@ export interface DB {
   kunjungan_keluarga: KunjunganKeluarga
   kuota: Kuota
   latihan: Latihan
+  layanan: Layanan
   lembaga: Lembaga
   lintas_keterangan: LintasKeterangan
   medan_desa: MedanDesa

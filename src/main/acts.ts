@@ -1,6 +1,7 @@
 import { givePin } from '../citizen/paper/give-pin.ts'
 import { recordPanggilan } from '../pendamping/callback-store.ts'
 import { revokeConsent } from '../pendamping/revoke-persetujuan.ts'
+import { answerLuar } from '../office/luar/answer-luar.ts'
 import { handKabar } from '../office/kabar/hand-kabar.ts'
 import { handOverImpor } from '../impor/hand-over-impor.ts'
 import { approveImpor } from '../impor/register/approve-impor.ts'
@@ -187,6 +188,7 @@ const ALONE: readonly AnyAct[] = [
   ...PENGESAHAN,
   ...PESERTA,
   ...PENDAMPING,
+  answerLuar,
   ...COUNTER,
   ...PENETAPAN,
   ...PEMBAYARAN,

@@ -8,7 +8,11 @@ import type { Terminal } from './terminal.ts'
  * Who works on this installation, and for which regencies. A regency on its own answers one question. Enter keeps
  * what a register has; a new one is offered to work alone.
  */
-export async function askParties({ ask }: Pick<Terminal, 'ask'>, old: Reach, isNew: boolean): Promise<ReachWish> {
+export async function askParties(
+  { ask }: Pick<Terminal, 'ask'>,
+  old: Reach,
+  isNew: boolean,
+): Promise<ReachWish> {
   const offered = isNew || isAlone(old) ? 'ya' : 'tidak'
   const worksAlone = await ask(
     `Dinas Sosial bekerja sendiri di sini, tanpa akun kementerian dan pihak lain? [${offered}]`,

@@ -15,6 +15,8 @@ import { countDueMonth } from '../penetapan/look-penetapan.ts'
 import { chooseBukaan } from '../office/bukaan/look-bukaan.ts'
 import { handKabar } from '../office/kabar/hand-kabar.ts'
 import { countSurat } from '../office/kabar/surat.ts'
+import { answerLuar } from '../office/luar/answer-luar.ts'
+import { countOutside } from '../office/luar/luar-store.ts'
 import { KANTOR, KANTOR_READERS } from '../office/kantor/kantor.ts'
 import { countPermintaan, findTodos } from '../office/kantor/look-kantor.ts'
 import { PENGAKUAN_SECTIONS } from '../office/pengakuan/look-pengakuan.ts'
@@ -68,6 +70,15 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'Daftar desanya baru berjalan setelah Anda menulis alasannya.',
     peran: ['camat'],
     count: async (act) => (await chooseMusyawarah(act)).length,
+  },
+  {
+    path: '/petugas/luar',
+    isDerived: true,
+    isRare: true,
+    nama: 'Kasus dari luar wilayah',
+    keterangan: 'Tersimpan untuk daerah yang tidak dilayani di sini. Beri tahu orangnya ke mana harus pergi.',
+    peran: answerLuar.oleh,
+    count: countOutside,
   },
   {
     path: '/petugas/kabar',

@@ -7,7 +7,15 @@ import { askSambungan } from './ask-sambungan.ts'
 import type { CheckedAddress } from './check-address.ts'
 import type { CommandInput } from './command.ts'
 import { showRecoveryKey } from './command-cadangkan.ts'
-import { type Reach, type ReachWish, readParties, readReach, readRegencies, recordReach, tellReach } from './install-parties.ts'
+import {
+  type Reach,
+  type ReachWish,
+  readParties,
+  readReach,
+  readRegencies,
+  recordReach,
+  tellReach,
+} from './install-parties.ts'
 import {
   ANSWERS,
   appointAdmin,
@@ -129,7 +137,12 @@ async function askAdmin(
   return appointAdmin(setara, { nama, dasar, wilayah, alamat })
 }
 
-function tellNext(home: string, { alamat, kurang }: CheckedAddress, link: string | null, reach: Reach): string {
+function tellNext(
+  home: string,
+  { alamat, kurang }: CheckedAddress,
+  link: string | null,
+  reach: Reach,
+): string {
   const steps = [
     `Jalankan: ${writeCommand('server --pekerja', home)}`,
     link === null

@@ -64,7 +64,12 @@ export async function openFirstStart(setara: Setara, app: FastifyInstance): Prom
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   routes.get(FIRST_START, (request, reply) => {
     requireOpen()
-    const page = <QuestionsPage context={pageContext(request)} typed={{ alamat: setara.config.alamat, pihak: 'sendiri' }} />
+    const page = (
+      <QuestionsPage
+        context={pageContext(request)}
+        typed={{ alamat: setara.config.alamat, pihak: 'sendiri' }}
+      />
+    )
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
   })
   routes.post(FIRST_START, { schema: { body: Body } }, async (request, reply) => {
@@ -81,7 +86,10 @@ export async function openFirstStart(setara: Setara, app: FastifyInstance): Prom
     const link = await appointAdmin(setara, { nama, dasar, wilayah, alamat: address.alamat })
     await recordInstallation(setara, { kode_wilayah: wilayah, pengelola, kontak })
     isOpen = false
-    return sendAnswer(reply, htmlAnswer(renderPage(<DonePage {...{ context, link, ...address }} reach={reach} />)))
+    return sendAnswer(
+      reply,
+      htmlAnswer(renderPage(<DonePage {...{ context, link, ...address }} reach={reach} />)),
+    )
   })
   return code
 }
@@ -156,7 +164,13 @@ function QuestionsPage(props: {
   )
 }
 
-function DonePage(props: { context: PageContext; link: string; alamat: string; kurang: string; reach: Reach }) {
+function DonePage(props: {
+  context: PageContext
+  link: string
+  alamat: string
+  kurang: string
+  reach: Reach
+}) {
   const { context, link, alamat, kurang } = props
   return (
     <DoorPage context={context} judul="Terpasang" kembali="/">

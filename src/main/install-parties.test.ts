@@ -53,11 +53,16 @@ test('one question sets up a regency on its own, and a case under way goes on', 
 test('a role of an absent party, or in a region that is not served, is refused with the way out', async () => {
   const tugas = { nama: 'Bu Lurah', kode_wilayah: '320101', mulai: '2026-11-01', dasar: 'SK 1/2026' }
   const invite = () =>
-    ask('agus', 'POST', '/api/v1/petugas/invitePetugas', { ...tugas, peran: 'camat', peristiwa_id: randomUUID() })
+    ask('agus', 'POST', '/api/v1/petugas/invitePetugas', {
+      ...tugas,
+      peran: 'camat',
+      peristiwa_id: randomUUID(),
+    })
   const refused = await invite()
   assert.equal(refused.json().code, 'petugas.pihak_luar')
   assert.match(refused.json().detail, /setara pasang/)
-  const add = (peran: string, wilayah: string) => addPetugas(whole, { nama: 'Pak Baru', peran, wilayah, dasar: 'SK 2' })
+  const add = (peran: string, wilayah: string) =>
+    addPetugas(whole, { nama: 'Pak Baru', peran, wilayah, dasar: 'SK 2' })
   await assert.rejects(add('pusdatin', ''), { code: 'petugas.pihak_luar' })
   await assert.rejects(add('verifikator', '3276'), { code: 'petugas.luar_layanan' })
   await assert.rejects(invitePetugas(whole, 'ratna'), { code: 'petugas.pihak_luar' })

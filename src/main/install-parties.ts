@@ -66,7 +66,11 @@ export function readReach({ urls }: Pick<Setara, 'urls'>): Promise<Reach> {
  * Stores both answers at once, and returns what holds now. The regency of the register is always served; an office
  * that begins to work alone serves no other unless it says so. Throws LaunchProblem.
  */
-export async function recordReach(setara: Pick<Setara, 'urls'>, home: string, wish: ReachWish): Promise<Reach> {
+export async function recordReach(
+  setara: Pick<Setara, 'urls'>,
+  home: string,
+  wish: ReachWish,
+): Promise<Reach> {
   const old = await readReach(setara)
   const luar = wish.luar ?? old.luar
   const isNarrowed = wish.luar !== undefined && isAlone({ luar }) && old.layanan.includes(WHOLE_NATION)

@@ -37,6 +37,7 @@ import { chooseImpor } from '../impor/choose-impor.ts'
 import { chooseBukaan, lookBukaan } from '../office/bukaan/look-bukaan.ts'
 import { chooseUnconfirmed, lookPengakuan } from '../office/pengakuan/look-pengakuan.ts'
 import { chooseKabar, lookKabar } from '../office/kabar/look-kabar.ts'
+import { chooseLuar, lookLuar } from '../office/luar/look-luar.ts'
 import type { FindChoices, LookNoun } from '../perkara/look.ts'
 import { choosePengunjung, chooseVisitVillages, lookKunjungan } from '../verifikasi/look-kunjungan.ts'
 import { chooseMusyawarah, lookMusyawarah } from '../verifikasi/look-musyawarah.ts'
@@ -51,6 +52,7 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   pengakuan: lookPengakuan,
   musyawarah: lookMusyawarah,
   kabar: lookKabar,
+  luar: lookLuar,
   kunjungan: lookKunjungan,
   pengesahan: lookPengesahan,
   penandatangan: lookPenandatangan,
@@ -81,6 +83,7 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   peristiwa_penting_id: choosePeristiwa,
   musyawarah_id: chooseMusyawarah,
   kabar_id: chooseKabar,
+  kasus_luar_id: chooseLuar,
   pengunjung_id: choosePengunjung,
   desa_kunjungan: chooseVisitVillages,
   pengesahan_id: choosePengesahan,

@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import type pg from 'pg'
+import { listLayanan, WHOLE_NATION } from '../db/layanan.ts'
 import { type AppDeps, createApp } from '../http/app.ts'
 import type { SignedIn } from '../http/session.ts'
 import type { SharedCounts } from '../http/shared-count.ts'
@@ -128,7 +129,10 @@ export function createSetaraApp(
 async function findOffices(publik: pg.Pool, wilayah: WilayahList): Promise<KnownOffices> {
   const list = await listKantor(publik)
   const kode_kabkota = list[0]?.kode_kabkota ?? (await findHome(publik))
-  return { list, home: kode_kabkota === null ? null : { kode_kabkota, nama: wilayah.nama(kode_kabkota) } }
+  const served = await listLayanan(publik)
+  const name = (kode: string) => ({ kode_kabkota: kode, nama: wilayah.nama(kode) })
+  const layanan = served.includes(WHOLE_NATION) ? undefined : served.map(name)
+  return { list, home: kode_kabkota === null ? null : name(kode_kabkota), layanan }
 }
 
 /** What anybody may read and check: figures, lists, letters, and rules that may change. */

@@ -8,6 +8,7 @@ const KEEP_MS = 10_000
 export interface KnownOffices {
   list: readonly Kantor[]
   home: Service['home']
+  layanan?: Service['layanan']
 }
 
 /**
@@ -42,10 +43,15 @@ export class ServiceWatch {
   async #read(): Promise<void> {
     this.#read_at = performance.now()
     try {
-      const { list, home } = await this.#find()
+      const { list, home, layanan } = await this.#find()
       const [only = null] = list
       const isOne = list.length < 2
-      this.#known = { kantor: isOne ? only : null, home: isOne ? home : null, nomorSms: this.#nomorSms }
+      this.#known = {
+        kantor: isOne ? only : null,
+        home: isOne ? home : null,
+        nomorSms: this.#nomorSms,
+        ...(layanan && { layanan }),
+      }
     } catch (error) {
       this.#onError(error)
     }

@@ -38,7 +38,9 @@ export async function readFrame(
     { title: say('menunggu_anda'), links: waitingLinks(turns, waiting) },
     {
       title: say('pekerjaan_lain'),
-      links: sectionsOf(act, deps).map((section) => ({ href: section.path, text: section.nama })),
+      links: sectionsOf(act, deps)
+        .filter(({ isRare }) => !isRare)
+        .map((section) => ({ href: section.path, text: section.nama })),
     },
     { title: say('kantor'), links: nounLinks(act, deps, await findWaitingUsul(act)) },
   ]

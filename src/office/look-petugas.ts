@@ -88,7 +88,9 @@ function tellRow(row: Row): Cell[] {
 export async function choosePeran({ actor, luar }: Act): Promise<Choice[]> {
   const own = PERAN_PETUGAS.filter((peran) => actor.peran === 'pusdatin' || !BY_MINISTRY.includes(peran))
   const absent = listAbsentRoles(luar)
-  return own.filter((peran) => !absent.includes(peran)).map((value) => ({ value, text: say(`peran.${value}`) }))
+  return own
+    .filter((peran) => !absent.includes(peran))
+    .map((value) => ({ value, text: say(`peran.${value}`) }))
 }
 
 /** The programmes that somebody may answer for, for those who may appoint them. */

@@ -18,6 +18,7 @@ import type { Receipt } from '../perkara/tiket.ts'
 import { dateOf } from '../periode/wib.ts'
 import { proposeIndividu } from '../usulan/propose-individu.ts'
 import { writeForm } from '../usulan/write-form.ts'
+import { requireServed } from '../wilayah/require-served.ts'
 import { hasBukti, isUntilFit, type Pendamping, type NewPersetujuan } from './pendamping.ts'
 import {
   findPlaces,
@@ -98,6 +99,7 @@ export function caseOf({ pendamping_id }: Pick<Pendamping, 'pendamping_id'>, id:
 }
 
 function requireFit(act: Act, pendamping: Pendamping, { klien, persetujuan, catatan }: NewClientCase): void {
+  requireServed(act, klien.kode_desa)
   if (catatan && findSensitive(catatan).length > 0) throw new Problem('catatan.peka')
   if (!hasBukti(persetujuan)) throw new Problem('persetujuan.bukti_kosong')
   if (!isUntilFit(persetujuan.sampai, dateOf(act.now))) throw new Problem('persetujuan.sampai_salah')

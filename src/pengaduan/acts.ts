@@ -13,7 +13,8 @@ export const examinePengaduan = defineAct(pengaduan, 'examinePengaduan', {
 })
 
 /**
- * Forwards the complaint to another office, also when nobody here is independent. `kata` names that office, its
+ * Forwards the complaint to another office, also when nobody here is independent, or there is no second inspector.
+ * `kata` names that office, its
  * address and its reference number.
  */
 export const forwardPengaduan = defineAct(pengaduan, 'forwardPengaduan', {

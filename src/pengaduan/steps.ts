@@ -17,7 +17,7 @@ export const pengaduan = defineKind('pengaduan', {
   table: [
     { dari: ['belum_ada'], tindakan: 'submitPengaduan', oleh: { ...COMPLAINANT, verifikator: 'penyaring' }, ke: { diterima: '' } },
     { dari: ['diterima'], tindakan: 'examinePengaduan', oleh: SUPERVISOR, ke: { diperiksa: '' } },
-    { dari: ['diterima', 'diperiksa'], tindakan: 'forwardPengaduan', oleh: SUPERVISOR, ke: { dialihkan: 'kata' } },
+    { dari: ['diterima', 'diperiksa', 'usul_tidak_terbukti'], tindakan: 'forwardPengaduan', oleh: SUPERVISOR, ke: { dialihkan: 'kata' } },
     { dari: ['diperiksa'], tindakan: 'answerPengaduan', oleh: SUPERVISOR, ke: { dijawab: 'kata', usul_tidak_terbukti: 'kata' }, syarat: 'sekali' },
     { dari: ['usul_tidak_terbukti'], tindakan: 'confirmPengaduan', oleh: { pengawas: 'penegas' }, ke: { dijawab: 'kata', diperiksa: '' } },
     { dari: ['dijawab'], tindakan: 'reopenPengaduan', oleh: COMPLAINANT, ke: { diperiksa: 'kata' } },

@@ -1,11 +1,13 @@
 import { Type } from 'typebox'
 import { insertRows } from '../db/insert-rows.ts'
 import { openedSubjectKey } from '../keys/keys-store.ts'
+import { Problem } from '../lib/problem.ts'
 import { defineAct } from '../perkara/act.ts'
 import { KodeDesa, Kata, Uuid } from '../perkara/fields.ts'
 import { handTiket, type NewTiket } from '../perkara/tiket.ts'
 import { periodeOf } from '../periode/wib.ts'
 import { JENIS_PENGADUAN } from './details.ts'
+import { hasPengawas } from './pengawas.ts'
 import { pengaduan } from './steps.ts'
 
 /**
@@ -28,6 +30,9 @@ export const submitPengaduan = defineAct(pengaduan, 'submitPengaduan', {
     ...{ jalur: 'umum', individu_id: null, keluarga_id: null, kode_desa, periode: periodeOf(act.now), kanal },
     ...(akar_id !== undefined && { akar_id }),
   }),
+  async check(act, { perkara }) {
+    if (!(await hasPengawas(act, perkara.kode_desa))) throw new Problem('pengaduan.tanpa_pengawas')
+  },
   async write(act, cases) {
     const rows = cases.map(({ perkara: { perkara_id, akar_id, kode_kabkota }, input }) => {
       const key = openedSubjectKey(act, perkara_id)

@@ -49,6 +49,7 @@ export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Re
         ...{ tiket, perkara_id: one.perkara_id, kiriman_id: one.kiriman_id, sebagai: one.sebagai },
         ...{ pengusul: one.pengusul ?? null, kode_kabkota: one.kode_kabkota },
         pin_bi: pin === null ? null : pinIndex(act.keystore, tiket, pin),
+        pin_sendiri: act.actor.peran === one.sebagai,
       }
     })
     // Usually all tickets are new. For a case that already has one, look it up.
@@ -107,7 +108,8 @@ export async function issuePin(
     order by created_at limit 1`.execute(act.tx)
   const tiket = rows[0]?.tiket
   if (tiket === undefined) throw new Problem('perkara.tidak_ada')
-  await sql`update tiket set pin_bi = ${pinIndex(act.keystore, tiket, pin)}
+  const isHolder = ['pembuat', 'subjek'].includes(act.actor.peran)
+  await sql`update tiket set pin_bi = ${pinIndex(act.keystore, tiket, pin)}, pin_sendiri = ${isHolder}
     where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   const jenis = jenisOf(kind.jenis, 'issuePin')
   await recordAudit(act, { jenis, kode_kabkota, subject_id: subjectOf(kind, perkara), perkara_id, isi: {} })

@@ -12,6 +12,8 @@ export interface OfficeSection {
   count: ((act: Act) => Promise<number>) | null
   /** The page itself is derived from the acts of its noun. */
   isDerived?: true
+  /** Most offices never have such work: it is in no menu, and on the home page only while some waits. */
+  isRare?: true
   /** Only while this party is not on the installation. */
   tanpa?: Pihak
   /** Only while it is. */
@@ -26,8 +28,10 @@ export interface CountedSection extends Pick<OfficeSection, 'path' | 'nama' | 'k
 /** The kinds of work for this officer's role, each with the number of waiting items. */
 export async function countSections(act: Act, list: readonly OfficeSection[]): Promise<CountedSection[]> {
   const counted: CountedSection[] = []
-  for (const { path, nama, keterangan, peran, count } of list)
-    if (peran.includes(act.actor.peran))
-      counted.push({ path, nama, keterangan, jumlah: count && (await count(act)) })
+  for (const { path, nama, keterangan, peran, count, isRare } of list) {
+    if (!peran.includes(act.actor.peran)) continue
+    const jumlah = count && (await count(act))
+    if (jumlah || !isRare) counted.push({ path, nama, keterangan, jumlah })
+  }
   return counted
 }

@@ -17,6 +17,8 @@ export interface Service {
   kantor: ServiceOffice | null
   /** The regency whose installation this is: most readers live there. */
   home: { kode_kabkota: string; nama: string } | null
+  /** The regencies that it serves; missing when it serves the whole nation. */
+  layanan?: readonly { kode_kabkota: string; nama: string }[]
   /** The number that answers SMS; '' when there is none. */
   nomorSms: string
 }

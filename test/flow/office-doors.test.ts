@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { recordLayanan, WHOLE_NATION } from '../../src/db/layanan.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { ACTS } from '../../src/main/acts.ts'
 import { isUuid, officeActsOf } from '../../src/office/office.ts'
@@ -39,6 +40,7 @@ for (const declared of WAYS)
   for (const door of ['api', 'page'] as const)
     test(`${declared.noun} ${declared.tindakan}${declared.pihak ? ` without ${declared.pihak}` : ''}: ${door}`, async () => {
       await runWithout(regency, [])
+      await recordLayanan(testDb.owner, [WHOLE_NATION])
       const prepare = OFFICE_INPUTS[declared.tindakan]
       assert.ok(prepare, 'test/support/office-inputs.ts does not say what it asks for')
       const month = await nextMonth()

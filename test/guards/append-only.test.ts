@@ -149,7 +149,7 @@ const CHANGEABLE = [
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
-  'update tiket', // another PIN
+  'update tiket', // another PIN; when it was opened
   'update tugas_lintas', // the judgement of a pair across two regencies
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message

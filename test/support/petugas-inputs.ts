@@ -1,9 +1,11 @@
+import { recordLayanan } from '../../src/db/layanan.ts'
+import { requestReaktivasi } from '../../src/pbi/request-reaktivasi.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { askKuota } from '../../src/office/kantor/permintaan-acts.ts'
 import { submitKeberatan } from '../../src/keberatan/submit-keberatan.ts'
 import { createToken } from '../../src/petugas/token-store.ts'
 import { createCase, holderOf } from './cases.ts'
-import { act, DESA } from './regency.ts'
+import { act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
@@ -26,6 +28,24 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   invitePetugasBulk: ({ periode, hari }) => ({
     ...{ daftar_petugas: `Nama\tDesa\nOperator ${periode}\tPondok Rajeg`, mulai: hari },
   }),
+  async answerLuar({ regency, periode }) {
+    const perkara_id = uuidFrom('luar', periode)
+    const { individu_id, kode_desa } = await createCitizen(regency, `Warga Depok ${periode}`, '3276011006')
+    const ids = { perkara_id, peristiwa_id: perkara_id, individu_id, kode_desa }
+    await act(regency, { ...holderOf(perkara_id), kabkota: '3276' }, (own) =>
+      requestReaktivasi.take(own, [
+        {
+          ...ids,
+          ke: 'reaktivasi_diusulkan',
+          keperluan_reaktivasi: 'darurat',
+          pengusul: 'diri',
+          bukti: 'Di IGD.',
+        },
+      ]),
+    )
+    await recordLayanan(regency.testDb.owner, ['3201'])
+    return { kasus_luar_id: perkara_id }
+  },
   renewUndangan: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   async confirmPetugas(at) {
     const { petugas_id } = await officerOf(at)

@@ -10,6 +10,8 @@ import { wordsOfAct } from './act-words.ts'
 import type { HolderForm } from './own-case.ts'
 import { sayProgram } from './program-name.ts'
 import { readOutActs } from './read-out-case.ts'
+import { TicketOpenings } from './ticket-section.tsx'
+import type { TicketUse } from './ticket-use.ts'
 
 /** The result of a form of this page: done, or what to correct, with what was typed. */
 export interface FormOutcome {
@@ -27,6 +29,7 @@ interface ActionsProps {
   /** Creates an id for each form. */
   newId(): string
   outcome?: FormOutcome | undefined
+  ticket?: TicketUse | undefined
 }
 
 /**
@@ -55,10 +58,13 @@ function ActionForm(props: ActionsProps & { form: HolderForm }) {
   const { tindakan, perkara_id, ke, fields } = form
   const words = wordsOfAct(context.bahasa, tindakan)
   const isWrong = outcome?.tindakan === tindakan && !outcome.isDone
+  const ticket = tindakan === 'changePin' ? props.ticket : undefined
   return (
-    <details class="tindakan" open={isWrong || URGENT.includes(tindakan)}>
+    <details class="tindakan" open={isWrong || URGENT.includes(tindakan) || ticket?.isHanded === true}>
       <summary>{words.judul}</summary>
       <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')}>
+        {ticket?.isHanded && <p class="govuk-body">{wordsIn(context.bahasa).kasus.pinLain}</p>}
+        {ticket && <TicketOpenings context={context} ticket={ticket} />}
         <p class="govuk-body">{words.petunjuk}</p>
         <input type="hidden" name="sesi" value={session} />
         <input type="hidden" name="id" value={props.newId()} />

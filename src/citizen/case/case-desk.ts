@@ -10,18 +10,21 @@ import type { Receipt } from '../../perkara/tiket.ts'
 import { addFoto, readFoto } from '../../usulan/foto-store.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
+import { dropPromises } from './drop-promises.ts'
 import { type Holder, holderActor } from './holder.ts'
 import { giveOwnSurat } from './own-surat.ts'
 import type { NewFoto } from '../../usulan/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
 import { readOwnCase } from './read-case.ts'
+import { readTicketUse } from './ticket-use.ts'
 
 /**
  * What the pages do with a case that was opened with a ticket. Each method is one transaction in the holder's own
  * session.
  */
 export interface CaseDesk {
-  read(holder: Holder): Promise<OwnCase>
+  /** `isOpening`: ticket and PIN were just typed; the holder reads later when that was. */
+  read(holder: Holder, isOpening?: boolean): Promise<OwnCase>
   /** Returns a new PIN when the act changed it. */
   act(holder: Holder, sent: SentForm): Promise<{ pin?: string }>
   /** 'cukup': the case already has the maximum number of photos. */
@@ -38,7 +41,7 @@ export interface CaseDesk {
 export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDesk {
   const run = <T>(holder: Holder, fn: (act: Act) => Promise<T>) => runAct(deps, holderActor(holder), fn)
   return {
-    read: (holder) =>
+    read: (holder, isOpening = false) =>
       run(holder, async (act) => {
         // the page says the same as the notices, so they are marked as received
         const perkara = await getRow(act, holder.akar_id)
@@ -46,7 +49,8 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
           await reachKabar(act, [perkara])
           await recordDiberitahu(act, [perkara.perkara_id])
         }
-        return readOwnCase(act, holder, acts)
+        const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
+        return { ...own, ticket: await readTicketUse(act, holder, isOpening) }
       }),
     act: (holder, sent) => run(holder, (act) => actOnCase(act, holder, acts, sent)),
     addFoto: (holder, foto) =>

@@ -18,6 +18,7 @@ import { AidSection } from './aid-section.tsx'
 import { PendampingSection } from './companion-section.tsx'
 import type { OwnCase } from './own-case.ts'
 import { OpeningsSection } from './openings-section.tsx'
+import { OutsideCase } from './outside-case.tsx'
 import { FotoSection } from './photo-section.tsx'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
@@ -151,7 +152,7 @@ export function CasePage({ context, own, session, newId, outcome = {} }: CasePro
       {own.related && <RelatedSection context={context} related={own.related} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
-      <ActionsSection {...{ ...shared, newId }} forms={own.forms} outcome={form} />
+      <ActionsSection {...{ ...shared, newId }} forms={own.forms} outcome={form} ticket={own.ticket} />
       <History context={context} own={own} />
       {own.usulan && (
         <FotoSection
@@ -180,6 +181,7 @@ function canContestAid({ forms }: OwnCase): boolean {
 
 /** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */
 function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
+  if (own.outside) return <OutsideCase context={context} outside={own.outside} />
   if (own.sanggahan) return <SubjectSection context={context} own={own} />
   if (own.jenis !== 'akses') return <StatusSection context={context} own={own} />
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>

@@ -93,7 +93,7 @@ class CasePages {
     if ('fault' in ticket) return sendForm(request, reply, body.tiket, ticket.fault)
     const holder = await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin)
     if (holder === null) return sendForm(request, reply, body.tiket, { isUnknown: true })
-    return this.#show(request, reply, { ticket, holder })
+    return this.#send(request, reply, ticket, await this.#deps.desk.read(holder, true))
   }
 
   async act(

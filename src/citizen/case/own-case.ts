@@ -16,6 +16,7 @@ import type { Foto } from '../../usulan/foto-store.ts'
 import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
+import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './recorded-section.tsx'
 
 /** A case as the holder of its ticket may see it, of any kind. */
@@ -62,6 +63,10 @@ export interface OwnCase {
   recorded?: Recorded | null
   /** What a correction asks for, and what the register says since it was settled. */
   perubahan: CorrectionPart | null
+  /** The case is open in a region that is not served: its name, and what the office has answered. */
+  outside?: { daerah: string; jawaban: string | null }
+  /** Who else may know the PIN, and when the ticket was used. */
+  ticket?: TicketUse
   /** They can get the letter that says that they are in the register. */
   hasSurat: boolean
   /** How to reach the social office of the case. */

@@ -111,6 +111,8 @@ class Cek {
     const context = pageContext(request)
     const { wilayah, now } = this.#deps
     const desa = this.#tempat.find(sent.kode_desa)
+    const outside = this.#tempat.refuse(context, placeAskerOf(context.bahasa), desa)
+    if (outside) return sendHtml(reply, 422, outside)
     if (desa?.tingkat !== 4) {
       const { status, page } = this.#tempat.page(context, placeAskerOf(context.bahasa), desa, true)
       return sendHtml(reply, status, page)

@@ -5,6 +5,7 @@ import { Form } from '../form/form.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'
 import type { FormRoutesDeps } from '../propose/propose-routes.ts'
+import { findClosedPage } from './closed-page.tsx'
 import { PENGADUAN_FORM, complaintOf } from './questions.ts'
 
 /**
@@ -32,6 +33,7 @@ export function addPengaduanRoutes(app: FastifyInstance, deps: FormRoutesDeps): 
     wordsIn: (bahasa) => wordsIn(bahasa).aduan,
     tempat: new PlaceChooser(wilayah),
     sayWilayah: ({ kode }) => wilayah.path(kode).toReversed().join(', '),
+    findClosed: (context, kode) => findClosedPage(setara, context, kode),
     now,
     sharedCounts,
     ...(batas && { batas }),

@@ -9,7 +9,7 @@ import { dateOf } from '../../periode/wib.ts'
 import { addressOf, bahasaOf } from '../../web/words/words.ts'
 import { renderPage } from '../../web/page.tsx'
 import type { TypedSearch } from '../place/choose-place.tsx'
-import { type FormDeps, LIMITS } from './form-deps.ts'
+import { type FormDeps, hasSms, LIMITS } from './form-deps.ts'
 import {
   type FormContext,
   PAGE,
@@ -293,10 +293,6 @@ export class FormPages {
     const kata = this.#deps.wordsIn(context.bahasa, answers, hasSms(request))
     return { context, kata, dasar: this.#deps.dasar }
   }
-}
-
-function hasSms({ server }: FastifyRequest): boolean {
-  return server.service().nomorSms !== ''
 }
 
 function sendPage(reply: FastifyReply, status: number, page: VNode): FastifyReply {

@@ -1,5 +1,8 @@
+import type { FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
 import type { SharedCounts } from '../../http/shared-count.ts'
 import type { Kantor } from '../../petugas/kantor-store.ts'
+import type { PageContext } from '../../web/page.tsx'
 import type { Bahasa } from '../../web/words/words.ts'
 import type { Wilayah } from '../../wilayah/wilayah.ts'
 import type { PlaceChooser } from '../place/choose-place.tsx'
@@ -18,6 +21,8 @@ export interface FormDeps {
   sayWilayah(wilayah: Wilayah): string
   /** The office of a village, for the receipt. Forms that are about an office itself have none. */
   findKantorDesa?(kode_desa: string): Promise<Kantor | null>
+  /** The page that says that nobody would read this form about a village, or with '' about any; otherwise null. */
+  findClosed?(context: PageContext, kode_desa: string): Promise<VNode | null>
   now(): Date
   sharedCounts: SharedCounts
   batas?: FormLimits
@@ -31,3 +36,8 @@ export interface FormLimits {
 }
 
 export const LIMITS: FormLimits = { startsAnHour: 120, triesAnHour: 60 }
+
+/** Whether a page may promise notices by SMS. */
+export function hasSms({ server }: FastifyRequest): boolean {
+  return server.service().nomorSms !== ''
+}

@@ -1,3 +1,4 @@
+import { isServed } from '../../db/layanan.ts'
 import type { Actor } from '../../db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../audit/act.ts'
 import { createCode } from '../../lib/crockford.ts'
@@ -111,6 +112,8 @@ export class Form {
       const due = drafts.flatMap((draft) => {
         const journey = walkQuestions(questions, draft.answers)
         if (draft.receipt || journey.berikut || !villages.includes(desaOf(draft.answers))) return []
+        // one that is not served would undo the others of its batch
+        if (!isServed(act.layanan, desaOf(draft.answers))) return []
         return [{ draft, filled: { perkara_id: draft.id, answers: appliedOf(journey, draft.answers) } }]
       })
       const receipts = await send(
@@ -137,7 +140,7 @@ class DraftMoved extends Error {
 }
 
 /** A citizen's session: not an officer. Without a village it can see no people. */
-const NOWHERE: Actor = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
+export const NOWHERE: Actor = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
 
 function makerOf(drafts: readonly Draft[], villages: readonly string[]): Actor {
   const kabkota = [...new Set(villages.map((kode_desa) => kode_desa.slice(0, 4)))].join()

@@ -6,6 +6,7 @@ import { SummaryList } from '../../web/components/summary-list/summary-list.tsx'
 import { addressOf, fill, wordsIn } from '../../web/words/words.ts'
 import { Page, type PageContext } from '../../web/page.tsx'
 import { type ReadOut, Voice } from '../help/voice.tsx'
+import { ServedNote } from '../place/outside-pages.tsx'
 import { anchorOf, ControlField } from './controls.tsx'
 import { type FormWords, wordsOfQuestion } from './question-words.ts'
 import type { GivenAnswer, Question } from './journey.ts'
@@ -40,6 +41,7 @@ export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{judul}</h1>
       <p class="govuk-body-l">{wish?.petunjuk ?? kata.pembuka}</p>
+      <ServedNote context={context} />
       <h2 class="govuk-heading-m">{usul.perlu}</h2>
       <ul class="govuk-list govuk-list--bullet">
         {kata.perluDaftar.map((satu) => (

@@ -15,11 +15,14 @@ import { addressOf, wordsIn } from '../../web/words/words.ts'
 import { Page, type PageContext } from '../../web/page.tsx'
 import { type EntryFaults, type TypedSheet, isScanned, YA } from './entry.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { OutsideSection } from '../place/outside-pages.tsx'
 
 interface EntryProps {
   context: PageContext
   isian: TypedSheet
   galat?: EntryFaults
+  /** The regency of the typed village, when it is not served. */
+  outside?: string | undefined
 }
 
 /** The anchor that each error links to. */
@@ -49,6 +52,7 @@ export function EntryPage(props: EntryProps) {
     <Page context={context} judul={formulir.entri.judul} hasError={list.length > 0}>
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
       <h1 class="govuk-heading-l">{formulir.entri.judul}</h1>
+      {props.outside && <OutsideSection context={context} daerah={props.outside} />}
       <p class="govuk-body">{formulir.entri.pembuka}</p>
       <form
         method="post"

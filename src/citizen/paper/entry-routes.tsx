@@ -10,6 +10,7 @@ import { requireActor } from '../../http/session.ts'
 import { type Act, runAct } from '../../audit/act.ts'
 import type { Keystore } from '../../keys/keys.ts'
 import { describeError } from '../../lib/describe-error.ts'
+import { readDigits } from '../../lib/nik.ts'
 import { Problem } from '../../lib/problem.ts'
 import { findSimilar, type Similar } from '../../ganda/search/find-similar.ts'
 import type { OpenModel } from '../../linkage/score-online.ts'
@@ -20,6 +21,7 @@ import { addressOf, BAHASA } from '../../web/words/words.ts'
 import { renderPage } from '../../web/page.tsx'
 import { scopeOf } from '../../wilayah/scope.ts'
 import type { WilayahList } from '../../wilayah/wilayah.ts'
+import { isOutside } from '../place/outside-pages.tsx'
 import { declareUsulan, type Declared } from '../propose/declare-usulan.ts'
 import { type EntryFaults, type TypedSheet, SHEET_FIELDS, isScanned, readEntry, YA } from './entry.ts'
 import { EntryPage } from './entry-pages.tsx'
@@ -98,6 +100,9 @@ async function keyIn(
   sama: string | null,
 ) {
   if (isScanned(isian)) return formAnswer(request, isian)
+  const kode_desa = readDigits(isian.kode_desa.trim())
+  if (deps.wilayah.isDesa(kode_desa) && isOutside(pageContext(request), kode_desa))
+    return formAnswer(request, isian, { desa: true }, deps.wilayah.nama(kode_desa.slice(0, 4)))
   const isInScope = scopeOf(actor)
   const read = readEntry(isian, {
     today: dateOf(await runAct(deps, actor, async ({ now }) => now)),
@@ -175,8 +180,10 @@ async function findKnown(act: Act, id: string): Promise<{ tiket: string; isVisib
   return rows[0] ?? null
 }
 
-function formAnswer(request: FastifyRequest, isian: TypedSheet, galat?: EntryFaults) {
-  const page = <EntryPage context={pageContext(request)} isian={isian} {...(galat && { galat })} />
+function formAnswer(request: FastifyRequest, isian: TypedSheet, galat?: EntryFaults, outside?: string) {
+  const page = (
+    <EntryPage context={pageContext(request)} isian={isian} outside={outside} {...(galat && { galat })} />
+  )
   return htmlAnswer(renderPage(page), galat ? 422 : 200)
 }
 

@@ -7,6 +7,7 @@ import type { SharedCounts } from '../../http/shared-count.ts'
 import { Problem } from '../../lib/problem.ts'
 import { addressOf, BAHASA } from '../../web/words/words.ts'
 import type { CariDesa } from '../../wilayah/village-search.ts'
+import { isOutside } from '../place/outside-pages.tsx'
 import { renderFormulir } from './print-form.ts'
 
 const Query = Type.Object({
@@ -26,6 +27,7 @@ export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCo
         const { desa: typed, besar } = request.query
         const only = typed === undefined ? null : desa.findOnly(typed)
         if (typed !== undefined && only === null) throw new Problem('masukan.tidak_sah', { isian: 'desa' })
+        if (only && isOutside(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
         const { nomorSms = '' } = pageContext(request).service ?? {}
         const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms }
         const pdf = await renderFormulir(form)

@@ -3,6 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { PageContext } from '../../web/page.tsx'
 import { readKode, type Wilayah, type WilayahList } from '../../wilayah/wilayah.ts'
 import { CariDesa, type VillageSearch } from '../../wilayah/village-search.ts'
+import { isOutside, OutsidePage } from './outside-pages.tsx'
 import { EVERYWHERE, type PlaceAsker, VillagesPage, PlacePage } from './place-pages.tsx'
 
 /** A page to answer with. */
@@ -41,10 +42,27 @@ export class PlaceChooser {
     if (isFirst && home) return this.page(context, asal, this.find(home.kode_kabkota), false)
     if (query.wilayah === EVERYWHERE) return this.page(context, asal, null, false)
     const chosen = this.find(query.wilayah)
+    const outside = this.refuse(context, asal, chosen)
+    if (outside) return { status: 200, page: outside }
     if (chosen?.tingkat === 4) return chosen
     // `di` names the submitted level: a form sent without a choice is shown again with an error
     const isWrong = chosen === null && (query.wilayah !== undefined || query.di !== undefined)
     return this.page(context, asal, isWrong ? this.find(query.di) : chosen, isWrong)
+  }
+
+  /** For a place that is not served, the page that says where to go; otherwise null. */
+  refuse(
+    context: PageContext,
+    { path, mulai }: Pick<PlaceAsker, 'path' | 'mulai'>,
+    place: Wilayah | null,
+  ): VNode | null {
+    if (place === null || !isOutside(context, place.kode)) return null
+    return <OutsidePage context={{ ...context, path }} daerah={this.nameRegency(place.kode)} mulai={mulai} />
+  }
+
+  /** The name of the regency that a place lies in; of a province, its own. */
+  nameRegency(kode: string): string {
+    return this.#wilayah.nama(kode.slice(0, 4))
   }
 
   page(context: PageContext, asal: PlaceAsker, induk: Wilayah | null, isWrong: boolean): PickedPlace {

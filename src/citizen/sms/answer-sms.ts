@@ -106,14 +106,15 @@ export class SmsDesk {
 
   async #answerOnce(masuk: IncomingSms, asal: string): Promise<string> {
     const pengirim_bi = Buffer.from(asal, 'hex')
-    const { catatan, now } = await runAct(this.#deps, senderOf(null), async (act) => ({
+    const { catatan, now, layanan } = await runAct(this.#deps, senderOf(null), async (act) => ({
       catatan: await findDialog(act, pengirim_bi),
       now: act.now,
+      layanan: act.layanan,
     }))
     const pesan = this.#nameOf(masuk)
     const again = catatan && findAnswered(catatan, pesan, masuk.pesan_id !== null, now)
     if (again) return again.jawab
-    const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now) }
+    const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
     const langkah = converse(catatan?.dialog ?? SMS_START, masuk.text, tahu)
     const ready = await this.#prepare(langkah, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
@@ -174,7 +175,7 @@ export class SmsDesk {
   ): Promise<string> {
     try {
       const holder = await this.#deps.lock.open(asal, tiket, pin)
-      return sayStatus(bahasa, holder && (await this.#deps.desk.read(holder)))
+      return sayStatus(bahasa, holder && (await this.#deps.desk.read(holder, true)))
     } catch (error) {
       if (error instanceof Problem) return sayAnswer(bahasa, 'coba_lagi')
       throw error

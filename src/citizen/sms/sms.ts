@@ -1,3 +1,4 @@
+import { isServed } from '../../db/layanan.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from '../../lib/gsm7.ts'
 import { formatTanggalOf } from '../../web/words/format.ts'
 import { type Bahasa, wordsIn } from '../../web/words/words.ts'
@@ -43,11 +44,26 @@ export interface SmsContext {
   findDesa(typed: string): VillageSearch
   /** YYYY-MM-DD in WIB. */
   today: string
+  /** The regencies that are served; without it, all. */
+  layanan?: readonly string[]
 }
 
 const MIN_VILLAGE_LETTERS = 3
 
+/** The next step. It ends the form as soon as its village is known not to be served. */
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
+  const step = takeStep(dialog, text, tahu)
+  const kode_desa = step.dialog.isian?.kode_desa ?? ('tugas' in step ? villageOf(step.tugas) : null)
+  const isOutside = kode_desa !== null && tahu.layanan !== undefined && !isServed(tahu.layanan, kode_desa)
+  return isOutside ? say({ ...step.dialog, isian: null }, 'desaLuar') : step
+}
+
+function villageOf(task: SmsTask): string | null {
+  if (task.tugas === 'cek') return task.tanya.kode_desa
+  return task.tugas === 'usul' ? task.kode_desa : null
+}
+
+function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const read = readCommand(text, dialog.isian !== null)
   if (!read) return dialog.isian ? answerIsian(dialog, dialog.isian, text, tahu) : say(dialog, 'belumPaham')
   const now: SmsDialog = { bahasa: read.bahasa ?? dialog.bahasa, isian: null }
@@ -194,10 +210,11 @@ export function sayAnswer(bahasa: Bahasa, jawaban: CheckAnswer): string {
 /** The status of a case and the next step: no reason, no programme, no name. */
 export function sayStatus(
   bahasa: Bahasa,
-  own: (Pick<OwnCase, 'jenis' | 'status'> & Partial<Pick<OwnCase, 'due' | 'isLate'>>) | null,
+  own: (Pick<OwnCase, 'jenis' | 'status'> & Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside'>>) | null,
 ): string {
   const { sms } = wordsIn(bahasa)
   if (!own) return sms.tidakCocok
+  if (own.outside) return sms.desaLuar
   const short: Readonly<Record<string, string>> = own.jenis === 'usulan' ? sms.status : {}
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
   const text = short[own.status] ?? toGsm7(`${nama}. ${berikutnya}`)

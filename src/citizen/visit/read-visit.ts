@@ -25,13 +25,15 @@ const MAX_STORY = 2_000
 
 /**
  * The answers of a proposal, with all that the page does not ask left empty; or the errors by field (keys of
- * the texts), with the villages to choose from.
+ * the texts), with the villages to choose from, and the one that is certainly meant.
  */
 export function readVisit(
   questions: readonly Question[],
   typed: TypedVisit,
   search: (cari: string) => VillageSearch,
-): { answers: Answers } | { galat: VisitFaults; desa: readonly FoundVillage[] } {
+):
+  | { answers: Answers }
+  | { galat: VisitFaults; desa: readonly FoundVillage[]; kode_desa: string | undefined } {
   const given = { ...typed }
   const found = search(typed.desa)
   const desa = found.desa.filter(({ kode }) => kode === typed.kode_desa)
@@ -51,7 +53,8 @@ export function readVisit(
         ? { kode_desa: 'kode_desa' }
         : { desa: typed.desa.trim() === '' ? 'desaKosong' : 'desa' })),
   }
-  if (untuk === undefined || Object.keys(galat).length > 0) return { galat, desa: found.desa }
+  if (untuk === undefined || Object.keys(galat).length > 0)
+    return { galat, desa: found.desa, kode_desa: sure[0]?.kode }
   const said: Record<string, string> = Object.assign(
     {},
     ...readings.map((reading) => ('jawaban' in reading ? reading.jawaban : {})),

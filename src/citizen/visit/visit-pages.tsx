@@ -9,6 +9,7 @@ import { addressOf, wordsIn } from '../../web/words/words.ts'
 import type { FoundVillage } from '../../wilayah/village-search.ts'
 import { Answer } from '../form/controls.tsx'
 import { Voice } from '../help/voice.tsx'
+import { OutsideSection, ServedNote } from '../place/outside-pages.tsx'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readOutVisit } from './read-out-visit.ts'
 import type { TypedVisit, VisitFaults } from './read-visit.ts'
@@ -24,6 +25,8 @@ interface VisitProps {
   galat?: VisitFaults
   /** Villages with the typed name, to choose from. */
   desa?: readonly FoundVillage[]
+  /** The regency of the typed village, when it is not served. */
+  outside?: string
 }
 
 /** Who needs a visit, where, how to reach them, and anything that the officer should know. */
@@ -43,7 +46,9 @@ export function VisitPage(props: VisitProps) {
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
       <h1 class="govuk-heading-l">{kunjungi.judul}</h1>
+      {props.outside && <OutsideSection context={context} daerah={props.outside} />}
       <p class="govuk-body">{kunjungi.pembuka}</p>
+      <ServedNote context={context} />
       <Voice context={context} read={readOutVisit} />
       <form method="post" action={addressOf(context.bahasa, '/kunjungi')} novalidate>
         <input type="hidden" name="kode" value={kode} />
@@ -166,9 +171,10 @@ function errorOf(props: VisitProps, isian: string) {
 }
 
 function sayFault({ context, galat }: VisitProps, isian: string): string {
-  const { cek, kunjungi, usul } = wordsIn(context.bahasa)
+  const { cek, kunjungi, luar, usul } = wordsIn(context.bahasa)
   const said: Readonly<Record<string, string>> = {
     ...usul.galat,
+    luar: luar.desa,
     ...{ desaKosong: cek.cariGalat, desa: kunjungi.desaGalat, kode_desa: kunjungi.desaPilih },
   }
   return said[galat?.[isian] ?? ''] ?? ''

@@ -11,6 +11,7 @@ import { setFormCookie } from '../form/cookie.ts'
 import { takeOrRefuse } from '../../http/rate-limit.ts'
 import type { Form } from '../form/form.ts'
 import type { PlaceChooser } from '../place/choose-place.tsx'
+import { isOutside } from '../place/outside-pages.tsx'
 import { readVisit, type TypedVisit } from './read-visit.ts'
 import { VisitPage } from './visit-pages.tsx'
 
@@ -41,6 +42,14 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
     const context = pageContext(request)
     const kode = readCode(typed.kode) ?? createCode()
     const read = readVisit(form.spec.questions, typed, (cari) => tempat.searchTyped(context, cari))
+    const kode_desa = 'galat' in read ? read.kode_desa : form.spec.desaOf(read.answers)
+    if (kode_desa !== undefined && isOutside(context, kode_desa)) {
+      const daerah = tempat.nameRegency(kode_desa)
+      const page = (
+        <VisitPage context={context} typed={typed} kode={kode} galat={{ desa: 'luar' }} outside={daerah} />
+      )
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+    }
     if ('galat' in read) {
       const page = <VisitPage {...{ context, typed, kode }} galat={read.galat} desa={read.desa} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 422))

@@ -7,6 +7,12 @@ export const pengaduan = {
     langkah:
       'Minta pengawas lain memeriksanya, atau teruskan ke pengawas provinsi. Pengaduan tetap tersimpan.',
   },
+  'pengaduan.tanpa_pengawas': {
+    status: 409,
+    pesan: 'Belum ada pengawas yang diangkat, jadi pengaduan belum bisa diterima di sini.',
+    langkah:
+      'Sampaikan ke SP4N-LAPOR (lapor.go.id) atau Ombudsman (ombudsman.go.id). Tidak ada data yang berubah.',
+  },
   'pengaduan.sudah_dibuka_lagi': {
     status: 409,
     pesan: 'Pengaduan ini sudah pernah diperiksa ulang.',

@@ -29,7 +29,8 @@ export const perkara = {
   'wilayah.tidak_dilayani': {
     status: 422,
     pesan: 'Daerah itu tidak dilayani di situs ini.',
-    langkah: 'Datangi kantor desa atau Dinas Sosial di sana. Darurat? Langsung ke IGD rumah sakit, atau telepon 119.',
+    langkah:
+      'Datangi kantor desa atau Dinas Sosial di sana. Darurat? Langsung ke IGD rumah sakit, atau telepon 119.',
   },
   'perkara.orang_sama': {
     status: 409,

@@ -118,7 +118,8 @@ export const petugas = {
   'petugas.luar_layanan': {
     status: 409,
     pesan: 'Wilayah itu tidak dilayani pemasangan ini.',
-    langkah: 'Periksa kode wilayahnya. Untuk menambah wilayah, minta pengelola mesin menjalankan setara pasang lagi.',
+    langkah:
+      'Periksa kode wilayahnya. Untuk menambah wilayah, minta pengelola mesin menjalankan setara pasang lagi.',
   },
   'petugas.tanpa_wilayah': {
     status: 422,

@@ -38,11 +38,16 @@ export async function lookInstallation(act: Act): Promise<Section> {
 async function lookReach({ tx, luar, layanan }: Act): Promise<string[][]> {
   const { rows } = await sql<{ nama: string }>`
     select nama from wilayah where kode = any (${layanan}::text[]) order by kode`.execute(tx)
-  const places = layanan.includes(WHOLE_NATION) ? say('pasang.nasional') : rows.map(({ nama }) => nama).join(', ')
+  const places = layanan.includes(WHOLE_NATION)
+    ? say('pasang.nasional')
+    : rows.map(({ nama }) => nama).join(', ')
   const absent = PIHAK.filter((pihak) => luar.includes(pihak)).map((pihak) => say(`pasang.pihak.${pihak}`))
   return [
     [say('pasang.melayani'), places],
-    [say('pasang.pihak'), luar.length === 0 ? say('pasang.semua') : say('pasang.luar', { pihak: absent.join(', ') })],
+    [
+      say('pasang.pihak'),
+      luar.length === 0 ? say('pasang.semua') : say('pasang.luar', { pihak: absent.join(', ') }),
+    ],
     [say('pasang.bulan'), say(luar.includes('kementerian') ? 'pasang.diserahkan' : 'pasang.terkirim')],
     [say('pasang.ubah'), say('pasang.ubah_cara')],
   ]
