@@ -541,26 +541,32 @@ create table perpanjangan (
   peran text default 'pusdatin' not null,
   wilayah_tugas text not null,
   waktu timestamptz default jam() not null,
+  pencatatan_id uuid,
+  pihak_luar text,
   primary key (perpanjangan_id),
   constraint perpanjangan_hari unique (perpanjangan_id, jendela, kode_wilayah, periode, dari, sampai),
   constraint perpanjangan_satu unique (nomor_surat, jendela, periode, kode_wilayah),
   check (sampai > dari),
   check (kode_wilayah ~ '^[0-9]{4}$'),
   check (nomor_surat ~ '\S'),
-  check (peran = 'pusdatin'),
+  check (((peran = 'pusdatin') or ((peran = 'kepala_opd') and (pencatatan_id is not null)))) not valid,
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   constraint perpanjangan_wajar check (((dari >= make_date((left(periode, 4)), ("right"(periode, 2)), 1))
       and (sampai <= (make_date((left(periode, 4)), ("right"(periode, 2)), 1) + '2 mons'::interval)))),
   constraint perpanjangan_wilayah check (starts_with(case kode_wilayah when '0000' then '' else kode_wilayah end,
       wilayah_tugas)),
+  constraint perpanjangan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null not valid,
   constraint perpanjangan_oleh foreign key (penugasan_id, petugas_id, peran, wilayah_tugas)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
 );
 create policy baca on perpanjangan for select using true;
 create policy buat on perpanjangan for insert with check ((peran_sesi() = 'pusdatin')
     and (petugas_id = petugas_sesi()) and baru_saja(waktu));
-grant insert on perpanjangan to setara_nasional;
+create policy catat on perpanjangan for insert with check ((peran_sesi() = 'kepala_opd') and (peran = 'kepala_opd')
+    and (petugas_id = petugas_sesi()) and baru_saja(waktu) and (pihak_luar = 'kementerian')
+      and dalam_lingkup(kode_wilayah, null));
 grant select on perpanjangan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on perpanjangan to setara_nasional, setara_petugas;
 grant select (nomor_surat, periode, jendela, dari, sampai, kode_wilayah) on perpanjangan to setara_publik;
 
 create table jendela_hari (
@@ -581,8 +587,10 @@ create table jendela_hari (
 create policy baca on jendela_hari for select using true;
 create policy buat on jendela_hari for insert with check ((peran_sesi() = 'pusdatin')
     and (perpanjangan_id is not null));
-grant insert on jendela_hari to setara_nasional;
+create policy catat on jendela_hari for insert with check ((peran_sesi() = 'kepala_opd')
+    and (perpanjangan_id is not null) and dalam_lingkup(kode_wilayah, null));
 grant select on jendela_hari to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert on jendela_hari to setara_nasional, setara_petugas;
 
 create table individu (
   individu_id uuid not null,
@@ -1738,22 +1746,25 @@ create table kuota (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  pencatatan_id uuid,
   primary key (kuota_id, kode_kabkota),
   constraint kuota_isi unique (kuota_id, program, jumlah, kode_kabkota),
   check (dasar ~ '\S'),
   check (jumlah >= 0),
-  check (peran = 'pusdatin'),
+  check (((peran = 'pusdatin') or ((peran = 'kepala_opd') and (pencatatan_id is not null)))) not valid,
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint kuota_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
-      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint kuota_pencatatan foreign key (pencatatan_id, kode_kabkota)
+      references pencatatan(pencatatan_id, kode_kabkota) not valid
 );
 create index kuota_program on kuota (program, periode, waktu);
 create policy baca on kuota for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on kuota for insert with check (dalam_lingkup(kode_kabkota, null) and (petugas_id = petugas_sesi())
     and (peran = peran_sesi()) and baru_saja(waktu));
-grant insert on kuota to setara_nasional;
 grant select on kuota to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on kuota to setara_nasional, setara_petugas;
 
 create table benih (
   periode text not null,
@@ -3566,8 +3577,11 @@ create table bpjs_butir (
   constraint bpjs_butir_langkah foreign key (perkara_id, urutan, ke, kode_kabkota)
       references peristiwa(perkara_id, urutan, ke, kode_kabkota)
 );
+create policy baca on bpjs_butir for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
 create policy lingkup on bpjs_butir using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
-grant insert, select on bpjs_butir to setara_pekerja;
+grant insert on bpjs_butir to setara_pekerja;
+grant select on bpjs_butir to setara_pekerja, setara_petugas;
 
 create table perubahan (
   perkara_id uuid not null,
@@ -4028,6 +4042,120 @@ create policy ubah on padan_berkas for update using (dalam_lingkup(kode_kabkota,
 grant update (diterapkan) on padan_berkas to setara_pekerja;
 grant select on padan_berkas to setara_pekerja, setara_petugas;
 grant insert on padan_berkas to setara_petugas;
+
+create table izin_penyerahan (
+  izin_id uuid not null,
+  perkara_id uuid not null,
+  urutan integer not null,
+  setuju boolean not null,
+  tempat_enc bytea,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (izin_id, kode_kabkota),
+  unique (izin_id, perkara_id, setuju, kode_kabkota),
+  unique (perkara_id, urutan, kode_kabkota),
+  check ((peran = any (array['verifikator', 'kepala_opd']))),
+  check (urutan >= 1),
+  constraint izin_tempat check ((setuju = (tempat_enc is not null))),
+  constraint izin_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint izin_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
+);
+create policy baca on izin_penyerahan for select using (dalam_lingkup(kode_kabkota, null)
+    and perkara_tampak(perkara_id) and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'penandatangan', 'sistem',
+      'pembuat', 'subjek'])));
+create policy buat on izin_penyerahan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on izin_penyerahan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on izin_penyerahan to setara_petugas;
+
+create table penyerahan_petugas (
+  penunjukan_id uuid not null,
+  urutan integer not null,
+  penyerah_id uuid,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (penunjukan_id, kode_kabkota),
+  unique (urutan, kode_kabkota),
+  check (urutan >= 1)
+);
+create policy baca on penyerahan_petugas for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on penyerahan_petugas for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = 'kepala_opd') and baru_saja(waktu));
+grant insert, select on penyerahan_petugas to setara_petugas;
+
+create table penyerahan (
+  penyerahan_id uuid not null,
+  kegiatan text not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  pencatatan_id uuid,
+  pihak text default 'kementerian' not null,
+  kode_kabkota text not null,
+  primary key (penyerahan_id, kode_kabkota),
+  check ((kegiatan = any (array['usulan', 'usulan_kemensos', 'kelayakan', 'pbi']))),
+  check (pihak = 'kementerian'),
+  constraint penyerahan_dicatat foreign key (pencatatan_id, pihak, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota)
+);
+create policy baca on penyerahan for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+create policy buat on penyerahan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and (petugas_id = petugas_sesi()) and baru_saja(waktu)
+      and (pencatatan_id is null));
+create policy catat on penyerahan for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'kepala_opd') and (pencatatan_id is null)) with check (pencatatan_id is not null);
+grant insert, select, update (pencatatan_id) on penyerahan to setara_petugas;
+
+create table penyerahan_butir (
+  penyerahan_id uuid not null,
+  perkara_id uuid not null,
+  akar_id uuid not null,
+  jenis text not null,
+  jalur text not null,
+  kode_desa text not null,
+  urutan integer not null,
+  nomor integer not null,
+  nomor_keluarga integer not null,
+  pengesahan_id uuid,
+  izin_id uuid,
+  setuju boolean default true not null,
+  diketik boolean default false not null,
+  kode_kabkota text not null,
+  primary key (penyerahan_id, perkara_id, kode_kabkota),
+  check (setuju),
+  constraint penyerahan_khusus check (((jalur <> 'khusus') or (izin_id is not null))),
+  constraint penyerahan_induk foreign key (penyerahan_id, kode_kabkota)
+      references penyerahan(penyerahan_id, kode_kabkota),
+  constraint penyerahan_izin foreign key (izin_id, perkara_id, setuju, kode_kabkota)
+      references izin_penyerahan(izin_id, perkara_id, setuju, kode_kabkota),
+  constraint penyerahan_perkara foreign key (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
+      references perkara(perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
+);
+create index penyerahan_butir_perkara on penyerahan_butir (perkara_id);
+create policy lingkup on penyerahan_butir using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+grant insert, select, update (diketik) on penyerahan_butir to setara_petugas;
+
+create table penyerahan_templat (
+  templat_id uuid not null,
+  kegiatan text not null,
+  urutan integer not null,
+  kolom jsonb not null,
+  dipetakan boolean not null,
+  kode_kabkota text not null,
+  primary key (templat_id, kode_kabkota),
+  unique (kegiatan, urutan, kode_kabkota),
+  check (urutan >= 1)
+);
+create policy lingkup on penyerahan_templat using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+grant insert, select on penyerahan_templat to setara_petugas;
 
 create table pencatatan_batal (
   pencatatan_id uuid not null,

@@ -42,6 +42,7 @@ const ORDER = [
   ['kelayakan'],
   ['pbi'],
   ['pengesahan'],
+  ['penyerahan'],
   ['penetapan'],
   ['mitra'],
   ['pembayaran'],

@@ -21,6 +21,8 @@ export type Keperluan =
   | 'ekspor'
   // a list for the civil registry office to check
   | 'pemadanan'
+  // the files for a ministry that is not on this installation
+  | 'penyerahan'
   // a list of recipients for their programme
   | 'penyaluran'
   // to find out which records are the same person

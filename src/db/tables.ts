@@ -479,6 +479,20 @@ export interface Isian {
   disentuh: Generated<Date>
 }
 
+export interface IzinPenyerahan {
+  izin_id: string
+  perkara_id: string
+  urutan: number
+  setuju: boolean
+  tempat_enc: Buffer | null
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface JawabanLuar {
   jawaban_id: string
   perkara_id: string
@@ -748,6 +762,7 @@ export interface Kuota {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  pencatatan_id: string | null
 }
 
 export interface Latihan {
@@ -1484,6 +1499,51 @@ export interface PenugasanHari {
   kode_kabkota: string
 }
 
+export interface Penyerahan {
+  penyerahan_id: string
+  kegiatan: string
+  petugas_id: string
+  waktu: Generated<Date>
+  pencatatan_id: string | null
+  pihak: Generated<string>
+  kode_kabkota: string
+}
+
+export interface PenyerahanButir {
+  penyerahan_id: string
+  perkara_id: string
+  akar_id: string
+  jenis: string
+  jalur: string
+  kode_desa: string
+  urutan: number
+  nomor: number
+  nomor_keluarga: number
+  pengesahan_id: string | null
+  izin_id: string | null
+  setuju: Generated<boolean>
+  diketik: Generated<boolean>
+  kode_kabkota: string
+}
+
+export interface PenyerahanPetugas {
+  penunjukan_id: string
+  urutan: number
+  penyerah_id: string | null
+  petugas_id: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface PenyerahanTemplat {
+  templat_id: string
+  kegiatan: string
+  urutan: number
+  kolom: Json
+  dipetakan: boolean
+  kode_kabkota: string
+}
+
 export interface Perawatan {
   perawatan_id: string
   individu_id: string
@@ -1619,6 +1679,8 @@ export interface Perpanjangan {
   peran: Generated<string>
   wilayah_tugas: string
   waktu: Generated<Date>
+  pencatatan_id: string | null
+  pihak_luar: string | null
 }
 
 export interface Persetujuan {
@@ -2095,6 +2157,7 @@ export interface DB {
   individu_versi: IndividuVersi
   installation: Installation
   isian: Isian
+  izin_penyerahan: IzinPenyerahan
   jawaban_luar: JawabanLuar
   jendela_hari: JendelaHari
   jumlah_penduduk: JumlahPenduduk
@@ -2178,6 +2241,10 @@ export interface DB {
   penggabungan: Penggabungan
   penugasan: Penugasan
   penugasan_hari: PenugasanHari
+  penyerahan: Penyerahan
+  penyerahan_butir: PenyerahanButir
+  penyerahan_petugas: PenyerahanPetugas
+  penyerahan_templat: PenyerahanTemplat
   perawatan: Perawatan
   peristiwa: Peristiwa
   peristiwa_penting: PeristiwaPenting

@@ -14,7 +14,12 @@ export const KABAR = {
   'usulan.ditarik':
     'Usulan Anda sudah dibatalkan. Bila bukan Anda yang memintanya, tanya kantor desa. Anda boleh mengusulkan lagi kapan saja.',
   'usulan.duplikat': 'Usulan Anda digabung dengan usulan lain yang sama. Tiket Anda tetap berlaku.',
-  'usulan.disahkan': 'Usulan Anda sudah disahkan pemerintah daerah dan diteruskan ke kementerian.',
+  'usulan.disahkan':
+    'Usulan Anda sudah disahkan pemerintah daerah. Sesudah ini usulan akan dikirim ke Kementerian Sosial.',
+  'usulan.dikirim':
+    'Usulan Anda sudah dikirim ke Kementerian Sosial. Kementerian yang memutuskan. Anda akan diberi kabar.',
+  'penyerahan.dikirim':
+    'Surat pemerintah daerah tentang Anda sudah dikirim ke Kementerian Sosial. Kementerian yang memutuskan. Anda akan diberi kabar.',
   'usulan.bergeser':
     'Usulan Anda belum sempat disahkan bulan ini. Usulan ikut bulan depan. Semua data dan tanggalnya tetap.',
   'usulan.perlu_perbaikan':

@@ -47,6 +47,7 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['disetujui'], tindakan: 'freezeBatch', oleh: { ...HEADS, ...SISTEM }, ke: { menunggu_pengesahan: '' }, jendela: 'kelayakan' },
     { dari: ['menunggu_pengesahan'], tindakan: 'dissolveBatch', oleh: HEADS, ke: { disetujui: '' } },
     { dari: ['menunggu_pengesahan'], tindakan: 'recordPengesahan', oleh: HEADS, ke: { disahkan: '' }, jendela: 'kelayakan' },
+    { dari: ['disahkan'], tindakan: 'recordPenyerahan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' } },
     { dari: ['menunggu_pengesahan', 'disetujui'], tindakan: 'rollOver', oleh: SISTEM, ke: { disetujui: '' } },
     { dari: ['disahkan'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { dikecualikan: 'alasan' } },
     { dari: ['disahkan'], tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { dikecualikan: 'alasan', layak: '' } },

@@ -9,6 +9,7 @@ import { kelompok } from './problems/kelompok.ts'
 import { mitra } from './problems/mitra.ts'
 import { pengaduan } from './problems/pengaduan.ts'
 import { pengesahan } from './problems/pengesahan.ts'
+import { penyerahan } from './problems/penyerahan.ts'
 import { perubahan } from './problems/perubahan.ts'
 import { petugas } from './problems/petugas.ts'
 import { sanggahan } from './problems/sanggahan.ts'
@@ -28,6 +29,7 @@ export const PROBLEMS = {
   ...perkara,
   ...usulan,
   ...pengesahan,
+  ...penyerahan,
   ...penetapan,
   ...impor,
   ...pendamping,

@@ -2,10 +2,10 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { crc32, createDeflateRaw } from 'node:zlib'
 
-/** One file of an archive, as its text in pieces. */
+/** One file of an archive, as its text or bytes in pieces. */
 export interface ZipEntry {
   name: string
-  pieces: Iterable<string> | AsyncIterable<string>
+  pieces: Iterable<string | Buffer> | AsyncIterable<string | Buffer>
 }
 
 const LOCAL = 0x04034b50

@@ -55,9 +55,11 @@ import { takeDaftarPadan } from '../padan/daftar-padan.ts'
 import { recordBerkasPadan } from '../padan/record-berkas-padan.ts'
 import { recordBerkasBpjs } from '../pbi/record-jawaban.ts'
 import { recordPerawatan } from '../pbi/record-perawatan.ts'
+import { deliverBerkasBpjs } from '../pbi/deliver-bpjs.ts'
+import { recordDaftarBpjs } from '../pbi/record-daftar-bpjs.ts'
 import { recordPeserta } from '../pbi/record-peserta.ts'
 import { decideDaftar } from '../open/daftar/decide-daftar.ts'
-import { extendWindow } from '../pengesahan/extend-window.ts'
+import { extendWindow, recordWindowDecree } from '../pengesahan/extend-window.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from '../mitra/record-mitra.ts'
 import { openBenih, promiseBenih } from '../penetapan/benih.ts'
 import { correctMonth } from '../penetapan/correct-month.ts'
@@ -71,7 +73,7 @@ import { takePenerima } from '../pembayaran/take-penerima.ts'
 import { traceDaftar } from '../pembayaran/trace-daftar.ts'
 import { openRancangan } from '../program/open-rancangan.ts'
 import { publishProgram } from '../program/publish-program.ts'
-import { recordKuota } from '../penetapan/record-kuota.ts'
+import { recordKuota, recordKuotaDecree } from '../penetapan/record-kuota.ts'
 import { addPeople } from '../kejadian/add-people.ts'
 import { recordKunjungan } from '../kelayakan/record-kunjungan.ts'
 import {
@@ -86,6 +88,11 @@ import type { AnyAct } from '../perkara/act.ts'
 import { dissolveBatch } from '../pengesahan/dissolve-batch.ts'
 import { freezeBatch } from '../pengesahan/freeze-batch.ts'
 import { printSurat } from '../pengesahan/print-surat.ts'
+import { assignPenyerahan } from '../penyerahan/assign-penyerahan.ts'
+import { preparePenyerahan } from '../penyerahan/prepare-penyerahan.ts'
+import { recordIzin } from '../penyerahan/record-izin.ts'
+import { recordPenyerahan } from '../penyerahan/record-penyerahan.ts'
+import { mapTemplat, uploadTemplat } from '../penyerahan/templat.ts'
 import { endPenandatangan, recordPenandatangan } from '../pengesahan/record-penandatangan.ts'
 import { recordPengesahan } from '../pengesahan/record-pengesahan.ts'
 import { allowMusyawarah } from '../verifikasi/allow-musyawarah.ts'
@@ -99,6 +106,16 @@ import { KINDS } from './kinds.ts'
 const PENGESAHAN: readonly AnyAct[] = [
   ...[freezeBatch, dissolveBatch, printSurat, recordPengesahan],
   ...[recordPenandatangan, endPenandatangan],
+]
+
+/** What goes by hand to a ministry that is not on the installation. */
+const PENYERAHAN: readonly AnyAct[] = [
+  recordIzin,
+  preparePenyerahan,
+  recordPenyerahan,
+  assignPenyerahan,
+  uploadTemplat,
+  mapTemplat,
 ]
 
 /** Acts on a client's consent to a companion, and on the call-back that checks it. */
@@ -129,6 +146,7 @@ const KANTOR: readonly AnyAct[] = [
 const PENETAPAN: readonly AnyAct[] = [
   recordDesil,
   recordKuota,
+  recordKuotaDecree,
   openRancangan,
   publishProgram,
   promiseBenih,
@@ -160,7 +178,13 @@ const INDIVIDU: readonly AnyAct[] = [
 ]
 
 /** Acts on the people whom the state insures. */
-const PESERTA: readonly AnyAct[] = [recordPerawatan, recordBerkasBpjs, recordPeserta]
+const PESERTA: readonly AnyAct[] = [
+  recordPerawatan,
+  recordBerkasBpjs,
+  deliverBerkasBpjs,
+  recordDaftarBpjs,
+  recordPeserta,
+]
 
 /** Acts on people who live together without a family card. */
 const KELOMPOK: readonly AnyAct[] = [
@@ -181,11 +205,13 @@ const ALONE: readonly AnyAct[] = [
   unmergeIndividu,
   tellLintas,
   extendWindow,
+  recordWindowDecree,
   recordMusyawarah,
   allowMusyawarah,
   assignVisits,
   recordBeritaAcara,
   ...PENGESAHAN,
+  ...PENYERAHAN,
   ...PESERTA,
   ...PENDAMPING,
   answerLuar,

@@ -48,7 +48,8 @@ import { lookPbi } from '../pbi/look-pbi.ts'
 import { recordJawabanBpjs } from '../pbi/record-jawaban.ts'
 import { recordKelahiran, undoKelahiran } from '../pbi/record-kelahiran.ts'
 import { repairPbi } from '../pbi/repair-pbi.ts'
-import { sendBpjs } from '../pbi/send-bpjs.ts'
+import { deliverBpjs } from '../pbi/deliver-bpjs.ts'
+import { listBpjs, sendBpjs } from '../pbi/send-bpjs.ts'
 import { requestReaktivasi } from '../pbi/request-reaktivasi.ts'
 import { startPbi } from '../pbi/start-pbi.ts'
 import { startReaktivasi } from '../pbi/start-reaktivasi.ts'
@@ -193,6 +194,8 @@ const PBI = {
   },
   ...{ proposePenghapusan, answerPbi, confirmPenghapusan, stopPenghapusan },
   ...PBI_BATCH,
+  listBpjs,
+  deliverBpjs,
   ...{ grantKeberatan: grantPbi, determine: determinePbi, sendBpjs, recordJawabanBpjs, repairPbi },
 }
 

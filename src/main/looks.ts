@@ -31,6 +31,10 @@ import { lookPembayaran } from '../pembayaran/look-pembayaran.ts'
 import { lookPenerima } from '../pembayaran/look-penerima.ts'
 import { choosePengganti, lookPeserta } from '../pbi/look-peserta.ts'
 import { lookPerpanjangan } from '../pengesahan/look-perpanjangan.ts'
+import { chooseBerkasBpjs } from '../pbi/deliver-bpjs.ts'
+import { choosePenyerah } from '../penyerahan/assign-penyerahan.ts'
+import { lookIzin } from '../penyerahan/look-izin.ts'
+import { choosePenyerahan, lookPenyerahan } from '../penyerahan/look-penyerahan.ts'
 import { chooseKejadian, lookPendataan } from '../kejadian/look-kejadian.ts'
 import { chooseKelompok, lookKelompok } from '../kelompok/look-kelompok.ts'
 import { chooseImpor } from '../impor/choose-impor.ts'
@@ -55,6 +59,8 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   luar: lookLuar,
   kunjungan: lookKunjungan,
   pengesahan: lookPengesahan,
+  penyerahan: lookPenyerahan,
+  izin: lookIzin,
   penandatangan: lookPenandatangan,
   perpanjangan: lookPerpanjangan,
   peserta: lookPeserta,
@@ -87,6 +93,9 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   pengunjung_id: choosePengunjung,
   desa_kunjungan: chooseVisitVillages,
   pengesahan_id: choosePengesahan,
+  penyerahan_id: choosePenyerahan,
+  penyerah_id: choosePenyerah,
+  berkas_bpjs_id: chooseBerkasBpjs,
   penandatangan_id: choosePenandatangan,
   pengganti_id: choosePengganti,
   petugas_id: choosePetugas,

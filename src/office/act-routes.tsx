@@ -66,6 +66,7 @@ export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
 /** Acts that make a thing with the id of the form. */
 const BEGINS: Readonly<Record<string, string>> = {
   freezeBatch: 'pengesahan_id',
+  preparePenyerahan: 'penyerahan_id',
   createKelompok: 'kelompok_id',
 }
 
@@ -277,6 +278,7 @@ const SAVED = '?keperluan=diperbaiki&baru=ya'
 /** Nouns whose things each have their own page, a letter or a person, with the start of its address. */
 const PAGES: Readonly<Record<string, string>> = {
   pengesahan: '/petugas/pengesahan/',
+  penyerahan: '/petugas/penyerahan/',
   individu: '/petugas/individu/',
   impor: '/petugas/impor/',
   kelompok: '/petugas/kelompok?cari=',

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { Problem } from '../lib/problem.ts'
 import { KEGIATAN } from '../pengesahan/pengesahan.ts'
+import type { HandOver } from '../pengesahan/hand-over-state.ts'
 import type { PengesahanRow } from '../pengesahan/pengesahan-store.ts'
 import type { BatchCase, BatchPeople, SentLetter, SomeCases } from '../pengesahan/read-batch.ts'
 import { formatPeriode, formatTanggal } from '../periode/calendar.ts'
@@ -34,6 +35,8 @@ interface BatchPageProps {
   caseOf: (perkara_id: string) => Cell
   /** When this officer looked at the batch before. */
   since: Date | null
+  /** Of an endorsed batch, while the ministry is not on the installation. */
+  handOver: HandOver | null
 }
 
 /**
@@ -41,7 +44,8 @@ interface BatchPageProps {
  */
 export function BatchPage(props: BatchPageProps) {
   const { frame, batch, acts, gone, leftOut, places, isPlace, since } = props
-  const { pengesahan_id, kegiatan, periode, status } = batch
+  const { pengesahan_id, kegiatan, periode } = batch
+  const status = props.handOver ? 'disahkan' : batch.status
   const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(periode) })
   const columns = [say('kolom.tempat'), say('kolom.usulan')]
   return (
@@ -62,7 +66,7 @@ export function BatchPage(props: BatchPageProps) {
       </div>
       {since && <p class="dim">{say('batch.dilihat', { kapan: formatMinute(since) })}</p>}
       <Sent {...props} />
-      {status === 'disahkan' && kegiatan !== 'kelayakan' && <p class="note info">{say('batch.segera')}</p>}
+      {status === 'disahkan' && <Onward {...props} />}
       <Sections sections={[summaryOf(props), ...props.leaving]} />
       {status !== 'bubar' && (
         <>
@@ -75,6 +79,29 @@ export function BatchPage(props: BatchPageProps) {
       {isPlace && <a href={`/petugas/pengesahan/${pengesahan_id}`}>{say('batch.semua_tempat')}</a>}
       <Sections sections={[{ title: say('batch.tempat'), columns, rows: places }]} />
     </OfficePage>
+  )
+}
+
+/** How an endorsed list reaches the ministry. */
+function Onward({ frame, batch, handOver }: BatchPageProps) {
+  if (!handOver) return batch.kegiatan === 'kelayakan' ? null : <p class="note info">{say('batch.segera')}</p>
+  const { menunggu, diserahkan, tanggal } = handOver
+  return (
+    <>
+      {tanggal !== null && (
+        <p class="note good">
+          {say('batch.diserahkan', { jumlah: diserahkan, hari: formatTanggal(tanggal) })}
+        </p>
+      )}
+      {menunggu > 0 && (
+        <p class="note warn">
+          {say('batch.belum_diserahkan', { jumlah: menunggu })}{' '}
+          {frame.officer.peran !== 'penandatangan' && (
+            <a href="/petugas/penyerahan">{say('noun.penyerahan')}</a>
+          )}
+        </p>
+      )}
+    </>
   )
 }
 

@@ -6,6 +6,8 @@ import { htmlAnswer, sendAnswer } from '../http/answer.ts'
 import { requireActor } from '../http/session.ts'
 import { lookFrozen } from '../kelayakan/look-leaving.ts'
 import { kodeOf } from '../lib/uuid.ts'
+import { warnKuota } from '../pbi/kuota-state.ts'
+import { findHandOver } from '../pengesahan/hand-over-state.ts'
 import { getPengesahan, type PengesahanRow } from '../pengesahan/pengesahan-store.ts'
 import {
   countPlaces,
@@ -49,6 +51,9 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
         if (!isSignatory) requirePart(act, endorse)
         const batch = await getPengesahan(act, request.params.pengesahan_id)
         const sent = batch.status === 'beku' ? await findSentLetter(act, batch) : null
+        const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
+        const warnings =
+          batch.kegiatan === 'pbi' && !isSignatory ? await warnKuota(act, batch.kode_kabkota) : []
         const shown = {
           frame: await readFrame(act, deps, atOf(request)),
           ...{ batch, sent, people: await findBatchPeople(act, batch) },
@@ -56,7 +61,8 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           isMine: sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan }),
           gone: await findGone(act, batch),
           leftOut: await findLeftOut(act, batch),
-          leaving: await lookFrozen(act, batch),
+          leaving: [...warnings, ...(await lookFrozen(act, batch))],
+          handOver: isByHand ? await findHandOver(act, batch) : null,
           places: await openPlace(act, deps, batch, place),
           isPlace: place !== '',
           caseOf: caseCellOf(isSignatory),

@@ -26,13 +26,15 @@ import { say } from './words.ts'
 /** A file with the data of many people, which leaves the program. */
 interface ExportFile {
   nama: string
-  isi: string
+  isi: string | Buffer
+  /** Without it, a CSV. */
+  type?: string
   kode_kabkota: string
   /** The page with its link. */
   from: string
 }
 
-const Signature = Type.Object({
+export const Signature = Type.Object({
   peristiwa_id: Uuid,
   isi_tanda: Type.String({ maxLength: 200 }),
   tanda: Type.String({ maxLength: 5000 }),
@@ -89,7 +91,7 @@ export function addExportPages(scope: FastifyInstance, deps: OfficeDeps): void {
 }
 
 /** Sends the file, or asks for a signature over it. Without one nothing is sent, and nothing stays recorded. */
-async function sendExport(
+export async function sendExport(
   request: FastifyRequest,
   reply: FastifyReply,
   deps: OfficeDeps,
@@ -103,7 +105,10 @@ async function sendExport(
   const file = await runAct(deps, actor, (act) => takeExport(act, peristiwa_id, read)).catch(keepUnsigned)
   if (!(file instanceof Problem)) {
     reply.header('content-disposition', `attachment; filename="${file.nama}"`)
-    return reply.type('text/csv; charset=utf-8').header('cache-control', 'no-store').send(file.isi)
+    return reply
+      .type(file.type ?? 'text/csv; charset=utf-8')
+      .header('cache-control', 'no-store')
+      .send(file.isi)
   }
   return askFor(request, reply, deps, { peristiwa_id, problem: file })
 }

@@ -19,6 +19,7 @@ import { addDokumenRoutes } from './dokumen-routes.ts'
 import { addFotoRoutes } from './foto-routes.ts'
 import { addPadanPages } from './padan-routes.tsx'
 import { addPenerimaRoutes } from './penerima-routes.ts'
+import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
 import { addProgramPages } from './program/program-routes.tsx'
 import { addProgressPages } from './progress/progress-routes.tsx'
 import { addQueuePages } from './queue-routes.tsx'
@@ -47,6 +48,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addActPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)
+      addPenyerahanPages(scope, deps)
       addDesaPages(scope, deps)
       addKantorPage(scope, deps)
       addPersonPage(scope, deps)

@@ -1,10 +1,12 @@
 import { PROBLEMS } from '../lib/problem.ts'
+import { COLUMNS } from '../penyerahan/columns.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import WORDS from './words.json' with { type: 'json' }
 
-/** With the name of each programme, as its file has it. */
+/** With the name of each programme, as its file has it, and of each column of a hand-over. */
 const words: Readonly<Record<string, string>> = {
   ...Object.fromEntries(PROGRAMS.map(({ program, nama }) => [`program.${program}`, nama])),
+  ...Object.fromEntries(Object.entries(COLUMNS).map(([name, text]) => [`isi_kolom.${name}`, text])),
   ...WORDS,
 }
 type Values = Readonly<Record<string, string | number>>

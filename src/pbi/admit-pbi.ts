@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { Problem } from '../lib/problem.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
 import type { Pbi } from './details.ts'
 import { countVillages } from './count-villages.ts'
+import { hasKuota } from './kuota-state.ts'
 import { findHeld, type Removal } from './leaving.ts'
 import { recordRemovals } from './record-removals.ts'
 import { replaceInsured, takePlaces } from './tempat.ts'
@@ -20,6 +22,7 @@ interface Candidate extends Pick<Pbi, 'perubahan' | 'pasangan_id'>, Removal {
  * Which of a regency's ready cases go into the month's letter. An addition takes a place of the quota, or waits for the
  * next month; who waits longest comes first. Both halves of a replacement go, or none: the one who is added gets the
  * place of the one who is removed. When too many would lose their insurance at once, they stay insured and wait.
+ * Without the ministry an unknown quota holds nobody back, and no place is taken. Problems: pbi.tanpa_kuota, pbi.kuota_penuh.
  */
 export async function admitPbi<C extends Ready>(
   act: Act,
@@ -41,6 +44,11 @@ export async function admitPbi<C extends Ready>(
   const removed = complete.filter(({ perubahan }) => perubahan === 'hapus')
   const admitted = new Set(removed.map(({ perkara_id }) => perkara_id))
   await recordRemovals(act, batch, admitted, villages)
+  const isKnown = await hasKuota(act, kode_kabkota)
+  if (!isKnown && act.luar.includes('kementerian')) {
+    for (const { perkara_id } of complete) admitted.add(perkara_id)
+    return ready.filter(({ perkara_id }) => admitted.has(perkara_id))
+  }
   const waiting: Candidate[] = []
   for (const added of complete.filter(({ perubahan }) => perubahan === 'tambah')) {
     const half = removed.find(({ pasangan_id }) => pasangan_id !== null && pasangan_id === added.pasangan_id)
@@ -50,6 +58,8 @@ export async function admitPbi<C extends Ready>(
   }
   const seated = await takePlaces(act, kode_kabkota, waiting)
   for (const { perkara_id, individu_id } of waiting) if (seated.has(individu_id)) admitted.add(perkara_id)
+  if (admitted.size === 0 && waiting.length > 0)
+    throw new Problem(isKnown ? 'pbi.kuota_penuh' : 'pbi.tanpa_kuota')
   return ready.filter(({ perkara_id }) => admitted.has(perkara_id))
 }
 

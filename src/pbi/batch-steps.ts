@@ -20,6 +20,11 @@ export const PBI_BATCH = {
     ke: { disahkan: {} },
     ...{ through: 'pengesahan/recordPengesahan', audit: 'batch' },
   }),
+  recordPenyerahan: defineAct(pbi, 'recordPenyerahan', {
+    ke: { disahkan: {} },
+    through: 'penyerahan/recordPenyerahan',
+    audit: 'batch',
+  }),
   rollOver: defineAct(pbi, 'rollOver', {
     ke: { diusulkan: {} },
     ...{ through: 'pengesahan/rollOver', audit: 'batch', kabar: 'pbi.bergeser' },

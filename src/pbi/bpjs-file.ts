@@ -53,10 +53,10 @@ const ACUAN = /^([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-([0-9]{1,6})$/
 export const ANSWER_FIELD = 'jawaban_bpjs'
 
 /** Reads BPJS's answer. Problem masukan.tidak_sah names each wrong cell by row and column. */
-export async function readBpjsAnswer(text: string): Promise<AnswerRow[]> {
+export async function readBpjsAnswer(text: string | Buffer, field = ANSWER_FIELD): Promise<AnswerRow[]> {
   const seen = new Set<string>()
   const rows = await readTable(text, {
-    field: ANSWER_FIELD,
+    field,
     columns: ['acuan', 'nik', 'status', 'keterangan'],
     missing: 'galat.kolom_bpjs',
     check({ acuan, nik, status, keterangan }, fault) {

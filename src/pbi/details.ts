@@ -30,6 +30,8 @@ export interface Pbi {
   sampai_pada: string | null
   /** The last day of a treatment under way, YYYY-MM-DD; null: none. */
   dirawat_sampai: string | null
+  /** Two officers have recorded that BPJS has the case as it is now. */
+  isDelivered: boolean
 }
 
 /** Reads the PBI-specific fields for several cases at once. */
@@ -40,7 +42,9 @@ export async function readPbi(act: Act, ids: readonly string[]): Promise<Readonl
       (select s.hari from diberitahu s where s.perkara_id = d.perkara_id and s.kode_kabkota = d.kode_kabkota
         and s.urutan = 1) as sampai_pada,
       (select max(w.sampai) from perawatan w where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota
-        and w.sampai >= (jam() at time zone 'Asia/Jakarta')::date) as dirawat_sampai
+        and w.sampai >= (jam() at time zone 'Asia/Jakarta')::date) as dirawat_sampai,
+      exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+        and v.urutan = p.urutan and v.tindakan = 'deliverBpjs') as "isDelivered"
     from pbi d join perkara p on p.perkara_id = d.perkara_id and p.kode_kabkota = d.kode_kabkota
     where d.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
   return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))

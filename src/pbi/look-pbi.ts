@@ -82,6 +82,9 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
     title: 'Jaminan kesehatannya',
     rows: [
       ['Sekarang', now],
+      ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
+        ? [['Disampaikan ke BPJS', rinci.isDelivered ? 'sudah, dan dicatat dua petugas' : 'belum']]
+        : []),
       ...(sumber_pbi ? [['Sebab diusulkan', SUMBER[sumber_pbi]]] : []),
       ...(pasangan_id
         ? [['Berpasangan', jalur === 'hapus' ? 'Ada penggantinya' : 'Menggantikan seorang peserta']]

@@ -7,6 +7,7 @@ import type { Cell, Choice, Look, Section } from '../perkara/look.ts'
 import { formatTanggal } from '../periode/calendar.ts'
 import { dateOf } from '../periode/wib.ts'
 import { listBpjsFiles } from './bpjs-store.ts'
+import { isDelivered, lookForBpjs } from './deliver-bpjs.ts'
 import { lookLeaving } from './look-leaving.ts'
 import { SUMBER } from './look-pbi.ts'
 import { findCatatan } from '../perkara/catatan.ts'
@@ -20,7 +21,15 @@ export async function lookPeserta(act: Act): Promise<Look> {
   if (peran === 'petugas_faskes') return { sections: [ASK, await lookPatients(act)] }
   if (peran === 'operator_desa') return { sections: [] }
   const dead = peran === 'verifikator' ? await lookDead(act) : []
-  return { sections: [...dead, await lookLedger(act), ...(await lookLeaving(act)), await lookFiles(act)] }
+  return {
+    sections: [
+      ...(await lookForBpjs(act)),
+      ...dead,
+      await lookLedger(act),
+      ...(await lookLeaving(act)),
+      await lookFiles(act),
+    ],
+  }
 }
 
 /** The first thing that a hospital's social worker needs. */
@@ -113,6 +122,8 @@ interface Patient {
   status: string
   created_at: Date
   tenggat: Date | null
+  /** BPJS is not on the installation, and no delivery to it is recorded. */
+  isUntold: boolean
 }
 
 /**
@@ -121,7 +132,8 @@ interface Patient {
  */
 async function lookPatients(act: Act): Promise<Section> {
   const { rows } = await sql<Patient>`
-    select p.perkara_id, p.individu_id, p.jalur, p.status, p.created_at, p.tenggat from perkara p
+    select p.perkara_id, p.individu_id, p.jalur, p.status, p.created_at, p.tenggat,
+      ${act.luar.includes('bpjs')} and not ${isDelivered} as "isUntold" from perkara p
     where p.jenis = 'pbi' and exists (select from peristiwa e where e.perkara_id = p.perkara_id
       and e.kode_kabkota = p.kode_kabkota and e.urutan = 1 and e.petugas_id = ${act.actor.petugas_id})
     order by p.tenggat is null, p.tenggat, p.created_at desc limit ${MOST}`.execute(act.tx)
@@ -172,7 +184,9 @@ const STATUS: Readonly<Record<string, Cell>> = {
   ditarik: { text: '', tag: 'ditarik' },
 }
 
-function tellStatus({ status, tenggat }: Patient, now: Date): Cell {
+function tellStatus({ status, tenggat, isUntold }: Patient, now: Date): Cell {
+  if (status === 'didaftarkan_bpjs' && isUntold)
+    return { text: '', tag: 'disetujui, belum disampaikan ke BPJS', tone: 'warn' }
   const known = STATUS[status]
   if (known || tenggat === null) return known ?? status
   const hours = Math.floor((tenggat.getTime() - now.getTime()) / HOUR_MS)

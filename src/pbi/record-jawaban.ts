@@ -11,9 +11,10 @@ import { Catatan, KodeKabkota } from '../perkara/fields.ts'
 import { wrongTable } from '../perkara/read-table.ts'
 import { ANSWER_FIELD, type AnswerRow, readBpjsAnswer } from './bpjs-file.ts'
 import { insertBpjsFile, openBpjsFile, sidikOf } from './bpjs-store.ts'
+import { isDelivered } from './deliver-bpjs.ts'
 import { pbi } from './steps.ts'
 import { noteInsured } from './note-insured.ts'
-import { confirmInsured, releasePlaces } from './tempat.ts'
+import { confirmInsured, insureBeside, releasePlaces } from './tempat.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
@@ -31,6 +32,14 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
       const said = { kode_kabkota, tanggal: dateOf(act.now) }
       const [ended, active] = [peopleOf('nonaktif'), peopleOf('aktif')]
       await releasePlaces(act, kode_kabkota, ended)
+      // an addition under an unknown quota has no place yet
+      if (act.luar.includes('kementerian'))
+        await insureBeside(
+          act,
+          kode_kabkota,
+          'di_luar',
+          active.map((individu_id) => ({ individu_id, perkara_id: null })),
+        )
       await confirmInsured(act, kode_kabkota, active, said.tanggal)
       await noteInsured(act, { ...said, status: 'berhenti' }, ended)
       await noteInsured(act, { ...said, status: 'ikut' }, active)
@@ -44,6 +53,7 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
  * gives with the file, if it does. Answers that are recorded already change nothing. Problem masukan.tidak_sah.
  */
 export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
+  dengan: 'bpjs',
   oleh: ['verifikator', 'kepala_opd', 'admin_kabkota'],
   fields: {
     kode_kabkota: KodeKabkota,
@@ -71,16 +81,18 @@ interface Known {
   status: string
   urutan: number
   nik_bi: Buffer | null
+  isDelivered: boolean
 }
 
 /** The cases that wait for these answers. Problem masukan.tidak_sah for a row about no case, or about another person. */
-async function findWaiting(
+export async function findWaiting(
   act: Act,
   kode_kabkota: string,
   answers: readonly AnswerRow[],
+  field = ANSWER_FIELD,
 ): Promise<ReadonlySet<string>> {
   const { rows } = await sql<Known>`
-    select p.perkara_id, p.status, p.urutan, i.nik_bi from perkara p
+    select p.perkara_id, p.status, p.urutan, i.nik_bi, ${isDelivered} as "isDelivered" from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi'
       and p.perkara_id = any (${answers.map((row) => row.perkara_id)}::uuid[])`.execute(act.tx)
@@ -93,10 +105,11 @@ async function findWaiting(
       nik_bi === null || nik === '' || act.keystore.blindIndexes('nik', nik).some((bi) => bi.equals(nik_bi))
     return isSame ? [] : [[`${at}.nik`, 'galat.nik_lain']]
   })
-  if (faults.length > 0) throw wrongTable(ANSWER_FIELD, faults)
+  if (faults.length > 0) throw wrongTable(field, faults)
   const waiting = answers.filter(({ perkara_id, urutan }) => {
     const one = known.get(perkara_id)
-    return one?.status === 'didaftarkan_bpjs' && one.urutan === urutan
+    // the record of its delivery is one more step than the file knew
+    return one?.status === 'didaftarkan_bpjs' && one.urutan === urutan + Number(one.isDelivered)
   })
   return new Set(waiting.map((row) => row.perkara_id))
 }
@@ -109,17 +122,27 @@ export async function runAnswers(setara: ActDeps, sistem: Actor, isi: unknown): 
   const { berkas_id, kode_kabkota } = isi
   await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
     const { isi: tabel } = await openBpjsFile(act, berkas_id)
-    const rows = await readBpjsAnswer(tabel)
-    const waiting = await findWaiting(act, kode_kabkota, rows)
-    const inputs = rows.flatMap(({ perkara_id, ke, keterangan }) => {
-      const about = { perkara_id, peristiwa_id: uuidFrom(berkas_id, perkara_id), acuan: berkas_id }
-      if (!waiting.has(perkara_id)) return []
-      return [ke === 'perlu_perbaikan' ? { ...about, ke, kata: keterangan } : { ...about, ke }]
-    })
-    // removals first: their places become free for the others
-    await recordJawabanBpjs.take(
-      act,
-      inputs.toSorted((a, b) => Number(a.ke !== 'nonaktif') - Number(b.ke !== 'nonaktif')),
-    )
+    await takeAnswers(act, kode_kabkota, berkas_id, await readBpjsAnswer(tabel))
   })
+}
+
+/** Records the answers for the cases that still wait for them, and returns their number. `acuan`: the file or its record. */
+export async function takeAnswers(
+  act: Act,
+  kode_kabkota: string,
+  acuan: string,
+  rows: readonly AnswerRow[],
+): Promise<number> {
+  const waiting = await findWaiting(act, kode_kabkota, rows)
+  const inputs = rows.flatMap(({ perkara_id, ke, keterangan }) => {
+    const about = { perkara_id, peristiwa_id: uuidFrom(acuan, perkara_id), acuan }
+    if (!waiting.has(perkara_id)) return []
+    return [ke === 'perlu_perbaikan' ? { ...about, ke, kata: keterangan } : { ...about, ke }]
+  })
+  // removals first: their places become free for the others
+  await recordJawabanBpjs.take(
+    act,
+    inputs.toSorted((a, b) => Number(a.ke !== 'nonaktif') - Number(b.ke !== 'nonaktif')),
+  )
+  return inputs.length
 }

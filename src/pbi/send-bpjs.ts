@@ -10,11 +10,15 @@ import { findFaktaBulk } from '../penduduk/open-individu.ts'
 import { defineAct } from '../perkara/act.ts'
 import { type Change, writeBpjsFile } from './bpjs-file.ts'
 import { insertBpjsFile } from './bpjs-store.ts'
+import { isDelivered } from './deliver-bpjs.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'
 
 /** What the ministry has decided goes to BPJS. */
 export const sendBpjs = defineAct(pbi, 'sendBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
+
+/** The same goes only into a file while BPJS is not on the installation: officers deliver it (deliver-bpjs.ts). */
+export const listBpjs = defineAct(pbi, 'listBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
 
 const Regency = Type.Object({ kode_kabkota: Type.String() })
 
@@ -33,7 +37,7 @@ async function spread(act: Act): Promise<void> {
     select distinct p.kode_kabkota from perkara p
     left join bpjs_butir b on b.perkara_id = p.perkara_id and b.urutan = p.urutan and b.kode_kabkota = p.kode_kabkota
     where p.jenis = 'pbi' and p.status in ('ditetapkan', 'didaftarkan_bpjs') and p.tenggat is not null
-      and b.perkara_id is null`.execute(act.tx)
+      and b.perkara_id is null and not ${isDelivered}`.execute(act.tx)
   for (const { kode_kabkota } of rows)
     await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
 }
@@ -65,7 +69,7 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
     join pbi d on d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
     left join bpjs_butir b on b.perkara_id = p.perkara_id and b.urutan = p.urutan and b.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs'
-      and p.tenggat is not null and b.perkara_id is null
+      and p.tenggat is not null and b.perkara_id is null and not ${isDelivered}
     order by p.tenggat, p.perkara_id limit ${MOST_ROWS}`.execute(act.tx)
   const people = await findFaktaBulk(
     act,
@@ -88,14 +92,18 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
 }
 
 async function sendDecided(act: Act, kode_kabkota: string): Promise<void> {
-  const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from perkara
+  const { rows } = await sql<{ perkara_id: string; urutan: number }>`
+    select perkara_id, urutan from perkara
     where kode_kabkota = ${kode_kabkota} and jenis = 'pbi' and status = 'ditetapkan' and tenggat is not null
     order by perkara_id limit ${MOST_ROWS}`.execute(act.tx)
-  const inputs = rows.map(({ perkara_id }) => {
-    return { perkara_id, peristiwa_id: uuidFrom(perkara_id, 'sendBpjs'), ke: 'didaftarkan_bpjs' as const }
+  const inputs = rows.map(({ perkara_id, urutan }) => {
+    return {
+      perkara_id,
+      peristiwa_id: uuidFrom(perkara_id, 'sendBpjs', String(urutan)),
+      ke: 'didaftarkan_bpjs' as const,
+    }
   })
-  await sendBpjs.take(act, inputs)
+  await (act.luar.includes('bpjs') ? listBpjs : sendBpjs).take(act, inputs)
 }
 
 function changeOf({ perubahan, sumber_pbi, isGranted, isVoid }: Unsent): Change {

@@ -6,11 +6,19 @@ import { enqueue } from '../db/enqueue.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
 import { PLACES_JOB } from '../pbi/pbi-jobs.ts'
-import { defineOfficeAct } from '../perkara/act.ts'
+import { defineOfficeAct, type OfficeInput } from '../perkara/act.ts'
 import { Dasar, Jumlah, KodeKabkota, Periode, Uuid } from '../perkara/fields.ts'
+import { defineRecordedAct } from '../perkara/pencatatan.ts'
 import { monthOf, periodeOf } from '../periode/periode.ts'
 import { answerPermintaan } from '../petugas/permintaan-store.ts'
 import { BY_DECREE } from '../program/load-programs.ts'
+
+const PLACES = {
+  program: Type.Enum([...BY_DECREE]),
+  kode_kabkota: KodeKabkota,
+  periode: Periode,
+  jumlah: Jumlah,
+}
 
 /**
  * Records the number of places of a programme in a regency, from a given month on, based on a decree. A new decree
@@ -19,38 +27,50 @@ import { BY_DECREE } from '../program/load-programs.ts'
  */
 export const recordKuota = defineOfficeAct('kuota', 'recordKuota', {
   oleh: ['pusdatin'],
-  fields: {
-    program: Type.Enum([...BY_DECREE]),
-    kode_kabkota: KodeKabkota,
-    periode: Periode,
-    jumlah: Jumlah,
-    dasar: Dasar,
-    permintaan_id: Type.Optional(Uuid),
-  },
-  async run(act, { peristiwa_id: kuota_id, permintaan_id, program, kode_kabkota, periode, jumlah, dasar }) {
-    // health insurance has a ledger of its own, which the monthly lists don't touch
-    const newest = program === 'PBI' ? '' : await findNewest(act, kode_kabkota)
-    if (periode < periodeOf(act.now) && periode !== newest)
-      throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.periode_lampau' })
-    const tugas = requireTugas(act, kode_kabkota)
-    const row = {
-      kuota_id,
-      program,
-      periode,
-      jumlah,
-      dasar,
-      petugas_id: act.actor.petugas_id,
-      tugas,
-      kode_kabkota,
-    }
-    if ((await insertRows(act.tx, 'kuota', [row], sql`do nothing`)) === 0) return
-    if (permintaan_id) await answerPermintaan(act, permintaan_id, { dikabulkan: true, sebab: dasar })
-    const isi = { dasar, jumlah, kuota_id, periode, program }
-    await recordAudit(act, { jenis: 'kuota.record_kuota', kode_kabkota, subject_id: null, isi })
-    if (program === 'PBI')
-      await enqueue(act.tx, { nama: PLACES_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  fields: { ...PLACES, dasar: Dasar, permintaan_id: Type.Optional(Uuid) },
+  async run(act, { permintaan_id, ...input }) {
+    await checkMonth(act, input)
+    if ((await insertKuota(act, input)) && permintaan_id)
+      await answerPermintaan(act, permintaan_id, { dikabulkan: true, sebab: input.dasar })
   },
 })
+
+/** The same from the decree of a ministry that is not on this installation. Problem masukan.tidak_sah. */
+export const recordKuotaDecree = defineRecordedAct('kuota', 'recordKuotaDecree', {
+  pihak: 'kementerian',
+  fields: PLACES,
+  check: checkMonth,
+  async run(act, input) {
+    await insertKuota(act, { ...input, dasar: input.nomor_dokumen })
+  },
+})
+
+type Places = OfficeInput<typeof PLACES>
+
+async function checkMonth(act: Act, { program, kode_kabkota, periode }: Places): Promise<void> {
+  // health insurance has a ledger of its own, which the monthly lists don't touch
+  const newest = program === 'PBI' ? '' : await findNewest(act, kode_kabkota)
+  if (periode < periodeOf(act.now) && periode !== newest)
+    throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.periode_lampau' })
+}
+
+/** Returns false when the decree is stored already. */
+async function insertKuota(act: Act, input: Places & { dasar: string }): Promise<boolean> {
+  const { peristiwa_id: kuota_id, program, kode_kabkota, periode, jumlah, dasar } = input
+  const isi = { dasar, jumlah, kuota_id, periode, program }
+  const row = {
+    ...isi,
+    petugas_id: act.actor.petugas_id,
+    peran: act.actor.peran,
+    tugas: requireTugas(act, kode_kabkota),
+    pencatatan_id: act.pencatatan?.pencatatan_id ?? null,
+    kode_kabkota,
+  }
+  if ((await insertRows(act.tx, 'kuota', [row], sql`do nothing`)) === 0) return false
+  await recordAudit(act, { jenis: 'kuota.record_kuota', kode_kabkota, subject_id: null, isi })
+  if (program === 'PBI') await enqueue(act.tx, { nama: PLACES_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  return true
+}
 
 /** The month of the regency's newest list; '': none. */
 async function findNewest({ tx }: Act, kode_kabkota: string): Promise<string> {

@@ -45,6 +45,8 @@ export interface BatchKind {
     dissolveBatch: CaseAct
     recordPengesahan: CaseAct
     rollOver: CaseAct
+    /** Without the ministry on the installation: two officers record that it has received the case. */
+    recordPenyerahan: CaseAct
     /** Only when the endorsed batch is sent on as a whole. */
     sendBatch?: CaseAct
   }

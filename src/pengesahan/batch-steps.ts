@@ -4,6 +4,7 @@ import { usulan } from '../usulan/steps.ts'
 
 /** These steps are taken by the whole batch, through the office act of the same name, with one audit entry. */
 const through = (tindakan: string) => ({ through: `pengesahan/${tindakan}`, audit: 'batch' }) as const
+const HANDED_OVER = { through: 'penyerahan/recordPenyerahan', audit: 'batch' } as const
 
 /** Steps that proposals take only together with their batch. */
 export const USULAN_BATCH = {
@@ -22,6 +23,11 @@ export const USULAN_BATCH = {
     kabar: 'usulan.bergeser',
   }),
   sendBatch: defineAct(usulan, 'sendBatch', { ke: { dikirim: {} }, ...through('sendBatch') }),
+  holdBatch: defineAct(usulan, 'holdBatch', { ke: { disahkan: {} }, ...through('holdBatch') }),
+  recordPenyerahan: defineAct(usulan, 'recordPenyerahan', {
+    ke: { dikirim: {}, perlu_perbaikan: {}, menunggu_nik: {}, padan: {}, qa: {}, lolos: {} },
+    ...HANDED_OVER,
+  }),
 }
 
 /** Steps by which people leave a programme together, with one letter. The month's decision takes them out. */
@@ -39,4 +45,5 @@ export const KELAYAKAN_BATCH = {
     ...through('recordPengesahan'),
   }),
   rollOver: defineAct(kelayakan, 'rollOver', { ke: { disetujui: {} }, ...through('rollOver') }),
+  recordPenyerahan: defineAct(kelayakan, 'recordPenyerahan', { ke: { disahkan: {} }, ...HANDED_OVER }),
 }

@@ -7,6 +7,7 @@ import { nextPeriode, periodeOf } from '../periode/wib.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
 import { Catatan, KodeKabkota, Periode } from '../perkara/fields.ts'
 import { BATCH_KINDS, takeBatchStep } from './batch-kinds.ts'
+import { findWithheld } from './izin-store.ts'
 import { akarOf, isFreezeDue, KEGIATAN_PENGESAHAN, kodeCekOf } from './pengesahan.ts'
 import {
   type BatchAsk,
@@ -29,8 +30,8 @@ const Frozen = Type.Object({
  * Freezes the ready cases of a regency up to this month into a batch with a root and a check code. Each activity has
  * its own batch (batch-kinds.ts). The head of the office can freeze it while the activity's window is open; the
  * system does it shortly before the window for the letter closes; an activity without a window may be frozen at any
- * time. Idempotent: the id of the act is the id of the batch. Problems:
- * pengesahan.kosong, pengesahan.sudah_ada, perkara.jendela_tutup, masukan.tidak_sah (the id belongs to another
+ * time. Idempotent: the id of the act is the id of the batch. Without the ministry, protected people go in only if they have agreed. Problems:
+ * pengesahan.perlu_izin, pengesahan.kosong, pengesahan.sudah_ada, perkara.jendela_tutup, masukan.tidak_sah (the id belongs to another
  * batch).
  */
 export const freezeBatch = defineOfficeAct('pengesahan', 'freezeBatch', {
@@ -52,9 +53,13 @@ export const freezeBatch = defineOfficeAct('pengesahan', 'freezeBatch', {
     if (await findOfMonth(act, ask)) throw new Problem('pengesahan.sudah_ada')
     await requireTime(act, ask)
     const { siap, admit } = BATCH_KINDS[kegiatan]
+    const withheld = await findWithheld(act, kode_kabkota, ready)
+    const free = ready.filter(({ perkara_id }) => !withheld.has(perkara_id))
+    if (free.length === 0 && [...withheld.values()].includes('perlu_izin'))
+      throw new Problem('pengesahan.perlu_izin')
     const cases = admit
-      ? await admit(act, { ...ask, pengesahan_id, ...(penjelasan && { penjelasan }) }, ready)
-      : ready
+      ? await admit(act, { ...ask, pengesahan_id, ...(penjelasan && { penjelasan }) }, free)
+      : free
     if (cases.length === 0) throw new Problem('pengesahan.kosong')
     const butirList = cases.map(({ perkara_id, individu_id, urutan, jalur }): NewButir => {
       const perubahan = kegiatan === 'pbi' ? jalur : null

@@ -6,6 +6,7 @@ import { formatPeriode, formatTanggal } from '../periode/calendar.ts'
 import { dateOf, periodeOf } from '../periode/wib.ts'
 import type { Cell, Choice, Look } from '../perkara/look.ts'
 import { isInOffice, KEGIATAN, type Penandatangan } from './pengesahan.ts'
+import { findHandOver } from './hand-over-state.ts'
 import { lookReady } from './look-ready.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import { findSentLetter } from './read-batch.ts'
@@ -26,17 +27,27 @@ const STATUS: Readonly<Record<PengesahanRow['status'], Cell>> = {
   bubar: { text: '', tag: 'dibubarkan' },
 }
 
+/** Without the ministry only a recorded hand-over has sent a list, whatever its status says. */
+async function tellState(act: Act, batch: PengesahanRow): Promise<Cell> {
+  if (!act.luar.includes('kementerian') || batch.berkas === null) return STATUS[batch.status]
+  const { menunggu, diserahkan } = await findHandOver(act, batch)
+  if (menunggu > 0) return { text: '', tag: 'disahkan, belum diserahkan', tone: 'warn' }
+  return diserahkan > 0 ? { text: '', tag: 'diserahkan', tone: 'good' } : STATUS.disahkan
+}
+
 /** Each month's list with its check code and a link to its letter. */
 export async function lookPengesahan(act: Act): Promise<Look> {
   // the signatory signs frozen lists, and opens nobody's data to count what another list would do
   const isSignatory = act.actor.peran === 'penandatangan'
   const batches = await findBatches(act)
-  const rows = batches.map((row): Cell[] => {
+  const states: Cell[] = []
+  for (const batch of batches) states.push(await tellState(act, batch))
+  const rows = batches.map((row, n): Cell[] => {
     const { pengesahan_id, periode, kegiatan, jumlah, kode_cek, nomor_surat } = row
     const href = `/petugas/pengesahan/${pengesahan_id}/surat.pdf`
     const letter = nomor_surat === null ? 'belum dicetak' : { text: nomor_surat, href }
     const month = { text: formatPeriode(periode), href: `/petugas/pengesahan/${pengesahan_id}` }
-    return [month, KEGIATAN[kegiatan].nama, jumlah.toLocaleString('id'), kode_cek, letter, STATUS[row.status]]
+    return [month, KEGIATAN[kegiatan].nama, jumlah.toLocaleString('id'), kode_cek, letter, states[n] ?? '']
   })
   const columns = ['Bulan', 'Untuk', 'Jumlah', 'Kode cek', 'Surat', 'Keadaan']
   return {

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { kodeOf } from '../lib/uuid.ts'
+import { warnKuota } from '../pbi/kuota-state.ts'
 import type { Cell, Section } from '../perkara/look.ts'
 import { isOpen } from '../periode/periode.ts'
 import { findPlace } from '../periode/periode-store.ts'
@@ -21,6 +22,8 @@ export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<S
       const { jumlah, cases } = await findLeftOut(act, { kegiatan, kode_kabkota })
       const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
       if (jumlah === 0 || (isOnlyNow && !isNow)) continue
+      if (kegiatan === 'pbi' && !isOnlyNow && peran !== 'penandatangan')
+        sections.push(...(await warnKuota(act, kode_kabkota)))
       const nameOf = await findNames(
         act,
         cases.map(({ kode_desa }) => kode_desa),

@@ -9,6 +9,7 @@ import { uuidFrom } from '../lib/uuid.ts'
 import { dateOf, periodeOf } from '../periode/wib.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { freezeBatch } from './freeze-batch.ts'
+import { findMisplaced, holdOrRelease } from './hold-batch.ts'
 import { KEGIATAN_PENGESAHAN } from './pengesahan.ts'
 import { rollOver } from './roll-over.ts'
 import { sendBatch } from './send-batch.ts'
@@ -23,11 +24,15 @@ const Month = Type.Object({
   kegiatan: Type.Enum([...KEGIATAN_PENGESAHAN]),
 })
 const Batch = Type.Object({ kode_kabkota: Type.String(), pengesahan_id: Type.String() })
+const Regency = Type.Object({ kode_kabkota: Type.String() })
 
 /** Nothing to freeze today, or a list that the head of the office has to look at first. */
 const NO_FREEZE: readonly ProblemCode[] = [
   ...(['perkara.jendela_tutup', 'pengesahan.sudah_ada', 'pengesahan.kosong'] as const),
   ...(['kelayakan.terlalu_banyak', 'kelayakan.perlu_penjelasan'] as const),
+  'pengesahan.perlu_izin',
+  'pbi.tanpa_kuota',
+  'pbi.kuota_penuh',
 ]
 
 /**
@@ -91,15 +96,21 @@ async function spreadMonths(act: Act, nama: string): Promise<void> {
 
 /**
  * Job pengesahan.kirim: sends an endorsed batch to the ministry; without a batch, enqueues a job for each one that
- * waits.
+ * waits. With only a regency, it moves the proposals that wait for a hand-over (hold-batch.ts).
  */
 export async function runSend(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
-  if (!Value.Check(Batch, isi)) return runAct(setara, sistem, spreadKirim)
-  const { kode_kabkota, pengesahan_id } = isi
-  await runAct(setara, { ...sistem, kabkota: kode_kabkota }, (act) => sendBatch(act, { pengesahan_id }))
+  if (!Value.Check(Regency, isi)) return runAct(setara, sistem, spreadKirim)
+  const { kode_kabkota } = isi
+  await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+    if (Value.Check(Batch, isi)) await sendBatch(act, isi)
+    else await holdOrRelease(act, kode_kabkota)
+  })
 }
 
 async function spreadKirim(act: Act): Promise<void> {
+  for (const kode_kabkota of await findMisplaced(act))
+    await enqueue(act.tx, { nama: SEND_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  if (act.luar.includes('kementerian')) return
   const sent = KEGIATAN_PENGESAHAN.filter((kegiatan) => BATCH_KINDS[kegiatan].steps.sendBatch)
   const { rows } = await sql<{ kode_kabkota: string; pengesahan_id: string }>`
     select kode_kabkota, pengesahan_id from pengesahan

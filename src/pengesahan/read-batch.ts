@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
+import { mayLeave } from './izin-store.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import type { Signed } from './require-signed.ts'
 
@@ -90,7 +91,8 @@ export function findLeftOut(
 ): Promise<SomeCases> {
   const { siap, jalur } = BATCH_KINDS[kegiatan]
   const ready = sql`p.status = ${siap} and p.tenggat is not null and p.jalur = any (${jalur}::text[])`
-  return findCases(act, { kode_kabkota, kegiatan }, ready)
+  const free = act.luar.includes('kementerian') ? sql`${ready} and ${mayLeave}` : ready
+  return findCases(act, { kode_kabkota, kegiatan }, free)
 }
 
 async function findCases(

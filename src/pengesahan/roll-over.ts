@@ -7,6 +7,7 @@ import { findPlace } from '../periode/periode-store.ts'
 import { nextPeriode } from '../periode/wib.ts'
 import { takeAll } from '../perkara/take.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
+import { findWithheld } from './izin-store.ts'
 import { isClosedFor } from './pengesahan.ts'
 import {
   type BatchAsk,
@@ -39,7 +40,10 @@ export async function rollOver(act: Act, month: BatchAsk): Promise<RolledOver> {
     isClosedFor(one, periode, act.now, tempat) && !isOpen(one, act.now, tempat)
   if (!jendela || !hasClosed(jendela.beku)) throw new Problem('perkara.jendela_tutup', { periode })
   const tujuan = nextOf(act, jendela.beku, periode, tempat)
-  const loose = await lockFit(act, month)
+  const ready = await lockFit(act, month)
+  // who declined the hand-over waits for no letter, and must not be told of the next one
+  const withheld = await findWithheld(act, kode_kabkota, ready)
+  const loose = ready.filter(({ perkara_id }) => withheld.get(perkara_id) !== 'tanpa_izin')
   const ids = loose.map(({ perkara_id }) => perkara_id)
   await moveOn(act, ids, month, tujuan, null)
   const frozen = hasClosed(jendela.surat) ? await dissolveUnsigned(act, month, tujuan) : null

@@ -5,11 +5,12 @@ import { lockCases, lockPengesahan, requireStatus, updatePengesahan } from './pe
 
 /**
  * The system sends an endorsed batch to the ministry; cases withdrawn since then are not included. Idempotent.
- * Returns the number of cases sent. Problems: pengesahan.tidak_ada, pengesahan.tidak_beku.
+ * It sends nothing to a ministry that is not on the installation. Returns the number of cases sent.
+ * Problems: pengesahan.tidak_ada, pengesahan.tidak_beku.
  */
 export async function sendBatch(act: Act, { pengesahan_id }: { pengesahan_id: string }): Promise<number> {
   const row = await lockPengesahan(act, pengesahan_id)
-  if (row.status === 'dikirim') return 0
+  if (row.status === 'dikirim' || act.luar.includes('kementerian')) return 0
   requireStatus(row, 'disahkan')
   const ids = await lockCases(act, row, 'disahkan')
   await takeBatchStep(act, row, 'sendBatch', ids)

@@ -132,6 +132,8 @@ const CHANGEABLE = [
   'update pengesahan_dilihat', // when an officer last looked at a batch
   'update penggabungan', // undone, and by whom
   'update penugasan', // its last day
+  'update penyerahan', // the record of its delivery, once
+  'update penyerahan_butir', // the tick of who types it
   'update perkara', // the status that results from its steps
   'update persetujuan', // withdrawn
   'update perubahan', // what was written into the register for it

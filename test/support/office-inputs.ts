@@ -19,6 +19,7 @@ import { mergePasangan } from './pasangan.ts'
 import { askAgain } from './pbi.ts'
 import { orang } from './people.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
+import { PENYERAHAN_INPUTS } from './penyerahan.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from './regency.ts'
 import {
@@ -43,6 +44,7 @@ const BOGOR = { kode_kabkota: '3201' }
  */
 export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
+  ...PENYERAHAN_INPUTS,
   ...PETUGAS_INPUTS,
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,

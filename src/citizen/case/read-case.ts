@@ -34,6 +34,7 @@ import { hasSurat } from './own-surat.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './recorded-section.tsx'
 import { readRujukan } from './read-rujukan.ts'
+import { findShown } from './shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
 
 interface Step {
@@ -70,6 +71,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const steps = await findSteps(act, family)
   const own = steps.filter((step) => step.perkara_id === perkara.perkara_id)
   const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
+  const shown = await findShown(act, perkara, own)
   // the reason for which somebody may leave stays on the page until it is known that they stay
   const isLeaving = jenis === 'kelayakan' && !STAYS.includes(perkara.status)
   const said = isLeaving ? own.findLast(({ alasan }) => alasan !== null) : last
@@ -85,11 +87,13 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     findOptions(act, one, actsOf(one, acts)).map((option) => ({ ...option, perkara_id: one.perkara_id })),
   )
   return {
-    ...{ jenis, sebagai, isBrief, status: audience.status(perkara.status), periode, created_at },
-    ...dueOf(act, audience.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
+    ...{ jenis, sebagai, isBrief, status: audience.status(shown.status), periode, created_at },
+    ...dueOf(act, audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
     end: jenis === 'sanggahan' && sebagai === 'pembuat' && perkara.tenggat ? latestEndOf(created_at) : null,
-    steps: steps.filter((step) =>
-      (step.perkara_id === perkara.perkara_id ? audience : child?.audience)?.hears(step),
+    steps: steps.filter(
+      (step) =>
+        !shown.untrue.includes(step.tindakan) &&
+        (step.perkara_id === perkara.perkara_id ? audience : child?.audience)?.hears(step),
     ),
     luar: act.luar,
     notes: await findNotes(act, perkara),

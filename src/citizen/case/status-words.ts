@@ -23,7 +23,8 @@ export function wordsOfStatus(
     akses: kasus.perkara.akses,
     sanggahan: sanggah.kasus.keadaan,
   }
-  const words = all[jenis]?.[status]
+  const onItsWay: Readonly<Record<string, StatusWords>> = kasus.penyerahan
+  const words = all[jenis]?.[status] ?? onItsWay[status]
   if (!words) throw new RangeError(`no words for ${jenis}.${status}`)
   return words
 }

@@ -28,6 +28,22 @@ export const pbi = {
     pesan: 'Jaminan kesehatan orang ini aktif menurut jawaban BPJS terakhir.',
     langkah: 'Minta fasilitas kesehatan memeriksa kartunya lagi. Bila tetap ditolak, hubungi BPJS di 165.',
   },
+  'pbi.tanpa_kuota': {
+    status: 422,
+    pesan: 'Kasusnya siap, tetapi kuota PBI-JKN daerah ini belum dicatat.',
+    langkah: 'Minta kementerian mencatat kuotanya, lalu bekukan lagi. Kasusnya tetap menunggu.',
+  },
+  'pbi.kuota_penuh': {
+    status: 422,
+    pesan: 'Kasusnya siap, tetapi di kuota PBI-JKN tidak ada tempat bebas.',
+    langkah:
+      'Kuotanya baru dicatat? Coba lagi beberapa menit lagi. Selain itu, mintakan tambahan kuota. Kasusnya tetap menunggu.',
+  },
+  'pbi.sudah_disampaikan': {
+    status: 409,
+    pesan: 'Ini sudah dicatat sampai di BPJS, atau sudah dijawab.',
+    langkah: 'Tidak perlu dicatat lagi. Catat jawaban BPJS bila sudah datang.',
+  },
   'pbi.bukan_peserta': {
     status: 409,
     pesan: 'Jaminan kesehatan orang ini tidak dibayar negara, jadi tidak ada yang diakhiri.',

@@ -6,6 +6,12 @@ export const pengesahan = {
     pesan: 'Belum ada kasus yang siap untuk daftar ini.',
     langkah: 'Selesaikan dahulu pemeriksaannya, lalu bekukan daftar.',
   },
+  'pengesahan.perlu_izin': {
+    status: 409,
+    pesan: 'Yang siap untuk daftar ini hanya orang yang dilindungi, dan mereka belum ditanya.',
+    langkah:
+      'Tanyakan dahulu, dan catat jawabannya di halaman Izin orang yang dilindungi. Kasusnya tetap tersimpan.',
+  },
   'pengesahan.kode_cek_salah': {
     status: 422,
     pesan: 'Kode cek di surat tidak cocok dengan daftar yang dibekukan.',

@@ -92,7 +92,14 @@ const WHILE: readonly KodeKabar[] = [
   ...(['usulan.perlu_dilengkapi', 'usulan.perlu_perbaikan', 'usulan.menunggu_nik'] as const),
 ]
 /** These only tell how far a proposal is: the next notice about it says more. */
-const PASSING: readonly KodeKabar[] = ['usulan.belum_ditemui', 'usulan.disahkan', 'usulan.bergeser', ...WHILE]
+const PASSING: readonly KodeKabar[] = [
+  'usulan.belum_ditemui',
+  'usulan.disahkan',
+  'usulan.dikirim',
+  'penyerahan.dikirim',
+  'usulan.bergeser',
+  ...WHILE,
+]
 
 /** Is letter `k` no longer true? Nobody is sent to carry it. */
 const isOutdated = sql`(

@@ -18,6 +18,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   formulir: 'sms-dan-kertas',
   individu: 'orang',
   kabar: 'desa',
+  izin: 'penyerahan',
   kuota: 'penetapan',
   mutu: 'wawancara-ulang',
   panggilan: 'pendamping',

@@ -119,6 +119,18 @@ for (const button of document.querySelectorAll('[data-titik]')) {
   )
 }
 
+// Copies the value beside the button, for a system that takes only typing. The last one copied stays marked.
+const copyButtons = [...document.querySelectorAll('[data-salin]')]
+const copyWord = copyButtons[0]?.textContent
+for (const button of copyButtons) {
+  button.hidden = !navigator.clipboard
+  button.addEventListener('click', () => void copyBeside(button))
+}
+async function copyBeside(button) {
+  await navigator.clipboard.writeText(button.previousElementSibling.textContent)
+  for (const one of copyButtons) one.textContent = one === button ? one.dataset.salin : copyWord
+}
+
 let isTyped = false
 addEventListener('input', ({ target }) => {
   if (target.matches('textarea')) isTyped = true

@@ -1,0 +1,126 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { type Act, requireTugas } from '../audit/act.ts'
+import { recordAudit } from '../audit/audit-store.ts'
+import { insertRows } from '../db/insert-rows.ts'
+import { getSubjectKey, openSubjectKeys } from '../keys/keys-store.ts'
+import { Problem } from '../lib/problem.ts'
+import { isForMinistry, isProtected } from '../pengesahan/izin-store.ts'
+import { defineOfficeAct, type OfficeInput } from '../perkara/act.ts'
+import { KodeDesa, Uuid } from '../perkara/fields.ts'
+
+const FIELDS = {
+  perkara_id: Uuid,
+  jawaban_izin: Type.Enum(['setuju', 'menolak']),
+  alamat_pilihan: Type.Optional(Type.String({ maxLength: 200 })),
+  kode_desa: Type.Optional(KodeDesa),
+}
+
+/** Where a protected person has chosen to stand in the ministry's files. */
+export interface ChosenPlace {
+  alamat: string
+  kode_desa: string
+}
+
+/**
+ * An officer has told a protected person who will see what beyond the hand-over, and records the answer. Who agrees chooses an address
+ * and a village. Who declines is this officer's to look after. A later answer replaces it. Problems: penyerahan.tanpa_lindungan,
+ * masukan.tidak_sah.
+ */
+export const recordIzin = defineOfficeAct('izin', 'recordIzin', {
+  pihak: 'kementerian',
+  oleh: ['verifikator', 'kepala_opd'],
+  isFromRow: true,
+  fields: FIELDS,
+  async run(act, input) {
+    const { peristiwa_id: izin_id, perkara_id } = input
+    const { individu_id, kode_kabkota, kode_desa, urutan } = await getAsked(act, perkara_id)
+    const setuju = input.jawaban_izin === 'setuju'
+    const place = setuju ? await readPlace(act, input, kode_kabkota) : null
+    const key = await getSubjectKey(act, individu_id)
+    const row = {
+      izin_id,
+      perkara_id,
+      urutan: urutan + 1,
+      setuju,
+      tempat_enc: place && act.keystore.encryptField(key, placeCell(izin_id), JSON.stringify(place)),
+      petugas_id: act.actor.petugas_id,
+      peran: act.actor.peran,
+      tugas: requireTugas(act, kode_desa),
+      kode_kabkota,
+    }
+    if ((await insertRows(act.tx, 'izin_penyerahan', [row], sql`(izin_id, kode_kabkota) do nothing`)) === 0)
+      return
+    const isi = { izin_id, setuju }
+    await recordAudit(act, { jenis: 'izin.record', kode_kabkota, perkara_id, subject_id: individu_id, isi })
+  },
+})
+
+interface Asked {
+  individu_id: string
+  kode_desa: string
+  kode_kabkota: string
+  /** How many answers there are. */
+  urutan: number
+}
+
+async function getAsked(act: Act, perkara_id: string): Promise<Asked> {
+  const { rows } = await sql<Asked>`
+    select p.individu_id, p.kode_desa, p.kode_kabkota, (select count(*)::int from izin_penyerahan z
+      where z.perkara_id = p.perkara_id and z.kode_kabkota = p.kode_kabkota) as urutan
+    from perkara p where p.perkara_id = ${perkara_id} and p.jenis in ('usulan', 'kelayakan', 'pbi')
+      and p.tenggat is not null and p.individu_id is not null and ${isProtected} and ${isForMinistry}`.execute(
+    act.tx,
+  )
+  if (!rows[0]) throw new Problem('penyerahan.tanpa_lindungan')
+  return rows[0]
+}
+
+async function readPlace(
+  act: Act,
+  { alamat_pilihan = '', kode_desa = '' }: OfficeInput<typeof FIELDS>,
+  kode_kabkota: string,
+): Promise<ChosenPlace> {
+  const alamat = alamat_pilihan.trim()
+  const { rows } = await sql`
+    select from wilayah where kode = ${kode_desa} and starts_with(kode, ${kode_kabkota})`.execute(act.tx)
+  const faults: Record<string, string> = {}
+  if (alamat === '') faults['alamat_pilihan'] = 'galat.required'
+  if (rows.length === 0) faults['kode_desa'] = 'galat.desa_pilihan'
+  if (Object.keys(faults).length > 0) throw new Problem('masukan.tidak_sah', {}, undefined, faults)
+  return { alamat, kode_desa }
+}
+
+function placeCell(izin_id: string) {
+  return { table: 'izin_penyerahan', column: 'tempat_enc', id: izin_id }
+}
+
+/** By case: the newest agreement of each protected person among these, with the place that they chose. */
+export async function findChosenPlaces(
+  act: Act,
+  kode_kabkota: string,
+  perkara_ids: readonly string[],
+): Promise<ReadonlyMap<string, ChosenPlace & { izin_id: string }>> {
+  const { rows } = await sql<{
+    perkara_id: string
+    individu_id: string
+    izin_id: string
+    tempat_enc: Buffer
+  }>`
+    select p.perkara_id, p.individu_id, z.izin_id, z.tempat_enc from perkara p
+    join izin_penyerahan z on z.perkara_id = p.perkara_id and z.kode_kabkota = p.kode_kabkota
+    where p.perkara_id = any (${perkara_ids}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and z.setuju and ${isProtected}
+    order by z.urutan`.execute(act.tx)
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  const places = new Map<string, ChosenPlace & { izin_id: string }>()
+  for (const { perkara_id, individu_id, izin_id, tempat_enc } of rows) {
+    const key = keys.get(individu_id)
+    if (!key) continue
+    const place: ChosenPlace = JSON.parse(act.keystore.decryptField(key, placeCell(izin_id), tempat_enc))
+    places.set(perkara_id, { ...place, izin_id })
+  }
+  return places
+}
