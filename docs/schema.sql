@@ -818,8 +818,8 @@ create table kematian_keterangan (
   check ((kode_kabkota = left(kode_desa, 4))),
   check ((sumber = any (array['dukcapil', 'keluarga', 'desa', 'fasilitas_kesehatan', 'kunjungan']))),
   check (urutan >= 1),
-  constraint kematian_peran check ((peran = any (array['operator_desa', 'petugas_lapangan', 'verifikator', 'pusdatin',
-      'sistem']))),
+  constraint kematian_peran check (((peran = any (array['operator_desa', 'petugas_lapangan', 'verifikator', 'pusdatin',
+      'sistem'])) or ((peran = 'kepala_opd') and (arah = 'hidup')))) not valid,
   constraint kematian_sumber check ((((sumber = 'dukcapil') = (peran = 'sistem'))
       and ((peran = 'sistem') = (petugas_id is null)) and ((petugas_id is null) = (tugas is null)))),
   constraint kematian_tanggal check (((arah = 'meninggal') or (tanggal_meninggal is null))),

@@ -1,3 +1,6 @@
+-- Matching by file with the local civil registry office. The changed check allows more than the old one.
+-- squawk-ignore-file ban-drop-constraint
+
 -- The day of the registry's answer: that of its letter, if it came as a file. Null: stored by a reader that took an
 -- unreadable answer for a match. Such a result keeps its effect, and the person is asked about again.
 alter table padan_individu add column tanggal_jawaban date;
@@ -52,3 +55,9 @@ grant update (diterapkan) on padan_berkas to setara_pekerja;
 
 -- for the deaths of a regency that wait for their second source
 create index if not exists kematian_keterangan_kabkota on kematian_keterangan (kode_kabkota);
+
+-- Without the ministry it is the head who accepts that somebody lives whom the registry calls dead. A head reports no death.
+alter table kematian_keterangan drop constraint kematian_peran;
+alter table kematian_keterangan add constraint kematian_peran check (
+  peran in ('operator_desa', 'petugas_lapangan', 'verifikator', 'pusdatin', 'sistem')
+  or peran = 'kepala_opd' and arah = 'hidup') not valid;

@@ -199,7 +199,7 @@ test('a file without a column NIK, or a damaged one, is refused with what to do'
 test('without the ministry the head accepts a difference, after the initials of a verifikator', async () => {
   const [sent, early] = [await propose('Nur Hasanah'), await propose('Maria Goreti', 'layak')]
   await takeList()
-  await confirm(await formOf(`NIK,Hasil\n${sent.nik},Tidak sesuai\n${early.nik},Tidak ditemukan\n`))
+  await confirm(await formOf(`NIK,Hasil\n${sent.nik},Meninggal\n${early.nik},Tidak ditemukan\n`))
   assert.equal(await stateOf(early), 'layak nik_tidak_ditemukan')
   assert.match(
     await open('budi', `/petugas/perbaiki/${early.individu_id}`),
@@ -218,6 +218,11 @@ test('without the ministry the head accepts a difference, after the initials of 
     await take('hendra', perkara_id, tindakan, ke)
     assert.equal((await readCase(regency, perkara_id)).status, ke)
   }
+  assert.doesNotMatch(
+    await open('budi', '/petugas/kematian'),
+    /Nur Hasanah/,
+    'the two have said that she lives',
+  )
 })
 
 test('without a university no sample holds a case, nor one that was drawn before it left', async () => {
