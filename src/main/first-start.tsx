@@ -186,6 +186,9 @@ function DonePage(props: {
             {link}
           </a>
         </li>
+        <li>
+          {'Sesudah kepala dinas diundang dan masuk, akui akunnya: npm run setara -- petugas akui "NAMA"'}
+        </li>
         <li>Buat cadangan pertama di terminal: npm run setara -- cadangkan</li>
         <li>Sambungkan Dukcapil, surel, dan SMS kapan saja: npm run setara -- pasang</li>
       </ol>

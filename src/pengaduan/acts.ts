@@ -15,11 +15,10 @@ export const examinePengaduan = defineAct(pengaduan, 'examinePengaduan', {
 /**
  * Forwards the complaint to another office, also when nobody here is independent, or there is no second inspector.
  * `kata` names that office, its
- * address and its reference number.
+ * address and its reference number. It is not `aside`: for a lone inspector it may be the only step left.
  */
 export const forwardPengaduan = defineAct(pengaduan, 'forwardPengaduan', {
   ke: { dialihkan: { kata: Kata } },
-  aside: true,
 })
 
 /**

@@ -2,7 +2,7 @@ import type { Appointed } from '../stuck/find-missing.ts'
 import { say } from '../words.ts'
 
 /** One visits, one verifies, and a third reviews the appeal. */
-const STAFF = 3
+const FEWEST = 3
 /** One of each; none of them belongs to a party that may be absent. */
 const OTHERS: readonly string[] = ['operator_desa', 'pengawas', 'dpo']
 
@@ -12,10 +12,10 @@ export function findLacking(officers: readonly Appointed[]): string[] {
     officers.filter((one) => one.peran === peran).map(({ petugas_id }) => petugas_id)
   const heads = holders('kepala_opd')
   // on a case a head has the head's part
-  const staffOf = (peran: string) => holders(peran).filter((id) => !heads.includes(id))
-  const [visitors, verifiers] = [staffOf('petugas_lapangan'), staffOf('verifikator')]
+  const besideHeads = (peran: string) => holders(peran).filter((id) => !heads.includes(id))
+  const [visitors, verifiers] = [besideHeads('petugas_lapangan'), besideHeads('verifikator')]
   const all = new Set([...visitors, ...verifiers])
-  const jumlah = Math.max(STAFF - all.size, STAFF - 1 - verifiers.length, 1 - visitors.length)
+  const jumlah = Math.max(FEWEST - all.size, FEWEST - 1 - verifiers.length, 1 - visitors.length)
   return [
     ...(heads.length < 1 ? [say('kantor.kurang.kepala')] : []),
     ...(heads.length < 2 ? [say('kantor.kurang.wakil')] : []),
