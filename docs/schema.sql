@@ -1892,7 +1892,9 @@ create index penetapan_butir_tunggu on penetapan_butir (kode_desa, periode)
 create policy baca on penetapan_butir for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on penetapan_butir for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
-grant insert on penetapan_butir to setara_nasional;
+create policy buat_daerah on penetapan_butir for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+grant insert on penetapan_butir to setara_nasional, setara_pekerja;
 grant select on penetapan_butir to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penetapan_program (
@@ -1926,7 +1928,9 @@ create policy baca on penetapan_program for select using (dalam_lingkup(kode_kab
     and dalam_program(program));
 create policy buat on penetapan_program for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
-grant insert on penetapan_program to setara_nasional;
+create policy buat_daerah on penetapan_program for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+grant insert on penetapan_program to setara_nasional, setara_pekerja;
 grant select on penetapan_program to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penetapan_nilai (
@@ -1941,7 +1945,9 @@ create table penetapan_nilai (
 create policy baca on penetapan_nilai for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on penetapan_nilai for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
-grant insert on penetapan_nilai to setara_nasional;
+create policy buat_daerah on penetapan_nilai for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+grant insert on penetapan_nilai to setara_nasional, setara_pekerja;
 grant select on penetapan_nilai to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penetapan_fakta (
@@ -1954,7 +1960,9 @@ create table penetapan_fakta (
 create policy baca on penetapan_fakta for select using (peran_sesi() = 'sistem');
 create policy buat on penetapan_fakta for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
-grant insert on penetapan_fakta to setara_nasional;
+create policy buat_daerah on penetapan_fakta for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((kode_kabkota || ' ') || periode) = current_setting('app.daerah', true)));
+grant insert on penetapan_fakta to setara_nasional, setara_pekerja;
 grant select on penetapan_fakta to setara_pekerja;
 
 create table penetapan_ulang (
@@ -1966,7 +1974,7 @@ create table penetapan_ulang (
 );
 create policy baca on penetapan_ulang for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on penetapan_ulang for insert with check ((peran_sesi() = 'sistem') and baru_saja(waktu));
-grant select on penetapan_ulang to setara_nasional, setara_pekerja;
+grant select on penetapan_ulang to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on penetapan_ulang to setara_pekerja;
 
 create table penetapan_desa (
@@ -3422,7 +3430,7 @@ create table kelayakan_utang (
 );
 create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampai is null);
 create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant update (sampai) on kelayakan_utang to setara_nasional;
+grant update (sampai) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
 
 create table pbi_tempat (
@@ -3651,8 +3659,10 @@ create table rancangan (
   petugas_id uuid not null,
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_wilayah text default '' not null,
   primary key (rancangan_id),
   constraint rancangan_masa unique (rancangan_id, sampai),
+  constraint rancangan_wilayah unique (rancangan_id, kode_wilayah),
   check (angka_baru ~ '\S'),
   check ((extract(day from mulai) = (1))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
@@ -3660,10 +3670,11 @@ create table rancangan (
   constraint rancangan_waktu check (((sampai > hari) and (sampai < mulai)))
 );
 create policy baca on rancangan for select using true;
-create policy buat on rancangan for insert with check ((petugas_id = petugas_sesi()) and (peran_sesi() = 'pusdatin')
-    and baru_saja(waktu));
-grant insert on rancangan to setara_nasional;
+create policy buat on rancangan for insert with check ((petugas_id = petugas_sesi()) and baru_saja(waktu)
+    and case when (kode_wilayah = '') then (peran_sesi() = 'pusdatin') else ((peran_sesi() = 'kepala_opd')
+      and dalam_lingkup(kode_wilayah, null)) end);
 grant select on rancangan to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert on rancangan to setara_nasional, setara_petugas;
 
 create table tanggapan (
   tanggapan_id uuid not null,
@@ -3672,14 +3683,20 @@ create table tanggapan (
   isi_enc bytea not null,
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_wilayah text default '' not null,
   primary key (tanggapan_id),
   constraint tanggapan_waktu check (hari <= sampai),
-  constraint tanggapan_rancangan foreign key (rancangan_id, sampai) references rancangan(rancangan_id, sampai)
+  constraint tanggapan_rancangan foreign key (rancangan_id, sampai) references rancangan(rancangan_id, sampai),
+  constraint tanggapan_wilayah foreign key (rancangan_id, kode_wilayah)
+      references rancangan(rancangan_id, kode_wilayah) not valid
 );
 create index tanggapan_dari on tanggapan (rancangan_id, waktu);
-create policy baca on tanggapan for select using (peran_sesi() = any (array['pusdatin', 'menteri']));
+create policy baca on tanggapan for select
+    using case when (kode_wilayah = '') then (peran_sesi() = any (array['pusdatin',
+      'menteri'])) else ((peran_sesi() = any (array['kepala_opd', 'penandatangan']))
+      and dalam_lingkup(kode_wilayah, null)) end;
 create policy buat on tanggapan for insert with check ((peran_sesi() = 'pembuat') and baru_saja(waktu));
-grant select on tanggapan to setara_nasional;
+grant select on tanggapan to setara_nasional, setara_petugas;
 grant insert on tanggapan to setara_petugas;
 
 create table mitra (
@@ -4173,6 +4190,145 @@ create policy buat on pencatatan_batal for insert with check (dalam_lingkup(kode
     and ((peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja'))));
 grant select on pencatatan_batal to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan_batal to setara_pekerja, setara_petugas;
+
+create table usul_daerah (
+  usul_daerah_id uuid not null,
+  program text not null,
+  periode text not null,
+  sebab text,
+  komitmen bytea not null,
+  pratinjau jsonb,
+  petugas_id uuid not null,
+  peran text default 'kepala_opd' not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (usul_daerah_id, kode_kabkota),
+  constraint usul_daerah_isi unique (program, periode, komitmen, petugas_id, kode_kabkota),
+  constraint usul_daerah_satu unique (program, periode, kode_kabkota),
+  check ((octet_length(komitmen) = 32)),
+  constraint usul_daerah_nasional check ((program <> all (array['DTKS', 'BPNT', 'PKH', 'PIP', 'PBI', 'BST']))),
+  check (peran = 'kepala_opd'),
+  constraint usul_daerah_perbaikan check (((length(periode) = 7) = (sebab is null))),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])(\.[1-9])?$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check (sebab ~ '\S'),
+  constraint usul_daerah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on usul_daerah for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pratinjau is null));
+create policy hitung on usul_daerah for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
+grant select on usul_daerah to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pratinjau) on usul_daerah to setara_pekerja;
+grant insert on usul_daerah to setara_petugas;
+
+create table penetapan_daerah (
+  penetapan_id uuid not null,
+  program text not null,
+  periode text not null,
+  dasar text not null,
+  benih text not null,
+  komitmen bytea not null,
+  pengusul_id uuid not null,
+  pencatatan_id uuid,
+  pihak text default 'bupati' not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (penetapan_id, kode_kabkota),
+  constraint penetapan_daerah_isi unique (penetapan_id, program, periode, kode_kabkota),
+  constraint penetapan_daerah_satu unique (program, periode, kode_kabkota),
+  constraint penetapan_daerah_benih check ((komitmen = sha256(convert_to(benih, 'UTF8')))),
+  check (dasar ~ '\S'),
+  constraint penetapan_daerah_oleh check (case when (pencatatan_id is null) then ((peran = 'penandatangan')
+      and (petugas_id <> pengusul_id)) else (peran = 'kepala_opd') end),
+  check (pihak = 'bupati'),
+  constraint penetapan_daerah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint penetapan_daerah_dicatat foreign key (pencatatan_id, pihak, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota),
+  constraint penetapan_daerah_diusulkan foreign key (program, periode, komitmen, pengusul_id, kode_kabkota)
+      references usul_daerah(program, periode, komitmen, petugas_id, kode_kabkota)
+);
+create policy baca on penetapan_daerah for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on penetapan_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on penetapan_daerah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on penetapan_daerah to setara_petugas;
+
+create table daftar_daerah (
+  program text not null,
+  periode text not null,
+  penetapan_id uuid not null,
+  akar bytea not null,
+  manifes text not null,
+  periode_lalu text,
+  sampai text,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (program, periode, kode_kabkota),
+  constraint daftar_daerah_terbaru unique (program, periode_lalu, kode_kabkota),
+  check ((octet_length(akar) = 32)),
+  check (periode_lalu < periode),
+  constraint daftar_daerah_dari foreign key (penetapan_id, program, periode, kode_kabkota)
+      references penetapan_daerah(penetapan_id, program, periode, kode_kabkota),
+  constraint daftar_daerah_hitung foreign key (program, periode, kode_kabkota)
+      references penetapan_program(program, periode, kode_kabkota)
+);
+create policy akhiri on daftar_daerah for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy baca on daftar_daerah for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on daftar_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and baru_saja(waktu));
+grant select on daftar_daerah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (sampai) on daftar_daerah to setara_pekerja;
+
+create table angka_daerah (
+  angka_daerah_id uuid not null,
+  program text not null,
+  nama text not null,
+  nilai integer not null,
+  mulai date not null,
+  dasar text not null,
+  pencatatan_id uuid,
+  pihak text default 'bupati' not null,
+  petugas_kedua_id uuid not null,
+  peran_kedua text not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (angka_daerah_id, nama, kode_kabkota),
+  check (dasar ~ '\S'),
+  constraint angka_daerah_dua_orang check (petugas_kedua_id <> petugas_id),
+  check ((extract(day from mulai) = (1))),
+  check (nama ~ '^[a-z][a-z0-9_.]*$'),
+  check (nilai >= 0),
+  constraint angka_daerah_oleh check (case when (pencatatan_id is null) then ((peran = 'penandatangan')
+      and (peran_kedua = 'kepala_opd')) else ((peran = 'kepala_opd') and (peran_kedua = 'verifikator')) end),
+  check (pihak = 'bupati'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint angka_daerah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint angka_daerah_dicatat foreign key (pencatatan_id, pihak, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota),
+  constraint angka_daerah_diusulkan foreign key (angka_daerah_id, petugas_kedua_id, peran_kedua, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, peran, kode_kabkota)
+);
+create policy baca on angka_daerah for select using true;
+create policy buat on angka_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on angka_daerah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on angka_daerah to setara_petugas;
 
 create table pengakuan (
   pengakuan_id uuid not null,

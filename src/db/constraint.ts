@@ -24,6 +24,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   pbi_terbuka: 'pbi.sudah_ada',
   pencatatan_untuk: 'perkara.usul_ditolak',
   pencatatan_diakui: 'petugas.belum_diakui',
+  penetapan_daerah_satu: 'penetapan.sudah_ada',
   penetapan_satu: 'penetapan.sudah_ada',
   pengesahan_berkas: 'pengesahan.nomor_dipakai',
   pengesahan_dibandingkan: 'pengesahan.belum_dibandingkan',
@@ -32,6 +33,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   pengesahan_pkey: 'masukan.tidak_sah', // the id already belongs to another batch
   pengesahan_satu: 'pengesahan.sudah_ada',
   penggabungan_satu: 'penggabungan.lain_dulu',
+  usul_daerah_satu: 'daerah.sudah_diusulkan',
   peristiwa_alur: 'perkara.langkah_salah',
   peristiwa_beralasan: 'perkara.alasan_kosong',
   peristiwa_disiapkan: 'perkara.catatan_usang',

@@ -53,6 +53,25 @@ export interface AngkaBerjalan {
   kode_kabkota: string
 }
 
+export interface AngkaDaerah {
+  angka_daerah_id: string
+  program: string
+  nama: string
+  nilai: number
+  mulai: string
+  dasar: string
+  pencatatan_id: string | null
+  pihak: Generated<string>
+  petugas_kedua_id: string
+  peran_kedua: string
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface Anomali {
   anomali_id: string
   perkara_id: string
@@ -173,6 +192,19 @@ export interface Catatan {
   petugas_id: string | null
   peran: string
   waktu: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface DaftarDaerah {
+  program: string
+  periode: string
+  penetapan_id: string
+  akar: Buffer
+  manifes: string
+  periode_lalu: string | null
+  sampai: string | null
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
   kode_kabkota: string
 }
 
@@ -1322,6 +1354,24 @@ export interface PenetapanButir {
   kode_kabkota: string
 }
 
+export interface PenetapanDaerah {
+  penetapan_id: string
+  program: string
+  periode: string
+  dasar: string
+  benih: string
+  komitmen: Buffer
+  pengusul_id: string
+  pencatatan_id: string | null
+  pihak: Generated<string>
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface PenetapanDesa {
   periode: string
   kode_desa: string
@@ -1864,6 +1914,7 @@ export interface Rancangan {
   petugas_id: string
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
+  kode_wilayah: Generated<string>
 }
 
 export interface RateCount {
@@ -1977,6 +2028,7 @@ export interface Tanggapan {
   isi_enc: Buffer
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
+  kode_wilayah: Generated<string>
 }
 
 export interface Tantangan {
@@ -2035,6 +2087,21 @@ export interface TugasLintas {
   status: Generated<string>
   diputuskan: Date | null
   created_at: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface UsulDaerah {
+  usul_daerah_id: string
+  program: string
+  periode: string
+  sebab: string | null
+  komitmen: Buffer
+  pratinjau: Json | null
+  petugas_id: string
+  peran: Generated<string>
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
   kode_kabkota: string
 }
 
@@ -2126,6 +2193,7 @@ export interface DB {
   anggota_keluarga: AnggotaKeluarga
   angka: Angka
   angka_berjalan: AngkaBerjalan
+  angka_daerah: AngkaDaerah
   anomali: Anomali
   audit: Audit
   benih: Benih
@@ -2137,6 +2205,7 @@ export interface DB {
   bukaan_periksa: BukaanPeriksa
   cadangan: Cadangan
   catatan: Catatan
+  daftar_daerah: DaftarDaerah
   daftar_kebijakan: DaftarKebijakan
   dampingan_perubahan: DampinganPerubahan
   desil: Desil
@@ -2226,6 +2295,7 @@ export interface DB {
   penerima_berkas: PenerimaBerkas
   penetapan: Penetapan
   penetapan_butir: PenetapanButir
+  penetapan_daerah: PenetapanDaerah
   penetapan_desa: PenetapanDesa
   penetapan_fakta: PenetapanFakta
   penetapan_kabkota: PenetapanKabkota
@@ -2284,6 +2354,7 @@ export interface DB {
   tiket: Tiket
   tiket_gagal: TiketGagal
   tugas_lintas: TugasLintas
+  usul_daerah: UsulDaerah
   usul_tindakan: UsulTindakan
   usulan: Usulan
   verifikasi: Verifikasi

@@ -46,8 +46,9 @@ export async function findRefused(act: Act, decided: PerkaraRow, program: string
 
 /** A granted appeal gives the place in the next month's decision; the months since then are owed. */
 export async function giveBack(act: Act, cases: readonly { perkara: Perkara<Keberatan> }[]): Promise<void> {
+  const refused = await findRefusedByRegent(act, cases)
   const rows = cases.flatMap(({ perkara: { perkara_id, individu_id, urutan, kode_kabkota, rinci } }) => {
-    const { program, periode } = rinci
+    const { program, periode } = refused.get(perkara_id) ?? rinci
     return program === null
       ? []
       : [
@@ -64,6 +65,23 @@ export async function giveBack(act: Act, cases: readonly { perkara: Perkara<Kebe
   })
   // the same month may have been contested with two tickets
   await insertRows(act.tx, 'kelayakan_utang', rows, sql`do nothing`)
+}
+
+/**
+ * For appeals against the refusal of a proposal by a regency's own list: that list. By its rule alone, the next list would refuse the
+ * proposal again.
+ */
+async function findRefusedByRegent(
+  { tx }: Act,
+  cases: readonly { perkara: Perkara<Keberatan> }[],
+): Promise<ReadonlyMap<string, Pick<Decided, 'program' | 'periode'>>> {
+  const { rows } = await sql<Pick<Decided, 'program' | 'periode'> & { perkara_id: string }>`
+    select k.perkara_id, d.program, d.periode from keberatan k
+    join peristiwa e on e.perkara_id = k.akar_id and e.urutan = k.atas_urutan and e.kode_kabkota = k.kode_kabkota
+    join daftar_daerah d on d.penetapan_id = e.acuan and d.kode_kabkota = e.kode_kabkota
+    where k.perkara_id = any (${cases.map(({ perkara }) => perkara.perkara_id)}::uuid[])
+      and k.atas = 'tidak_ditetapkan_daerah' and k.program is null`.execute(tx)
+  return new Map(rows.map((row) => [row.perkara_id, row]))
 }
 
 /** The appeals of a case against what months decided about programmes: `BPNT 2026-11`. Withdrawn ones don't count. */

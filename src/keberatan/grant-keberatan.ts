@@ -10,7 +10,7 @@ import { usulan } from '../usulan/steps.ts'
  * recommends this takes the step first (`paraf`), and the decider completes it.
  */
 export const grantKeberatan = defineAct(usulan, 'grantKeberatan', {
-  ke: { daftar_akhir: {}, layak: {}, lolos: {} },
+  ke: { daftar_akhir: {}, layak: {}, lolos_daerah: {}, lolos: {} },
   through: 'keberatan/decideKeberatan',
 })
 

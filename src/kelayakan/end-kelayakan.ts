@@ -109,12 +109,13 @@ async function oweMissed(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Pro
     const { perkara_id, individu_id, urutan, kode_kabkota } = perkara
     const { rows } = await sql<{ program: string; dari: string }>`
       with akhir as (
-        select k.program, t.periode as dari, (select max(b.periode) from penetapan_kabkota b
+        select k.program, coalesce(t.periode, d.periode) as dari, (select max(b.periode) from penetapan_kabkota b
           where b.kode_kabkota = k.kode_kabkota and b.periode < t.periode) as lalu
         from kelayakan k
-        join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota and e.tindakan = 'determine'
-        join penetapan t on t.penetapan_id = e.acuan
-        where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota}
+        join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota and e.ke = 'dikecualikan'
+        left join penetapan t on t.penetapan_id = e.acuan
+        left join penetapan_daerah d on d.penetapan_id = e.acuan and d.kode_kabkota = e.kode_kabkota
+        where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota} and coalesce(t.periode, d.periode) is not null
         order by e.urutan desc limit 1)
       select program, dari from akhir
       union

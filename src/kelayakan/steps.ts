@@ -49,6 +49,7 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['menunggu_pengesahan'], tindakan: 'recordPengesahan', oleh: HEADS, ke: { disahkan: '' }, jendela: 'kelayakan' },
     { dari: ['disahkan'], tindakan: 'recordPenyerahan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' } },
     { dari: ['menunggu_pengesahan', 'disetujui'], tindakan: 'rollOver', oleh: SISTEM, ke: { disetujui: '' } },
+    { dari: ['disahkan'], tindakan: 'determineDaerah', oleh: { ...SISTEM, luar: 'bupati' }, ke: { dikecualikan: 'alasan' } },
     { dari: ['disahkan'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { dikecualikan: 'alasan' } },
     { dari: ['disahkan'], tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { dikecualikan: 'alasan', layak: '' } },
     { dari: ['dikecualikan', 'layak'], tindakan: 'takeBackDecision', oleh: { luar: 'kementerian' }, ke: { disahkan: '' } },

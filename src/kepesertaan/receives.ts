@@ -59,8 +59,22 @@ export async function findReceives({ tx }: Pick<Act, 'tx'>, asked: Asked): Promi
 /** The own list that is in force for each programme: `program`, `periode`, the day `hari` on which it was decided, `kode_kabkota`. */
 export function listsSql(asked: Pick<Asked, 'kode_kabkota' | 'hari' | 'periode'>): RawBuilder<unknown> {
   const month = asked.periode ?? asked.hari?.slice(0, 7)
+  const today = sql`to_char(jam() at time zone 'Asia/Jakarta', 'YYYY-MM')`
+  // a programme that the regency has taken over has lists of its own, which hold until its last month
   return sql`
-    select p.program, p.periode, k.hari, p.kode_kabkota
+    select program, periode, hari, kode_kabkota from (
+      select distinct on (kode_kabkota, program) * from (
+        ${nationalSql(asked, month)}
+        union all
+        select program, periode, hari, kode_kabkota, true, sampai from daftar_daerah d
+        where ${within(asked, 'd')} ${month === undefined ? sql`` : sql`and periode < ${nextPeriode(month)}`}) l
+      order by kode_kabkota, program, is_daerah desc, periode desc) l
+    where sampai is null or sampai >= ${month ?? today}`
+}
+
+function nationalSql(asked: Pick<Asked, 'kode_kabkota'>, month: string | undefined): RawBuilder<unknown> {
+  return sql`
+    select p.program, p.periode, k.hari, p.kode_kabkota, false as is_daerah, null::text as sampai
     from (
       select distinct on (kode_kabkota) kode_kabkota, periode, hari from penetapan_kabkota k
       where ${within({ kode_kabkota: asked.kode_kabkota }, 'k')} ${month === undefined ? sql`` : sql`and periode < ${nextPeriode(month)}`}

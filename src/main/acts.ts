@@ -63,6 +63,9 @@ import { extendWindow, recordWindowDecree } from '../pengesahan/extend-window.ts
 import { recordMitra, renewKunciMitra, stopMitra } from '../mitra/record-mitra.ts'
 import { openBenih, promiseBenih } from '../penetapan/benih.ts'
 import { correctMonth } from '../penetapan/correct-month.ts'
+import { decideDaerah, recordDaerah } from '../penetapan/decide-daerah.ts'
+import { previewDaerah, proposeDaerah, repeatDaerah } from '../penetapan/propose-daerah.ts'
+import { publishDaerah, recordAngkaDaerah } from '../program/publish-daerah.ts'
 import { determineMonth } from '../penetapan/determine-month.ts'
 import { previewMonth } from '../penetapan/preview-month.ts'
 import { refuseUsulOf } from '../perkara/refuse-usul.ts'
@@ -142,6 +145,17 @@ const KANTOR: readonly AnyAct[] = [
   ...[retryKerja, discardKerja, recordPenduduk, testSambungan],
 ]
 
+/** How a regency decides its own programmes. */
+const DAERAH: readonly AnyAct[] = [
+  proposeDaerah,
+  previewDaerah,
+  decideDaerah,
+  recordDaerah,
+  repeatDaerah,
+  publishDaerah,
+  recordAngkaDaerah,
+]
+
 /** The inputs of a month's decision, the decision itself, and who may read its lists. */
 const PENETAPAN: readonly AnyAct[] = [
   recordDesil,
@@ -216,6 +230,7 @@ const ALONE: readonly AnyAct[] = [
   ...PENDAMPING,
   answerLuar,
   ...COUNTER,
+  ...DAERAH,
   ...PENETAPAN,
   ...PEMBAYARAN,
   ...PETUGAS,

@@ -46,6 +46,8 @@ import {
   SEND_JOB,
 } from '../pengesahan/pengesahan-jobs.ts'
 import { LISTS_JOB, SAMPLE_JOB, runLists, runSamples } from '../penetapan/penetapan-jobs.ts'
+import { runDaerah } from '../penetapan/daerah-jobs.ts'
+import { DAERAH_JOB } from '../program/daerah.ts'
 import { oweAlive } from '../penetapan/owe-alive.ts'
 import { runUnmatched, UNMATCHED_JOB } from '../penetapan/skip-checks.ts'
 import { REVIEW_JOB, referReviewed } from '../penetapan/refer-reviewed.ts'
@@ -102,6 +104,7 @@ export function createJobs(
     },
     // started by a decision; also every hour, for regencies that got their quota later, and when a worker starts
     [LISTS_JOB]: { cron: '35 * * * *', atStart: true, run: (isi) => runLists(setara, sistem, isi) },
+    [DAERAH_JOB]: { cron: '*/10 * * * *', atStart: true, run: (isi) => runDaerah(setara, sistem, isi) },
     // started by each list of a month
     [REVIEW_JOB]: { run: (isi) => referReviewed(setara, sistem, isi) },
     [PHONE_JOB]: { run: (isi) => followPhone(setara, sistem, isi) },

@@ -62,6 +62,7 @@ import { checkPerubahan, grantPerubahan, settlePerubahan } from '../perubahan/se
 import { perubahan } from '../perubahan/steps.ts'
 import { submitPerubahan } from '../perubahan/submit-perubahan.ts'
 import { reopenKelayakan, reopenPbi, reopenUsulan } from '../jawaban/reopen-cases.ts'
+import { determineDaerah, endAidDaerah, referDaerah } from '../penetapan/determine-daerah.ts'
 import { endAid } from '../penetapan/determine-kelayakan.ts'
 import { determine } from '../penetapan/determine-usulan.ts'
 import { drawSample, recordQa } from '../penetapan/draw-sample.ts'
@@ -118,6 +119,8 @@ const USULAN = {
   skipSample,
   ...{ recordPemadanan, repairUsulan, recordNik, acceptMatch, acceptWithoutNik, grantKeberatan },
   ...{ drawSample, recordQa, determine },
+  referDaerah,
+  determineDaerah,
 }
 
 /** The acts on a difference between the register and the civil registry. */
@@ -139,6 +142,7 @@ const KELAYAKAN = {
   takeBackDecision: reopenKelayakan,
   ...{ openKelayakan, referKelayakan, requestKelayakan, verifyKelayakan, assessKelayakan, answerKelayakan },
   ...{ confirmKelayakan, ...KELAYAKAN_BATCH, determine: endAid, stopKelayakan, restoreKelayakan },
+  determineDaerah: endAidDaerah,
   grantKeberatan: grantKelayakan,
   recordPenghentian,
   endPenghentian,

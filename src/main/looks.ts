@@ -20,6 +20,7 @@ import { lookPenduduk } from '../open/angka/record-penduduk.ts'
 import { lookBerkasPadan } from '../padan/look-berkas-padan.ts'
 import { lookDaftar } from '../open/daftar/look-daftar.ts'
 import { chooseList } from '../penetapan/correct-month.ts'
+import { chooseDaerah, lookDaerah } from '../penetapan/look-daerah.ts'
 import { lookBenih, lookKuota, lookPenetapan } from '../penetapan/look-penetapan.ts'
 import {
   choosePenandatangan,
@@ -67,6 +68,7 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   bukaan: lookBukaan,
   kuota: lookKuota,
   benih: lookBenih,
+  daerah: lookDaerah,
   penetapan: lookPenetapan,
   pembayaran: lookPembayaran,
   penerima: lookPenerima,
@@ -108,6 +110,7 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   pendidikan: chooseCode('pendidikan'),
   pekerjaan: chooseCode('pekerjaan'),
   kode_program: chooseKodeProgram,
+  usul_daerah_id: chooseDaerah,
   program_dipegang: chooseProgramDipegang,
   program_bantuan: chooseProgram,
   mitra_id: chooseMitra,

@@ -6,7 +6,7 @@ import { canonicalJson, type JsonObject } from '../lib/jcs.ts'
 import { isCorrection } from '../periode/periode.ts'
 import type { Program } from '../program/program.ts'
 import type { Scope } from './facts.ts'
-import type { Listed, MonthRules } from './programs.ts'
+import { codesOf, type Listed, type MonthRules } from './programs.ts'
 import { factsAbout, type LineTable } from './recipients.ts'
 import { RULES } from './saved-facts.ts'
 
@@ -18,12 +18,16 @@ export interface ListName {
 }
 
 /** The hash of each village's lines. The village as a number is sorted twice as fast. */
-export function villagesSql({ kode_kabkota, periode }: Scope, from: LineTable): RawBuilder<unknown> {
+export function villagesSql(
+  { kode_kabkota, periode }: Scope,
+  from: LineTable,
+  codes: readonly string[],
+): RawBuilder<unknown> {
   return sql`
     select ${periode}::text as periode, lpad((kode_desa::bigint)::text, 10, '0') as kode_desa, count(*) as jumlah,
       sha256(convert_to(string_agg(concat_ws(',', keluarga_id, individu_id, program, alasan), E'\\n'
         order by keluarga_id, individu_id, program collate "C"), 'UTF8')) as sidik, kode_kabkota
-    from ${sql.table(from)} where kode_kabkota = ${kode_kabkota} and periode = ${periode}
+    from ${sql.table(from)} where kode_kabkota = ${kode_kabkota} and periode = ${periode} and program = any (${codes}::text[])
     group by kode_desa::bigint, kode_kabkota`
 }
 
@@ -38,13 +42,14 @@ export async function closeList(
   { dtks, programs }: MonthRules,
   fakta: string,
 ): Promise<ListName & { manifes: string }> {
+  const codes = codesOf(scope, programs)
   await sql`
     insert into penetapan_desa (periode, kode_desa, jumlah, sidik, kode_kabkota)
-    ${villagesSql(scope, 'penetapan_butir')}`.execute(tx)
+    ${villagesSql(scope, 'penetapan_butir', codes)}`.execute(tx)
   await sql`
     insert into penetapan_sebab (periode, program, alasan, jumlah, kode_kabkota)
     select ${scope.periode}::text, program, alasan, count(*), kode_kabkota from penetapan_butir
-    where kode_kabkota = ${scope.kode_kabkota} and periode = ${scope.periode} and baru
+    where kode_kabkota = ${scope.kode_kabkota} and periode = ${scope.periode} and baru and program = any (${codes}::text[])
     group by program, alasan, kode_kabkota`.execute(tx)
   await insertCounts(tx, scope, programs)
   const { kode_kabkota, periode, benih, lalu } = scope
@@ -58,12 +63,12 @@ export async function closeList(
 }
 
 /** Names a programme's rules with the numbers that are in force. */
-function hashOf({ file }: Program): string {
+export function hashOf({ file }: Program): string {
   return createHash('sha256').update(canonicalJson(file)).digest('hex')
 }
 
 /** Per programme: places given, and how many of them were held before. */
-async function insertCounts(tx: Tx, scope: Scope, programs: readonly Listed[]): Promise<void> {
+export async function insertCounts(tx: Tx, scope: Scope, programs: readonly Listed[]): Promise<void> {
   const { kode_kabkota, periode, lalu } = scope
   const { rows: counts } = await sql<{ program: string; penerima: number; dipegang: number }>`
     select program, count(nomor)::int as penerima, (count(nomor) filter (where sejak < ${periode}))::int as dipegang
@@ -75,10 +80,11 @@ async function insertCounts(tx: Tx, scope: Scope, programs: readonly Listed[]): 
     select program, penerima from penetapan_program
     where kode_kabkota = ${kode_kabkota} and periode = ${lalu}`.execute(tx)
   const villages = programs.some(({ isPerDesa }) => isPerDesa) ? await findVillages(tx, scope) : []
+  const beside = await countBeside(tx, scope, programs)
   const rows = programs.map(({ rule, kuota: own, kuota_id, isPerDesa }) => {
     const { program, file } = rule
     const served = villages.filter((kode) => file.wilayah?.some((start) => kode.startsWith(start)) ?? true)
-    const kuota = isPerDesa ? own * served.length : own
+    const kuota = isPerDesa ? own * served.length + (beside.get(program) ?? 0) : own
     const { penerima = 0, dipegang = 0 } = counts.find((row) => row.program === program) ?? {}
     const past = before.find((row) => row.program === program)
     return {
@@ -90,12 +96,35 @@ async function insertCounts(tx: Tx, scope: Scope, programs: readonly Listed[]): 
 }
 
 /** Every village in which somebody has a line. */
-async function findVillages(tx: Tx, { kode_kabkota, periode }: Scope): Promise<string[]> {
+async function findVillages(tx: Tx, { kode_kabkota, periode, daerah }: Scope): Promise<string[]> {
+  const lines = daerah ? sql`penetapan_butir where program = ${daerah} and` : sql`penetapan_desa where`
   const { rows } = await sql<{ kode_desa: string }>`
-    select kode_desa from penetapan_desa where kode_kabkota = ${kode_kabkota} and periode = ${periode}`.execute(
+    select distinct kode_desa from ${lines} kode_kabkota = ${kode_kabkota} and periode = ${periode}`.execute(
     tx,
   )
   return rows.map(({ kode_desa }) => kode_desa)
+}
+
+/**
+ * Per programme with places in each village: those that are kept above a village's number, or outside the programme's villages. Who
+ * moves takes the place along, and the old village gives its own again.
+ */
+async function countBeside(tx: Tx, scope: Scope, programs: readonly Listed[]): Promise<Map<string, number>> {
+  const counts = new Map<string, number>()
+  for (const { rule, kuota } of programs.filter(({ isPerDesa }) => isPerDesa)) {
+    const { rows } = await sql<{ kode_desa: string; jumlah: number }>`
+      select kode_desa, count(*)::int as jumlah from penetapan_butir
+      where kode_kabkota = ${scope.kode_kabkota} and periode = ${scope.periode} and program = ${rule.program}
+        and nomor is not null and sejak < periode
+      group by kode_desa`.execute(tx)
+    const placesIn = (kode: string) =>
+      (rule.file.wilayah ?? ['']).some((start) => kode.startsWith(start)) ? kuota : 0
+    counts.set(
+      rule.program,
+      rows.reduce((all, row) => all + Math.max(0, row.jumlah - placesIn(row.kode_desa)), 0),
+    )
+  }
+  return counts
 }
 
 /** Per programme: places lost by a letter, and those given back. */

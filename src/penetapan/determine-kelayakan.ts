@@ -9,6 +9,7 @@ import { isCorrection, monthOf, previousPeriode } from '../periode/periode.ts'
 import { defineAct } from '../perkara/act.ts'
 import { Kata } from '../perkara/fields.ts'
 import type { Scope } from './facts.ts'
+import { ofList } from './programs.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */
 export const endAid = defineAct(kelayakan, 'determine', {
@@ -36,8 +37,9 @@ interface Leaver {
  */
 export async function findLeaving(
   { tx }: Pick<Act, 'tx'>,
-  { kode_kabkota, periode, lalu }: Pick<Scope, 'kode_kabkota' | 'periode' | 'lalu'>,
+  scope: Pick<Scope, 'kode_kabkota' | 'periode' | 'lalu' | 'daerah'>,
 ): Promise<Leaver[]> {
+  const { kode_kabkota, periode, lalu } = scope
   if (isCorrection(periode)) return []
   const { rows } = await sql<Leaver & { program: string; penerima: number }>`
     select p.perkara_id, k.individu_id, k.program, k.alasan, b.penerima
@@ -48,7 +50,7 @@ export async function findLeaving(
     join kelayakan_batas b on b.pengesahan_id = s.pengesahan_id and b.program = k.program
       and b.kode_wilayah = s.kode_kabkota and b.kode_kabkota = s.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'kelayakan' and p.status = 'disahkan'
-      and p.tenggat is not null and p.periode < ${periode}
+      and p.tenggat is not null and p.periode < ${periode} and ${await ofList({ tx }, scope, 'k.program')}
     order by p.periode, p.perkara_id`.execute(tx)
   if (rows.length === 0) return []
   const { rows: recipients } = await sql<{ program: string; penerima: number }>`
@@ -81,12 +83,16 @@ export async function determineKelayakan(
  * Who was wrongly taken out is back: the months in between are owed, but not one whose correction gives it now. Places that came from
  * another regency are given.
  */
-export async function settleRestored(act: Act, { kode_kabkota, lalu, periode }: Scope): Promise<void> {
-  await sql`update pindah_program set dipakai = ${periode}
+export async function settleRestored(act: Act, scope: Scope): Promise<void> {
+  const { kode_kabkota, lalu, periode } = scope
+  if (!scope.daerah)
+    await sql`update pindah_program set dipakai = ${periode}
     where kode_kabkota = ${kode_kabkota} and dipakai is null and terakhir < ${monthOf(periode)}`.execute(
-    act.tx,
-  )
+      act.tx,
+    )
   const sampai = isCorrection(periode) ? previousPeriode(periode) : lalu && monthOf(lalu)
   await sql`update kelayakan_utang set sampai = ${sampai}
-    where kode_kabkota = ${kode_kabkota} and sampai is null`.execute(act.tx)
+    where kode_kabkota = ${kode_kabkota} and sampai is null and ${await ofList(act, scope, 'program')}`.execute(
+    act.tx,
+  )
 }

@@ -9,6 +9,7 @@ import { Kata } from '../perkara/fields.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { usulan } from '../usulan/steps.ts'
 import { asksNow, type Scope } from './facts.ts'
+import { ofList } from './programs.ts'
 import { correctedOf, DTKS, type Passed, putusanOf, TOLD } from './rule.ts'
 
 /** Applies the month's list to a case that has passed all checks, or that the list had refused which this one corrects. */
@@ -55,10 +56,10 @@ export async function determineUsulan(act: Act, scope: Scope, penetapan_id: stri
 }
 
 /** Who found no place, or waits for a fact, is not late: the next month decides again. */
-async function awaitNext(
+export async function awaitNext(
   act: Act,
   { kode_kabkota, periode }: Scope,
-  waiting: readonly PassedRow[],
+  waiting: readonly Pick<PassedRow, 'perkara_id'>[],
 ): Promise<void> {
   const tenggat = dueOf('month', act.now, nextPeriode(periode))
   await sql`update perkara set tenggat = ${tenggat} where kode_kabkota = ${kode_kabkota}
@@ -86,7 +87,7 @@ async function findPassed({ tx }: Act, scope: Scope): Promise<PassedRow[]> {
     left join penetapan_butir d on d.kode_kabkota = o.kode_kabkota and d.program = ${DTKS} and d.periode = ${periode}
       and d.keluarga_id = o.keluarga_id and d.individu_id = case when o.lebur then o.digabung_ke else o.individu_id end
     left join penetapan_butir b on b.kode_kabkota = o.kode_kabkota and b.program = u.program and b.periode = ${periode}
-      and b.program <> ${DTKS} and b.keluarga_id = o.keluarga_id
+      and b.program <> ${DTKS} and ${await ofList({ tx }, scope, 'b.program')} and b.keluarga_id = o.keluarga_id
       and (b.program <> all (${personal}::text[]) or b.individu_id = case when o.lebur then o.digabung_ke else o.individu_id end)
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and ${asksNow(scope)} and p.periode <= ${periode}
     order by p.perkara_id`.execute(tx)

@@ -24,6 +24,8 @@ export interface Scope {
   lalu: string | null
   /** The cases by which somebody leaves this month (leaving.ts). */
   keluar: readonly string[]
+  /** The one programme of a list that the regency decides itself (write-daerah.ts). `lalu` is then the list of that programme. */
+  daerah?: string
 }
 
 /** They hold everything that decides a month, besides last month's lines. */
@@ -42,9 +44,10 @@ export async function readFacts(
   for (const name of FACT_TABLES) await replaceTable(act, name)
   await insertOrang(act, scope, await openSealed(act, scope))
   await foldMerged(act, scope)
-  await refuseEntrants(act, scope, dtks)
+  await (scope.daerah ? keepRegister(act, scope) : refuseEntrants(act, scope, dtks))
   await insertKeluarga(act, scope)
-  await followFamilies(act, scope)
+  // only the ministry's lists say who was in which family
+  if (!scope.daerah) await followFamilies(act, scope)
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx)))
     await sql`analyze fakta_orang, fakta_keluarga, fakta_pecah, fakta_program`.execute(act.tx)
@@ -77,7 +80,12 @@ export function within({ kode_kabkota }: Scope, table: string): RawBuilder<unkno
 }
 
 /** Case `p` asks for an answer of this month's list. A correction answers again what the month has refused. */
-export function asksNow({ periode }: Pick<Scope, 'periode'>): RawBuilder<unknown> {
+export function asksNow({ periode, daerah }: Pick<Scope, 'periode' | 'daerah'>): RawBuilder<unknown> {
+  if (daerah)
+    return sql`(p.status = 'lolos_daerah' or p.status = 'tidak_ditetapkan_daerah' and exists (
+      select from peristiwa e join daftar_daerah t on t.penetapan_id = e.acuan and t.kode_kabkota = e.kode_kabkota
+      where e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
+        and left(t.periode, 7) = ${monthOf(periode)}))`
   if (!isCorrection(periode)) return sql`p.status = 'lolos'`
   return sql`(p.status = 'lolos' or p.status = 'tidak_ditetapkan' and exists (
     select from peristiwa e join penetapan_kabkota t on t.penetapan_id = e.acuan and t.kode_kabkota = e.kode_kabkota
@@ -124,7 +132,7 @@ async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       and a.kode_kabkota = ${scope.kode_kabkota} and a.sampai is null
     ${sealed}
-    left join (${wantedSql(scope)}) k on k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota
+    left join (${scope.daerah ? askedSql(scope) : wantedSql(scope)}) k on k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota
     where ${within(scope, 'i')}
     order by 1, urutan, i.individu_id`.execute(tx)
 }
@@ -145,6 +153,21 @@ function wantedSql({ kode_kabkota, periode, keluar }: Scope): RawBuilder<unknown
       select individu_id, kode_kabkota, false, alasan from kelayakan
       where ${own} and program = ${DTKS} and perkara_id = any (${keluar}::uuid[])) w
     group by individu_id, kode_kabkota`
+}
+
+/** For a regency's own list: whose proposal for this programme has passed the checks. Nobody leaves the register by it. */
+function askedSql(scope: Scope): RawBuilder<unknown> {
+  return sql`
+    select distinct p.individu_id, p.kode_kabkota, true as masuk, null::text as keluar
+    from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where ${within(scope, 'p')} and p.jenis = 'usulan' and u.program = ${scope.daerah}
+      and (p.status = 'ditetapkan_daerah' or ${asksNow(scope)})`
+}
+
+/** Nor does anybody enter it: they have `usulan_lolos`, and are not `terdaftar`. */
+async function keepRegister({ tx }: { tx: Tx }, { kode_kabkota }: Scope): Promise<void> {
+  await sql`update fakta_orang set tolak = 'belum_terdaftar'
+    where kode_kabkota = ${kode_kabkota} and masuk and terdaftar_sejak is null`.execute(tx)
 }
 
 /**

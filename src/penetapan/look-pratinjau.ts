@@ -5,7 +5,7 @@ import { formatPeriode } from '../periode/calendar.ts'
 import type { Section } from '../perkara/look.ts'
 import { nameOfProgram, PROGRAMS } from '../program/load-programs.ts'
 
-const CHANGES = {
+export const CHANGES = {
   masuk: 'masuk',
   keluar: 'keluar',
   tetap: 'tetap',
@@ -13,7 +13,7 @@ const CHANGES = {
   menunggu: 'menunggu data',
 } as const
 type Change = keyof typeof CHANGES
-const GROUPS = {
+export const GROUPS = {
   disabilitas: 'Penyandang disabilitas',
   lansia: '70 tahun ke atas',
   anak: 'Di bawah 6 tahun',

@@ -1,13 +1,14 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { setLocal } from '../db/citus.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { addPeriode, monthOf } from '../periode/periode.ts'
+import type { Counts } from './daerah-store.ts'
 import { findLeaving } from './determine-kelayakan.ts'
 import { clearFacts, readFacts, replaceTable, type Scope, within } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
 import { DTKS } from './rule.ts'
-import { findRules } from './programs.ts'
+import { findRules, ofList } from './programs.ts'
 import { findPrevious, MANY } from './write-list.ts'
 
 /**
@@ -33,21 +34,24 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
   await sql`delete from pratinjau where periode = ${periode} and kode_kabkota = ${kode_kabkota}`.execute(
     act.tx,
   )
-  await insertCounts(act, scope)
+  // Read first, then written: Citus does not insert from a query into a table with row-level security.
+  await insertRows(act.tx, 'pratinjau', await countChanges(act, scope))
   await sql`delete from fakta_butir where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await clearFacts(act, scope)
 }
+
+/** One kind of change in one village. */
+type Pratinjau = Counts & Record<'periode' | 'program' | 'perubahan' | 'kode_desa' | 'kode_kabkota', string>
 
 /**
  * Counts people for the register and families for programmes. A family belongs to a vulnerable group when one of its
  * members does.
  */
-async function insertCounts({ tx }: Act, scope: Scope): Promise<void> {
+export async function countChanges({ tx }: Act, scope: Scope): Promise<Pratinjau[]> {
   const { kode_kabkota, periode } = scope
   const yearsAgo = (years: number) => `${addPeriode(periode, -12 * years)}-01`
   const has = (name: string) => sql`count(*) filter (where ${sql.ref(`c.${name}`)})::int as ${sql.ref(name)}`
-  // Read first, then written: Citus does not insert from a query into a table with row-level security.
-  const { rows } = await sql<object>`
+  const { rows } = await sql<Pratinjau>`
     with orang as (
       select o.keluarga_id, o.individu_id, coalesce(o.disabilitas, false) as disabilitas,
         coalesce(i.tanggal_lahir <= ${yearsAgo(70)}::date, false) as lansia,
@@ -62,16 +66,16 @@ async function insertCounts({ tx }: Act, scope: Scope): Promise<void> {
       group by keluarga_id)
     select ${periode}::text as periode, b.program, b.perubahan, count(*)::int as jumlah, ${has('disabilitas')},
       ${has('lansia')}, ${has('anak')}, ${has('hamil')}, b.kode_desa, ${kode_kabkota}::text as kode_kabkota
-    from (${changes(scope)}) b
+    from (${changes(scope, await ofList({ tx }, scope, 'l.program'))}) b
     left join ciri c on c.is_orang = (b.program = ${DTKS})
       and c.id = case when b.program = ${DTKS} then b.individu_id else b.keluarga_id end
     where b.perubahan is not null
     group by b.program, b.perubahan, b.kode_desa`.execute(tx)
-  await insertRows(tx, 'pratinjau', rows)
+  return rows
 }
 
 /** Each line with its change, and last month's places that nobody in the family has any more. */
-function changes({ kode_kabkota, periode, lalu }: Scope) {
+function changes({ kode_kabkota, periode, lalu }: Scope, isOwn: RawBuilder<unknown>) {
   return sql`
     select program, individu_id, keluarga_id, kode_desa,
       case when alasan = 'dtks.ditetapkan' then case when baru then 'masuk' else 'tetap' end
@@ -85,7 +89,7 @@ function changes({ kode_kabkota, periode, lalu }: Scope) {
     from penetapan_butir l
     left join fakta_orang o on o.individu_id = l.individu_id and o.kode_kabkota = l.kode_kabkota
       and o.kode_kabkota = ${kode_kabkota}
-    where l.kode_kabkota = ${kode_kabkota} and l.periode = ${lalu ?? ''} and l.nomor is not null
+    where l.kode_kabkota = ${kode_kabkota} and l.periode = ${lalu ?? ''} and l.nomor is not null and ${isOwn}
       and not exists (select from fakta_butir n where n.kode_kabkota = ${kode_kabkota} and n.program = l.program
         and n.nomor is not null and n.keluarga_id = coalesce(o.keluarga_id, l.keluarga_id))`
 }

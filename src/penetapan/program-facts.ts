@@ -116,10 +116,10 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
     from (
       select ${holderSql(own)} as id, o.kode_kabkota, c.perkara_id, c.created_at, c.minta, c.menolak
       from (
-        select p.perkara_id, p.individu_id, p.created_at, p.status <> 'ditetapkan' as minta, false as menolak, p.kode_kabkota
+        select p.perkara_id, p.individu_id, p.created_at, p.status not in ('ditetapkan', 'ditetapkan_daerah') as minta, false as menolak, p.kode_kabkota
         from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-        where ${within(scope, 'p')} and p.jenis = 'usulan' and (p.status = 'ditetapkan' or ${asksNow(scope)})
-          and p.periode <= ${scope.periode} and u.program = ${program} and u.jenis_usulan = 'bansos'
+        where ${within(scope, 'p')} and p.jenis = 'usulan' and (p.status in ('ditetapkan', 'ditetapkan_daerah') or ${asksNow(scope)})
+          ${scope.daerah ? sql`` : sql`and p.periode <= ${scope.periode}`} and u.program = ${program} and u.jenis_usulan = 'bansos'
         union all
         select p.perkara_id, p.individu_id, p.created_at, false, true, p.kode_kabkota
         from perkara p join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota

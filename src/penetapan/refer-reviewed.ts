@@ -1,14 +1,19 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../audit/act.ts'
 import type { Actor } from '../db/transaction.ts'
 import { referKelayakan } from '../kelayakan/open-kelayakan.ts'
 import { uuidFrom } from '../lib/uuid.ts'
+import { ofList } from './programs.ts'
 
 export const REVIEW_JOB = 'kelayakan.aturan'
 
-const List = Type.Object({ kode_kabkota: Type.String(), periode: Type.String() })
+const List = Type.Object({
+  kode_kabkota: Type.String(),
+  periode: Type.String(),
+  daerah: Type.Optional(Type.String()),
+})
 const AT_ONCE = 100
 
 /**
@@ -21,14 +26,14 @@ export async function referReviewed(setara: ActDeps, sistem: Actor, isi: unknown
   while ((await runAct(setara, own, (act) => referSome(act, isi))) > 0);
 }
 
-async function referSome(
-  act: Act,
-  { kode_kabkota, periode }: { kode_kabkota: string; periode: string },
-): Promise<number> {
+async function referSome(act: Act, list: Static<typeof List>): Promise<number> {
+  const { kode_kabkota, periode, daerah } = list
+  const decided = daerah ? sql`daftar_daerah t on t.program = b.program and` : sql`penetapan_kabkota t on`
   const { rows } = await sql<{ individu_id: string; program: string; penetapan_id: string }>`
     select b.individu_id, b.program, t.penetapan_id
-    from penetapan_butir b join penetapan_kabkota t on t.periode = b.periode and t.kode_kabkota = b.kode_kabkota
+    from penetapan_butir b join ${decided} t.periode = b.periode and t.kode_kabkota = b.kode_kabkota
     where b.kode_kabkota = ${kode_kabkota} and b.periode = ${periode} and b.alasan = 'program.ditinjau' and b.baru
+      and ${await ofList(act, list, 'b.program')}
       and not exists (
         select from perkara p join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
         where p.individu_id = b.individu_id and p.kode_kabkota = b.kode_kabkota and k.program = b.program

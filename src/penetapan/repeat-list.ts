@@ -15,7 +15,8 @@ import type { Section } from '../perkara/look.ts'
 import { rootSql, villagesSql } from './close-list.ts'
 import { clearFacts, replaceTable } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
-import { loadFacts } from './saved-facts.ts'
+import { codesOf } from './programs.ts'
+import { loadFacts, nameOfList, type Which as List } from './saved-facts.ts'
 import { MANY } from './write-list.ts'
 
 export const REPEAT_JOB = 'penetapan.ulang'
@@ -45,15 +46,17 @@ export const repeatList = defineOfficeAct('penetapan', 'repeatList', {
 
 /** Job penetapan.ulang. */
 export async function runRepeat(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
-  if (!Value.Check(Type.Object(Which), isi)) return
+  if (!Value.Check(Type.Object({ ...Which, daerah: Type.Optional(Type.String()) }), isi)) return
   await runAct(setara, { ...sistem, kabkota: isi.kode_kabkota }, (act) => repeat(act, isi), 'repeatable read')
 }
 
-async function repeat(act: Act, where: { periode: string; kode_kabkota: string }): Promise<void> {
+async function repeat(act: Act, where: List): Promise<void> {
   await setLocal(act.tx, MANY)
   const loaded = await loadFacts(act, where)
   const akar = loaded && (await computeRoot(act, loaded))
-  await insertRows(act.tx, 'penetapan_ulang', [{ ...where, akar, waktu: act.now }])
+  await insertRows(act.tx, 'penetapan_ulang', [
+    { kode_kabkota: where.kode_kabkota, periode: nameOfList(where), akar, waktu: act.now },
+  ])
 }
 
 async function computeRoot(
@@ -62,11 +65,13 @@ async function computeRoot(
 ): Promise<Buffer> {
   const into = 'fakta_butir'
   await replaceTable(act, into)
-  await insertDtks(act, scope, into)
+  if (!scope.daerah) await insertDtks(act, scope, into)
   for (const [n, own] of rules.programs.entries())
     await insertProgram(act, scope, own, { into, decided: rules.programs.slice(0, n) })
   const { rows } = await sql<{ akar: Buffer }>`
-    select ${rootSql} as akar from (${villagesSql(scope, into)}) d`.execute(act.tx)
+    select ${rootSql} as akar from (${villagesSql(scope, into, codesOf(scope, rules.programs))}) d`.execute(
+    act.tx,
+  )
   await sql`delete from fakta_butir where kode_kabkota = ${scope.kode_kabkota}`.execute(act.tx)
   await clearFacts(act, scope)
   const [row] = rows

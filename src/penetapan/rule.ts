@@ -20,7 +20,7 @@ export const RECEIVES: readonly string[] = ['program.masuk_kuota', 'program.diti
 export const TOLD = sql<string>`case when b.nomor is not null and starts_with(b.alasan, 'program.menunggu') then 'program.ditinjau'
   else b.alasan end`
 /** Who waits for a place or for a missing fact was not refused. */
-const WAITS = /^program\.(di_luar_kuota$|menunggu)/
+export const WAITS = /^program\.(di_luar_kuota$|menunggu)/
 
 /** Decides one case from the person's line in the register and the line in the case's programme. */
 export function putusanOf({ jenis_usulan, alasan_dtks, alasan_program }: Passed): Putusan {

@@ -12,7 +12,12 @@ import type { Listed, MonthRules } from './programs.ts'
 /** Version of the rules in this folder; those of the programmes are in their files. Increase it when the same facts may give different lines. */
 export const RULES = 5
 
-type Which = Pick<Scope, 'kode_kabkota' | 'periode'>
+export type Which = Pick<Scope, 'kode_kabkota' | 'periode' | 'daerah'>
+
+/** What penetapan_fakta and penetapan_ulang call a list: a regency's own has its programme after the month. */
+export function nameOfList({ periode, daerah }: Which): string {
+  return daerah ? `${periode} ${daerah}` : periode
+}
 
 /** What a list was computed from, besides its facts. */
 interface Saved extends Pick<Scope, 'benih' | 'lalu'> {
@@ -32,7 +37,8 @@ const PIECE = 4_000_000
  * (repeat-list.ts). Returns the SHA-256 of it. Sealed, because it says who is pregnant or has a disability.
  */
 export async function saveFacts(act: Act, scope: Scope, { dtks, programs }: MonthRules): Promise<string> {
-  const { benih, lalu, periode, kode_kabkota } = scope
+  const { benih, lalu, kode_kabkota } = scope
+  const periode = nameOfList(scope)
   const program = programs.map(({ rule, ...listed }) => ({ ...listed, file: rule.file }))
   const saved: Saved = { aturan: RULES, benih, lalu, dtks: dtks.file, program }
   const hash = createHash('sha256')
@@ -136,16 +142,17 @@ function recordOf(line: string): string {
 }
 
 async function readPiece(act: Act, where: Which, urutan: number): Promise<string | null> {
-  const { kode_kabkota, periode } = where
   const { rows } = await sql<{ isi_enc: Buffer }>`
     select isi_enc from penetapan_fakta
-    where kode_kabkota = ${kode_kabkota} and periode = ${periode} and urutan = ${urutan}`.execute(act.tx)
+    where kode_kabkota = ${where.kode_kabkota} and periode = ${nameOfList(where)} and urutan = ${urutan}`.execute(
+    act.tx,
+  )
   const [row] = rows
   return row ? (await decompress(sealer(act, where, urutan).open(row.isi_enc))).toString() : null
 }
 
 function sealer({ keystore }: Act, where: Which, urutan: number) {
-  const id = `${where.kode_kabkota} ${where.periode} ${urutan}`
+  const id = `${where.kode_kabkota} ${nameOfList(where)} ${urutan}`
   const key = keystore.sharedKey('penetapan_fakta', id)
   const cell = { table: 'penetapan_fakta', column: 'isi_enc', id }
   return {

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { insertKabar, type NewKabar } from '../kabar/kabar-store.ts'
 import type { Scope } from './facts.ts'
-import type { Listed } from './programs.ts'
+import { codesOf, type Listed } from './programs.ts'
 import { DTKS, TOLD } from './rule.ts'
 
 const PEOPLE_AT_ONCE = 5_000
@@ -29,6 +29,7 @@ export async function tellLines(
         and right(p.jalur, 6) = 'khusus') then 'tim' else 'desa' end as pembawa
     from penetapan_butir b
     where b.kode_kabkota = ${kode_kabkota} and b.periode = ${periode} and b.baru
+      and b.program = any (${sql.lit(`{${codesOf(scope, programs).join()}}`)}::text[])
       and (b.program <> all (${sql.lit(`{${first.join()}}`)}::text[]) or b.nomor is not null and b.sejak = b.periode)
     order by b.individu_id, b.program = ${sql.lit(DTKS)}`.execute(act.tx)
   let count = 0

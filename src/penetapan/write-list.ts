@@ -92,12 +92,20 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
 /** First key of the advisory lock; the regency is the second. */
 const TURN = 5375
 
-async function takeTurn({ tx }: Act, kode_kabkota: string, periode: string): Promise<boolean> {
+/** A regency's lists are written one after the other. False: another one is being written. */
+export async function lockRegency({ tx }: Act, kode_kabkota: string): Promise<boolean> {
   const { rows } = await sql<{ isFree: boolean }>`
     select pg_try_advisory_xact_lock(${TURN}, ${Number(kode_kabkota)}::int) as "isFree"`.execute(tx)
+  return rows[0]?.isFree === true
+}
+
+async function takeTurn(act: Act, kode_kabkota: string, periode: string): Promise<boolean> {
+  const isFree = await lockRegency(act, kode_kabkota)
   const { rows: known } = await sql`
-    select from penetapan_kabkota where kode_kabkota = ${kode_kabkota} and periode = ${periode}`.execute(tx)
-  return rows[0]?.isFree === true && known.length === 0
+    select from penetapan_kabkota where kode_kabkota = ${kode_kabkota} and periode = ${periode}`.execute(
+    act.tx,
+  )
+  return isFree && known.length === 0
 }
 
 /** How a list names the one before it. */
@@ -152,7 +160,7 @@ export const MANY = {
   ...{ enable_nestloop: 'off', enable_mergejoin: 'off', enable_indexscan: 'off' },
 }
 /** Settings for statements on a few rows by key, where the planner's own choice is good. */
-const FEW = {
+export const FEW = {
   ...{ enable_nestloop: 'on', enable_mergejoin: 'on', enable_indexscan: 'on' },
   cpu_index_tuple_cost: '0.005',
 }

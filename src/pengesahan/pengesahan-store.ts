@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
+import { findProgramsOf } from '../program/daerah.ts'
 import { BATCH_KINDS, type ReadyCase } from './batch-kinds.ts'
 import { type Butir, hashButir, type KegiatanPengesahan, type Penandatangan } from './pengesahan.ts'
 
@@ -114,6 +115,9 @@ export async function lockFit(act: Act, { kode_kabkota, periode, kegiatan }: Bat
     select perkara_id, individu_id, urutan, jalur, kode_desa from perkara
     where kode_kabkota = ${kode_kabkota} and jenis = ${jenis} and status = ${siap}
       and jalur = any (${jalur}::text[]) and periode <= ${periode}
+      -- these wait for the regent's own list, and are never sent on
+      and not exists (select from usulan u where u.perkara_id = perkara.perkara_id and u.kode_kabkota = perkara.kode_kabkota
+        and u.jenis_usulan = 'bansos' and u.program = any (${await findProgramsOf(act, kode_kabkota)}::text[]))
     order by perkara_id for update`.execute(act.tx)
   return rows
 }

@@ -1,5 +1,6 @@
 import { formatPeriode } from '../periode/calendar.ts'
 import type { Cell, Section } from '../perkara/look.ts'
+import { kabkotaOf } from './daerah.ts'
 import { numbersOf } from './numbers.ts'
 import type { Program } from './program.ts'
 import type { ProgramFile } from './program-file.ts'
@@ -187,12 +188,12 @@ function tellSourceOf({ dasar }: ProgramFile, name: string | null): Cell {
 }
 
 /** Numbers that the minister changed, with the month from which each counts. */
-export function lookPublished({ file }: Program, published: readonly Published[]): Section[] {
+export function lookPublished(program: Program, published: readonly Published[]): Section[] {
   if (published.length === 0) return []
-  const artiOf = new Map(numbersOf(file).map(({ nama, arti }) => [nama, arti]))
+  const artiOf = new Map(numbersOf(program.file).map(({ nama, arti }) => [nama, arti]))
   return [
     {
-      title: 'Angka yang diubah Menteri',
+      title: kabkotaOf(program) === null ? 'Angka yang diubah Menteri' : 'Angka yang diubah',
       columns: ['Mulai', 'Yang diubah', 'Menjadi', 'Dasar'],
       rows: published.map(({ mulai, nama, nilai, dasar, isRepair }) => [
         `${formatPeriode(mulai.slice(0, 7))}${isRepair ? ', perbaikan' : ''}`,

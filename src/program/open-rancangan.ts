@@ -19,26 +19,32 @@ import { simulate } from './simulate.ts'
  * it could count. Nothing is decided. Problem masukan.tidak_sah.
  */
 export const openRancangan = defineOfficeAct('program', 'openRancangan', {
-  oleh: ['pusdatin'],
+  oleh: ['pusdatin', 'kepala_opd'],
   fields: {
     ...CHANGE_FIELDS,
     sebab_rancangan: Type.String({ minLength: 10, maxLength: 1000 }),
     tanggapan_sampai: Tanggal,
   },
   async run(act, { peristiwa_id: rancangan_id, sebab_rancangan: sebab, tanggapan_sampai: sampai, ...input }) {
-    const { program, numbers } = await requireChange(act, input)
+    const { program, numbers, kode_kabkota } = await requireChange(act, input)
     const { periode } = input
     const mulai = `${periode}-01`
     if (sampai <= dateOf(act.now) || sampai >= mulai)
       throw new Problem('masukan.tidak_sah', {}, undefined, { tanggapan_sampai: 'galat.tanggapan_sampai' })
     const row = {
       ...{ rancangan_id, program: program.program, angka_baru: sayChange(program, numbers), sebab },
+      kode_wilayah: kode_kabkota ?? '',
       dampak: await countEffect(act, program, numbers, periode),
       ...{ mulai, sampai, petugas_id: act.actor.petugas_id, waktu: act.now },
     }
     if ((await insertRows(act.tx, 'rancangan', [row], sql`do nothing`)) === 0) return
     const isi = { rancangan_id, program: program.program, nilai: numbers, periode, sampai }
-    await recordAudit(act, { jenis: 'program.open', kode_kabkota: NASIONAL, subject_id: null, isi })
+    await recordAudit(act, {
+      jenis: 'program.open',
+      kode_kabkota: kode_kabkota ?? NASIONAL,
+      subject_id: null,
+      isi,
+    })
   },
 })
 

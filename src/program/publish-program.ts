@@ -3,14 +3,16 @@ import type { Act } from '../audit/act.ts'
 import { recordAudit } from '../audit/audit-store.ts'
 import { NASIONAL } from '../audit/entry.ts'
 import { insertRows } from '../db/insert-rows.ts'
+import { NATIONAL_ROLES } from '../db/transaction.ts'
 import { sql } from 'kysely'
 import { Problem } from '../lib/problem.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
 import { Dasar, Periode } from '../perkara/fields.ts'
 import type { FindChoices } from '../perkara/look.ts'
-import { periodeOf } from '../periode/wib.ts'
+import { monthOf, periodeOf, previousPeriode } from '../periode/wib.ts'
 import { findSignatures } from '../petugas/signatures.ts'
-import { PROGRAMS } from './load-programs.ts'
+import { findTakenOver, isOwnProgram, kabkotaOf } from './daerah.ts'
+import { PROGRAMS, SERVED } from './load-programs.ts'
 import { type Numbers, readNumbers, writeNumbers } from './numbers.ts'
 import type { Program } from './program.ts'
 import { readPrograms } from './published-store.ts'
@@ -65,30 +67,53 @@ export const publishProgram = defineOfficeAct('program', 'publishProgram', {
 
 /**
  * The programme and its new numbers, if all are within bounds, something changes, and the month is to come or can still be corrected.
+ * A regency changes only its own programme (`kode_kabkota`), also for this month; the ministry none that a regency has taken over.
  * Problem masukan.tidak_sah.
  */
 export async function requireChange(
   act: Act,
   { kode_program, angka_baru, periode }: Change,
-): Promise<{ program: Program; numbers: Numbers }> {
+): Promise<{ program: Program; numbers: Numbers; kode_kabkota: string | null }> {
   const refuse = (field: string, fault: string) =>
     new Problem('masukan.tidak_sah', {}, undefined, { [field]: fault })
-  if (periode <= periodeOf(act.now) && periode !== (await findLastDecided(act)))
+  const isNational = NATIONAL_ROLES.includes(act.actor.peran)
+  const isComing = isNational ? periode > periodeOf(act.now) : periode >= periodeOf(act.now)
+  if (!isComing && periode !== (await findLastDecided(act, kode_program)))
     throw refuse('periode', 'galat.bulan_mendatang')
   const program = (await readPrograms(act, periode)).find((one) => one.program === kode_program)
   if (!program) throw refuse('kode_program', 'galat.program_tidak_ada')
+  const kode_kabkota = kabkotaOf(program)
+  if (!isNational && !isOwnProgram(act, program)) throw refuse('kode_program', 'galat.bukan_program_daerah')
+  if (isNational && kode_kabkota !== null && (await findTakenOver(act, kode_kabkota)).includes(kode_program))
+    throw refuse('kode_program', 'galat.milik_daerah')
   const numbers = readNumbers(program.file, angka_baru)
   if (!numbers || writeNumbers(program.file, numbers) === '') throw refuse('angka_baru', 'galat.angka_baru')
-  return { program, numbers }
+  return { program, numbers, kode_kabkota: isNational ? null : kode_kabkota }
 }
 
-/** The newest month that the ministry has decided: until the next one its lists can be corrected. '': none. */
-export async function findLastDecided({ tx }: Pick<Act, 'tx'>): Promise<string> {
+/**
+ * The newest month that the ministry has decided, or for a regency's officer the regent about this programme: until the next one its
+ * lists can be corrected. '': none.
+ */
+export async function findLastDecided(
+  { tx, actor }: Pick<Act, 'tx' | 'actor'>,
+  program?: string,
+): Promise<string> {
+  if (program !== undefined && !NATIONAL_ROLES.includes(actor.peran)) {
+    const { rows: own } = await sql<{ periode: string | null }>`
+      select max(periode) as periode from penetapan_daerah where program = ${program}`.execute(tx)
+    return monthOf(own[0]?.periode ?? '')
+  }
   const { rows } = await sql<{ bulan: string | null }>`select max(bulan) as bulan from penetapan`.execute(tx)
   return rows[0]?.bulan ?? ''
 }
 
-export const chooseKodeProgram: FindChoices = async ({ now }) =>
-  PROGRAMS.filter(({ berlaku: { sampai } }) => sampai === null || sampai > periodeOf(now)).map(
-    ({ program: value, nama: text }) => ({ value, text }),
-  )
+export const chooseKodeProgram: FindChoices = async (act) => {
+  const month = periodeOf(act.now)
+  const open = NATIONAL_ROLES.includes(act.actor.peran)
+    ? PROGRAMS.filter(({ berlaku: { sampai } }) => sampai === null || sampai > month)
+    : SERVED.filter(
+        (one) => isOwnProgram(act, one) && (one.berlaku.sampai ?? month) >= previousPeriode(month),
+      )
+  return open.map(({ program: value, nama: text }) => ({ value, text }))
+}

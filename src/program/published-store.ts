@@ -1,11 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { isCorrection, monthOf } from '../periode/wib.ts'
-import { programsOf } from './load-programs.ts'
+import { kabkotaOf } from './daerah.ts'
+import { programsOf, SERVED } from './load-programs.ts'
 import { withNumbers } from './numbers.ts'
 import type { Program } from './program.ts'
 
-/** A number that the minister published, and since when it counts. */
+/** A number that the minister or a regent published, and since when it counts. */
 export interface Published {
   program: string
   nama: string
@@ -32,17 +33,29 @@ export function readDecided(
 ): Promise<Program[]> {
   const decided = sql`(select waktu from penetapan
     where periode = ${periode} and kode_wilayah = ${isCorrection(periode) ? kode_kabkota : ''})`
-  return readUntil(act, monthOf(periode), sql`coalesce(${decided}, 'infinity')`)
+  return readUntil(act, monthOf(periode), sql`coalesce(${decided}, 'infinity')`, periode)
 }
 
+const OWNED = SERVED.filter((one) => kabkotaOf(one) !== null)
+/** Row `a` of angka_daerah is about a programme of the regency that published it. */
+const OF_ITS_REGENCY = sql`a.kode_kabkota = any (${OWNED.map((one) => kabkotaOf(one))}::text[])
+  and a.kode_kabkota || a.program = any (${OWNED.map((one) => `${kabkotaOf(one)}${one.program}`)}::text[])`
+
+/** `list`: a regent who has decided this list knew the numbers of that moment. */
 async function readUntil(
   { tx }: Pick<Act, 'tx'>,
   periode: string,
   until: RawBuilder<unknown>,
+  list = '',
 ): Promise<Program[]> {
   const { rows } = await sql<Pick<Published, 'program' | 'nama' | 'nilai' | 'mulai'>>`
-    select distinct on (program, nama) program, nama, nilai, mulai from program_nilai
-    where mulai <= ${`${periode}-01`}::date and waktu <= ${until}
+    select distinct on (program, nama) program, nama, nilai, mulai from (
+      select program, nama, nilai, mulai, waktu from program_nilai where waktu <= ${until}
+      union all
+      select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
+      left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
+      where ${OF_ITS_REGENCY} and a.waktu <= coalesce(t.waktu, ${until}::timestamptz)) n
+    where mulai <= ${`${periode}-01`}::date
     order by program, nama, mulai desc, waktu desc`.execute(tx)
   return programsOf(periode).map((one) => {
     // a newer file says everything anew
@@ -58,7 +71,9 @@ async function readUntil(
 /** Everything that was published about a programme, newest first. */
 export async function findPublished(act: Pick<Act, 'tx'>, program: string): Promise<Published[]> {
   const { rows } = await sql<Published>`
-    select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair" from program_nilai
+    select program, nama, nilai, mulai, dasar, "isRepair" from (
+      select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair", waktu from program_nilai
+      union all select program, nama, nilai, mulai, dasar, false, waktu from angka_daerah a where ${OF_ITS_REGENCY}) n
     where program = ${program} order by mulai desc, waktu desc, nama`.execute(act.tx)
   return rows
 }

@@ -19,15 +19,15 @@ export interface Tanggapan {
 
 /** Stores what somebody wrote while the draft is open, once. Problem halaman.tidak_ada when it is not. */
 export async function addTanggapan(act: Act, rancangan_id: string, { nama, isi }: Tanggapan): Promise<void> {
-  const { rows } = await sql<{ sampai: string }>`
-    select sampai from rancangan where rancangan_id = ${rancangan_id} and sampai >= ${dateOf(act.now)}::date`.execute(
+  const { rows } = await sql<{ sampai: string; kode_wilayah: string }>`
+    select sampai, kode_wilayah from rancangan where rancangan_id = ${rancangan_id} and sampai >= ${dateOf(act.now)}::date`.execute(
     act.tx,
   )
   const [draft] = rows
   if (!draft) throw new Problem('halaman.tidak_ada')
   const tanggapan_id = uuidFrom('tanggapan', rancangan_id, nama, isi)
   const isi_enc = act.keystore.encryptField(keyOf(act), cellOf(tanggapan_id), JSON.stringify({ nama, isi }))
-  const row = { tanggapan_id, rancangan_id, sampai: draft.sampai, isi_enc, waktu: act.now }
+  const row = { tanggapan_id, rancangan_id, ...draft, isi_enc, waktu: act.now }
   if ((await insertRows(act.tx, 'tanggapan', [row], sql`do nothing`)) === 0) return
   await recordAudit(act, {
     ...{ jenis: 'program.comment', kode_kabkota: NASIONAL, subject_id: null },

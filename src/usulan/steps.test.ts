@@ -15,18 +15,21 @@ const actsFrom = (dari: string, jalur: string, peran?: string) => [
   ),
 ]
 
-test('final statuses: decided, withdrawn, merged, and three refusals that can be contested', () => {
+test('final statuses: decided, withdrawn, merged, and the refusals that can be contested', () => {
   assert.deepEqual(ENDED.toSorted(), [
     'ditarik',
     'ditetapkan',
+    'ditetapkan_daerah',
     'duplikat',
     'tidak_disepakati',
     'tidak_ditetapkan',
+    'tidak_ditetapkan_daerah',
     'tidak_layak',
   ])
   for (const status of ENDED) {
     const remedy = status.startsWith('tidak_') ? ['grantKeberatan'] : []
-    const correction = status === 'tidak_ditetapkan' ? ['determine'] : []
+    const daerah = status === 'tidak_ditetapkan_daerah' ? ['determineDaerah'] : []
+    const correction = status === 'tidak_ditetapkan' ? ['determine'] : daerah
     assert.deepEqual(actsFrom(status, 'desa'), [...correction, ...remedy], status)
   }
 })

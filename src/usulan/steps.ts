@@ -15,6 +15,10 @@ const BEFORE_DISAHKAN = [
   ...['diajukan', 'perlu_dilengkapi', 'daftar_awal', 'daftar_akhir', 'terverifikasi_lapangan'],
   ...['usul_tidak_layak', 'perlu_verifikasi_ulang', 'layak', 'menunggu_pengesahan'],
 ] as const
+/** From where a proposal for a regency's own programme turns to the regent's list. All but the first: made before the regency took it over. */
+export const BEFORE_DAERAH = ['layak', 'disahkan', 'dikirim', 'padan', 'lolos'] as const
+/** The system carries out the decision of a regent who has signed in; that of one who has not is recorded. */
+const BUPATI = { sistem: 'sistem', luar: 'bupati' } as const
 const DISAHKAN_TO_LOLOS = [
   ...['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'],
 ] as const
@@ -36,6 +40,7 @@ export const usulan = defineKind('usulan', {
     usul_tidak_layak: 3,
     perlu_verifikasi_ulang: 7,
     layak: 'close',
+    lolos_daerah: 'month',
     menunggu_pengesahan: 'close',
     disahkan: 1,
     dikirim: 1,
@@ -72,6 +77,11 @@ export const usulan = defineKind('usulan', {
     { dari: ['perlu_verifikasi_ulang'], tindakan: 'missVisit', oleh: { petugas_lapangan: 'lapangan' }, ke: { perlu_verifikasi_ulang: '' } },
     { dari: ['terverifikasi_lapangan'], tindakan: 'verifyUsulan', oleh: VERIFIKATOR, ke: { layak: '', usul_tidak_layak: 'alasan+kata', perlu_verifikasi_ulang: '' } },
     { dari: ['usul_tidak_layak'], tindakan: 'confirmTidakLayak', oleh: HEADS, ke: { tidak_layak: 'alasan+kata', perlu_verifikasi_ulang: '' } },
+    { dari: BEFORE_DAERAH, tindakan: 'referDaerah', oleh: SISTEM, ke: { lolos_daerah: '' } },
+    { dari: ['lolos_daerah'], tindakan: 'determineDaerah', oleh: BUPATI, ke: { ditetapkan_daerah: '', tidak_ditetapkan_daerah: 'alasan' } },
+    { dari: ['tidak_ditetapkan_daerah'], tindakan: 'determineDaerah', oleh: BUPATI, ke: { ditetapkan_daerah: '', lolos_daerah: '' } },
+    { dari: ['tidak_ditetapkan_daerah'], tindakan: 'grantKeberatan', oleh: GRANTERS, ke: { lolos_daerah: '' }, kedua: { verifikator: 'penelaah' } },
+    { dari: ['lolos_daerah'], tindakan: 'withdrawUsulan', oleh: MAKER, ke: { ditarik: '' } },
     { dari: ['layak'], tindakan: 'freezeBatch', oleh: HEADS, ke: { menunggu_pengesahan: '' }, jalur: DAERAH, jendela: 'usulan' },
     { dari: ['layak'], tindakan: 'freezeBatch', oleh: SISTEM, ke: { menunggu_pengesahan: '' }, jalur: DAERAH, jendela: 'pengesahan' },
     { dari: ['layak'], tindakan: 'freezeBatch', oleh: { ...HEADS, ...SISTEM }, ke: { menunggu_pengesahan: '' }, jalur: ['kemensos'] },

@@ -1,8 +1,11 @@
 import { Type } from 'typebox'
 import type { Act } from '../audit/act.ts'
+import { enqueue } from '../db/enqueue.ts'
 import { Problem } from '../lib/problem.ts'
 import { type Case, defineAct } from '../perkara/act.ts'
 import { Catatan } from '../perkara/fields.ts'
+import { DAERAH_JOB, programsIn } from '../program/daerah.ts'
+import type { Usulan } from '../usulan/details.ts'
 import { usulan } from '../usulan/steps.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
@@ -19,7 +22,14 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   },
   bulk: ['layak'],
   check: requireSearch,
-  write: (act, cases) => insertVerifikasi(act, usulan, 'meja', cases),
+  async write(act, cases) {
+    await insertVerifikasi(act, usulan, 'meja', cases)
+    for (const { perkara } of cases) {
+      const { kode_kabkota } = perkara
+      if (programsIn(kode_kabkota).some(({ program }) => program === (perkara.rinci as Usulan).program))
+        await enqueue(act.tx, { nama: DAERAH_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+    }
+  },
 })
 
 /**

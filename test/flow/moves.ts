@@ -40,7 +40,7 @@ export async function take(regency: Regency, one: Try): Promise<void> {
   const takeBatch = BATCH[one.tindakan]
   if (takeBatch) return takeBatch(regency, one, await findBatch(regency, one.perkara_id))
   const { perkara_id, ke, id, who } = one
-  const alasan = one.tindakan === 'determine' ? { alasan: 'dtks.dikeluarkan_mampu' } : {}
+  const alasan = one.tindakan.startsWith('determine') ? { alasan: 'dtks.dikeluarkan_mampu' } : {}
   const samples = { ...(await samplesFor(regency, declared, id)), ...alasan }
   const input = sampleOf({ ...declared.fields, ...declared.ke[ke] }, samples)
   await act(regency, who, async (a) => {

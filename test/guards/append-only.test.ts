@@ -95,6 +95,7 @@ const CHANGEABLE = [
   'update anomali', // explained or corrected
   'update benih', // published, once
   'update bukaan', // the number of people whom an officer opened within the hour
+  'update daftar_daerah', // the programme's last month, when its file gets one
   'update fakta_keluarga',
   'update fakta_orang',
   'update foto', // erased ninety days after the end of its case, by setara_pekerja
@@ -153,6 +154,7 @@ const CHANGEABLE = [
   'update subject_key', // encrypted again, by setara_pekerja
   'update tiket', // another PIN; when it was opened
   'update tugas_lintas', // the judgement of a pair across two regencies
+  'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message
 ]

@@ -2,6 +2,7 @@ import { getFileStore } from '../../src/audit/act.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { nextPeriode } from '../../src/periode/wib.ts'
 import { proposeAct } from '../../src/perkara/usul-store.ts'
+import { DAERAH_INPUTS } from './daerah.ts'
 import { prepareMonth } from './ministry.ts'
 import { idOfMitra, IZIN } from './mitra.ts'
 import type { Prepare } from './occasion.ts'
@@ -25,6 +26,7 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { program: 'BLT_DESA', periode }
   },
+  ...DAERAH_INPUTS,
   traceDaftar: () => ({ potongan: `K7QF93MX-${'0'.repeat(32)}` }),
   recordKuota: ({ periode }) => ({ ...BOGOR, periode }),
   publishProgram: ({ periode }) => ({

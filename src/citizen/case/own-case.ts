@@ -103,6 +103,8 @@ export interface UsulanPart {
   jenis_usulan: 'masuk_dtks' | 'bansos'
   /** The programme that was asked for by name. */
   program: string | null
+  /** The regency decides about that programme itself. */
+  isDaerah?: boolean
   rujukan: RujukanPart | null
   pendamping: PendampingOfCase | null
   fotoList: readonly Foto[]

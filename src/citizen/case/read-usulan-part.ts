@@ -6,12 +6,20 @@ import { findPayments } from '../../pembayaran/payment-store.ts'
 import { findAid } from '../../penetapan/find-aid.ts'
 import type { Perkara } from '../../perkara/perkara-store.ts'
 import { dateOf, periodeOf, previousPeriode } from '../../periode/wib.ts'
+import { findProgramsOf } from '../../program/daerah.ts'
 import type { Usulan } from '../../usulan/details.ts'
 import { listFoto } from '../../usulan/foto-store.ts'
 import type { AidPart, PendampingOfCase, RujukanPart, UsulanPart } from './own-case.ts'
 
 /** Statuses after the ministry's decision. A case in an earlier status must not show what its family receives. */
-const DETERMINED = ['lolos', 'ditetapkan', 'tidak_ditetapkan']
+const DETERMINED = [
+  'lolos',
+  'ditetapkan',
+  'tidak_ditetapkan',
+  'lolos_daerah',
+  'ditetapkan_daerah',
+  'tidak_ditetapkan_daerah',
+]
 
 /** The part of a proposal that is not in other kinds of case, as the holder of its ticket may see it. */
 export async function readUsulanPart(
@@ -22,6 +30,7 @@ export async function readUsulanPart(
   const { jenis_usulan, program } = perkara.rinci as Usulan
   return {
     ...{ jenis_usulan, program },
+    isDaerah: program !== null && (await findProgramsOf(act, perkara.kode_kabkota)).includes(program),
     rujukan,
     pendamping: await findPendamping(act, perkara),
     fotoList: await listFoto(act, perkara.perkara_id),

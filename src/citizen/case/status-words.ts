@@ -29,11 +29,20 @@ export function wordsOfStatus(
   return words
 }
 
-const GRANTED = ['ditetapkan', 'dikabulkan', 'aktif', 'diubah', 'dipulihkan', 'dilanjutkan']
+const GRANTED = [
+  'ditetapkan',
+  'ditetapkan_daerah',
+  'dikabulkan',
+  'aktif',
+  'diubah',
+  'dipulihkan',
+  'dilanjutkan',
+]
 const REFUSED = [
   'tidak_disepakati',
   'tidak_layak',
   'tidak_ditetapkan',
+  'tidak_ditetapkan_daerah',
   'ditolak',
   'dikecualikan',
   'dihentikan',

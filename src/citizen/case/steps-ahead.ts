@@ -4,7 +4,7 @@ import type { OwnCase } from './own-case.ts'
 
 /** A step that is still to come, and by when it is planned. */
 interface StepAhead {
-  tindakan: 'recordVerifikasiLapangan' | 'verifyUsulan' | 'recordPengesahan' | 'determine'
+  tindakan: 'recordVerifikasiLapangan' | 'verifyUsulan' | 'recordPengesahan' | 'determine' | 'determineDaerah'
   until: Date | null
 }
 
@@ -14,22 +14,25 @@ interface StepAhead {
  * them. Nothing for other kinds, and for somebody who may not know how far it is.
  */
 export function stepsAhead(
-  own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar'>,
+  own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar' | 'usulan'>,
 ): StepAhead[] {
   const { jenis, due, isLate, steps } = own
   if (jenis !== 'usulan' || due === null) return []
   const isOutside = own.luar?.includes('kementerian') === true
   // also when a month was decided without a place for them
   if (own.status === 'lolos') return [{ tindakan: 'determine', until: isOutside ? null : due }]
+  if (own.status === 'lolos_daerah') return [{ tindakan: 'determineDaerah', until: due }]
   const isDone = (tindakan: string) => steps.some((step) => step.tindakan === tindakan)
   const next = periodeTujuan('pengesahan', due)
   const periode = next > own.periode && !isDone('recordPengesahan') ? next : own.periode
   const knownOf = (end: Date | null) => (end && !isLate ? lastOf(end) : null)
-  const all: StepAhead[] = [
+  const national: StepAhead[] = [
     { tindakan: 'recordVerifikasiLapangan', until: null },
     { tindakan: 'verifyUsulan', until: null },
     { tindakan: 'recordPengesahan', until: knownOf(closeOf('pengesahan', periode)) },
     { tindakan: 'determine', until: isOutside ? null : knownOf(startOfDate(`${nextPeriode(periode)}-01`)) },
   ]
+  const daerah: StepAhead[] = [...national.slice(0, 2), { tindakan: 'determineDaerah', until: null }]
+  const all = own.usulan?.isDaerah ? daerah : national
   return all.slice(all.findLastIndex(({ tindakan }) => isDone(tindakan)) + 1)
 }

@@ -24,6 +24,8 @@ export interface Question {
   /** Its page is the start page, if the reader answers there. */
   isAtStart?: true
   isAsked(jawaban: Answers): boolean
+  /** An earlier answer has changed, and this one is no longer among the options: it is asked again. */
+  isOutdated?(given: GivenAnswer): boolean
   /** `today` is YYYY-MM-DD in WIB. */
   read(typed: GivenAnswer, today: string): Reading
 }
@@ -42,7 +44,11 @@ export interface Journey {
 /** Computes the path through the form from the answers so far. */
 export function walkQuestions(list: readonly Question[], jawaban: Answers): Journey {
   const jalan = list.filter((pertanyaan) => pertanyaan.isAsked(jawaban))
-  return { jalan, berikut: jalan.find(({ nama }) => jawaban[nama] === undefined) ?? null }
+  const berikut = jalan.find((pertanyaan) => {
+    const given = jawaban[pertanyaan.nama]
+    return given === undefined || pertanyaan.isOutdated?.(given)
+  })
+  return { jalan, berikut: berikut ?? null }
 }
 
 /** The same answers, with every other question left empty: an officer asks them at a visit. */

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import type { SharedCounts } from '../../http/shared-count.ts'
 import type { ActDeps } from '../../audit/act.ts'
 import { askReaktivasi } from '../../pbi/request-reaktivasi.ts'
-import { dateOf } from '../../periode/wib.ts'
+import { dateOf, periodeOf } from '../../periode/wib.ts'
 import { findKantorDesa } from '../../petugas/kantor-store.ts'
 import { requestPerubahan } from '../../perubahan/submit-perubahan.ts'
 import { proposeIndividu } from '../../usulan/propose-individu.ts'
@@ -13,7 +13,7 @@ import type { FormLimits } from '../form/form-deps.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'
 import { addVisitRoutes } from '../visit/visit-routes.tsx'
-import { isCorrection, isInsurance, isUsulan, USUL } from './questions.ts'
+import { isCorrection, isInsurance, isUsulan, usulIn } from './questions.ts'
 import { koreksiOf, reaktivasiOf, usulanOf } from './read-answers.ts'
 import { sayUsul } from './say-usul.ts'
 
@@ -35,7 +35,9 @@ export function addUsulRoutes(app: FastifyInstance, deps: FormRoutesDeps): void 
   const { setara, wilayah, now, sharedCounts, batas } = deps
   const form = new Form(setara, {
     kind: 'usul',
-    questions: USUL,
+    get questions() {
+      return usulIn(periodeOf(now()))
+    },
     desaOf: (answers) => answers['tempat']?.['kode_desa'] ?? '',
     atOnce: AT_ONCE,
     send: async (act, list) => {

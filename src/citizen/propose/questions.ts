@@ -4,7 +4,8 @@ import { BUKTI } from '../../rujukan/bukti.ts'
 import { findSensitive } from '../../lib/sensitive-text.ts'
 import { REAKTIVASI } from '../../pbi/details.ts'
 import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../perubahan/kolom.ts'
-import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
+import { isDecidedMonthly, programsOf, SERVED } from '../../program/load-programs.ts'
+import type { Program } from '../../program/program.ts'
 import { type Bahasa, wordsIn } from '../../web/words/words.ts'
 import {
   readTicks,
@@ -17,13 +18,14 @@ import {
   readTyped,
 } from '../form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
+import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
 export const NAMED_PROGRAMS: readonly string[] = SERVED.filter(
   (one) => isDecidedMonthly(one) && one.berlaku.sampai === null && one.file.wilayah === undefined,
 ).map(({ program }) => program)
-export const WISHES: readonly string[] = ['masuk_dtks', ...NAMED_PROGRAMS, 'jaminan', 'perubahan']
+const WISHES: readonly string[] = ['masuk_dtks', ...NAMED_PROGRAMS, 'daerah', 'jaminan', 'perubahan']
 /** Ways to visit or contact the person, the same on the web and on paper. */
 export const WAYS = ['kunjungan', 'isyarat', 'lembaga', 'tulisan'] as const
 const NIK = ['ada', 'belum', 'lupa'] as const
@@ -55,9 +57,18 @@ const ASKED_APART: readonly KolomPerubahan[] = [
  * one of several ways to identify a person. Who has their data corrected says what is wrong, and then answers as it is
  * right.
  */
-export const USUL: readonly Question[] = [
-  { ...choice('untuk', FOR_WHOM), isAtStart: true },
-  { ...choice('minta', WISHES), isBeside: true },
+function askUsul(daerah: readonly Program[]): Question[] {
+  const wishes = WISHES.filter((one) => one !== 'daerah' || daerah.length > 0)
+  return [
+    { ...choice('untuk', FOR_WHOM), isAtStart: true },
+    { ...choice('minta', wishes), isBeside: true },
+    ...WHO,
+    ...askDaerah(daerah),
+    ...DETAILS,
+  ]
+}
+
+const WHO: readonly Question[] = [
   { ...choice('keliru', KOLOM_PERUBAHAN), isAsked: isCorrection },
   {
     nama: 'jaminan',
@@ -97,6 +108,9 @@ export const USUL: readonly Question[] = [
     isAsked: always,
     read: readLahir,
   },
+]
+
+const DETAILS: readonly Question[] = [
   {
     ...choice('kelamin', KELAMIN, true),
     isAsked: (jawaban) => isUsulan(jawaban) || isWrong('jenis_kelamin')(jawaban),
@@ -179,6 +193,19 @@ export const USUL: readonly Question[] = [
     read: (typed) => readPhone(typed, 'telepon'),
   },
 ]
+
+/** Every question, whatever the month. */
+export const USUL: readonly Question[] = askUsul(DAERAH_PROGRAMS)
+
+const byMonth = new Map<string, readonly Question[]>()
+
+/** The form of a month: it offers the regencies' programmes that are in force. */
+export function usulIn(periode: string): readonly Question[] {
+  const isOffered = ({ program }: Program) => DAERAH_PROGRAMS.some((one) => one.program === program)
+  const questions = byMonth.get(periode) ?? askUsul(programsOf(periode).filter(isOffered))
+  byMonth.set(periode, questions)
+  return questions
+}
 
 /** The words of a question's options: the paper asks the same. */
 export function optionsOf<K extends string>(

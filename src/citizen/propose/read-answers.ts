@@ -12,6 +12,7 @@ import type { Koreksi } from '../../perubahan/submit-perubahan.ts'
 import { REAKTIVASI } from '../../pbi/details.ts'
 import type { AskedReaktivasi } from '../../pbi/request-reaktivasi.ts'
 import { wordsIn } from '../../web/words/words.ts'
+import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { FOR_WHOM, NAMED_PROGRAMS } from './questions.ts'
 import { readAnggota } from './read-anggota.ts'
 
@@ -26,7 +27,8 @@ const VERSI = 1
 export function usulanOf(perkara_id: string, jawaban: Answers, today: string): UsulIndividu {
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] || null
   const tersegel = said('cara', 'tersegel') === 'ya'
-  const program = NAMED_PROGRAMS.find((one) => one === said('minta')) ?? null
+  const daerah = DAERAH_PROGRAMS.find((one) => one.program === said('daerah'))
+  const program = NAMED_PROGRAMS.find((one) => one === said('minta')) ?? daerah?.program ?? null
   const pengusul = pick(FOR_WHOM, said('untuk'))
   const telepon = said('kabar', 'telepon')
   return {

@@ -3,6 +3,7 @@ import { type Bahasa, findText, type Words, wordsIn } from '../../web/words/word
 import { sayProgram } from '../case/program-name.ts'
 import type { Answers } from '../form/journey.ts'
 import type { FormWords } from '../form/question-words.ts'
+import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { FOR_WHOM, isCorrection, isInsurance, NAMED_PROGRAMS } from './questions.ts'
 import { questionOf } from './read-answers.ts'
 
@@ -15,7 +16,9 @@ export function sayWishes(bahasa: Bahasa): UsulWords {
   const { masuk_dtks, ...others } = minta.pilihan
   const programs = NAMED_PROGRAMS.map((kode) => [kode, sayWish(bahasa, kode)])
   const pilihan = { masuk_dtks, ...Object.fromEntries(programs), ...others }
-  return { ...usul, pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan } } }
+  const own = DAERAH_PROGRAMS.map(({ program }) => [program, sayWish(bahasa, program)])
+  const daerah = { ...usul.pertanyaan.daerah, pilihan: { ...Object.fromEntries(own), masuk_dtks } }
+  return { ...usul, pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan }, daerah } }
 }
 
 /** What a new programme is for stands only in its file, in Indonesian. */

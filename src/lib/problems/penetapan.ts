@@ -16,6 +16,22 @@ export const penetapan = {
     pesan: 'Benih pengundian untuk bulan ini belum dibuka.',
     langkah: 'Minta Pusdatin membuka benih yang sudah dijanjikan, lalu ulangi.',
   },
+  'daerah.belum_diusulkan': {
+    status: 422,
+    pesan: 'Daftar ini belum diusulkan kepala dinas.',
+    langkah: 'Buka halaman Program daerah, lalu pilih daftar yang menunggu keputusan.',
+  },
+  'daerah.sudah_diusulkan': {
+    status: 409,
+    pesan: 'Daftar ini sudah diusulkan dan menunggu keputusan bupati atau wali kota.',
+    langkah: 'Tidak perlu diusulkan lagi: daftarnya disusun dari data pada saat ditetapkan.',
+  },
+  'daerah.tanpa_kuota': {
+    status: 409,
+    pesan: 'Berkas program ini belum menyebut banyaknya tempat.',
+    langkah:
+      'Minta pengelola server menulis "jumlah" pada "kuota" di berkasnya, lalu menjalankan ulang situs.',
+  },
   'penetapan.sudah_ada': {
     status: 409,
     pesan: 'Penetapan untuk bulan ini sudah ada dan tidak bisa diubah.',

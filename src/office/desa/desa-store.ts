@@ -14,11 +14,11 @@ export const STAGES = {
   desa: ['diajukan', 'perlu_dilengkapi', 'daftar_awal', 'perlu_perbaikan', 'menunggu_nik'],
   dinas: [
     ...['daftar_akhir', 'terverifikasi_lapangan', 'usul_tidak_layak', 'perlu_verifikasi_ulang'],
-    ...['layak', 'menunggu_pengesahan'],
+    ...['layak', 'menunggu_pengesahan', 'lolos_daerah'],
   ],
   kementerian: ['disahkan', 'dikirim', 'padan', 'qa', 'lolos'],
-  ditetapkan: ['ditetapkan'],
-  belum: ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan'],
+  ditetapkan: ['ditetapkan', 'ditetapkan_daerah'],
+  belum: ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan', 'tidak_ditetapkan_daerah'],
   selesai: ['ditarik', 'duplikat'],
 } as const satisfies Record<string, readonly string[]>
 export type Stage = keyof typeof STAGES

@@ -1,3 +1,4 @@
+import { DAERAH_PAGE } from '../../penetapan/daerah-store.ts'
 import { formatPeriode } from '../../periode/calendar.ts'
 import type { Section } from '../../perkara/look.ts'
 import { PROGRAM_PAGE } from '../../program/look-program.ts'
@@ -77,6 +78,8 @@ interface DraftPageProps {
   decided: string
   sections: readonly Section[]
   isFirst: boolean
+  /** The regent does not sign in: officers record the decree. */
+  isRecorded: boolean
 }
 
 /** Other numbers for a programme, whom they would change, and the way to propose them. Nothing is stored here. */
@@ -116,6 +119,7 @@ export function DraftPage(props: DraftPageProps) {
       )}
       {!isFirst && chosen && change === '' && <p role="status">{say('program.sama')}</p>}
       <Sections sections={sections} />
+      {change !== '' && <DaerahLinks peran={frame.officer.peran} usul={usul} isRecorded={props.isRecorded} />}
       {change !== '' && frame.officer.peran === 'pusdatin' && (
         <p>
           <a class="button" href={`${PROGRAM_PAGE}/publishProgram?${usul}`}>
@@ -135,5 +139,39 @@ export function DraftPage(props: DraftPageProps) {
         </p>
       )}
     </OfficePage>
+  )
+}
+
+/** How a regency goes on from a draft of its own programme. */
+function DaerahLinks({
+  peran,
+  usul,
+  isRecorded,
+}: {
+  peran: string
+  usul: URLSearchParams
+  isRecorded: boolean
+}) {
+  if (peran === 'verifikator')
+    return (
+      <p>
+        <a class="button" href={`${DAERAH_PAGE}/recordAngkaDaerah?${usul}`}>
+          {say('recordAngkaDaerah')}
+        </a>
+      </p>
+    )
+  if (peran !== 'kepala_opd') return null
+  return (
+    <p>
+      {!isRecorded && (
+        <a class="button" href={`${DAERAH_PAGE}/publishDaerah?${usul}`}>
+          {say('program.usulkan_bupati')}
+        </a>
+      )}{' '}
+      <a class="button" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
+        {say('program.tanggapan')}
+      </a>{' '}
+      {isRecorded && <span class="dim">{say('program.catat_kata')}</span>}
+    </p>
   )
 }

@@ -6,11 +6,13 @@ import { htmlAnswer, sendAnswer } from '../../http/answer.ts'
 import { requireActor } from '../../http/session.ts'
 import { Problem } from '../../lib/problem.ts'
 import { nextPeriode, periodeOf } from '../../periode/wib.ts'
+import { isOwnProgram } from '../../program/daerah.ts'
 import { PROGRAMS } from '../../program/load-programs.ts'
 import { lookProgram, lookPrograms, lookPublished, PROGRAM_PAGE } from '../../program/look-program.ts'
 import { lookSimulation } from '../../program/look-simulation.ts'
 import { numbersOf, readNumbers, withNumbers, writeNumbers } from '../../program/numbers.ts'
 import type { Program } from '../../program/program.ts'
+import { publishDaerah, recordAngkaDaerah } from '../../program/publish-daerah.ts'
 import { findLastDecided, publishProgram } from '../../program/publish-program.ts'
 import { findPublished, readPrograms } from '../../program/published-store.ts'
 import { simulate } from '../../program/simulate.ts'
@@ -56,18 +58,18 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
       const sections = [
         ...lookProgram(program, periodeOf(act.now), (kode) => deps.wilayah.nama(kode)),
         ...lookPublished(program, await findPublished(act, program.program)),
-        ...(hasPart(publishProgram, act.actor.peran) ? await lookTanggapan(act, program.program) : []),
+        ...(mayDraft(act, program) ? await lookTanggapan(act, program.program) : []),
       ]
-      const canDraft = hasPart(publishProgram, act.actor.peran) && isOpen(program, act)
+      const canDraft = mayDraft(act, program) && isOpen(program, act)
       return renderPage(<ProgramPage {...{ frame, program, sections, canDraft }} />)
     })
     return sendAnswer(reply, htmlAnswer(html))
   })
   typed.get(`${PROGRAM_PAGE}/:program/coba`, { schema: draft }, async (request, reply) => {
     const actor = requireActor(request)
-    if (!hasPart(publishProgram, actor.peran)) throw new Problem('sesi.peran_salah')
     const html = await runAct(deps, actor, async (act) => {
       const program = await findProgram(act, request.params.program)
+      if (!mayDraft(act, program)) throw new Problem('sesi.peran_salah')
       const frame = await readFrame(act, deps, atOf(request))
       const numbers = numbersOf(program.file)
       const { angka_baru, ...typedNumbers } = request.query
@@ -83,9 +85,11 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
               (kode) => deps.wilayah.nama(kode),
             )
           : []
-      const decided = await findLastDecided(act)
+      const decided = await findLastDecided(act, program.program)
       const shown = { frame, program, numbers, chosen, change, periode, decided, sections }
-      return renderPage(<DraftPage {...shown} isFirst={text === ''} />)
+      return renderPage(
+        <DraftPage {...shown} isFirst={text === ''} isRecorded={act.luar.includes('bupati')} />,
+      )
     })
     return sendAnswer(reply, htmlAnswer(html))
   })
@@ -97,6 +101,16 @@ async function findProgram(act: Act, kode: string): Promise<Program> {
   const found = (await readPrograms(act, periodeOf(act.now))).find(isOwn) ?? PROGRAMS.findLast(isOwn)
   if (!found) throw new Problem('halaman.tidak_ada')
   return found
+}
+
+/** The ministry tries other numbers for any programme; who has a part in publishing them in a regency, for its own. */
+function mayDraft(act: Act, program: Program): boolean {
+  const { peran } = act.actor
+  const isRecorder = act.luar.includes('bupati') && hasPart(recordAngkaDaerah, peran)
+  return (
+    hasPart(publishProgram, peran) ||
+    ((isRecorder || hasPart(publishDaerah, peran)) && isOwnProgram(act, program))
+  )
 }
 
 function isOpen({ berlaku: { sampai } }: Program, { now }: Act): boolean {

@@ -74,7 +74,8 @@ function selectCases(month: Month) {
     ), akhir as materialized (
       select k.perkara_id, k.created_at, e.ke, e.waktu
       from kasus k join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-      where e.ke in ('ditetapkan', 'tidak_ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik', 'duplikat')
+      where e.ke in ('ditetapkan', 'tidak_ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik', 'duplikat',
+          'ditetapkan_daerah', 'tidak_ditetapkan_daerah')
         and e.waktu < ${month.sampai}
     ), putus as (
       select count(*) filter (where ke = 'ditetapkan') as ditetapkan,
