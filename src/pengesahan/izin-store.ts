@@ -1,11 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
-import { PROGRAMS } from '../program/load-programs.ts'
+import { kabkotaOf } from '../program/daerah.ts'
+import { SERVED } from '../program/load-programs.ts'
 
-const LOCAL = PROGRAMS.filter(({ file }) => file.wilayah?.every((kode) => kode.length >= 4)).map(
-  ({ program }) => program,
-)
+const LOCAL = SERVED.filter((one) => kabkotaOf(one) !== null).map(({ program }) => program)
 
 /** Case `p` is not about a programme that the regency decides itself. */
 export const isForMinistry = sql`(
