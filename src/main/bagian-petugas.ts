@@ -11,8 +11,7 @@ import { REGISTER_ROLES } from '../impor/run-impor.ts'
 import { countNewLists } from '../open/daftar/look-daftar.ts'
 import { countPatients } from '../pbi/look-peserta.ts'
 import { AGREEMENT_READERS } from '../penetapan/look-agreement.ts'
-import { DAERAH_PAGE } from '../penetapan/daerah-store.ts'
-import { countDaerahWork } from '../penetapan/look-daerah.ts'
+import { DAERAH_SECTION } from '../penetapan/look-daerah.ts'
 import { countDueMonth } from '../penetapan/look-penetapan.ts'
 import { chooseBukaan } from '../office/bukaan/look-bukaan.ts'
 import { handKabar } from '../office/kabar/hand-kabar.ts'
@@ -128,15 +127,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     peran: ['auditor'],
     count: async (act) => (await chooseBukaan(act)).length,
   },
-  {
-    path: DAERAH_PAGE,
-    isDerived: true,
-    nama: 'Program daerah',
-    keterangan:
-      'Kepala dinas mengusulkan daftar penerimanya tiap bulan, bupati atau wali kota menetapkannya.',
-    peran: ['kepala_opd', 'penandatangan', 'verifikator'],
-    count: countDaerahWork,
-  },
+  DAERAH_SECTION,
   {
     path: '/petugas/pengesahan#halaman',
     nama: 'Surat untuk ditandatangani',

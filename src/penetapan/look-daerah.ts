@@ -3,6 +3,7 @@ import type { Act } from '../audit/act.ts'
 import type { Cell, FindChoices, Look, Section } from '../perkara/look.ts'
 import { formatPeriode, formatTanggal } from '../periode/calendar.ts'
 import { dateOf, monthOf, periodeOf } from '../periode/wib.ts'
+import type { OfficeSection } from '../petugas/home.ts'
 import { findProgramsOf, isOfVillage, programsIn } from '../program/daerah.ts'
 import { nameOfProgram, programsOf } from '../program/load-programs.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
@@ -18,6 +19,16 @@ import {
 import { CHANGES, GROUPS } from './look-pratinjau.ts'
 
 const MOST = 36
+
+/** Its entry on the home page. */
+export const DAERAH_SECTION: OfficeSection = {
+  path: DAERAH_PAGE,
+  isDerived: true,
+  nama: 'Program daerah',
+  keterangan: 'Kepala dinas mengusulkan daftar penerimanya tiap bulan, bupati atau wali kota menetapkannya.',
+  peran: ['kepala_opd', 'penandatangan', 'verifikator'],
+  count: countDaerahWork,
+}
 
 /** The regency's own programmes, the lists that wait for the regent with what they would change, and the decided ones. */
 export async function lookDaerah(act: Act): Promise<Look> {
@@ -175,7 +186,7 @@ export const chooseDaerah: FindChoices = async (act, chosen) => {
 }
 
 /** How many lists wait for this officer: the head proposes, the regent decides, or a verifikator records that. */
-export async function countDaerahWork(act: Act): Promise<number> {
+async function countDaerahWork(act: Act): Promise<number> {
   const { peran } = act.actor
   let count = 0
   for (const kode_kabkota of regenciesOf(act).filter((kode) => programsIn(kode).length > 0)) {
