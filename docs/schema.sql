@@ -666,7 +666,7 @@ grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, pre
 grant insert, select on individu to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id,
+      tanggal_sumber, fakta_enc, status_padan, terdaftar_sejak, kematian_id, pindah_id, batal_id, penggabungan_id,
       digabung_ke) on individu to setara_pekerja;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
@@ -3262,9 +3262,9 @@ create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (pr
 create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, null) and ((not oleh_pendamping())
     or (individu_id = any (individu_sesi()))) and dalam_program(program));
 create policy buat on kepesertaan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program));
-create policy tercatat on kepesertaan for insert with check ((pencatatan_id is null) or (peran_sesi() = 'kepala_opd')
-    or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja')));
+    and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program)
+      and ((pencatatan_id is null) or (peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem')
+      and (current_user = 'setara_pekerja'))));
 grant insert, select on kepesertaan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table diberitahu (
@@ -3924,6 +3924,8 @@ create table penerima_berkas (
   sidik bytea,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  tercatat boolean default false not null,
+  periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
   check ((isi_daftar = any (array['semua', 'perubahan']))),
@@ -3933,8 +3935,8 @@ create table penerima_berkas (
   check ((peran = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   check ((octet_length(sidik) = 32)),
-  constraint penerima_berkas_daftar foreign key (program, periode, kode_kabkota)
-      references penetapan_program(program, periode, kode_kabkota),
+  constraint penerima_berkas_daftar foreign key (program, periode_daftar, kode_kabkota)
+      references penetapan_program(program, periode, kode_kabkota) not valid,
   constraint penerima_berkas_izin foreign key (izin_id, pengambil_id, mitra, tujuan)
       references mitra_izin(izin_id, mitra_id, nama, tujuan)
 );
@@ -4774,13 +4776,33 @@ create or replace function daftar_penerima(desa text, dari integer, paling_banya
 declare
   kabkota text := left(desa, 4);
   terbuka boolean := public.daftar_dasar(kabkota) is not null;
+  tercatat boolean := exists (select from public.pihak_luar where pihak = 'kementerian');
 begin
   return query
-    with recursive calon as materialized (
+    with recursive daftar as materialized (
+      select p.program, p.periode, k.hari from public.penetapan_kabkota k
+      join public.penetapan_program p on p.periode = k.periode and p.kode_kabkota = k.kode_kabkota
+      where k.kode_kabkota = kabkota
+        and k.periode = (select max(t.periode) from public.penetapan_kabkota t where t.kode_kabkota = kabkota)),
+    kata as materialized (
+      select distinct on (b.program, b.keluarga_id) b.program, b.keluarga_id, b.status
+      from public.keluarga k join public.kepesertaan b on b.keluarga_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota
+      left join daftar l on l.program = b.program
+      where terbuka and tercatat and k.kode_desa = desa and k.kode_kabkota = kabkota and b.program in ('BPNT', 'PKH')
+        and (l.program is null or b.pencatatan_id is not null and b.tanggal_sumber >= l.hari)
+        and not exists (select from public.pencatatan_batal x where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota)
+      order by b.program, b.keluarga_id, b.pencatatan_id is null, b.tanggal_sumber desc, b.created_at desc, b.kepesertaan_id),
+    calon as materialized (
       select b.individu_id, b.keluarga_id, b.program from public.penetapan_butir b
-      where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null
+      where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null and terbuka
         and b.periode = (select max(p.periode) from public.penetapan_kabkota p where p.kode_kabkota = kabkota)
-        and terbuka),
+        and (b.program, b.keluarga_id) not in (select w.program, w.keluarga_id from kata w)
+      union all
+      (select distinct on (w.program, w.keluarga_id) a.individu_id, w.keluarga_id, w.program from kata w
+      join public.anggota_keluarga a on a.keluarga_id = w.keluarga_id and a.kode_kabkota = kabkota and a.sampai is null
+      join public.individu i on i.individu_id = a.individu_id and i.kode_kabkota = kabkota
+      where w.status = 'ikut' and i.status_hidup = 'hidup' and i.digabung_ke is null
+      order by w.program, w.keluarga_id, a.hubungan_keluarga, a.individu_id)),
     naik as (
       select c.individu_id as calon, c.individu_id from calon c
       union

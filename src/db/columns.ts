@@ -1211,6 +1211,8 @@ export const COLUMNS = {
     sidik: 'bytea',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    tercatat: 'boolean',
+    periode_daftar: 'text',
   },
   penetapan: {
     penetapan_id: 'uuid',

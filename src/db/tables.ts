@@ -1318,6 +1318,8 @@ export interface PenerimaBerkas {
   sidik: Buffer | null
   waktu: Generated<Date>
   kode_kabkota: string
+  tercatat: Generated<boolean>
+  periode_daftar: GeneratedAlways<string | null>
 }
 
 export interface Penetapan {

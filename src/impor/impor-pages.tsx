@@ -116,6 +116,8 @@ interface ImporProps {
   mayTakeBack: boolean
   /** The officer has just sent a file that they had sent before. */
   isAgain: boolean
+  /** The ministry is not on the installation. */
+  isWithoutMinistry: boolean
   /** Another officer has the file stored: this one has sent it, and it says who is in the register. */
   isForOther: boolean
 }
@@ -131,7 +133,7 @@ export function ImporPage(props: ImporProps) {
       <SummaryList
         rows={[{ key: 'Keadaan', value: isLeft ? LEFT : STATE_WORDS[tahap] }, ...countsOf(impor)]}
       />
-      <Said impor={impor} isAgain={isAgain} />
+      <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
       {penolakan && <RefusalText penolakan={penolakan} />}
       {tahap === 'disusun' && (
         <p class="govuk-body">
@@ -182,7 +184,11 @@ export function ImporPage(props: ImporProps) {
   )
 }
 
-function Said({ impor, isAgain }: Pick<ImporProps, 'impor' | 'isAgain'>) {
+function Said({
+  impor,
+  isAgain,
+  isWithoutMinistry,
+}: Pick<ImporProps, 'impor' | 'isAgain' | 'isWithoutMinistry'>) {
   return (
     <>
       {isAgain && (
@@ -194,7 +200,10 @@ function Said({ impor, isAgain }: Pick<ImporProps, 'impor' | 'isAgain'>) {
         <p class="govuk-body">
           Orang-orangnya sudah ada di register. Petugas desa, petugas lapangan, dan dinas sosial menemukan dan
           membukanya di <strong>Cari orang</strong>.
+          {isWithoutMinistry &&
+            ' Yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN sekarang terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
           {impor.terdaftar_sejak === null &&
+            !isWithoutMinistry &&
             ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
         </p>
       )}

@@ -177,14 +177,14 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     return sendAnswer(reply, htmlAnswer(renderPage(<RegisterPage {...props} />)))
   })
   routes.get(`${IMPOR}/:impor_id`, { schema: { ...schema, querystring: Sent } }, async (request, reply) => {
-    const { run, impor } = await openRun(deps, request, request.params.impor_id)
+    const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
     const groups = ['ditinjau', 'selesai'].includes(impor.tahap) ? await groupFindings(run, impor) : null
-    const actor = requireActor(request)
     const may = {
       mayMend: mayImport(actor) && impor.tujuan === 'usulan',
       mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
       isAgain: request.query.lagi !== undefined,
+      isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
       isForOther: impor.terdaftar_sejak !== null && impor.petugas_id === actor.petugas_id,
     }
     const props = { context: pageContext(request), impor, penolakan: refusalOf(impor), groups, ...may }
@@ -275,12 +275,12 @@ async function openRun(
   deps: ImporDeps,
   request: FastifyRequest,
   impor_id: string,
-): Promise<{ run: ImporRun; impor: Impor }> {
+): Promise<{ run: ImporRun; impor: Impor; actor: ReturnType<typeof requireActor> }> {
   const actor = requireActor(request)
   const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
   const impor = await run.act((act) => findImpor(act, impor_id))
   if (!impor) throw new Problem('impor.tidak_ada')
-  return { run, impor }
+  return { run, impor, actor }
 }
 
 function answerOf(impor: Impor) {

@@ -26,6 +26,7 @@ import {
   markRefused,
   noteRead,
 } from './impor-store.ts'
+import { enqueueRecipients } from './register/list-recipients.ts'
 import { kabkotaOf, wilayahOf } from './import-regency.ts'
 import { type Refusal, refuse } from './refusal.ts'
 import { checkDesil } from './register/check-desil.ts'
@@ -130,7 +131,9 @@ export async function resumeImpor(
   if (checked.tahap === 'ditinjau') return checked
   await storeRecords(run, checked, source, onProgress)
   await run.act(async (act) => {
-    if (await markDone(act, begun)) await recordDone(act, begun)
+    if (!(await markDone(act, begun))) return
+    await recordDone(act, begun)
+    if (begun.tujuan === 'register') await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
   })
   return reread()
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { receivesSql } from '../kepesertaan/receives.ts'
 import { addDays } from '../lib/date.ts'
 import { expectedBirth } from '../penduduk/kehamilan.ts'
 import { openRentan } from '../penduduk/rentan.ts'
@@ -40,6 +41,11 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
   const kode_kabkota = kode_desa.slice(0, 4)
   const since = `${addPeriode(periodeOf(act.now), -FRESH_MONTHS)}${today.slice(7)}`
   const asked = [...(await findBirths(act, kode_desa)), ...(await findDeaths(act, kode_desa))]
+  const { rows: families } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from keluarga where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  const keluargaIds = families.map(({ keluarga_id }) => keluarga_id)
   const { rows } = await sql<DueFamily>`
     with orang as materialized (
       select i.individu_id, i.status_padan, a.keluarga_id, a.hubungan_keluarga,
@@ -69,8 +75,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
       where kode_kabkota = ${kode_kabkota} and keluarga_id in (select keluarga_id from orang)
       order by keluarga_id, tanggal desc, versi desc),
     bantuan as (
-      select distinct keluarga_id from kepesertaan
-      where kode_kabkota = ${kode_kabkota} and status = 'ikut' and keluarga_id in (select keluarga_id from orang)),
+      select distinct keluarga_id from (${receivesSql({ kode_kabkota, keluargaIds })}) r where status = 'ikut'),
     tunggu as (
       select distinct keluarga_id from penetapan_butir
       where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota} and starts_with(alasan, 'program.menunggu')

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
-import { findKepesertaan, type Kepesertaan } from '../kepesertaan/kepesertaan-store.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../kepesertaan/program-bantuan.ts'
+import { findReceives, type Receives } from '../kepesertaan/receives.ts'
 import { findFaktaBulk } from '../penduduk/open-individu.ts'
 import type { Cell, FindChoices, Section, Tone } from '../perkara/look.ts'
 import { tellSource } from './tell-facts.ts'
@@ -16,7 +16,7 @@ interface Recipients {
 }
 
 const COLUMNS = ['Program', 'Untuk', 'Keadaan', 'Menurut', 'Pada']
-const STATUS: Readonly<Record<Kepesertaan['status'], { text: string; tone: Tone }>> = {
+const STATUS: Readonly<Record<Receives['status'], { text: string; tone: Tone }>> = {
   ikut: { text: 'menerima', tone: 'good' },
   berhenti: { text: 'berhenti', tone: 'info' },
   menolak: { text: 'tidak mau menerima', tone: 'info' },
@@ -36,11 +36,11 @@ export async function lookKepesertaan(
   const members = await findOthers(act, own, records)
   const others = [...members, ...(await findOthers(act, serumah, records))]
   const individuIds = [...records, ...others]
-  const found = await findKepesertaan(act, { individuIds, keluargaIds, kode_kabkota }, before)
+  const found = await findReceives(act, { individuIds, keluargaIds, kode_kabkota, before })
   if (found.length === 0) return []
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
-  const whoOf = ({ individu_id, keluarga_id: of }: Kepesertaan) => {
+  const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
     if (individu_id === null) return of === keluarga_id ? 'keluarganya' : 'keluarga lain di rumahnya'
     if (records.includes(individu_id)) return 'orangnya'
     return facts.get(individu_id)?.nama_lengkap ?? 'keluarga lain di rumahnya'
@@ -68,14 +68,14 @@ async function findOthers(
   return rows.map((row) => row.individu_id)
 }
 
-function tellRow({ program, status, sumber, tanggal_sumber }: Kepesertaan, who: string): Cell[] {
+function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
   const { text, tone } = STATUS[status]
   return [
     isProgramBantuan(program) ? PROGRAM_BANTUAN[program].nama : program,
     who,
     { text: '', tag: text, tone },
     tellSource(sumber),
-    tanggal_sumber,
+    tanggal_sumber ?? 'belum dipastikan',
   ]
 }
 

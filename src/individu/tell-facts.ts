@@ -62,6 +62,8 @@ const SOURCES: Readonly<Record<string, string>> = {
   musdes: 'musyawarah desa',
   dinsos: 'dinas sosial',
   kemensos: 'Kementerian Sosial',
+  kementerian: 'jawaban Kementerian Sosial',
+  penetapan: 'penetapan bulanan',
   dukcapil: 'catatan sipil',
   impor: 'berkas yang diimpor',
   daerah_asal: 'daerah asalnya',

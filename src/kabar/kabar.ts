@@ -46,6 +46,10 @@ export const KABAR = {
   'individu.kabar_duka':
     'Ada kabar duka yang dicatat untuk keluarga Anda. Bila keliru, beri tahu kantor desa: satu kata dari keluarga cukup, dan semuanya kembali.',
   'keberatan.diterima': 'Keberatan Anda sudah kami terima. Dua petugas lain akan memeriksa lagi.',
+  'keberatan.diteruskan':
+    'Keberatan Anda sudah kami teruskan ke Kementerian Sosial. Kementerian yang memutuskan. Kami kabari bila ada jawabannya.',
+  'keberatan.dijawab':
+    'Kementerian Sosial sudah menjawab keberatan Anda. Lihat jawabannya dengan tiket dan PIN, atau tanya di kantor desa.',
   'keberatan.dikabulkan': 'Keberatan Anda dikabulkan. Usulan Anda berjalan lagi.',
   'keberatan.ditolak':
     'Ada jawaban atas keberatan Anda. Lihat alasannya dengan tiket dan PIN. Anda boleh ke Ombudsman atau PTUN.',

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { findSeorangBulk } from '../penduduk/merged-store.ts'
-import { type Aid, findAid } from '../penetapan/find-aid.ts'
+import { type Aid, type Decided, findAid } from '../penetapan/find-aid.ts'
 import type { Perkara, PerkaraRow } from '../perkara/perkara-store.ts'
 import { addWorkingDays, dateOf, monthOf, periodeOf } from '../periode/wib.ts'
 import type { Keberatan } from './details.ts'
@@ -21,17 +21,10 @@ const NOT_YET = /^program\.(menunggu|bulan_depan$)/
 /** Did the month decide that this aid does not go to them? */
 export function isRefused({
   isReceiving,
-  isDecided,
+  decided,
   alasan,
-}: Pick<Aid, 'isReceiving' | 'isDecided' | 'alasan'>): boolean {
-  return isDecided && !isReceiving && !NOT_YET.test(alasan)
-}
-
-/** What a month decided about a programme in a regency. */
-export interface Decided {
-  program: string
-  periode: string
-  waktu: Date
+}: Pick<Aid, 'isReceiving' | 'decided' | 'alasan'>): boolean {
+  return decided !== null && !isReceiving && !NOT_YET.test(alasan)
 }
 
 /** The newest month that decided about this programme, when the person or family of this case did not get it. */
@@ -41,7 +34,7 @@ export async function findRefused(act: Act, decided: PerkaraRow, program: string
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   const aid = await findAid(act, { individu_id, records, kode_kabkota }, periodeOf(created_at))
   const line = aid?.list.find((one) => one.program.program === program)
-  return aid && line && isRefused(line) ? { program, periode: aid.periode, waktu: aid.waktu } : null
+  return line && isRefused(line) ? line.decided : null
 }
 
 /** A granted appeal gives the place in the next month's decision; the months since then are owed. */

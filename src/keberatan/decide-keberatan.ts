@@ -7,10 +7,11 @@ import { defineAct } from '../perkara/act.ts'
 import { Kata } from '../perkara/fields.ts'
 import { getRow, type Perkara } from '../perkara/perkara-store.ts'
 import { takeAll } from '../perkara/take.ts'
+import { periodeOf } from '../periode/wib.ts'
 import { giveBack } from './contest-aid.ts'
 import { type Keberatan, SARAN } from './details.ts'
-import { findRemedy } from './grant-keberatan.ts'
-import { keberatan } from './steps.ts'
+import { remedyOf } from './grant-keberatan.ts'
+import { isForwarded, keberatan } from './steps.ts'
 
 /**
  * A first reviewer, who had no part in the case, recommends to grant or to refuse the appeal. The recommendation is
@@ -20,7 +21,9 @@ import { keberatan } from './steps.ts'
 export const reviewKeberatan = defineAct(keberatan, 'reviewKeberatan', {
   ke: { ditelaah: { alasan: Type.Enum([...SARAN]) } },
   async write(act, cases) {
-    const granted = cases.filter(({ input }) => input.alasan === 'kabul')
+    const granted = cases.filter(
+      ({ perkara, input }) => input.alasan === 'kabul' && !isForwarded(perkara, act.luar),
+    )
     await takeGrant(act, granted)
   },
 })
@@ -43,6 +46,24 @@ export const decideKeberatan = defineAct(keberatan, 'decideKeberatan', {
   },
 })
 
+/** The office has sent the appeal to the ministry, with its review. The record is that of the office's own letter. */
+export const forwardKeberatan = defineAct(keberatan, 'forwardKeberatan', { ke: { diteruskan: {} } })
+
+/**
+ * The ministry's answer, in its own words. If it grants the appeal, the case waits for the ministry's list again: only that gives
+ * any aid.
+ */
+export const answerKeberatan = defineAct(keberatan, 'answerKeberatan', {
+  ke: { dikabulkan: { kata: Kata }, ditolak: { kata: Kata } },
+  kabar: 'keberatan.dijawab',
+  write: (act, cases) =>
+    takeGrant(
+      act,
+      cases.filter(({ input }) => input.ke === 'dikabulkan'),
+      true,
+    ),
+})
+
 /**
  * Both officers take the same step on the decided case: the reviewer as the first (`paraf`), the decider as the
  * second. An appeal about a programme changes no case: see `giveBack`.
@@ -50,16 +71,17 @@ export const decideKeberatan = defineAct(keberatan, 'decideKeberatan', {
 async function takeGrant(
   act: Act,
   cases: readonly { perkara: Perkara<Keberatan>; input: { peristiwa_id: string } }[],
+  isRecorded = false,
 ): Promise<void> {
   for (const { perkara, input } of cases.filter((one) => one.perkara.rinci.program === null)) {
     const decided = await getRow(act, perkara.akar_id)
-    const remedy = findRemedy(decided)
-    // a correction of the month has given it in the meantime
+    const remedy = remedyOf(act, decided, isRecorded)
+    // a correction of the month, or a later answer, has given it in the meantime
     if (!remedy) continue
     const peristiwa_id = uuidFrom(input.peristiwa_id, 'grantKeberatan')
-    await takeAll(act, remedy.grant, [
-      { perkara_id: perkara.akar_id, peristiwa_id, ke: remedy.ke, acuan: perkara.perkara_id },
-    ])
+    const step = { perkara_id: perkara.akar_id, peristiwa_id, ke: remedy.ke, acuan: perkara.perkara_id }
+    // the wait for the ministry's list begins now
+    await takeAll(act, remedy.grant, [isRecorded ? { ...step, periode: periodeOf(act.now) } : step])
   }
 }
 

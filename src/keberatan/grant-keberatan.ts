@@ -1,8 +1,11 @@
+import { sql } from 'kysely'
+import type { Act } from '../audit/act.ts'
 import { grantKelayakan } from '../kelayakan/end-kelayakan.ts'
 import { type CaseAct, defineAct } from '../perkara/act.ts'
 import { grantPbi } from '../pbi/judge-pbi.ts'
 import { grantPerubahan } from '../perubahan/settle-perubahan.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
+import { isOn } from '../perkara/steps.ts'
 import { usulan } from '../usulan/steps.ts'
 
 /**
@@ -17,17 +20,36 @@ export const grantKeberatan = defineAct(usulan, 'grantKeberatan', {
 /** What a granted appeal does to a case, for each kind whose decisions can be contested. */
 const GRANTS: readonly CaseAct[] = [grantKeberatan, grantPerubahan, grantKelayakan, grantPbi]
 
-/**
- * The step by which an appeal can undo a case's current decision: its act, its target status and the role that takes it. Null
- * when there is no decision to contest.
- */
-export function findRemedy({
-  jenis,
-  jalur,
-  status,
-}: Pick<PerkaraRow, 'jenis' | 'jalur' | 'status'>): { grant: CaseAct; ke: string; peran: string } | null {
+/** The step by which an appeal can undo a decision: its act, its target status and the role that takes it. */
+export interface Remedy {
+  grant: CaseAct
+  ke: string
+  peran: string
+}
+
+type Decided = Pick<PerkaraRow, 'perkara_id' | 'urutan' | 'kode_kabkota' | 'jenis' | 'jalur' | 'status'>
+
+/** The remedy for a case's current decision; null when there is none to contest. Only the ministry undoes what it has decided. */
+export async function findRemedy(act: Act, decided: Decided): Promise<Remedy | null> {
+  const [own, recorded] = [remedyOf(act, decided, false), remedyOf(act, decided, true)]
+  if (!own || !recorded) return own ?? recorded
+  const { rows } = await sql`
+    select from peristiwa
+    where perkara_id = ${decided.perkara_id} and urutan = ${decided.urutan} and kode_kabkota = ${decided.kode_kabkota}
+      and (peran = 'menteri' or peran = 'luar' and kelas = 'kementerian')`.execute(act.tx)
+  return rows.length > 0 ? recorded : own
+}
+
+/** The remedy that the ministry's recorded answer gives, or the one that officers on the installation give. */
+export function remedyOf(
+  { luar }: Act,
+  { jenis, jalur, status }: Decided,
+  isRecorded: boolean,
+): Remedy | null {
   const grant = GRANTS.find(({ kind }) => kind.jenis === jenis)
-  const [step] = grant?.kind.find('grantKeberatan', jalur, status) ?? []
+  const step = grant?.kind
+    .find('grantKeberatan', jalur, status)
+    .find((one) => isOn(one, luar) && (one.peran === 'luar') === isRecorded)
   return grant && step ? { grant, ke: step.ke, peran: step.peran } : null
 }
 

@@ -16,7 +16,7 @@ import { usulan } from '../usulan/steps.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import type { Keberatan } from './details.ts'
 import { kindOfDecided } from './grant-keberatan.ts'
-import { keberatan } from './steps.ts'
+import { isForwarded, keberatan } from './steps.ts'
 import { textCell } from './submit-keberatan.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
@@ -44,7 +44,8 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
   const key = await getSubjectKey(act, subject_id)
   const said = rows.map(({ isi_enc }) => [act.keystore.decryptField(key, textCell(perkara_id), isi_enc)])
   await recordAudit(act, { jenis: 'keberatan.open', kode_kabkota, perkara_id, subject_id, isi: {} })
-  const advice = act.actor.peran === 'verifikator' ? [] : await readAdvice(act, perkara)
+  const advice =
+    act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: nama_lengkap,
     sections: [
@@ -77,6 +78,7 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
   const text = `${atas.replaceAll('_', ' ')}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
   const rows = [
     ['Keputusannya', act.actor.ditelaah ? text : { text, href }],
+    ...(decided.urutan > atas_urutan ? [['Kasusnya sekarang', decided.status.replaceAll('_', ' ')]] : []),
     ...(decision?.alasan ? [['Alasan waktu itu', findAlasan(decision.alasan).kata]] : []),
     ...(decision?.kata ? [['Penjelasan waktu itu', decision.kata]] : []),
   ]

@@ -5,12 +5,13 @@ import { insertRows } from '../db/insert-rows.ts'
 import { getSubjectKey } from '../keys/keys-store.ts'
 import { Problem } from '../lib/problem.ts'
 import { defineAct } from '../perkara/act.ts'
+import type { Decided } from '../penetapan/find-aid.ts'
 import { Kata, Uuid } from '../perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../perkara/perkara-store.ts'
 import { subjectOf } from '../perkara/write-steps.ts'
 import { dateOf, periodeOf } from '../periode/wib.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
-import { type Decided, findRefused, lastDayFrom } from './contest-aid.ts'
+import { findRefused, lastDayFrom } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
 import { keberatan } from './steps.ts'
 
@@ -34,11 +35,11 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
   async begin(act, { akar_id, kanal, program }) {
     const decided = await getRow(act, akar_id)
     const { jalur, status, individu_id, keluarga_id, kode_desa } = decided
-    const remedy = program ? await findRefused(act, decided, program) : findRemedy(decided)
+    const remedy = program ? await findRefused(act, decided, program) : await findRemedy(act, decided)
     if (!remedy) throw new Problem('perkara.langkah_salah', { status, tindakan: 'submitKeberatan' })
     return {
       ...{ akar_id, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal },
-      jalur: `${'waktu' in remedy || remedy.peran === 'pusdatin' ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
+      jalur: `${'waktu' in remedy || ['pusdatin', 'luar'].includes(remedy.peran) ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
     }
   },
   async check(act, { input: { akar_id, program } }) {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { receivesSql } from '../kepesertaan/receives.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
 import { addPeriode, previousPeriode } from '../periode/wib.ts'
@@ -153,10 +154,7 @@ async function countLeavers(
   return countGroups(act, rows)
 }
 
-/**
- * Recipients by the last decision; of a programme that it did not decide, by what the lists of others say. Each kind of
- * recipient is counted apart, because together they would be looked for among all lines of the year.
- */
+/** Who receives each programme now, and who is in the register by the last decision, by village. */
 async function countRecipients(
   act: Act,
   { kode_kabkota, lalu }: { kode_kabkota: string; lalu: string },
@@ -164,24 +162,16 @@ async function countRecipients(
 ): Promise<(Place & Pick<Leaving, 'penerima'>)[]> {
   const others = programs.filter((one) => one !== REGISTER)
   const { rows } = await sql<Place & Pick<Leaving, 'penerima'>>`
-    select program, kode_desa as kode_wilayah, count(*)::int as penerima from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and periode = ${lalu} and nomor is not null and program = any (${others}::text[])
-      and kode_desa between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}
-    group by program, kode_desa
+    select r.program, coalesce(r.kode_desa, k.kode_desa) as kode_wilayah, count(*)::int as penerima
+    from (${receivesSql({ kode_kabkota })}) r
+    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    where r.status = 'ikut' and r.program = any (${others}::text[]) and coalesce(r.kode_desa, k.kode_desa) is not null
+    group by 1, 2
     union all
     select program, kode_desa, count(*)::int from penetapan_butir
     where ${programs.includes(REGISTER)} and kode_kabkota = ${kode_kabkota} and periode = ${lalu}
       and program = ${REGISTER} and alasan = 'dtks.ditetapkan'
-    group by program, kode_desa
-    union all
-    select p.program, k.kode_desa, count(*)::int from (
-      select distinct on (program, keluarga_id) program, keluarga_id, status from kepesertaan
-      where kode_kabkota = ${kode_kabkota} and program = any (${others}::text[]) and keluarga_id is not null
-        and program not in (
-          select b.program from penetapan_program b where b.kode_kabkota = ${kode_kabkota} and b.periode = ${lalu})
-      order by program, keluarga_id, tanggal_sumber desc, created_at desc, kepesertaan_id) p
-    join keluarga k on k.keluarga_id = p.keluarga_id and k.kode_kabkota = ${kode_kabkota}
-    where p.status = 'ikut' group by p.program, k.kode_desa order by 1, 2`.execute(act.tx)
+    group by program, kode_desa order by 1, 2`.execute(act.tx)
   return rows
 }
 

@@ -6,6 +6,7 @@ import { findPembawa } from '../kabar/kabar.ts'
 import { insertKabar } from '../kabar/kabar-store.ts'
 import { type Case, defineAct } from '../perkara/act.ts'
 import { Catatan } from '../perkara/fields.ts'
+import { BY_DECREE } from '../program/load-programs.ts'
 import { Refusal } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
@@ -65,17 +66,28 @@ export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
   write: tellEnd,
 })
 
-/** Somebody was wrongly taken out: the next decision gives the place back, and the missed months are owed. */
+/**
+ * Somebody was wrongly taken out: the next decision gives the place back, and the missed months are owed. Problem
+ * kelayakan.hak_kementerian where that decision is made elsewhere.
+ */
 export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
   ke: { dipulihkan: {} },
+  blocked: ({ rinci: { program } }: Ended['perkara'], { luar }) =>
+    luar.includes('kementerian') && ['DTKS', ...BY_DECREE].includes(program)
+      ? 'kelayakan.hak_kementerian'
+      : null,
   write: oweMissed,
 })
 
-/** The same after a granted appeal. */
+/** The same after a granted appeal. A ministry that decides elsewhere gives the place back by its own list. */
 export const grantKelayakan = defineAct(kelayakan, 'grantKeberatan', {
-  ke: { dipulihkan: {} },
+  ke: { dipulihkan: {}, menunggu_daftar: {} },
   through: 'keberatan/decideKeberatan',
-  write: oweMissed,
+  write: (act, cases) =>
+    oweMissed(
+      act,
+      cases.filter(({ input }) => input.ke === 'dipulihkan'),
+    ),
 })
 
 /** The person stays, and is told so if they had been told that they may have to leave. */
@@ -118,6 +130,12 @@ async function oweMissed(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Pro
         where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota} and coalesce(t.periode, d.periode) is not null
         order by e.urutan desc limit 1)
       select program, dari from akhir
+      union
+      select k.program, to_char(min(e.hari), 'YYYY-MM') from kelayakan k
+      join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota
+      where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota} and e.peran = 'luar' and e.kelas = 'kementerian'
+        and e.ke in ('dikecualikan', 'dihentikan')
+      group by k.program
       union
       select l.program, a.dari from akhir a join penetapan_butir l on l.periode = a.lalu
       where a.program = 'DTKS' and l.kode_kabkota = ${kode_kabkota} and l.nomor is not null

@@ -58,6 +58,10 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['diperiksa', 'diusulkan_tidak_layak', ...AGREED], tindakan: 'stopKelayakan', oleh: CITIZEN, ke: { layak: '' }, jalur: ['keinginan_sendiri'] },
     { dari: ['dikecualikan'], tindakan: 'restoreKelayakan', oleh: { ...VERIFIKATOR, ...HEADS }, ke: { dipulihkan: '' } },
     { dari: ['dikecualikan'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { dipulihkan: '' }, kedua: { verifikator: 'penelaah' } },
+    { dari: ['dikecualikan', 'dihentikan'], tindakan: 'grantKeberatan', oleh: MINISTRY, ke: { menunggu_daftar: '' } },
+    // for a ministry that has joined the installation since
+    { dari: ['dihentikan'], tindakan: 'grantKeberatan', oleh: { pusdatin: 'pemutus' }, ke: { dipulihkan: '' }, jalur: ['lain'], kedua: { pusdatin: 'penelaah' } },
+    { dari: ['menunggu_daftar'], tindakan: 'restoreKelayakan', oleh: { pusdatin: 'pusdatin' }, ke: { dipulihkan: '' } },
     { dari: ['belum_ada'], tindakan: 'recordPenghentian', oleh: MINISTRY, ke: { dihentikan: 'alasan' }, jalur: ['lain'] },
     { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'endPenghentian', oleh: MINISTRY, ke: { dilanjutkan: '' } },
     { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '' }, jalur: ['lain'] },

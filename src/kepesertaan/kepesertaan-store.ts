@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { insertRows } from '../db/insert-rows.ts'
+import { toldSql } from './receives.ts'
 
 /** `ikut`: receives; `berhenti`: no longer receives; `menolak`: does not want it. */
 export type StatusKepesertaan = 'ikut' | 'berhenti' | 'menolak'
@@ -23,10 +24,6 @@ export interface NewKepesertaan extends Kepesertaan {
   kode_kabkota: string
 }
 
-/** Fact `b` of `kepesertaan` counts: it is about aid, and its record was not taken back. */
-export const COUNTS = sql`b.program <> 'DTKS' and (b.pencatatan_id is null or not exists (
-  select from pencatatan_batal x where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota))`
-
 /** Stores facts; one whose id exists is not stored again. Writes no audit entry. Returns how many are new. */
 export async function recordKepesertaanBulk(act: Act, rows: readonly NewKepesertaan[]): Promise<number> {
   const { petugas_id } = act.actor
@@ -48,23 +45,13 @@ export async function cancelPencatatan(
   await insertRows(act.tx, 'pencatatan_batal', [row], sql`do nothing`)
 }
 
-/**
- * The latest fact for each programme of these people and families of one regency, ordered by programme. `before`: as
- * the register had it before this instant, by default as it is.
- */
+/** What the sources say about these people and families, also where an own list overrules them: see `toldSql`. */
 export async function findKepesertaan(
   act: Pick<Act, 'tx'>,
   whose: { individuIds: readonly string[]; keluargaIds: readonly string[]; kode_kabkota: string },
-  before: Date | null = null,
 ): Promise<Kepesertaan[]> {
   const { rows } = await sql<Kepesertaan>`
-    select distinct on (program, individu_id, keluarga_id) program, status, individu_id, keluarga_id, sumber, tanggal_sumber
-    from kepesertaan b
-    where kode_kabkota = ${whose.kode_kabkota} and ${COUNTS}
-      and (individu_id = any (${whose.individuIds}::uuid[]) or keluarga_id = any (${whose.keluargaIds}::uuid[]))
-      and (${before}::timestamptz is null or created_at < ${before}::timestamptz)
-    order by program, individu_id, keluarga_id, tanggal_sumber desc, created_at desc, kepesertaan_id`.execute(
-    act.tx,
-  )
+    select program, status, individu_id, keluarga_id, sumber, tanggal_sumber from (${toldSql(whose)}) t
+    order by program, individu_id, keluarga_id`.execute(act.tx)
   return rows
 }

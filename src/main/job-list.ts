@@ -6,6 +6,7 @@ import { isTrialDue, tryCadangan } from '../cadangan/try-cadangan.ts'
 import { IMPOR_JOB, continueImpor } from '../impor/impor-jobs.ts'
 import { runBerkasPadan } from '../padan/apply-berkas-padan.ts'
 import { MATCH_JOB, CHECK_JOB, FILE_JOB, PEMADANAN_PUTARAN } from '../padan/enqueue-padan.ts'
+import { listRecipients, RECIPIENTS_JOB } from '../impor/register/list-recipients.ts'
 import { runMatch, runCheck, runRounds } from '../padan/pemadanan-jobs.ts'
 import { runGanda, GANDA_JOB } from '../ganda/ganda-jobs.ts'
 import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from '../ganda/lintas-jobs.ts'
@@ -93,6 +94,7 @@ export function createJobs(
   const impor = createImporDeps(setara)
   return {
     [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(impor, sistem, isi) },
+    [RECIPIENTS_JOB]: { run: (isi) => listRecipients(setara, sistem, isi) },
     // two minutes after the start of the day, so that the head of the office finds the list in the morning
     [FREEZE_JOB]: { cron: '2 17 * * *', run: (isi) => runFreeze(setara, sistem, isi) },
     // five minutes after the start of the day: moves cases whose window closed at the end of the day before

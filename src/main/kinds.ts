@@ -10,7 +10,13 @@ import { lookKelayakan } from '../kelayakan/look-kelayakan.ts'
 import { openKelayakan, referKelayakan, requestKelayakan } from '../kelayakan/open-kelayakan.ts'
 import { endPenghentian, recordPenghentian, undoPenghentian } from '../kelayakan/penghentian.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
-import { decideKeberatan, reviewKeberatan, withdrawKeberatan } from '../keberatan/decide-keberatan.ts'
+import {
+  answerKeberatan,
+  decideKeberatan,
+  forwardKeberatan,
+  reviewKeberatan,
+  withdrawKeberatan,
+} from '../keberatan/decide-keberatan.ts'
 import { grantKeberatan } from '../keberatan/grant-keberatan.ts'
 import { keberatan } from '../keberatan/steps.ts'
 import {
@@ -165,6 +171,8 @@ const SANGGAHAN = {
 /** The acts on an appeal against a decision. */
 const KEBERATAN = {
   ...{ submitKeberatan, reviewKeberatan, decideKeberatan, withdrawKeberatan },
+  forwardKeberatan,
+  answerKeberatan,
 }
 
 /** The acts on a complaint. */

@@ -61,7 +61,7 @@ export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
 
 /** An appeal was granted: the person is insured again at once, or added with the next letter. */
 export const grantPbi = defineAct(pbi, 'grantKeberatan', {
-  ke: { diusulkan: {}, didaftarkan_bpjs: {} },
+  ke: { diusulkan: {}, didaftarkan_bpjs: {}, disahkan: {} },
   through: 'keberatan/decideKeberatan',
   write: insureGranted,
 })

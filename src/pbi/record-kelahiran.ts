@@ -4,7 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../audit/act.ts'
 import { enqueue } from '../db/enqueue.ts'
 import type { Actor } from '../db/transaction.ts'
-import { findKepesertaan } from '../kepesertaan/kepesertaan-store.ts'
+import { findReceives } from '../kepesertaan/receives.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { findSeorangBulk } from '../penduduk/merged-store.ts'
 import { defineAct } from '../perkara/act.ts'
@@ -96,8 +96,11 @@ async function isSaidInsured(
   individuIds: readonly string[],
   kode_kabkota: string,
 ): Promise<boolean> {
-  const said = await findKepesertaan(act, { individuIds, keluargaIds: [], kode_kabkota })
-  return said.some(({ program, status }) => program === 'PBI' && status === 'ikut')
+  const said = await findReceives(act, { individuIds, kode_kabkota })
+  return said.some(
+    ({ program, status, tanggal_sumber }) =>
+      program === 'PBI' && status === 'ikut' && tanggal_sumber !== null,
+  )
 }
 
 /** BPJS is told if it may have insured the child already. */

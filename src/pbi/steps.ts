@@ -68,6 +68,7 @@ export const pbi = defineKind('pbi', {
     { dari: ['diusulkan', 'menunggu_pengesahan'], tindakan: 'stopPenghapusan', oleh: { ...PROPOSER, ...HEAD }, ke: { aktif: '' }, jalur: ['hapus'] },
     { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { diusulkan: '' }, jalur: ['tambah'], kedua: { verifikator: 'penelaah' } },
     { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { didaftarkan_bpjs: '' }, jalur: ['hapus', ...REAKTIVASI], kedua: { verifikator: 'penelaah' } },
+    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['tambah'] },
     { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],

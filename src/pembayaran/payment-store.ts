@@ -138,7 +138,7 @@ export async function findPayments(
 ): Promise<Payment[]> {
   const { rows } = await sql<Payment>`
     select program, periode, keadaan, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
-    where kode_kabkota = ${kode_kabkota} and periode >= ${since}
+    where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
     order by tanggal desc, waktu desc, pembayaran_id`.execute(tx)
   return rows

@@ -3,10 +3,12 @@ import type { Act } from '../audit/act.ts'
 import { findNoKkBulk } from '../penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../penduduk/open-individu.ts'
 import { openAmount } from '../penetapan/amounts.ts'
-import { isCorrection, monthOf, nextPeriode } from '../periode/wib.ts'
+import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../periode/wib.ts'
+import { BY_DECREE } from '../program/load-programs.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
+import { findInhabitants, recordedSql } from './recorded-places.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -40,15 +42,34 @@ export type RunAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
 export interface Written {
   kode_kabkota: string
   periode_lalu: string | null
+  /** The ministry decides it elsewhere: the list is what was recorded. */
+  isRecorded?: true
 }
 
 /** The regencies of the region that have this list, in order. */
-export async function findWritten({ tx }: Pick<Act, 'tx'>, ask: ListAsk): Promise<Written[]> {
+export async function findWritten(act: Act, ask: ListAsk): Promise<Written[]> {
   const { rows } = await sql<Written>`
     select kode_kabkota, periode_lalu from penetapan_program
     where program = ${ask.program} and periode = ${ask.periode}
-      and starts_with(kode_kabkota, ${ask.wilayah.slice(0, 4)}) order by kode_kabkota`.execute(tx)
-  return rows
+      and starts_with(kode_kabkota, ${ask.wilayah.slice(0, 4)}) order by kode_kabkota`.execute(act.tx)
+  return rows.length > 0 ? rows : findRecorded(act, ask)
+}
+
+async function findRecorded(
+  { tx, luar, now }: Act,
+  { program, periode, wilayah }: ListAsk,
+): Promise<Written[]> {
+  const isMonth = !isCorrection(periode) && periode <= periodeOf(now)
+  if (!luar.includes('kementerian') || !BY_DECREE.includes(program) || !isMonth) return []
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select distinct kode_kabkota from kepesertaan
+    where program = ${program} and tanggal_sumber < ${`${nextPeriode(periode)}-01`}::date
+      and starts_with(kode_kabkota, ${wilayah.slice(0, 4)}) order by kode_kabkota`.execute(tx)
+  return rows.map(({ kode_kabkota }) => ({
+    kode_kabkota,
+    periode_lalu: previousPeriode(periode),
+    isRecorded: true,
+  }))
 }
 
 /** People who are read and opened at once, about so many. */
@@ -92,12 +113,19 @@ interface Village {
 async function countVillages(
   { tx }: Act,
   ask: ListAsk,
-  { kode_kabkota, periode_lalu }: Written,
+  { kode_kabkota, periode_lalu, isRecorded }: Written,
 ): Promise<Village[]> {
+  const { program } = ask
+  const months = [ask.periode, periode_lalu ?? '']
+  const places = isRecorded
+    ? sql.join(
+        months.map((periode) => sql`(${recordedSql({ program, periode, kode_kabkota })})`),
+        sql` union all `,
+      )
+    : sql`select kode_desa from penetapan_butir
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and periode in (${sql.join(months)}) and nomor is not null`
   const { rows } = await sql<Village>`
-    select kode_desa, count(*)::int as jumlah from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and program = ${ask.program} and periode in (${ask.periode}, ${periode_lalu ?? ''})
-      and nomor is not null and starts_with(kode_desa, ${ask.wilayah})
+    select kode_desa, count(*)::int as jumlah from (${places}) b where starts_with(kode_desa, ${ask.wilayah})
     group by kode_desa order by kode_desa`.execute(tx)
   return rows
 }
@@ -174,15 +202,20 @@ function monthFor({ periode }: ListAsk, isEnded: boolean): string {
 /** The places of these villages this month, each with that of the month before; and those that ended since. */
 async function findLines(
   { tx }: Act,
-  { ask, regency: { kode_kabkota, periode_lalu }, program }: Wanted,
+  { ask, regency: { kode_kabkota, periode_lalu, isRecorded }, program }: Wanted,
   villages: readonly string[],
 ): Promise<Line[]> {
-  const placesOf = (periode: string | null, inside: RawBuilder<unknown>) => sql`
+  const whose = isRecorded && (await findInhabitants({ tx }, kode_kabkota, villages))
+  const linesOf = (periode: string | null, inside: RawBuilder<unknown>) => sql`
     select b.keluarga_id, b.individu_id, b.kode_desa, b.kode_kabkota, n.nilai_enc from penetapan_butir b
     left join penetapan_nilai n on n.kode_kabkota = b.kode_kabkota and n.program = b.program
       and n.keluarga_id = b.keluarga_id and n.individu_id = b.individu_id and n.periode = b.periode
     where b.kode_kabkota = ${kode_kabkota} and b.program = ${ask.program} and b.periode = ${periode ?? ''}
       and b.nomor is not null ${inside}`
+  const placesOf = (periode: string | null, inside: RawBuilder<unknown>) =>
+    whose
+      ? sql`select * from (${recordedSql({ program: ask.program, periode: periode ?? '', kode_kabkota }, whose)}) b where true ${inside}`
+      : linesOf(periode, inside)
   const here = sql`and b.kode_desa = any (${villages}::text[])`
   const isSame = (one: string, other: string) =>
     sql.raw(
@@ -197,8 +230,7 @@ async function findLines(
       union all
       select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
       from (${placesOf(periode_lalu, here)}) l
-      where not exists (select from penetapan_butir k where ${isSame('k', 'l')} and k.program = ${ask.program}
-        and k.periode = ${ask.periode} and k.nomor is not null)) p
+      where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where i.protection_level = 'biasa'`.execute(tx)
   return rows

@@ -59,11 +59,12 @@ export async function noteTaken(
   taker: Taker,
 ): Promise<void> {
   const { kode } = openMark(act.keystore, taker.pengambil_id)
-  const rows = written.map(({ kode_kabkota }) => ({
+  const rows = written.map(({ kode_kabkota, isRecorded }) => ({
     ...list,
     ...taker,
     kode,
     peran: act.actor.peran,
+    tercatat: isRecorded === true,
     kode_kabkota,
   }))
   if ((await insertRows(act.tx, 'penerima_berkas', rows, sql`do nothing`)) === 0) return

@@ -1,11 +1,12 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
-import { addPeriode, monthOf } from '../periode/wib.ts'
+import { findReceives, listsSql, type Receives } from '../kepesertaan/receives.ts'
+import { addPeriode, monthOf, periodeOf } from '../periode/wib.ts'
 import { findAdvice } from '../program/advice.ts'
 import { answerOf } from '../program/answer.ts'
 import type { Known, Row } from '../program/judge.ts'
 import { findFamily, findKnown, type KnownFamily } from '../program/known.ts'
-import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
+import { BY_DECREE, isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
@@ -22,17 +23,24 @@ export interface Aid {
   alasan: string
   /** What would put them into the running: codes of findAlasan, whose texts say how. */
   nasihat: readonly string[]
-  /** This month decided who gets it here. */
-  isDecided: boolean
+  /** The own list that decided who gets it here; null: none did. */
+  decided: Decided | null
   /** The people or the family whose aid this is; nobody who is protected from the reader. */
   whose: readonly string[]
+}
+
+/** What a month decided about a programme in a regency. */
+export interface Decided {
+  program: string
+  periode: string
+  waktu: Date
 }
 
 /** The newest decided month, as it concerns one person and their family. */
 export interface FamilyAid {
   periode: string
-  /** When it was decided. */
-  waktu: Date
+  /** The ministry decides elsewhere: `periode` is this month, and its aid is what was recorded until now. */
+  isRecorded: boolean
   list: readonly Aid[]
   /** The family's rank and where it comes from. */
   desil: { desil: number; sumber: string; tanggal: string } | null
@@ -48,50 +56,92 @@ interface Line {
 }
 
 /**
- * Every programme for this person and their family: by the lines of the newest decided month, and where there is none by the same
- * rules. Null when no month since `since` was decided. Says nothing that would tell about a protected member.
+ * Every programme for this person and their family: by the lines of its newest list, by the ministry's recorded word, and where there
+ * is neither by the same rules. Null when the ministry decides here and no month since `since` was decided. Says nothing that would
+ * tell about a protected member.
  */
 export async function findAid(
-  act: Pick<Act, 'tx' | 'keystore'>,
+  act: Pick<Act, 'tx' | 'keystore' | 'luar' | 'now'>,
   person: { individu_id: string; records: readonly string[]; kode_kabkota: string },
   since: string,
 ): Promise<FamilyAid | null> {
-  const { rows: months } = await sql<{ periode: string; waktu: Date }>`
-    select periode, waktu from penetapan_kabkota
-    where kode_kabkota = ${person.kode_kabkota} and periode >= ${since} order by periode desc limit 1`.execute(
+  const { kode_kabkota } = person
+  const isRecorded = act.luar.includes('kementerian')
+  const { rows: lists } = await sql<Decided>`
+    select program, periode, waktu from (${listsSql({ kode_kabkota })}) l where periode >= ${since}`.execute(
     act.tx,
   )
-  const { periode, waktu } = months[0] ?? {}
+  const periode = isRecorded ? periodeOf(act.now) : await findNewest(act, kode_kabkota, lists, since)
+  if (periode === undefined) return null
   const family = await findFamily(act, person)
-  const known = periode === undefined ? null : await findKnown(act, family, periode)
-  if (periode === undefined || waktu === undefined || !known) return null
+  const known = await findKnown(act, family, periode)
+  if (!known) return null
+  const people = [...known.people.keys()]
   const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
   const isOpen = ![...known.people].some(([id, row]) => id !== own && row['dilindungi'] === true)
-  const lines = await findMonth(act, family, [...known.people.keys()], periode)
-  const { rows: decided } = await sql<{ program: string }>`
-    select program from penetapan_program
-    where kode_kabkota = ${person.kode_kabkota} and periode = ${periode}`.execute(act.tx)
-  const isListed = new Set(decided.map(({ program }) => program))
-  const list = (await readDecided(act, { periode, kode_kabkota: person.kode_kabkota }))
+  const lines = await findMonth(act, family, people, lists)
+  const individuIds = [...people, ...person.records]
+  const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
+  const list = (await readDecided(act, { periode, kode_kabkota }))
     .filter(({ program }) => program !== DTKS)
     .map((program) => {
-      const asked = program.unit === 'pelajar' && isOpen ? [...known.people.keys()] : [own]
+      const asked = program.unit === 'pelajar' && isOpen ? people : [own]
+      const whose = program.isPersonal ? asked : [family.keluarga_id, own]
+      const decided = lists.find((one) => one.program === program.program) ?? null
+      const holders = [...whose, ...person.records]
+      const said = words.filter(
+        (word) =>
+          word.program === program.program && holders.includes(word.individu_id ?? word.keluarga_id ?? ''),
+      )
+      const isMinistrys = isRecorded && decided === null && BY_DECREE.includes(program.program)
+      if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null))
+        return { ...tellRecorded(program, said), nasihat: [], decided: null, whose }
       const mine = lines.filter(
         (line) =>
           line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
       )
-      const one = { known, asked, lines: mine, isOpen, isListed: isListed.has(program.program) }
-      const whose = program.isPersonal ? asked : [family.keluarga_id, own]
+      const one = { known, asked, lines: mine, isOpen, isListed: decided !== null }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
-      return { ...told, nasihat, isDecided: one.isListed, whose }
+      return { ...told, nasihat, decided, whose }
     })
     .filter(({ alasan }) => alasan !== 'program.di_luar_wilayah')
     .toSorted((a, b) => Number(b.isReceiving) - Number(a.isReceiving))
-  const ended = await findEnded(act, family, [...known.people.keys()], periode)
-  const told = { isReceiving: false, jumlah: null, alasan: 'program.berakhir', nasihat: [], isDecided: false }
+  const ended = await findEnded(act, family, people, periode)
+  const told = { isReceiving: false, jumlah: null, alasan: 'program.berakhir', nasihat: [], decided: null }
   const gone = ended.map((program) => ({ ...told, program, whose: [family.keluarga_id, own] }))
-  return { periode, waktu, list: [...list, ...gone], desil: rankOf(known) }
+  return { periode, isRecorded, list: [...list, ...gone], desil: rankOf(known) }
+}
+
+/** The newest list since a month. A month that decided only who is in the register is one too. */
+async function findNewest(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  lists: readonly Decided[],
+  since: string,
+): Promise<string | undefined> {
+  const { rows } = await sql<{ periode: string }>`
+    select periode from penetapan_kabkota
+    where kode_kabkota = ${kode_kabkota} and periode >= ${since} order by periode desc limit 1`.execute(tx)
+  return [...rows, ...lists]
+    .map(({ periode }) => periode)
+    .toSorted()
+    .at(-1)
+}
+
+/** Our rules don't say why a ministry that decides elsewhere gives nothing, so they are not asked. */
+function tellRecorded(program: Program, said: readonly Receives[]): Told {
+  // a place in health insurance that BPJS has not confirmed pays no doctor yet
+  if (said.some(({ status, tanggal_sumber }) => status === 'ikut' && tanggal_sumber !== null))
+    return {
+      program,
+      isReceiving: true,
+      jumlah: program.file.jumlah?.nilai ?? null,
+      alasan: 'program.tercatat',
+    }
+  const isStopped = said.some(({ status, pencatatan_id }) => status === 'berhenti' && pencatatan_id !== null)
+  const alasan = isStopped ? 'kementerian.dihentikan' : 'kementerian.tidak_tercantum'
+  return { program, isReceiving: false, jumlah: null, alasan }
 }
 
 /** Programmes that have ended in the last year while they received them: nothing else says why the aid has stopped. */
@@ -120,17 +170,22 @@ async function findMonth(
   { tx }: Pick<Act, 'tx'>,
   { keluarga_id, kode_kabkota }: { keluarga_id: string; kode_kabkota: string },
   people: readonly string[],
-  periode: string,
+  lists: readonly Decided[],
 ): Promise<Line[]> {
   const { rows } = await sql<Line>`
     select b.program, b.keluarga_id, b.individu_id, b.periode, ${TOLD} as alasan, n.nilai_enc
     from penetapan_butir b
     left join penetapan_nilai n on n.kode_kabkota = b.kode_kabkota and n.program = b.program
       and n.keluarga_id = b.keluarga_id and n.individu_id = b.individu_id and n.periode = b.periode
-    where b.kode_kabkota = ${kode_kabkota} and b.periode = ${periode} and b.program <> ${DTKS}
+    where b.kode_kabkota = ${kode_kabkota} and b.periode = any (${lists.map(({ periode }) => periode)}::text[])
+      and b.program = any (${lists.map(({ program }) => program)}::text[])
       and b.keluarga_id = any (${[keluarga_id, ...people]}::uuid[])`.execute(tx)
-  return rows
+  return rows.filter((line) =>
+    lists.some(({ program, periode }) => program === line.program && periode === line.periode),
+  )
 }
+
+type Told = Omit<Aid, 'whose' | 'decided' | 'nasihat'>
 
 interface Asked {
   known: KnownFamily
@@ -143,11 +198,7 @@ interface Asked {
   isListed: boolean
 }
 
-function tellProgram(
-  act: Pick<Act, 'keystore'>,
-  program: Program,
-  one: Asked,
-): Omit<Aid, 'whose' | 'isDecided' | 'nasihat'> {
+function tellProgram(act: Pick<Act, 'keystore'>, program: Program, one: Asked): Told {
   const places = one.lines.filter(({ alasan }) => RECEIVES.includes(alasan))
   const [line] = places.length > 0 ? places : one.lines
   if (line) {

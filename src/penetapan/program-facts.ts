@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Tx } from '../db/transaction.ts'
+import { receivesSql, refusesSql, toldSql } from '../kepesertaan/receives.ts'
 import { monthOf } from '../periode/periode.ts'
 import { asksNow, type Scope, within } from './facts.ts'
 import { holderSql } from './places.ts'
@@ -85,17 +86,17 @@ function splitPlaces({ kode_kabkota, lalu }: Scope, { rule, asksRegister }: List
       and (k.keluarga_id is not null or o.keluarga_id is distinct from x.keluarga_id)`
 }
 
-/** What the newest list of others says about each holder. */
+/** What the lists of others say about each holder. */
 function toldBy(
   { kode_kabkota }: Pick<Scope, 'kode_kabkota'>,
   own: Pick<Listed, 'rule'>,
+  words = toldSql,
 ): RawBuilder<unknown> {
   const { program, isPersonal } = own.rule
   const whose = isPersonal ? sql`b.individu_id` : sql`b.keluarga_id`
   const newest = sql`
-    select distinct on (${whose}) ${whose} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at from kepesertaan b
-    where b.kode_kabkota = ${kode_kabkota} and b.program = ${program} and ${whose} is not null
-    order by ${whose}, b.tanggal_sumber desc, b.created_at desc, b.kepesertaan_id`
+    select ${whose} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at
+    from (${words({ kode_kabkota, program })}) b where ${whose} is not null`
   if (!isPersonal) return newest
   return sql`
     select ${holderSql(own)} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at from (${newest}) b
@@ -127,22 +128,20 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
           and (p.status = 'dikecualikan' or p.perkara_id = any (${scope.keluar}::uuid[]))) c
       join fakta_orang o on o.individu_id = c.individu_id and o.kode_kabkota = c.kode_kabkota and o.hilang is null
       union all
-      select id, kode_kabkota, null, created_at, false, true from (${toldBy(scope, own)}) t where status = 'menolak') w
+      select id, kode_kabkota, null, created_at, false, true from (${toldBy(scope, own, refusesSql)}) t) w
     group by id, kode_kabkota`
 }
 
 /** Who gets a programme by the newest list of others, or has health insurance: people, and families of which somebody does. */
 function listedElsewhere({ kode_kabkota }: Scope, program: string, asker: Asker) {
-  const own = sql`kode_kabkota = ${kode_kabkota}`
+  // no month decides health insurance, so there is no earlier list of it to leave out
+  const words = program === 'PBI' ? receivesSql : toldSql
   const newest = (whose: 'individu_id' | 'keluarga_id') => sql`
-    select distinct on (${sql.ref(whose)}) ${sql.ref(whose)}, kode_kabkota, status from kepesertaan
-    where ${own} and program = ${program} and ${sql.ref(whose)} is not null
-    order by ${sql.ref(whose)}, tanggal_sumber desc, created_at desc, kepesertaan_id`
+    select ${sql.ref(whose)}, kode_kabkota, status from (${words({ kode_kabkota, program })}) t where ${sql.ref(whose)} is not null`
   const people = sql`
     select case when o.lebur then o.digabung_ke else o.individu_id end as individu_id, o.keluarga_id, o.kode_kabkota
     from (
-      select individu_id, kode_kabkota from (${newest('individu_id')}) b where status = 'ikut'
-      ${program === 'PBI' ? sql`union select individu_id, kode_kabkota from pbi_tempat where ${own} and individu_id is not null` : sql``}) p
+      select individu_id, kode_kabkota from (${newest('individu_id')}) b where status = 'ikut') p
     join fakta_orang o on o.individu_id = p.individu_id and o.kode_kabkota = p.kode_kabkota`
   if (asker === 'individu') return sql`select distinct individu_id as id, kode_kabkota from (${people}) p`
   return sql`

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { receivesSql, refusesSql } from '../kepesertaan/receives.ts'
 import { ANSWERS_WITHOUT_NIK } from '../padan/pemadanan.ts'
 import { monthOf, nextPeriode } from '../periode/wib.ts'
 import type { Member } from './members.ts'
@@ -12,7 +13,7 @@ export const MAX_WAIT = 12
  * its columns are the names of the facts; NULL: not known.
  */
 export function factsSql(members: readonly Member[], periode: string): RawBuilder<unknown> {
-  return sql`${peopleSql(members)}, ${aidSql(periode)}, ${orangSql(periode)}, ${keluargaSql(periode)}`
+  return sql`${peopleSql(members)}, ${aidSql(members, periode)}, ${orangSql(periode)}, ${keluargaSql(periode)}`
 }
 
 function orangSql(periode: string): RawBuilder<unknown> {
@@ -123,39 +124,22 @@ function peopleSql(members: readonly Member[]): RawBuilder<unknown> {
         ${records.map((one) => one.kode_kabkota)}::text[]) as c (individu_id, catatan_id, kode_kabkota))`
 }
 
-/**
- * Who gets or refuses what: the last decided month, insurance, who was taken out, and the newest word of the lists of others. They
- * don't say that a family still gets what that month has decided about.
- */
-function aidSql(periode: string): RawBuilder<unknown> {
-  return sql`terbaru as materialized (
-      select kode_kabkota, max(periode) as periode from penetapan_kabkota where periode < ${nextPeriode(periode)}
-      group by kode_kabkota),
-    diputuskan as materialized (
-      select t.program, t.kode_kabkota from terbaru m
-      join penetapan_program t on t.kode_kabkota = m.kode_kabkota and t.periode = m.periode),
+/** Who gets what (`receivesSql`), who said that they don't want it, and who was taken out. */
+function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown> {
+  const asked = {
+    kode_kabkota: [...new Set(members.map(({ kode_kabkota }) => kode_kabkota))],
+    periode,
+    individuIds: members.flatMap(({ records }) => records),
+    keluargaIds: [...new Set(members.map(({ keluarga_id }) => keluarga_id))],
+  }
+  return sql`bantuan as materialized (
+      select individu_id, keluarga_id, program, status from (${receivesSql(asked)}) r where status = 'ikut'
+      union all
+      select individu_id, keluarga_id, program, status from (${refusesSql(asked)}) r),
     bantuan_orang as materialized (
-      select * from (
-        select distinct on (k.individu_id, b.program) k.individu_id, b.program, b.status
-        from catatan k join kepesertaan b on b.individu_id = k.catatan_id and b.kode_kabkota = k.kode_kabkota
-        order by k.individu_id, b.program, b.tanggal_sumber desc, b.created_at desc, b.kepesertaan_id) b
-      union all
-      select k.individu_id, 'PBI', 'ikut'
-      from catatan k join pbi_tempat t on t.individu_id = k.catatan_id and t.kode_kabkota = k.kode_kabkota),
+      select k.individu_id, b.program, b.status from catatan k join bantuan b on b.individu_id = k.catatan_id),
     bantuan_keluarga as materialized (
-      select b.keluarga_id, b.program, b.status from (
-        select distinct on (b.keluarga_id, b.program) b.keluarga_id, b.program, b.status, b.kode_kabkota
-        from (select distinct keluarga_id, kode_kabkota from siapa) s
-        join kepesertaan b on b.keluarga_id = s.keluarga_id and b.kode_kabkota = s.kode_kabkota
-        order by b.keluarga_id, b.program, b.tanggal_sumber desc, b.created_at desc, b.kepesertaan_id) b
-      where b.status <> 'ikut' or not exists (
-        select from diputuskan t where t.program = b.program and t.kode_kabkota = b.kode_kabkota)
-      union all
-      select b.keluarga_id, b.program, 'ikut'
-      from (select distinct keluarga_id, kode_kabkota from siapa) s
-      join terbaru m on m.kode_kabkota = s.kode_kabkota
-      join penetapan_butir b on b.kode_kabkota = s.kode_kabkota and b.keluarga_id = s.keluarga_id and b.periode = m.periode
-      where b.nomor is not null
+      select keluarga_id, program, status from bantuan where keluarga_id is not null
       union all
       select s.keluarga_id, l.program, 'menolak'
       from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota

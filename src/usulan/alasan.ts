@@ -102,10 +102,22 @@ const RECORDED = {
 const ALASAN_KEMENTERIAN = {
   'kementerian.beralasan': { ...RECORDED, kata: 'Kementerian Sosial memberi alasan ini:' },
   'kementerian.tanpa_alasan': { ...RECORDED, kata: 'Kementerian Sosial tidak menyebut alasannya.' },
+  'kementerian.dihentikan': {
+    ...RECORDED,
+    kata: 'Kementerian Sosial menghentikan bantuan ini.',
+    ubah: 'Jika ini keliru, ajukan keberatan dengan tiket di surat kami. Belum ada suratnya? Tanya Dinas Sosial.',
+  },
+  'kementerian.tidak_tercantum': {
+    ...RECORDED,
+    kata: 'Menurut catatan kami, Anda belum ada di daftar penerima bantuan ini.',
+    ubah: 'Anda boleh mengusulkannya kapan saja. Kementerian Sosial yang memutuskan.',
+  },
 } as const satisfies Record<string, Alasan>
 
 /** The reason's code for what the ministry wrote about somebody, or did not. */
-export function alasanKementerian(kata: string | null | undefined): keyof typeof ALASAN_KEMENTERIAN {
+export function alasanKementerian(
+  kata: string | null | undefined,
+): 'kementerian.beralasan' | 'kementerian.tanpa_alasan' {
   return kata?.trim() ? 'kementerian.beralasan' : 'kementerian.tanpa_alasan'
 }
 

@@ -126,5 +126,6 @@ export const usulan = defineKind('usulan', {
     { dari: ['tidak_disepakati'], tindakan: 'grantKeberatan', oleh: GRANTERS, ke: { daftar_akhir: '' }, jalur: ['desa'], kedua: { verifikator: 'penelaah' } },
     { dari: ['tidak_layak'], tindakan: 'grantKeberatan', oleh: GRANTERS, ke: { layak: '' }, kedua: { verifikator: 'penelaah' } },
     { dari: ['tidak_ditetapkan'], tindakan: 'grantKeberatan', oleh: { pusdatin: 'pemutus' }, ke: { lolos: '' }, kedua: { pusdatin: 'penelaah' } },
+    { dari: ['tidak_ditetapkan'], tindakan: 'grantKeberatan', oleh: { luar: 'kementerian' }, ke: { lolos: '' } },
   ],
 })

@@ -2,6 +2,7 @@ import { pino } from 'pino'
 import { createApp } from '../../src/http/app.ts'
 import { createImporFiles } from '../../src/impor/impor-files.ts'
 import { continueImpor, IMPOR_JOB } from '../../src/impor/impor-jobs.ts'
+import { listRecipients, RECIPIENTS_JOB } from '../../src/impor/register/list-recipients.ts'
 import { imporRoutes } from '../../src/impor/impor-routes.tsx'
 import { loadWilayah } from '../../src/wilayah/wilayah.ts'
 import { drainQueue } from './queue.ts'
@@ -36,7 +37,10 @@ export async function createImporClient(regency: Regency) {
     form: (payload: string, nama: OfficerName = 'rina', url = '/petugas/impor') =>
       post(url, payload, nama, 'multipart/form-data; boundary=--batas'),
     drain: () =>
-      drainQueue(regency.testDb, { [IMPOR_JOB]: (isi) => continueImpor(deps, actor('sistem'), isi) }),
+      drainQueue(regency.testDb, {
+        [IMPOR_JOB]: (isi) => continueImpor(deps, actor('sistem'), isi),
+        [RECIPIENTS_JOB]: (isi) => listRecipients(deps, actor('sistem'), isi),
+      }),
     close: () => app.close(),
   }
 }

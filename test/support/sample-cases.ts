@@ -120,14 +120,14 @@ const aidOf = (kode: string, jumlah: number | null, alasan: string, payments: re
     nasihat: [],
     jumlah,
     alasan,
-    isDecided: true,
+    decided: { program: kode, periode: '2026-11', waktu: at(20) },
     whose: [],
     payments,
   },
 })
 const AID: AidPart = {
   periode: '2026-11',
-  waktu: at(20),
+  isRecorded: false,
   contestUntil: '2027-01-01',
   list: [
     aidOf('BPNT', 200_000, 'program.masuk_kuota'),

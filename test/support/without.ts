@@ -1,7 +1,7 @@
 import type { Act } from '../../src/audit/act.ts'
 import { PIHAK, type Pihak } from '../../src/db/pihak.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
-import { defineRecordedAct } from '../../src/perkara/pencatatan.ts'
+import { defineRecordedAct, type RecordingAct } from '../../src/perkara/pencatatan.ts'
 import { isOn, type Kind, type Step } from '../../src/perkara/steps.ts'
 import type { PeranPetugas } from '../../src/petugas/petugas.ts'
 import { readCase, takeBare, WORDS } from './cases.ts'
@@ -59,7 +59,7 @@ export async function recordBare(
   regency: Regency,
   pihak: Pihak,
   peristiwa_id: string,
-  fn: (recording: Act) => Promise<unknown>,
+  fn: (recording: RecordingAct) => Promise<unknown>,
 ): Promise<void> {
   const bare = defineRecordedAct('daftar', 'recordBare', {
     pihak,

@@ -20,7 +20,9 @@ export function AidSection(props: { context: PageContext; aid: AidPart; canConte
   return (
     <section id="bantuan">
       <h2 class="govuk-heading-m">{kata.judul}</h2>
-      <p class="govuk-body">{fill(kata.kata, { bulan: formatPeriode(bahasa, aid.periode) })}</p>
+      <p class="govuk-body">
+        {aid.isRecorded ? kata.tercatat : fill(kata.kata, { bulan: formatPeriode(bahasa, aid.periode) })}
+      </p>
       {aid.list.map((one) => (
         <AidCard bahasa={bahasa} aid={one} canContest={canContest} />
       ))}

@@ -45,6 +45,8 @@ export interface OwnCase {
   /** The parties that are not on this installation: nobody here knows when they act. */
   luar?: readonly string[]
   notes: readonly { jenis: JenisCatatan; waktu: Date }[]
+  /** A ministry that is not on the installation has the last word: on this appeal, or on one against this decision. */
+  isMinistrys?: boolean
   /** The reason for a refusal. */
   reason: (Alasan & { kode: string }) | null
   /** What an officer wrote for this person with the last step: the reason, or what is missing. */
@@ -81,7 +83,7 @@ export interface OwnCase {
 
 /** A case that is shown on the page of another case. */
 export interface Related
-  extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words'> {}
+  extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {}
 
 /** Fields that only a correction has, in the words of whoever asked for it. */
 export interface CorrectionPart {
@@ -93,7 +95,7 @@ export interface CorrectionPart {
 
 /** The aid, with what each programme said about the money, newest first. */
 export interface AidPart extends FamilyAid {
-  /** The last day on which this month's decision can be contested, YYYY-MM-DD. */
+  /** The nearest day on which the time to contest one of these decisions ends, YYYY-MM-DD. */
   contestUntil: string
   list: readonly (Aid & { payments: readonly Payment[] })[]
 }

@@ -13,6 +13,8 @@ import { dateOf, lastOf } from '../../periode/wib.ts'
 import { isDead } from '../../penduduk/record-kematian.ts'
 import { openWish, type Perubahan } from '../../perubahan/details.ts'
 import { lastDayFrom } from '../../keberatan/contest-aid.ts'
+import { findRemedy } from '../../keberatan/grant-keberatan.ts'
+import { isForwarded } from '../../keberatan/steps.ts'
 import { findTold } from '../../keberatan/submit-keberatan.ts'
 import { findAlasan } from '../../program/alasan.ts'
 import type { Keberatan } from '../../keberatan/details.ts'
@@ -51,7 +53,7 @@ interface Step {
 /** Kinds of case whose reasons are in the catalogue (src/usulan/alasan.ts). */
 const WITH_REASONS: readonly string[] = ['usulan', 'pbi', 'kelayakan']
 /** The eligibility that was in doubt holds, or holds again. */
-const STAYS: readonly string[] = ['layak', 'dipulihkan', 'dilanjutkan', 'dibatalkan']
+const STAYS: readonly string[] = ['layak', 'dipulihkan', 'dilanjutkan', 'dibatalkan', 'menunggu_daftar']
 /** Steps whose text the person wrote themselves: they don't hide what an officer wrote before. */
 const OWN_WORDS: readonly string[] = ['answerPbi']
 
@@ -108,6 +110,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
       ),
     ],
     contestUntil,
+    isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
     openings: (await readOpenings(act, perkara, holder)) ?? (isUntold(jenis, holder) ? 'nanti' : null),
     recorded: jenis === 'akses' && isForPerson ? await readRecorded(act, perkara) : null,
     hasSurat: await hasSurat(act, perkara, holder),
@@ -193,7 +196,10 @@ async function tellChild(
   const last = steps.findLast((step) => step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
   const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
-  return { jenis, status: audience.status(status), ...dueOf(act, tenggat), created_at, words }
+  const isMinistrys = jenis === 'keberatan' && isForwarded(perkara, act.luar)
+  // nobody here can promise when the ministry answers
+  const due = dueOf(act, isMinistrys && status === 'diteruskan' ? null : tenggat)
+  return { jenis, status: audience.status(status), ...due, created_at, words, isMinistrys }
 }
 
 /**

@@ -6,7 +6,9 @@ import { setLocal } from '../../db/citus.ts'
 import { fileOf } from '../../impor/row-ids.ts'
 import { findSeorangBulk } from '../../penduduk/merged-store.ts'
 import type { PerkaraRow } from '../../perkara/perkara-store.ts'
-import { dateOf } from '../../periode/wib.ts'
+import { type RecordedList, recordedSql } from '../../pembayaran/recorded-places.ts'
+import { findFamily } from '../../program/known.ts'
+import { dateOf, previousPeriode } from '../../periode/wib.ts'
 import type { PeranPetugas } from '../../petugas/petugas.ts'
 import type { Holder } from './holder.ts'
 import { isAskerKnown } from './own-surat.ts'
@@ -94,25 +96,58 @@ async function findHidden({ tx, actor }: Act, cases: readonly string[]): Promise
   return new Set(others.filter((id) => !open.includes(id)))
 }
 
+interface Taken {
+  waktu: Date
+  peran: Opening['peran']
+  mitra: string | null
+  tujuan: string | null
+}
+
 /** Lists of recipients that somebody took, with this person in them. */
-async function findTaken({ tx }: Act, records: readonly string[], kode_kabkota: string): Promise<Opening[]> {
-  const { rows } = await sql<{
-    waktu: Date
-    peran: Opening['peran']
-    mitra: string | null
-    tujuan: string | null
-  }>`
+async function findTaken(act: Act, records: readonly string[], kode_kabkota: string): Promise<Opening[]> {
+  const { tx } = act
+  const { rows } = await sql<Taken>`
     select distinct t.waktu, t.peran, t.mitra, t.tujuan from penerima_berkas t
     join penetapan_butir b on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
     where t.kode_kabkota = ${kode_kabkota} and b.kode_kabkota = ${kode_kabkota} and b.individu_id = any (${records}::uuid[])
       and b.keluarga_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota}))
       and b.nomor is not null and starts_with(b.kode_desa, t.wilayah)
+      and not t.tercatat
     order by t.waktu desc limit ${MOST_SHOWN}`.execute(tx)
-  return rows.map(({ waktu, peran, mitra, tujuan }) => ({
-    ...{ hari: dateOf(waktu), peran, keperluan: 'penyaluran' },
-    ...(mitra !== null && tujuan !== null && { mitra, tujuan }),
-  }))
+  return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota))].map(
+    ({ waktu, peran, mitra, tujuan }) => ({
+      ...{ hari: dateOf(waktu), peran, keperluan: 'penyaluran' },
+      ...(mitra !== null && tujuan !== null && { mitra, tujuan }),
+    }),
+  )
+}
+
+/** The same for lists that were made from the ministry's recorded answers. */
+async function findTakenRecorded(
+  act: Act,
+  records: readonly string[],
+  kode_kabkota: string,
+): Promise<Taken[]> {
+  const { rows } = await sql<Taken & RecordedList & { wilayah: string }>`
+    select waktu, peran, mitra, tujuan, program, periode, wilayah, kode_kabkota from penerima_berkas
+    where kode_kabkota = ${kode_kabkota} and tercatat order by waktu desc limit ${MOST_SHOWN}`.execute(act.tx)
+  if (rows.length === 0) return []
+  const { keluarga_id } = await findFamily(act, { individu_id: records[0] ?? '', records, kode_kabkota })
+  const found: Taken[] = []
+  for (const list of rows) {
+    // as it was while it could be downloaded, with those whose aid ended in its month
+    const before = new Date(list.waktu.getTime() + 86_400_000)
+    const asked = { individuIds: records, keluargaIds: [keluarga_id], before }
+    const last = { ...list, periode: previousPeriode(list.periode) }
+    const { rows: places } = await sql`
+      select individu_id from ((${recordedSql(list, asked)}) union all (${recordedSql(last, asked)})) b
+      where individu_id = any (${records}::uuid[]) and starts_with(kode_desa, ${list.wilayah})`.execute(
+      act.tx,
+    )
+    if (places.length > 0) found.push(list)
+  }
+  return found
 }
 
 /** The imported files that name the person, whether they came with the file or were here before: who opens one sees everybody in it. */

@@ -20,6 +20,7 @@ const DETERMINED = [
   'ditetapkan_daerah',
   'tidak_ditetapkan_daerah',
 ]
+const ENDORSED = ['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa']
 
 /** The part of a proposal that is not in other kinds of case, as the holder of its ticket may see it. */
 export async function readUsulanPart(
@@ -45,7 +46,9 @@ export async function readUsulanPart(
 export async function readAid(act: Act, perkara: Perkara, isBrief: boolean): Promise<AidPart | null> {
   const { individu_id, kode_kabkota, created_at, status, jenis } = perkara
   const isAccess = jenis === 'akses' || jenis === 'kelayakan'
-  if (isBrief || individu_id === null || !(isAccess || DETERMINED.includes(status))) return null
+  // a ministry that decides elsewhere may list somebody at any time; who was endorsed has been checked
+  const isAwaiting = act.luar.includes('kementerian') && ENDORSED.includes(status)
+  if (isBrief || individu_id === null || !(isAccess || isAwaiting || DETERMINED.includes(status))) return null
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   const since = isAccess ? previousPeriode(periodeOf(created_at)) : periodeOf(created_at)
   const aid = await findAid(act, { individu_id, records, kode_kabkota }, since)
@@ -58,7 +61,9 @@ export async function readAid(act: Act, perkara: Perkara, isBrief: boolean): Pro
       program === one.program.program && whose.includes(id ?? keluarga_id ?? '')
     return { ...one, payments: said.filter(isOwn) }
   })
-  return { ...aid, list, contestUntil: lastDayFrom(aid.waktu) }
+  const days = aid.list.flatMap(({ decided }) => (decided ? lastDayFrom(decided.waktu) : []))
+  const today = dateOf(act.now)
+  return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
 }
 
 /** The programmes that the newest month did not give them, and that they can still contest. */
@@ -67,11 +72,15 @@ export async function findContestable(
   { perkara_id }: Pick<Perkara, 'perkara_id'>,
   aid: AidPart | null,
 ): Promise<string[]> {
-  if (!aid || dateOf(act.now) > aid.contestUntil) return []
+  if (!aid?.list.some(isRefused)) return []
   const before = await findContested(act, perkara_id)
   return aid.list
-    .filter((one) => isRefused(one) && !before.has(`${one.program.program} ${aid.periode}`))
-    .map(({ program }) => program.program)
+    .flatMap((one) => (isRefused(one) && one.decided) || [])
+    .filter(
+      ({ program, periode, waktu }) =>
+        dateOf(act.now) <= lastDayFrom(waktu) && !before.has(`${program} ${periode}`),
+    )
+    .map(({ program }) => program)
 }
 
 /** The companion, while a consent is valid: the client may see who it is and withdraw the consent. */

@@ -40,20 +40,27 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
         )}
       </section>
       {own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan') && (
-        <KeberatanSection context={context} until={own.contestUntil ?? ''} />
+        <KeberatanSection context={context} own={own} />
       )}
     </>
   )
 }
 
-function KeberatanSection({ context, until }: { context: PageContext; until: string }) {
+/** Which of the ways to appeal says who decides. */
+const WHO_DECIDES = 2
+
+function KeberatanSection({ context, own }: { context: PageContext; own: OwnCase }) {
   const { kasus: kata } = wordsIn(context.bahasa)
+  const until = own.contestUntil ?? ''
+  const ways = own.isMinistrys
+    ? kata.keberatanCara.with(WHO_DECIDES, kata.perkara.kementerian.diajukan)
+    : kata.keberatanCara
   return (
     <section class="kartu">
       <h2 class="govuk-heading-m">{kata.keberatan}</h2>
       <p class="govuk-body">{fill(kata.keberatanKata, { tanggal: formatTanggal(context.bahasa, until) })}</p>
       <ol class="govuk-list langkah">
-        {kata.keberatanCara.map((one) => (
+        {ways.map((one) => (
           <li>{one}</li>
         ))}
       </ol>

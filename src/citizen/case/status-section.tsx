@@ -107,7 +107,8 @@ function sayNext(bahasa: Bahasa, own: OwnCase): string {
   const { masukDtks } = wordsIn(bahasa).kasus
   if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
   // while an appeal is in progress, the next step is the answer to it
-  const waits = own.related && own.related.due !== null ? own.related : own
+  const waits =
+    own.related && (own.related.due !== null || own.related.status === 'diteruskan') ? own.related : own
   return wordsOfStatus(bahasa, waits).berikutnya
 }
 
@@ -152,7 +153,8 @@ export function RelatedSection({ context, related }: { context: PageContext; rel
       <Due context={context} own={related} />
       {related.words !== null && (
         <p class="govuk-body">
-          <strong>{perkara.penjelasan}:</strong> <span lang="id">{related.words}</span>
+          <strong>{related.isMinistrys ? perkara.jawabanKementerian : perkara.penjelasan}:</strong>{' '}
+          <span lang="id">{related.words}</span>
         </p>
       )}
     </section>

@@ -10,7 +10,7 @@ export interface StatusWords {
 /** The texts of a status in a language, by the kind of case; a test checks that all exist. */
 export function wordsOfStatus(
   bahasa: Bahasa,
-  { jenis, status }: Pick<OwnCase, 'jenis' | 'status'>,
+  { jenis, status, isMinistrys }: Pick<OwnCase, 'jenis' | 'status' | 'isMinistrys'>,
 ): StatusWords {
   const { kasus, sanggah } = wordsIn(bahasa)
   const all: Readonly<Record<string, Readonly<Record<string, StatusWords>>>> = {
@@ -26,7 +26,8 @@ export function wordsOfStatus(
   const onItsWay: Readonly<Record<string, StatusWords>> = kasus.penyerahan
   const words = all[jenis]?.[status] ?? onItsWay[status]
   if (!words) throw new RangeError(`no words for ${jenis}.${status}`)
-  return words
+  const ministry: Readonly<Record<string, string>> = isMinistrys ? kasus.perkara.kementerian : {}
+  return { ...words, berikutnya: ministry[status] ?? words.berikutnya }
 }
 
 const GRANTED = [

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
 import { recordAuditBulk } from '../../audit/audit-store.ts'
-import { findKepesertaan } from '../../kepesertaan/kepesertaan-store.ts'
+import { type Asked, findReceives } from '../../kepesertaan/receives.ts'
 import { csvLine } from '../../lib/csv-write.ts'
 import type { IndividuVersi } from '../../penduduk/individu.ts'
 import { tellHubungan } from '../../penduduk/keluarga.ts'
@@ -119,29 +119,10 @@ export async function exportVillage(
   return `\ufeff${csvLine(Object.keys(columns))}${lines.join('')}`
 }
 
-/**
- * The programmes of each person and family, by their id: those of the newest decided month, and by the lists of others what it did not
- * decide.
- */
-async function findAid(
-  act: Act,
-  whose: Parameters<typeof findKepesertaan>[1],
-): Promise<ReadonlyMap<string, readonly { program: string }[]>> {
-  const { kode_kabkota, keluargaIds } = whose
-  const newest = sql`(select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})`
-  const { rows: decided } = await sql<{ program: string }>`
-    select program from penetapan_program where kode_kabkota = ${kode_kabkota} and periode = ${newest}`.execute(
-    act.tx,
-  )
-  const codes = decided.map(({ program }) => program)
-  const { rows: places } = await sql<{ program: string; id: string }>`
-    select program, keluarga_id as id from penetapan_butir
-    where periode = ${newest} and kode_kabkota = ${kode_kabkota} and program = any (${codes}::text[])
-      and keluarga_id = any (${keluargaIds}::uuid[]) and nomor is not null`.execute(act.tx)
-  const told = (await findKepesertaan(act, whose)).flatMap(({ program, status, individu_id, keluarga_id }) =>
-    status === 'ikut' && !codes.includes(program) ? [{ program, id: individu_id ?? keluarga_id ?? '' }] : [],
-  )
-  return Map.groupBy([...places, ...told], ({ id }) => id)
+/** The programmes of each person and family, by their id. */
+async function findAid(act: Act, whose: Asked): Promise<ReadonlyMap<string, readonly { program: string }[]>> {
+  const places = (await findReceives(act, whose)).filter(({ status }) => status === 'ikut')
+  return Map.groupBy(places, ({ individu_id, keluarga_id }) => individu_id ?? keluarga_id ?? '')
 }
 
 async function findMembers({ tx }: Act, kode_desa: string): Promise<Member[]> {

@@ -21,6 +21,12 @@ export const kelayakan = {
     pesan: 'Orang ini tidak terdaftar, atau tidak lagi menerima program itu. Ia tidak dikirimi surat.',
     langkah: 'Tidak ada yang bisa berakhir. Tutup kasusnya dengan "Masih layak".',
   },
+  'kelayakan.hak_kementerian': {
+    status: 409,
+    pesan: 'Hanya Kementerian Sosial yang bisa memasukkannya lagi ke daftar ini.',
+    langkah:
+      'Usulkan ia lagi, atau bantu ia mengajukan keberatan. Jawaban yang salah catat ditarik di Jawaban kementerian.',
+  },
   'kelayakan.belum_dikenal': {
     status: 409,
     pesan: 'Orang yang menulis permintaan ini belum dikenali dalam data.',

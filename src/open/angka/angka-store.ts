@@ -4,7 +4,8 @@ import type { Act } from '../../audit/act.ts'
 import { insertRows } from '../../db/insert-rows.ts'
 import { nextPeriode } from '../../periode/periode.ts'
 import { MACHINES } from '../../individu/due-families.ts'
-import { dateOf, startOfDate } from '../../periode/wib.ts'
+import { receivesSql } from '../../kepesertaan/receives.ts'
+import { dateOf, lastOf, startOfDate } from '../../periode/wib.ts'
 import {
   ALASAN,
   type Angka,
@@ -34,7 +35,7 @@ export async function countAngka(act: Act, periode: string, kode_kabkota: string
   return {
     ...{ kode_kabkota, median_hari, jumlah: { ...flow, ...people, ...appeals } },
     tidak: Object.fromEntries(refused.map(({ alasan, jumlah }) => [alasan, jumlah])),
-    program: (await selectProgram(kode_kabkota, periode).execute(act.tx)).rows,
+    program: (await selectProgram(act, kode_kabkota, periode).execute(act.tx)).rows,
     desa: await findDesa(act, kode_kabkota),
   }
 }
@@ -109,24 +110,39 @@ function selectKeberatan(month: Month) {
   return sql<Pick<Record<PerKabkota, number>, 'keberatan' | 'dikabulkan'>>`
     select count(*)::int as keberatan, (count(*) filter (where e.ke = 'dikabulkan'))::int as dikabulkan
     from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-    where ${within(month, 'p')} and p.jenis = 'keberatan' and e.tindakan = 'decideKeberatan'
+    where ${within(month, 'p')} and p.jenis = 'keberatan' and e.ke in ('dikabulkan', 'ditolak')
       and ${inMonth(month, 'e.waktu')}`
 }
 
 /**
- * By village, from the month's decision: people in the register, and by programme who receives and who waits for a place, a
- * rank or a NIK.
+ * By village: people in the register, and by programme who receives and who waits for a place, a rank or a NIK. That is the month's
+ * decision; where the ministry decides elsewhere, what held on the month's last day.
  */
-function selectProgram(kode_kabkota: string, periode: string) {
+function selectProgram({ luar }: Act, kode_kabkota: string, periode: string) {
+  const isRecorded = luar.includes('kementerian')
+  const hari = dateOf(lastOf(startOfDate(`${nextPeriode(periode)}-01`)))
   return sql<MonthCounts['program'][number]>`
-    select case when program = 'DTKS' then 'terdaftar' when nomor is null then 'menunggu.' || program
-        else 'penerima.' || program end as hal, kode_desa as kode_wilayah, count(*)::int as jumlah
+    select case when program = 'DTKS' then 'terdaftar' else 'menunggu.' || program end as hal, kode_desa as kode_wilayah,
+      count(*)::int as jumlah
     from penetapan_butir
     where kode_kabkota = ${kode_kabkota}
       and periode = coalesce((select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
         and periode >= ${periode} and periode < ${nextPeriode(periode)}), ${periode})
-      and (nomor is not null or alasan in ('dtks.ditetapkan', 'program.di_luar_kuota')
+      and nomor is null and (alasan = 'dtks.ditetapkan' and not ${isRecorded} or alasan = 'program.di_luar_kuota'
         or starts_with(alasan, 'program.menunggu'))
+    group by 1, 2
+    union all
+    select 'terdaftar', kode_desa, count(*)::int from individu
+    where ${isRecorded} and kode_kabkota = ${kode_kabkota} and terdaftar_sejak < ${nextPeriode(periode)}
+      and status_hidup = 'hidup' and digabung_ke is null
+    group by 2
+    union all
+    select 'penerima.' || r.program, coalesce(r.kode_desa, k.kode_desa, i.kode_desa), count(*)::int
+    from (${receivesSql({ kode_kabkota, hari })}) r
+    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    left join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    where r.status = 'ikut' and (${isRecorded} or starts_with(r.periode, ${periode}))
+      and (i.individu_id is null or i.status_hidup = 'hidup')
     group by 1, 2`
 }
 
@@ -190,12 +206,14 @@ export async function insertAngka({ tx }: Act, periode: string, rows: readonly A
   )
 }
 
-/** The first month with a proposal or a decided list, YYYY-MM, or null: a register that was imported may have no proposals. */
+/** The first month with a proposal, a record or a decided list, YYYY-MM, or null: a register that was imported may have no proposals. */
 export async function findFirstPeriode({ tx }: Act): Promise<string | null> {
   const { rows } = await sql<{ periode: string | null }>`
     select least(
       (select to_char(min(created_at) at time zone 'Asia/Jakarta', 'YYYY-MM') from perkara where jenis = 'usulan'),
-      (select min(bulan) from penetapan)) as periode`.execute(tx)
+      (select to_char(min(hari), 'YYYY-MM') from pencatatan), (select min(bulan) from penetapan)) as periode`.execute(
+    tx,
+  )
   return rows[0]?.periode ?? null
 }
 

@@ -1,0 +1,262 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { openPenghentian, resumePenghentian, takeBackPenghentian } from '../../src/kelayakan/penghentian.ts'
+import { cancelPencatatan, recordKepesertaanBulk } from '../../src/kepesertaan/kepesertaan-store.ts'
+import { uuidFrom } from '../../src/lib/uuid.ts'
+import { findSurat } from '../../src/office/kabar/surat.ts'
+import { countAngka } from '../../src/open/angka/angka-store.ts'
+import { listRecipients } from '../../src/open/daftar/daftar-store.ts'
+import { handTiket } from '../../src/perkara/tiket.ts'
+import { actsOn, openCase, Reader } from '../support/browser.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createImporClient, fileForm } from '../support/impor.ts'
+import { handLetter } from '../support/kelayakan.ts'
+import { createOfficeClient } from '../support/office-client.ts'
+import { decideLists } from '../support/recipients.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
+import { createWholeApp } from '../support/whole-app.ts'
+import { DOKUMEN_SAMPLE, recordBare } from '../support/without.ts'
+
+// A regency whose ministry decides elsewhere: every page says the same about who receives, and who is stopped can appeal.
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await decideLists(regency, true, 'Perbup Bogor 12/2026')
+await runWithout(regency)
+const ask = createOfficeClient(regency)
+const impor = await createImporClient(regency)
+const { app } = createWholeApp({ testDb, setara: regency.setara })
+after(async () => {
+  await Promise.all([app.close(), impor.close()])
+  await testDb.close()
+})
+
+const RECEIVING = [
+  ...['Sariyem', 'Painem', 'Halimah', 'Rosmawati', 'Aminah', 'Nunung', 'Euis', 'Yohana'],
+  ...['Ketut', 'Lastri', 'Tumini', 'Wartini', 'Zubaidah'],
+]
+const NAMES = [...RECEIVING, 'Fransiska']
+const placeOf = (nama: string) => String(NAMES.indexOf(nama) + 1).padStart(4, '0')
+const nikOf = (nama: string) => `320101410780${placeOf(nama)}`
+const plain = (body: string) => body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+const query = async <T extends object>(text: string, ...values: unknown[]) =>
+  (await testDb.owner.query<T>(text, values)).rows
+
+let sent = 0
+async function post(who: OfficerName, path: string, input: object) {
+  const body = { peristiwa_id: uuidFrom('kirim', String((sent += 1))), ...input }
+  const answer = await ask(who, 'POST', `/api/v1/${path}`, body)
+  assert.equal(answer.statusCode, 200, answer.body)
+  return body.peristiwa_id
+}
+
+/** Budi prepares the step of the ministry on one case, and Hendra confirms it. */
+async function recordStep(perkara_id: string, tindakan: string, input: object): Promise<void> {
+  const path = `perkara/${perkara_id}/${tindakan}`
+  await post('hendra', path, { peristiwa_id: await post('budi', path, { ...input, ...DOKUMEN_SAMPLE }) })
+}
+
+async function importRegister(tanggal: string): Promise<string> {
+  const rows = NAMES.map((nama) => {
+    const pkh = RECEIVING.includes(nama) ? 'YA' : 'TIDAK'
+    return `320101010110${placeOf(nama)},${nikOf(nama)},${nama},1980-07-01,P,Ibu ${nama},kepala keluarga,${DESA},${pkh},${tanggal}`
+  })
+  const head =
+    'no_kk,nik,nama_lengkap,tanggal_lahir,jenis_kelamin,nama_ibu_kandung,hubungan_keluarga,kode_desa,pkh,catatan'
+  const file = fileForm('siks.csv', [head, ...rows, ''].join('\n'), {
+    tujuan: 'register',
+    asal: 'SIKS-NG',
+    tanggal,
+  })
+  const [at = ''] = String((await impor.form(file, 'agus')).headers.location).split('?')
+  await impor.drain()
+  await post('agus', 'impor/approveImpor', { impor_id: at.split('/').at(-1) })
+  await impor.drain()
+  return plain((await impor.get(at, 'agus')).body)
+}
+
+async function personOf(nama: string) {
+  const [row] = await query<{ individu_id: string; keluarga_id: string }>(
+    'select individu_id, keluarga_id from individu join anggota_keluarga using (individu_id) where nama_lengkap = $1',
+    nama,
+  )
+  return row ?? assert.fail(nama)
+}
+
+/** The ministry's answer about one person's PKH. Returns the id of its record. */
+async function answer(
+  nama: string,
+  tanggal: string,
+  status: 'ikut' | 'berhenti',
+  kata: string | null = null,
+) {
+  const pencatatan_id = uuidFrom('jawaban', nama, tanggal)
+  const { individu_id, keluarga_id } = await personOf(nama)
+  await recordBare(regency, 'kementerian', pencatatan_id, async (a) => {
+    const fact = {
+      program: 'PKH',
+      status,
+      individu_id: null,
+      keluarga_id,
+      sumber: 'kementerian',
+      tanggal_sumber: tanggal,
+    }
+    await recordKepesertaanBulk(a, [
+      { ...fact, kepesertaan_id: pencatatan_id, pencatatan_id, kode_kabkota: '3201' },
+    ])
+    if (status === 'berhenti')
+      await openPenghentian(a, [{ individu_id, keluarga_id, kode_desa: DESA, program: 'PKH', kata }])
+    await resumePenghentian(a, '3201')
+  })
+  return pencatatan_id
+}
+
+function takeBack(pencatatan_id: string): Promise<void> {
+  return recordBare(regency, 'kementerian', uuidFrom('tarik', pencatatan_id), async (a) => {
+    await cancelPencatatan(a, pencatatan_id, '3201')
+    await takeBackPenghentian(a, pencatatan_id)
+  })
+}
+
+/** The case of somebody's stop, with the ticket and the PIN of its letter. */
+async function stopOf(nama: string) {
+  const [row] = await query<{ perkara_id: string; kiriman_id: string }>(
+    'select perkara_id, kiriman_id from tiket join perkara using (perkara_id) where individu_id = $1',
+    (await personOf(nama)).individu_id,
+  )
+  assert.ok(row, `${nama} has no case`)
+  const [receipt] = await act(regency, 'rina', (a) =>
+    handTiket(a, [{ ...row, sebagai: 'subjek', kode_kabkota: '3201' }]),
+  )
+  return { perkara_id: row.perkara_id, tiket: receipt?.tiket ?? '', pin: receipt?.pin ?? '' }
+}
+const readCase = async (nama: string, path?: string) =>
+  plain((await openCase(app, await stopOf(nama), path)).body)
+
+async function contest(nama: string): Promise<string> {
+  const kasus = await stopOf(nama)
+  await (await openCase(app, kasus)).press('submitKeberatan', {
+    isi: 'Suami saya tidak pernah jadi pegawai.',
+  })
+  const [row] = await query<{ perkara_id: string }>(
+    'select perkara_id from keberatan where akar_id = $1',
+    kasus.perkara_id,
+  )
+  return row?.perkara_id ?? assert.fail('no appeal')
+}
+
+async function check(nama_lengkap: string): Promise<string> {
+  const asked = { kode_desa: DESA, nama_lengkap, hari: '1', bulan: '7', tahun: '1980' }
+  return /<h1[^>]*>([^<]+)/.exec((await new Reader(app).post('/cek', asked)).body)?.[1] ?? ''
+}
+
+/** The figures, the public list, the list for payments and the person's page all say that exactly these receive PKH. */
+async function assertReceiving(names: readonly string[], about: string): Promise<void> {
+  const { program } = await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))
+  assert.equal(program.find(({ hal }) => hal === 'penerima.PKH')?.jumlah, names.length)
+  const { penerima } = await listRecipients(testDb.db.publik, DESA, 1)
+  assert.deepEqual(penerima.map(({ nama_lengkap }) => nama_lengkap).toSorted(), names.toSorted())
+  const list = { program: 'PKH', periode: '2026-11', isi_daftar: 'semua', bentuk: 'csv' }
+  const berkas_id = await post('agus', 'penerima/takePenerima', list)
+  const lines = (await ask('agus', 'GET', `/petugas/penerima/${berkas_id}/daftar.csv`)).body.split('\n')
+  const paid = NAMES.filter((nama) =>
+    lines.some((line) => line.includes(nikOf(nama)) && !line.includes('berakhir')),
+  )
+  assert.deepEqual(paid.toSorted(), names.toSorted())
+  const page = plain(
+    (await ask('budi', 'GET', `/petugas/individu/${(await personOf(about)).individu_id}?keperluan=dilayani`))
+      .body,
+  )
+  assert.match(page, names.includes(about) ? /\(PKH\) keluarganya menerima/ : /\(PKH\) keluarganya berhenti/)
+}
+const without = (...names: string[]) => RECEIVING.filter((nama) => !names.includes(nama))
+const lettersTo = async (nama: string) =>
+  (await act(regency, 'rina', findSurat)).filter((one) => one.nama_lengkap === nama).map(({ kode }) => kode)
+
+test('after the administrator’s import a PKH recipient is found on /cek, and somebody without aid is not', async () => {
+  assert.match(await importRegister('2026-10-01'), /Tanda TIDAK di sini tidak menghentikan bantuan/)
+  assert.deepEqual([await check('Sariyem'), await check('Fransiska')], ['Terdaftar', 'Belum ditemukan'])
+  await post('budi', 'individu/createSuratTerdaftar', {
+    individu_id: (await personOf('Sariyem')).individu_id,
+  })
+  await assertReceiving(RECEIVING, 'Sariyem')
+})
+
+test('who is stopped gets a letter and a case with the ministry’s own words, and receives on no page', async () => {
+  await answer('Sariyem', '2026-11-02', 'berhenti', 'Graduasi <b>alamiah</b> K-17')
+  assert.deepEqual(await lettersTo('Sariyem'), ['kelayakan.dihentikan'])
+  const page = await readCase('Sariyem')
+  assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
+  assert.match(page, /Belum menerima Kementerian Sosial menghentikan bantuan ini/)
+  assert.match(page, /Dinas Sosial memeriksa, lalu meneruskannya\. Kementerian Sosial yang memutuskan/)
+  assert.match(page, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
+  await assertReceiving(without('Sariyem'), 'Sariyem')
+})
+
+test('a late payment reaches the case page, and neither it nor an old register gives the aid back', async () => {
+  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${nikOf('Sariyem')};PKH;2026-07;dibayar;2026-11-05;600000;pos`
+  await post('agus', 'pembayaran/recordPembayaran', {
+    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table)),
+  })
+  await importRegister('2026-11-09')
+  assert.match(
+    await readCase('Sariyem'),
+    /menghentikan bantuan ini.*Rp600\.000 untuk Juli 2026, lewat kantor pos/,
+  )
+  await assertReceiving(without('Sariyem'), 'Sariyem')
+})
+
+test('an appeal is reviewed here and decided by the ministry; the aid is back only with its next list', async () => {
+  const keberatan = await contest('Sariyem')
+  await post('sri', `perkara/${keberatan}/reviewKeberatan`, { ke: 'ditelaah', alasan: 'kabul' })
+  const own = { peristiwa_id: uuidFrom('sendiri'), ke: 'dikabulkan', kata: 'Kami kabulkan.' }
+  assert.ok(
+    (await ask('hendra', 'POST', `/api/v1/perkara/${keberatan}/decideKeberatan`, own)).statusCode >= 400,
+  )
+  assert.match(await readCase('Sariyem'), /akan meneruskannya dengan surat/)
+  await recordStep(keberatan, 'forwardKeberatan', { ke: 'diteruskan' })
+  assert.match(await readCase('Sariyem'), /Diteruskan ke Kementerian Sosial.*Kami kabari bila ada jawabannya/)
+  await recordStep(keberatan, 'answerKeberatan', { ke: 'dikabulkan', kata: 'Sanggah diterima.' })
+  const granted = await readCase('Sariyem')
+  assert.match(granted, /Bantuan belum jalan lagi.*Jawaban Kementerian Sosial: Sanggah diterima/)
+  assert.doesNotMatch(granted, /berjalan lagi|Menerima/)
+  await assertReceiving(without('Sariyem'), 'Sariyem')
+  await answer('Sariyem', '2026-11-08', 'ikut')
+  assert.match(await readCase('Sariyem'), /Nama Anda ada lagi di daftar.*\(PKH\) Menerima/)
+  await assertReceiving(RECEIVING, 'Sariyem')
+})
+
+test('taking an answer back cancels its unsent letters, corrects delivered ones, and keeps appeals', async () => {
+  const records = [
+    await answer('Painem', '2026-11-03', 'berhenti'),
+    await answer('Halimah', '2026-11-03', 'berhenti'),
+  ]
+  assert.match(await readCase('Halimah', '/en/kasus'), /The Ministry of Social Affairs gave no reason/)
+  const keberatan = await contest('Halimah')
+  await assertReceiving(without('Painem', 'Halimah'), 'Painem')
+  for (const one of records) await takeBack(one)
+  assert.deepEqual(
+    [await lettersTo('Painem'), await lettersTo('Halimah')],
+    [[], ['keberatan.diterima', 'kabar.ralat']],
+  )
+  assert.match(await readCase('Painem'), /salah kami catat.*Menerima/)
+  assert.deepEqual(await query('select status from perkara where perkara_id = $1', keberatan), [
+    { status: 'diajukan' },
+  ])
+  await assertReceiving(RECEIVING, 'Painem')
+})
+
+test('a stop holds again when the answer that ended it is taken back', async () => {
+  await answer('Aminah', '2026-11-03', 'berhenti', 'Desil 7')
+  await takeBack(await answer('Aminah', '2026-11-06', 'ikut'))
+  assert.match(await readCase('Aminah'), /Dihentikan Kementerian Sosial.*Desil 7/)
+  await assertReceiving(without('Aminah'), 'Aminah')
+})
+
+test('the time to appeal runs from the day on which the letter was handed over', async () => {
+  for (const nama of ['Nunung', 'Euis']) await answer(nama, '2026-11-04', 'berhenti')
+  await handLetter(regency, (await stopOf('Nunung')).perkara_id)
+  await testDb.setJam('2027-02-01T09:00:00+07:00')
+  const mayContest = async (nama: string) =>
+    actsOn((await openCase(app, await stopOf(nama))).body).includes('submitKeberatan')
+  assert.deepEqual([await mayContest('Nunung'), await mayContest('Euis')], [false, true])
+})
