@@ -7,7 +7,7 @@ import { isUuid, officeActsOf } from '../../src/office/office.ts'
 import type { OfficeAct } from '../../src/perkara/act.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
-import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
 import { createRegency, runWithout } from '../support/regency.ts'
 import { playerOf } from '../support/walk.ts'
@@ -67,9 +67,27 @@ async function takeByApi({ noun, tindakan, oleh: [peran], kedua }: OfficeAct, se
 async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak }: OfficeAct, sent: object) {
   const ids = Object.entries(sent).filter(([name]) => fields[name] && isUuid(fields[name]))
   const url = `/petugas/${noun}/${tindakan}?${new URLSearchParams(ids)}`
-  await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent))
+  await passPreview(kedua ?? peran, url, await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent)))
   const waiting = `/petugas/${pihak ? 'usul_tindakan' : noun}`
   if (pihak && kedua)
     assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}"`))
-  if (kedua) await fillForm(app, playerOf(peran), waiting, [], `/petugas/${noun}/${tindakan}`)
+  const action = `/petugas/${noun}/${tindakan}`
+  if (kedua) await passPreview(peran, action, await fillForm(app, playerOf(peran), waiting, [], action))
+}
+
+/** A list is shown first, and sent again from that page. */
+async function passPreview(peran: string, url: string, { body }: { body: string }): Promise<void> {
+  if (!body.includes('name="dilihat"')) return
+  const hidden = body.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g)
+  const payload = new URLSearchParams(
+    [...hidden].map(([, name = '', value = '']) => [name, value]),
+  ).toString()
+  const headers = {
+    cookie: `petugas=${tokenOf(playerOf(peran))}`,
+    accept: 'text/html',
+    origin: 'http://localhost:80',
+    'content-type': 'application/x-www-form-urlencoded',
+  }
+  const answer = await app.inject({ method: 'POST', url, headers, payload })
+  assert.ok([200, 303].includes(answer.statusCode), `${url}: ${answer.statusCode}`)
 }
