@@ -240,6 +240,8 @@ create table penugasan (
   oleh_petugas_id uuid,
   oleh_peran text,
   oleh_wilayah text,
+  saksi_petugas_id uuid,
+  pihak_luar text,
   primary key (penugasan_id),
   constraint penugasan_lengkap unique (penugasan_id, petugas_id, peran, kode_wilayah),
   check (sampai >= mulai),
@@ -253,11 +255,15 @@ create table penugasan (
   constraint penugasan_sah check (((num_nulls(oleh_penugasan_id, oleh_petugas_id, oleh_peran,
       oleh_wilayah) = any (array[0, 4])) and (oleh_petugas_id <> petugas_id) and starts_with(kode_wilayah, oleh_wilayah)
       and ((oleh_peran = 'pusdatin') or ((oleh_peran = 'admin_kabkota')
-      and (peran <> all (array['admin_kabkota', 'pemilik_program', 'pusdatin', 'menteri'])))))),
+      and (peran <> all (array['admin_kabkota', 'pemilik_program', 'pusdatin', 'menteri']))) or ((oleh_peran = 'kepala_opd')
+      and (peran = 'admin_kabkota') and (saksi_petugas_id is not null) and ((saksi_petugas_id <> petugas_id)
+      and (saksi_petugas_id <> oleh_petugas_id)))))),
+  constraint penugasan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
   constraint penugasan_oleh foreign key (oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
   foreign key (oleh_petugas_id) references petugas(petugas_id),
-  foreign key (petugas_id) references petugas(petugas_id)
+  foreign key (petugas_id) references petugas(petugas_id),
+  constraint penugasan_saksi foreign key (saksi_petugas_id) references petugas(petugas_id)
 );
 create index penugasan_petugas on penugasan (petugas_id);
 create policy akhiri on penugasan for update using ((current_user = 'setara_pekerja')
@@ -265,7 +271,8 @@ create policy akhiri on penugasan for update using ((current_user = 'setara_peke
       and dalam_lingkup(left(kode_wilayah, 4), null))) with check (sampai is not null);
 create policy baca on penugasan for select using true;
 create policy buat on penugasan for insert with check ((current_user = 'setara_pekerja')
-    or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi())));
+    or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi()) and ((oleh_peran <> 'kepala_opd')
+      or (pihak_luar = 'kementerian'))));
 grant insert, select, update (sampai) on penugasan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penugasan_hari (
@@ -1497,16 +1504,21 @@ create table musyawarah_izin (
   kode_desa text not null,
   perekam_id uuid not null,
   kode_kabkota text not null,
+  pencatatan_id uuid,
+  pihak text default 'camat' not null,
   primary key (musyawarah_id, kode_kabkota),
   constraint musyawarah_izin_diakui check (diakui_sesi()) not valid,
   constraint musyawarah_izin_dua_orang check (petugas_id <> perekam_id),
   check (keterangan ~ '\S'),
-  check (peran = 'camat'),
+  check (((peran = 'camat') or ((peran = 'kepala_opd') and (pencatatan_id is not null)))),
+  check (pihak = 'camat'),
   constraint musyawarah_izin_wilayah check (starts_with(kode_desa, tugas)),
   constraint musyawarah_izin_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
   constraint musyawarah_izin_musyawarah foreign key (musyawarah_id, kode_desa, perekam_id, kode_kabkota)
-      references musyawarah(musyawarah_id, kode_desa, petugas_id, kode_kabkota)
+      references musyawarah(musyawarah_id, kode_desa, petugas_id, kode_kabkota),
+  constraint musyawarah_izin_pencatatan foreign key (pencatatan_id, pihak, kode_kabkota)
+      references pencatatan(pencatatan_id, pihak, kode_kabkota)
 );
 create policy baca on musyawarah_izin for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on musyawarah_izin for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
@@ -2832,24 +2844,27 @@ create table daftar_kebijakan (
   tugas_kedua text not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  pihak_luar text,
   primary key (urutan, kode_kabkota),
   constraint kebijakan_sekali unique (kebijakan_id, kode_kabkota),
   check (dasar ~ '\S'),
   check (kode_kabkota ~ '^[0-9]{4}$'),
-  check (peran = 'menteri'),
-  check (peran_kedua = 'pusdatin'),
   check (urutan >= 1),
   constraint kebijakan_dua_orang check (petugas_id <> petugas_kedua_id),
+  constraint kebijakan_peran check ((((peran = 'menteri') and (peran_kedua = 'pusdatin')) or ((peran = 'kepala_opd')
+      and (peran_kedua = 'verifikator')))),
   constraint kebijakan_kedua foreign key (penugasan_kedua_id, petugas_kedua_id, peran_kedua, tugas_kedua)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  constraint kebijakan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
   constraint kebijakan_oleh foreign key (penugasan_id, petugas_id, peran, tugas)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
 );
 create policy baca on daftar_kebijakan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on daftar_kebijakan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
-grant insert on daftar_kebijakan to setara_nasional;
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and ((peran <> 'kepala_opd')
+      or (pihak_luar = 'kementerian')));
 grant select on daftar_kebijakan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on daftar_kebijakan to setara_nasional, setara_petugas;
 
 create unlogged table rate_count (
   key_hash bytea not null,
@@ -2940,21 +2955,32 @@ create table pindah (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  petugas_kedua_id uuid,
+  peran_kedua text,
+  pihak_luar text,
+  lembar_enc bytea,
   primary key (pindah_id, kode_kabkota),
   constraint pindah_disetujui unique (pindah_id, setuju, kode_kabkota),
   constraint pindah_desa check (case when (sisi = 'asal') then (kode_desa is null) else (((kode_desa is not null)
       or (not setuju)) and starts_with(kode_desa, kode_kabkota)) end),
-  check (peran = 'verifikator'),
+  check (case num_nonnulls(petugas_kedua_id,
+      peran_kedua) when 0 then (peran = 'verifikator') when 2 then ((peran = 'kepala_opd')
+      and (petugas_kedua_id <> petugas_id)) else false end),
+  check (peran_kedua = 'verifikator'),
   constraint pindah_sisi check (((kode_kabkota_asal <> kode_kabkota_tujuan)
       and (kode_kabkota = case sisi when 'asal' then kode_kabkota_asal else kode_kabkota_tujuan end))),
   check ((sisi = any (array['asal', 'tujuan']))),
   constraint pindah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
-      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint pindah_disiapkan foreign key (pindah_id, petugas_kedua_id, peran_kedua, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, peran, kode_kabkota),
+  constraint pindah_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null
 );
 create policy baca on pindah for select using (dalam_lingkup(kode_kabkota_asal, null)
     or dalam_lingkup(kode_kabkota_tujuan, null));
 create policy buat on pindah for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (selesai_pada is null));
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (selesai_pada is null)
+      and ((peran <> 'kepala_opd') or (pihak_luar = 'kementerian')));
 create policy selesai on pindah for update using ((current_user = 'setara_pekerja') and (selesai_pada is null))
     with check baru_saja(selesai_pada);
 grant select on pindah to setara_nasional, setara_pekerja, setara_petugas;
@@ -3208,19 +3234,25 @@ create table kejadian (
   berlaku_sampai date not null,
   terbuka boolean default true not null,
   kode_kabkota text not null,
+  pihak_luar text,
   primary key (perkara_id, kode_kabkota),
   constraint kejadian_terbuka unique (perkara_id, terbuka, kode_kabkota),
   check (dasar ~ '\S'),
   check ((jenis_kejadian = any (array['bencana', 'tanpa_tempat_tinggal', 'adat_terpencil']))),
   check (nama ~ '\S'),
   check (nomor_kejadian ~ '\S'),
+  constraint kejadian_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
   constraint kejadian_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create policy baca on kejadian for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on kejadian for insert with check (peran_sesi() = 'pusdatin');
+create policy buat_dinas on kejadian for insert with check ((peran_sesi() = 'kepala_opd')
+    and dalam_lingkup(kode_kabkota, null) and (pihak_luar = 'kementerian'));
 create policy ubah on kejadian for update using (peran_sesi() = any (array['pusdatin', 'sistem']));
-grant insert, update (dasar, berlaku_sampai, terbuka) on kejadian to setara_nasional;
+create policy ubah_dinas on kejadian for update using ((peran_sesi() = 'kepala_opd')
+    and dalam_lingkup(kode_kabkota, null)) with check ((peran_sesi() = 'kepala_opd') and (pihak_luar = 'kementerian'));
 grant select on kejadian to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (dasar, berlaku_sampai, terbuka, pihak_luar) on kejadian to setara_nasional, setara_petugas;
 
 create table kejadian_orang (
   perkara_id uuid not null,
@@ -3704,15 +3736,25 @@ create table mitra (
   kode text not null,
   created_at timestamptz default jam() not null,
   dihentikan timestamptz,
+  daerah text,
+  pihak_luar text,
   primary key (mitra_id),
+  constraint mitra_daerah unique (mitra_id, daerah),
   constraint mitra_kode unique (kode),
-  check (kode ~ '^[a-z][a-z0-9-]{2,39}$')
+  check (daerah ~ '^[0-9]{4}$'),
+  check (kode ~ '^[a-z][a-z0-9-]{2,39}$'),
+  constraint mitra_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null
 );
-create policy baca on mitra for select using true;
-create policy buat on mitra for insert with check (peran_sesi() = 'pusdatin');
-create policy hentikan on mitra for update using (peran_sesi() = 'pusdatin') with check baru_saja(dihentikan);
-grant insert, update (dihentikan) on mitra to setara_nasional;
-grant select on mitra to setara_nasional, setara_pekerja;
+create policy baca on mitra for select using ((current_user <> 'setara_petugas')
+    or (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+create policy buat on mitra for insert with check (((current_user = 'setara_nasional')
+    and (peran_sesi() = 'pusdatin')) or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(daerah, null)
+      and (pihak_luar = 'kementerian')));
+create policy hentikan on mitra for update using (((current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin'))
+    or ((peran_sesi() = 'kepala_opd') and ((daerah is null) or dalam_lingkup(daerah, null))))
+      with check (baru_saja(dihentikan) and ((current_user = 'setara_nasional') or (pihak_luar = 'kementerian')));
+grant select on mitra to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (dihentikan, pihak_luar) on mitra to setara_nasional, setara_petugas;
 
 create table mitra_izin (
   izin_id uuid not null,
@@ -3737,6 +3779,8 @@ create table mitra_izin (
   peran_kedua text default 'pusdatin' not null,
   tugas_kedua text not null,
   waktu timestamptz default jam() not null,
+  daerah text,
+  pihak_luar text,
   primary key (izin_id),
   constraint mitra_izin_isi unique (izin_id, mitra_id, nama, tujuan),
   check (((batas_semenit >= 1) and (batas_semenit <= 6000))),
@@ -3745,23 +3789,30 @@ create table mitra_izin (
   constraint mitra_izin_dua_orang check (petugas_id <> petugas_kedua_id),
   constraint mitra_izin_kunci check (((cara_tanda = 'tanpa') or (kunci_publik is not null))),
   check (nama ~ '\S'),
-  check (peran = 'pusdatin'),
-  check (peran_kedua = 'pusdatin'),
+  constraint mitra_izin_peran check (case when (daerah is null) then ((peran = 'pusdatin')
+      and (peran_kedua = 'pusdatin')) else ((peran = 'kepala_opd') and (peran_kedua = 'verifikator') and (tugas = daerah)
+      and (tugas_kedua = daerah)) end),
   check ((cardinality(program) > 0)),
   check (tujuan ~ '\S'),
+  constraint mitra_izin_wilayah check ((array_to_string(wilayah, ',',
+      '') ~ (((('^' || daerah) || '[0-9]*(,') || daerah) || '[0-9]*)*$'))),
   check ((cardinality(wilayah) > 0)),
+  constraint mitra_izin_daerah foreign key (mitra_id, daerah) references mitra(mitra_id, daerah),
   constraint mitra_izin_kedua foreign key (penugasan_kedua_id, petugas_kedua_id, peran_kedua, tugas_kedua)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  constraint mitra_izin_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
   foreign key (mitra_id) references mitra(mitra_id),
   constraint mitra_izin_oleh foreign key (penugasan_id, petugas_id, peran, tugas)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
 );
 create index mitra_izin_mitra on mitra_izin (mitra_id, waktu);
-create policy baca on mitra_izin for select using true;
+create policy baca on mitra_izin for select using ((current_user <> 'setara_petugas')
+    or (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
 create policy buat on mitra_izin for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
-    and baru_saja(waktu));
-grant insert on mitra_izin to setara_nasional;
-grant select on mitra_izin to setara_nasional, setara_pekerja;
+    and baru_saja(waktu) and ((current_user = 'setara_nasional') or ((peran = 'kepala_opd')
+      and (pihak_luar = 'kementerian'))));
+grant select on mitra_izin to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on mitra_izin to setara_nasional, setara_petugas;
 
 create table mitra_kunci (
   kunci_hash bytea not null,
@@ -3776,24 +3827,33 @@ create table mitra_kunci (
   tugas_kedua text not null,
   created_at timestamptz default jam() not null,
   kedaluwarsa timestamptz,
+  daerah text,
+  pihak_luar text,
   primary key (kunci_hash),
   constraint mitra_kunci_dua_orang check (petugas_id <> petugas_kedua_id),
   check ((octet_length(kunci_hash) = 32)),
-  check (peran = 'pusdatin'),
-  check (peran_kedua = 'pusdatin'),
+  constraint mitra_kunci_peran check (case when (daerah is null) then ((peran = 'pusdatin')
+      and (peran_kedua = 'pusdatin')) else ((peran = 'kepala_opd') and (peran_kedua = 'verifikator') and (tugas = daerah)
+      and (tugas_kedua = daerah)) end),
+  constraint mitra_kunci_daerah foreign key (mitra_id, daerah) references mitra(mitra_id, daerah),
   constraint mitra_kunci_kedua foreign key (penugasan_kedua_id, petugas_kedua_id, peran_kedua, tugas_kedua)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  constraint mitra_kunci_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
   foreign key (mitra_id) references mitra(mitra_id),
   constraint mitra_kunci_oleh foreign key (penugasan_id, petugas_id, peran, tugas)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
 );
-create policy akhiri on mitra_kunci for update using ((peran_sesi() = 'pusdatin') and ((kedaluwarsa is null)
-    or (kedaluwarsa > jam()))) with check (kedaluwarsa <= (jam() + '8 days'::interval));
-create policy baca on mitra_kunci for select using true;
+create policy akhiri on mitra_kunci for update using (((kedaluwarsa is null) or (kedaluwarsa > jam()))
+    and (((current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin')) or ((peran_sesi() = 'kepala_opd')
+      and ((daerah is null) or dalam_lingkup(daerah, null))))) with check ((kedaluwarsa <= (jam() + '8 days'::interval))
+      and ((current_user = 'setara_nasional') or (pihak_luar = 'kementerian')));
+create policy baca on mitra_kunci for select using ((current_user <> 'setara_petugas')
+    or (peran_sesi() = 'kepala_opd'));
 create policy buat on mitra_kunci for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
-    and baru_saja(created_at));
-grant insert, update (kedaluwarsa) on mitra_kunci to setara_nasional;
-grant select on mitra_kunci to setara_nasional, setara_pekerja;
+    and baru_saja(created_at) and ((current_user = 'setara_nasional') or ((peran = 'kepala_opd')
+      and (pihak_luar = 'kementerian'))));
+grant select on mitra_kunci to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (kedaluwarsa, pihak_luar) on mitra_kunci to setara_nasional, setara_petugas;
 
 create table mitra_pesan (
   mitra_id uuid not null,

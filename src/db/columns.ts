@@ -202,6 +202,7 @@ export const COLUMNS = {
     tugas_kedua: 'text',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    pihak_luar: 'text',
   },
   dampingan_perubahan: {
     perkara_id: 'uuid',
@@ -567,6 +568,7 @@ export const COLUMNS = {
     berlaku_sampai: 'date',
     terbuka: 'boolean',
     kode_kabkota: 'text',
+    pihak_luar: 'text',
   },
   kejadian_orang: {
     perkara_id: 'uuid',
@@ -790,6 +792,8 @@ export const COLUMNS = {
     kode: 'text',
     created_at: 'timestamp with time zone',
     dihentikan: 'timestamp with time zone',
+    daerah: 'text',
+    pihak_luar: 'text',
   },
   mitra_izin: {
     izin_id: 'uuid',
@@ -814,6 +818,8 @@ export const COLUMNS = {
     peran_kedua: 'text',
     tugas_kedua: 'text',
     waktu: 'timestamp with time zone',
+    daerah: 'text',
+    pihak_luar: 'text',
   },
   mitra_kabar: {
     langganan_id: 'uuid',
@@ -835,6 +841,8 @@ export const COLUMNS = {
     tugas_kedua: 'text',
     created_at: 'timestamp with time zone',
     kedaluwarsa: 'timestamp with time zone',
+    daerah: 'text',
+    pihak_luar: 'text',
   },
   mitra_langganan: {
     langganan_id: 'uuid',
@@ -918,6 +926,8 @@ export const COLUMNS = {
     kode_desa: 'text',
     perekam_id: 'uuid',
     kode_kabkota: 'text',
+    pencatatan_id: 'uuid',
+    pihak: 'text',
   },
   musyawarah_kelompok: {
     musyawarah_id: 'uuid',
@@ -1417,6 +1427,8 @@ export const COLUMNS = {
     oleh_petugas_id: 'uuid',
     oleh_peran: 'text',
     oleh_wilayah: 'text',
+    saksi_petugas_id: 'uuid',
+    pihak_luar: 'text',
   },
   penugasan_hari: {
     petugas_id: 'uuid',
@@ -1712,6 +1724,10 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    petugas_kedua_id: 'uuid',
+    peran_kedua: 'text',
+    pihak_luar: 'text',
+    lembar_enc: 'bytea',
   },
   pindah_program: {
     individu_id: 'uuid',

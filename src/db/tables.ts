@@ -223,6 +223,7 @@ export interface DaftarKebijakan {
   tugas_kedua: string
   waktu: Generated<Date>
   kode_kabkota: string
+  pihak_luar: string | null
 }
 
 export interface DampinganPerubahan {
@@ -615,6 +616,7 @@ export interface Kejadian {
   berlaku_sampai: string
   terbuka: Generated<boolean>
   kode_kabkota: string
+  pihak_luar: string | null
 }
 
 export interface KejadianOrang {
@@ -859,6 +861,8 @@ export interface Mitra {
   kode: string
   created_at: Generated<Date>
   dihentikan: Date | null
+  daerah: string | null
+  pihak_luar: string | null
 }
 
 export interface MitraIzin {
@@ -884,6 +888,8 @@ export interface MitraIzin {
   peran_kedua: Generated<string>
   tugas_kedua: string
   waktu: Generated<Date>
+  daerah: string | null
+  pihak_luar: string | null
 }
 
 export interface MitraKabar {
@@ -907,6 +913,8 @@ export interface MitraKunci {
   tugas_kedua: string
   created_at: Generated<Date>
   kedaluwarsa: Date | null
+  daerah: string | null
+  pihak_luar: string | null
 }
 
 export interface MitraLangganan {
@@ -997,6 +1005,8 @@ export interface MusyawarahIzin {
   kode_desa: string
   perekam_id: string
   kode_kabkota: string
+  pencatatan_id: string | null
+  pihak: Generated<string>
 }
 
 export interface MusyawarahKelompok {
@@ -1541,6 +1551,8 @@ export interface Penugasan {
   oleh_petugas_id: string | null
   oleh_peran: string | null
   oleh_wilayah: string | null
+  saksi_petugas_id: string | null
+  pihak_luar: string | null
 }
 
 export interface PenugasanHari {
@@ -1859,6 +1871,10 @@ export interface Pindah {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  petugas_kedua_id: string | null
+  peran_kedua: string | null
+  pihak_luar: string | null
+  lembar_enc: Buffer | null
 }
 
 export interface PindahProgram {

@@ -12,7 +12,7 @@ import { findFaktaBulk, type IndividuRow, lockIndividuBulk } from '../penduduk/o
 import { dateOf, periodeOf } from '../periode/wib.ts'
 import { findMembers, passHead } from '../penduduk/head-keluarga.ts'
 import { findKeluarga } from './enter-keluarga.ts'
-import { bringAid } from './bring-aid.ts'
+import { bringAid, leaveAid } from './bring-aid.ts'
 import { bringEvents } from './bring-events.ts'
 import { copyDesil } from './copy-desil.ts'
 import { findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
@@ -23,6 +23,8 @@ export interface Moved {
   /** The regencies. */
   from: string
   to: string
+  /** The new regency is not on this installation, so they have no new records. */
+  isOutside?: true
   people: readonly { records: readonly string[]; individu_id: string }[]
 }
 
@@ -39,6 +41,10 @@ export async function carryOutPindah(
   for (const words of moves) {
     const agreed = words.find(({ sisi }) => sisi === 'tujuan')
     if (words.length === 2 && agreed) await runAct(deps, sistem, (act) => carryOut(act, agreed, follow))
+    else if (words[0]?.isRecorded && words.length === 1) {
+      const { pindah_id } = words[0]
+      await runAct(deps, sistem, (act) => carryOutRecorded(act, pindah_id, follow))
+    }
   }
 }
 
@@ -82,6 +88,30 @@ async function carryOut(
     await follow(act, moved)
   }
   await end(act, pindah.pindah_id)
+}
+
+/** Who has left for a regency elsewhere leaves the register; who came from one has a record here already. */
+async function carryOutRecorded(
+  act: Act,
+  pindah_id: string,
+  follow: (act: Act, moved: Moved) => Promise<void>,
+): Promise<void> {
+  const [pindah] = await findPindah(act, pindah_id)
+  if (!pindah || pindah.selesai_pada) return
+  const movers = pindah.sisi === 'asal' ? await findMovers(act, pindah) : null
+  const records = movers?.people.flatMap((one) => one.records) ?? []
+  if (movers && records.length > 0) {
+    const rows = await lockIndividuBulk(act, records)
+    if (await hasOpenCase(act, records)) return
+    await leave(act, pindah, movers, [...rows.values()])
+    const moved: Moved = { ...movedOf(pindah, movers), isOutside: true }
+    await leaveAid(act, moved, movers.keluarga_id)
+    await follow(act, moved)
+    // proposals from before, which nobody could answer
+    for (const [one, answer] of await findOpenPindah(act))
+      if (one && !answer && records.includes(one.individu_id)) await end(act, one.pindah_id)
+  }
+  await end(act, pindah_id)
 }
 
 function newIdOf({ pindah_id }: Pindah, id: string): string {

@@ -17,7 +17,8 @@ import {
  * opens their page, the other one learns who it is when they have moved.
  */
 export async function lookIndividu(act: Act): Promise<Look> {
-  const moves = await findOpenPindah(act)
+  // a recorded arrival waits for nothing
+  const moves = (await findOpenPindah(act)).filter(([one]) => !(one?.isRecorded && one.sisi === 'tujuan'))
   if (moves.length === 0) return { sections: [{ title: 'Tidak ada kepindahan yang menunggu', rows: [] }] }
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah
@@ -88,7 +89,7 @@ function tellMove(
     isKnown ? (nameOf.get(from) ?? from) : 'daerah lain',
     nameOf.get(to) ?? to,
     mulai,
-    isAgreed ? 'pindah begitu tidak ada kasus yang berjalan' : waits,
+    isAgreed || move.isRecorded ? 'pindah begitu tidak ada kasus yang berjalan' : waits,
     isAgreed ? '' : linkOf(act, pindah_id, isOwn(act, next)),
   ]
 }

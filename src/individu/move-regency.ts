@@ -9,6 +9,7 @@ import { Problem } from '../lib/problem.ts'
 import { findIndividuByNik } from '../penduduk/nik-store.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
 import { Kata, KodeDesa, KodeKabkota, Tanggal, Uuid } from '../perkara/fields.ts'
+import { inForce } from '../petugas/petugas-store.ts'
 import { findPerson } from './open-person.ts'
 import { tellChange } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
@@ -34,6 +35,8 @@ export interface Pindah {
 export interface StoredPindah extends Pindah {
   hari: string
   selesai_pada: Date | null
+  /** Recorded from the moving letter: the other regency is not on this installation, and says nothing. */
+  isRecorded: boolean
 }
 
 const ROLES = ['verifikator'] as const
@@ -49,6 +52,8 @@ export const sendPindah = defineOfficeAct('individu', 'sendPindah', {
     if (person.status_hidup !== 'hidup') throw new Problem('pindah.sudah')
     if (person.kode_kabkota === kode_kabkota_tujuan)
       throw new Problem('masukan.tidak_sah', {}, undefined, { kode_kabkota_tujuan: 'galat.daerah_lain' })
+    if (act.luar.includes('kementerian') && !(await findAnswering(act)).includes(kode_kabkota_tujuan))
+      throw new Problem('pindah.daerah_luar')
     const places = { kode_kabkota_asal: person.kode_kabkota, kode_kabkota_tujuan, kode_desa: null }
     const said = { pindah_id, sisi: 'asal', setuju: true, individu_id: person.individu_id } as const
     await propose(act, { ...said, ...move, ...places }, bukti)
@@ -131,8 +136,17 @@ export const withdrawPindah = defineOfficeAct('individu', 'withdrawPindah', {
   },
 })
 
+/** The regencies in which somebody can answer a move. */
+export async function findAnswering({ tx }: Act): Promise<string[]> {
+  const { rows } = await sql<{ kode: string }>`
+    select distinct left(kode_wilayah, 4) as kode from penugasan where peran = 'verifikator' and ${inForce()}`.execute(
+    tx,
+  )
+  return rows.map(({ kode }) => kode)
+}
+
 const COLUMNS = sql`pindah_id, sisi, setuju, individu_id, sekeluarga, mulai, kode_kabkota_asal, kode_kabkota_tujuan,
-  kode_desa, hari, selesai_pada`
+  kode_desa, hari, selesai_pada, petugas_kedua_id is not null as "isRecorded"`
 
 /** What the two regencies have said about a move, the proposal first. */
 export async function findPindah({ tx }: Act, pindah_id: string): Promise<StoredPindah[]> {

@@ -6,6 +6,7 @@ import { Problem } from '../lib/problem.ts'
 import { dateOf, periodeOf } from '../periode/wib.ts'
 import { defineAct } from '../perkara/act.ts'
 import { Dasar, KodeKabkota, Tanggal } from '../perkara/fields.ts'
+import { absentOf } from '../petugas/regency-signatures.ts'
 import { JENIS_KEJADIAN } from './details.ts'
 import { kejadian } from './steps.ts'
 
@@ -31,7 +32,8 @@ export const openKejadian = defineAct(kejadian, 'openKejadian', {
   async write(act, cases) {
     const rows = cases.map(({ perkara: { perkara_id, kode_kabkota }, input }) => {
       const { jenis_kejadian, nama, nomor_kejadian, dasar, berlaku_sampai } = input
-      return { perkara_id, jenis_kejadian, nama, nomor_kejadian, dasar, berlaku_sampai, kode_kabkota }
+      const event = { perkara_id, jenis_kejadian, nama, nomor_kejadian, dasar, berlaku_sampai, kode_kabkota }
+      return { ...event, pihak_luar: absentOf(act) }
     })
     await insertRows(act.tx, 'kejadian', rows)
   },
@@ -84,6 +86,6 @@ async function setOpen(
   terbuka: boolean,
 ): Promise<void> {
   for (const { perkara_id, kode_kabkota } of cases)
-    await sql`update kejadian set terbuka = ${terbuka}
+    await sql`update kejadian set terbuka = ${terbuka}, pihak_luar = ${absentOf(act)}
       where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
 }

@@ -16,6 +16,7 @@ import { recordKantor, recordKantorDesa } from '../office/kantor/record-kantor.t
 import { testSambungan } from '../office/kantor/sambungan-acts.ts'
 import { confirmPetugas } from '../office/pengakuan/confirm-petugas.ts'
 import { invitePenelaah } from '../office/stuck/invite-penelaah.ts'
+import { appointAdmin } from '../office/appoint-admin.ts'
 import { invitePetugasBulk } from '../office/invite-petugas-bulk.ts'
 import {
   appointPetugas,
@@ -45,6 +46,7 @@ import { createSuratTerdaftar } from '../individu/surat-terdaftar.ts'
 import { shareHunian } from '../individu/share-hunian.ts'
 import { undoPeristiwa } from '../individu/undo-peristiwa.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from '../individu/move-regency.ts'
+import { recordPindahKeluar, recordPindahMasuk } from '../individu/record-pindah.ts'
 import { correctIndividu } from '../individu/correct-individu.ts'
 import { recordKepesertaan } from '../individu/record-kepesertaan.ts'
 import { openDarurat } from '../individu/open-darurat.ts'
@@ -98,7 +100,7 @@ import { recordPenyerahan } from '../penyerahan/record-penyerahan.ts'
 import { mapTemplat, uploadTemplat } from '../penyerahan/templat.ts'
 import { endPenandatangan, recordPenandatangan } from '../pengesahan/record-penandatangan.ts'
 import { recordPengesahan } from '../pengesahan/record-pengesahan.ts'
-import { allowMusyawarah } from '../verifikasi/allow-musyawarah.ts'
+import { allowMusyawarah, recordIzinMusyawarah } from '../verifikasi/allow-musyawarah.ts'
 import { recordBeritaAcara } from '../verifikasi/record-berita-acara.ts'
 import { assignVisits } from '../verifikasi/assign-visits.ts'
 import { recordMusyawarah } from '../verifikasi/record-musyawarah.ts'
@@ -133,6 +135,7 @@ const COUNTER: readonly AnyAct[] = [
 /** Acts on officers, and on what they opened. */
 const PETUGAS: readonly AnyAct[] = [
   ...[extendBukaan, checkBukaan],
+  appointAdmin,
   confirmPetugas,
   invitePenelaah,
   ...[invitePetugas, invitePetugasBulk, renewUndangan, recoverPetugas],
@@ -187,6 +190,8 @@ const INDIVIDU: readonly AnyAct[] = [
   ...[recordKepergian, recordKepulangan, recordSekolah, recordKehamilan, recordDisabilitas, undoPeristiwa],
   createSuratTerdaftar,
   ...[sendPindah, askPindah, answerPindah, withdrawPindah],
+  recordPindahKeluar,
+  recordPindahMasuk,
   ...[assignFamilies, recordKunjungan, recordMedan],
   ...[tellKematian, sealIndividu, unsealIndividu, openDarurat],
 ]
@@ -222,6 +227,7 @@ const ALONE: readonly AnyAct[] = [
   recordWindowDecree,
   recordMusyawarah,
   allowMusyawarah,
+  recordIzinMusyawarah,
   assignVisits,
   recordBeritaAcara,
   ...PENGESAHAN,

@@ -73,6 +73,15 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     nama: 'Musyawarah tanpa kuorum',
     keterangan: 'Daftar desanya baru berjalan setelah Anda menulis alasannya.',
     peran: ['camat'],
+    dengan: 'camat',
+    count: async (act) => (await chooseMusyawarah(act)).length,
+  },
+  {
+    path: '/petugas/musyawarah#halaman',
+    nama: 'Musyawarah tanpa kuorum',
+    keterangan: 'Daftar desanya baru berjalan setelah surat izin camat dicatat.',
+    peran: ['verifikator'],
+    tanpa: 'camat',
     count: async (act) => (await chooseMusyawarah(act)).length,
   },
   {

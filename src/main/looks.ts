@@ -1,5 +1,6 @@
 import { lookKantor, lookPermintaan } from '../office/kantor/look-kantor.ts'
 import { chooseKerja, lookKerja } from '../office/kantor/look-kerja.ts'
+import { chooseAdmin, lookAdmin } from '../office/appoint-admin.ts'
 import { lookSambungan } from '../office/kantor/sambungan-acts.ts'
 import {
   choosePenugasan,
@@ -53,6 +54,7 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   pendataan: lookPendataan,
   pemadanan: lookBerkasPadan,
   kelompok: lookKelompok,
+  admin: lookAdmin,
   petugas: lookPetugas,
   pengakuan: lookPengakuan,
   musyawarah: lookMusyawarah,
@@ -101,6 +103,7 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   penandatangan_id: choosePenandatangan,
   pengganti_id: choosePengganti,
   petugas_id: choosePetugas,
+  admin_id: chooseAdmin,
   penerus_id: choosePetugas,
   akun_diakui: chooseUnconfirmed,
   peran: choosePeran,

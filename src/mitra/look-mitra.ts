@@ -4,6 +4,7 @@ import { addDays } from '../lib/date.ts'
 import type { Cell, FindChoices, Look } from '../perkara/look.ts'
 import { formatTanggal } from '../periode/calendar.ts'
 import { dateOf } from '../periode/wib.ts'
+import { daerahOf } from '../petugas/regency-signatures.ts'
 import { nameOfProgram, SERVED } from '../program/load-programs.ts'
 import { type CaraTanda, KOLOM_MITRA, type KolomMitra } from './mitra.ts'
 
@@ -24,6 +25,8 @@ interface Row {
   kunci_publik: string | null
   alamat_balik: string[]
   dihentikan: boolean
+  /** The regency that gave the permission; null: the ministry. */
+  daerah: string | null
 }
 
 const SOON_DAYS = 30
@@ -34,14 +37,14 @@ export async function lookMitra(act: Act, find: string): Promise<Look> {
   const rows = await findIzin(act, find)
   const today = dateOf(act.now)
   return {
-    sections: [{ title: 'Mitra', columns: COLUMNS, rows: rows.map((row) => tellRow(row, today)) }],
+    sections: [{ title: 'Mitra', columns: COLUMNS, rows: rows.map((row) => tellRow(act, row, today)) }],
   }
 }
 
-async function findIzin({ tx }: Act, find: string): Promise<Row[]> {
+async function findIzin(act: Act, find: string): Promise<Row[]> {
   const { rows } = await sql<Row>`
     select m.mitra_id, m.kode, i.nama, i.tujuan, i.dasar, i.program, i.kolom,
-      i.batas_semenit, i.sampai, i.cara_tanda, i.kunci_publik, i.alamat_balik,
+      i.batas_semenit, i.sampai, i.cara_tanda, i.kunci_publik, i.alamat_balik, i.daerah,
       coalesce(m.dihentikan >= i.waktu, false) as dihentikan,
       array(select coalesce(w.nama, 'Indonesia') from unnest(i.wilayah) as u (kode)
         left join wilayah w on w.kode = u.kode order by u.kode) as wilayah,
@@ -49,19 +52,24 @@ async function findIzin({ tx }: Act, find: string): Promise<Row[]> {
     from mitra m join mitra_izin i on i.mitra_id = m.mitra_id
     where not exists (select from mitra_izin l where l.mitra_id = i.mitra_id and l.waktu > i.waktu)
       and strpos(lower(i.nama || ' ' || m.kode), lower(${find})) > 0
-    order by lower(i.nama), m.mitra_id`.execute(tx)
+      and coalesce(m.daerah = ${daerahOf(act)}, true)
+    order by lower(i.nama), m.mitra_id`.execute(act.tx)
   return rows
 }
 
-function tellRow(row: Row, today: string): Cell[] {
+function tellRow(act: Act, row: Row, today: string): Cell[] {
+  const { peran } = act.actor
+  const mayPropose = peran === 'pusdatin' || (peran === 'verifikator' && row.daerah === daerahOf(act))
   const { mitra_id, kode, nama, tujuan, program, wilayah, kolom } = row
   return [
     ...[`${nama} (${kode})`, tujuan, program.map(nameOfProgram).join(', '), wilayah.join(', ')],
     kolom.map((one) => KOLOM_MITRA[one]).join(', ') || 'hanya id samaran',
     stateOf(row, today),
-    { text: 'Ubah izin', href: `/petugas/mitra/recordMitra?${formOf(row)}` },
-    { text: 'Kunci baru', href: `/petugas/mitra/renewKunciMitra?mitra_id=${mitra_id}` },
-    { text: 'Hentikan', href: `/petugas/mitra/stopMitra?mitra_id=${mitra_id}` },
+    mayPropose ? { text: 'Ubah izin', href: `/petugas/mitra/recordMitra?${formOf(row)}` } : '',
+    mayPropose ? { text: 'Kunci baru', href: `/petugas/mitra/renewKunciMitra?mitra_id=${mitra_id}` } : '',
+    peran === 'verifikator'
+      ? 'kepala dinas'
+      : { text: 'Hentikan', href: `/petugas/mitra/stopMitra?mitra_id=${mitra_id}` },
   ]
 }
 

@@ -4,6 +4,7 @@ import type { Act } from '../audit/act.ts'
 import { addDays } from '../lib/date.ts'
 import { Problem } from '../lib/problem.ts'
 import { dateOf } from '../periode/wib.ts'
+import { daerahOf } from '../petugas/regency-signatures.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { readAddress } from './alamat-balik.ts'
 import { type CaraTanda, isKolomMitra } from './mitra.ts'
@@ -42,6 +43,9 @@ export async function readIzin(act: Act, input: IzinInput) {
       program_mitra: 'galat.enum',
     }),
     ...(kolom.length < input.kolom_mitra.length && { kolom_mitra: 'galat.enum' }),
+    ...(wilayah.some((kode) => !kode?.startsWith(daerahOf(act) ?? '')) && {
+      wilayah_mitra: 'galat.wilayah_sendiri',
+    }),
     ...(wilayah.includes(undefined) && { wilayah_mitra: 'galat.wilayah_mitra' }),
     ...(alamat_balik.includes(null) && { alamat_balik: 'galat.alamat_balik' }),
     ...(kunci_publik === undefined && { kunci_publik: 'galat.kunci_publik' }),

@@ -7,9 +7,9 @@ import { insertRows } from '../db/insert-rows.ts'
 import type { JsonObject } from '../lib/jcs.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuidFrom } from '../lib/uuid.ts'
-import { defineOfficeAct, type Proposer } from '../perkara/act.ts'
+import { BY_HEAD, defineOfficeAct, type Proposer } from '../perkara/act.ts'
 import { Dasar, Tanggal, Uuid } from '../perkara/fields.ts'
-import { findSignatures } from '../petugas/signatures.ts'
+import { absentOf, daerahOf, findDeciders } from '../petugas/regency-signatures.ts'
 import { derivedToken, hashToken } from '../petugas/token.ts'
 import { CARA_TANDA } from './mitra.ts'
 import { type IzinInput, readIzin } from './read-izin.ts'
@@ -28,6 +28,7 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
   tanda: TANDA,
   oleh: ['pusdatin'],
   kedua: 'pusdatin',
+  instead: BY_HEAD,
   fields: {
     mitra_id: Type.Optional(Uuid),
     nama_mitra: Nama,
@@ -45,18 +46,27 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
   },
   hands: Type.Object({ kunci_mitra: Type.String() }),
   async check(act, input) {
+    await requireOwn(act, input.mitra_id)
     await readIzin(act, input)
   },
   async run(act, input, first) {
     if (!first) throw new Error('proposed by nobody')
     const { peristiwa_id: izin_id, mitra_id: known, kode_mitra: kode, dasar } = input
+    await requireOwn(act, known)
     const izin = await readIzin(act, input)
     const mitra_id = known ?? uuidFrom('mitra', izin_id)
     if (known === undefined)
-      await insertRows(act.tx, 'mitra', [{ mitra_id, kode }], sql`(mitra_id) do nothing`)
+      await insertRows(
+        act.tx,
+        'mitra',
+        [{ mitra_id, kode, daerah: daerahOf(act), pihak_luar: absentOf(act) }],
+        sql`(mitra_id) do nothing`,
+      )
     const row = {
       ...{ ...izin, izin_id, mitra_id, dasar },
-      ...{ ...(await findSignatures(act, first)), waktu: act.now },
+      ...(await findDeciders(act, first)),
+      daerah: daerahOf(act),
+      waktu: act.now,
     }
     if (await insertRows(act.tx, 'mitra_izin', [row], sql`do nothing`))
       await recordMitraAudit(act, 'mitra.record', { ...tellIzin(input), mitra_id })
@@ -81,10 +91,13 @@ export const renewKunciMitra = defineOfficeAct('mitra', 'renewKunciMitra', {
   tanda: TANDA,
   oleh: ['pusdatin'],
   kedua: 'pusdatin',
+  instead: BY_HEAD,
   fields: { mitra_id: Uuid, kunci_lama: Type.Enum(['seminggu', 'sekarang']) },
   hands: Type.Object({ kunci_mitra: Type.String() }),
+  check: (act, { mitra_id }) => requireOwn(act, mitra_id),
   async run(act, { peristiwa_id, mitra_id, kunci_lama }, first) {
     if (!first) throw new Error('proposed by nobody')
+    await requireOwn(act, mitra_id)
     const days = kunci_lama === 'sekarang' ? 0 : 7
     const kunci_mitra = await createKunci(act, { mitra_id, from: peristiwa_id, first })
     const end = new Date(act.now.getTime() + days * 86_400_000)
@@ -99,23 +112,36 @@ export const stopMitra = defineOfficeAct('mitra', 'stopMitra', {
   isFromRow: true,
   tanda: TANDA,
   oleh: ['pusdatin'],
+  instead: { tanpa: 'kementerian', oleh: ['kepala_opd'] },
   fields: { mitra_id: Uuid, sebab_henti: Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' }) },
   async run(act, { mitra_id, sebab_henti }) {
-    await sql`update mitra set dihentikan = ${act.now} where mitra_id = ${mitra_id}`.execute(act.tx)
+    const { numAffectedRows } =
+      await sql`update mitra set dihentikan = ${act.now}, pihak_luar = ${absentOf(act)}
+      where mitra_id = ${mitra_id}`.execute(act.tx)
+    if (numAffectedRows === 0n && daerahOf(act) !== null) throw new Problem('mitra.daerah_lain')
     await endKunci(act, mitra_id, { end: act.now })
     await recordMitraAudit(act, 'mitra.stop', { mitra_id, sebab_henti })
   },
 })
 
+/** A regency changes only partners that it admitted, and whose permission the ministry has not replaced since. */
+async function requireOwn(act: Act, mitra_id: string | undefined): Promise<void> {
+  const daerah = daerahOf(act)
+  if (daerah === null || mitra_id === undefined) return
+  const { rows } = await sql<{ daerah: string | null }>`
+    select daerah from mitra_izin where mitra_id = ${mitra_id} order by waktu desc limit 1`.execute(act.tx)
+  if (rows[0]?.daerah !== daerah) throw new Problem('mitra.daerah_lain')
+}
+
 /** Ends the partner's keys at this time, also those that had a few days left. */
 async function endKunci(
-  { tx }: Act,
+  act: Act,
   mitra_id: string,
   { end, except = '' }: { end: Date; except?: string },
 ): Promise<void> {
-  await sql`update mitra_kunci set kedaluwarsa = ${end}
+  await sql`update mitra_kunci set kedaluwarsa = ${end}, pihak_luar = ${absentOf(act)}
     where mitra_id = ${mitra_id} and (kedaluwarsa is null or kedaluwarsa > ${end})
-      and kunci_hash <> ${hashToken(except)}`.execute(tx)
+      and kunci_hash <> ${hashToken(except)}`.execute(act.tx)
 }
 
 /** Has the partner a key that works, besides the one that this permission gave? */
@@ -133,7 +159,9 @@ async function createKunci(
   const kunci = kunciFrom(act, from)
   const row = {
     ...{ kunci_hash: hashToken(kunci), mitra_id },
-    ...{ ...(await findSignatures(act, first)), created_at: act.now },
+    ...(await findDeciders(act, first)),
+    daerah: daerahOf(act),
+    created_at: act.now,
   }
   await insertRows(act.tx, 'mitra_kunci', [row], sql`do nothing`)
   return kunci
@@ -146,5 +174,5 @@ function kunciFrom({ actor: { petugas_id }, keystore }: Act, from: string): stri
 }
 
 async function recordMitraAudit(act: Act, jenis: string, isi: JsonObject): Promise<void> {
-  await recordAudit(act, { jenis, kode_kabkota: NASIONAL, subject_id: null, isi })
+  await recordAudit(act, { jenis, kode_kabkota: daerahOf(act) ?? NASIONAL, subject_id: null, isi })
 }

@@ -37,6 +37,7 @@ const COMMON: Readonly<Record<string, (act: Act, wilayah: WilayahList, typed?: s
   kode_desa: ({ actor: { kabkota, tugas } }, wilayah) =>
     kabkota.length === 4 ? tugas.flatMap((kode) => villagesOf(wilayah, kode)) : [],
   kode_kabkota_tujuan: (_, wilayah) => regenciesOf(wilayah).map((kode) => placeOf(wilayah, kode)),
+  kode_kabkota_asal: (_, wilayah) => regenciesOf(wilayah).map((kode) => placeOf(wilayah, kode)),
   /** All inside one's own region, or any province and regency. */
   kode_wilayah: regionsOf,
   wilayah: regionsOf,

@@ -1,8 +1,12 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { type Act, getFileStore, runAct } from '../audit/act.ts'
 import { recordAudit } from '../audit/audit-store.ts'
+import { pdfAnswer, sendAnswer } from '../http/answer.ts'
 import { requireActor } from '../http/session.ts'
+import { printLembar, readLembarWords } from '../individu/print-pindah.ts'
 import { Problem } from '../lib/problem.ts'
+import { scanType } from '../lib/scan.ts'
+import { isUuidText } from '../perkara/read-input.ts'
 import { RECORDERS } from '../perkara/steps.ts'
 import { findUsul } from '../perkara/usul-store.ts'
 import { subjectOf } from '../perkara/write-steps.ts'
@@ -13,7 +17,7 @@ interface Asked {
   Params: { perkara_id: string; pencatatan_id: string }
 }
 
-/** The document behind a record: from the page of a case, and for the two officers of a record that is about no single case. */
+/** The document behind a record: from the page of a case, and for the two officers of a record that is about no single case. Also the sheet of a recorded move. */
 export function addDokumenRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
   scope.get<Asked>('/petugas/kasus/:perkara_id/dokumen/:pencatatan_id', async (request, reply) => {
     const nama = await runAct(deps, requireActor(request), (act) => openOfCase(act, deps, request.params))
@@ -23,6 +27,17 @@ export function addDokumenRoutes(scope: FastifyInstance, deps: OfficeDeps): void
     const nama = await runAct(deps, requireActor(request), (act) => openOfAct(act, request.params))
     return sendDokumen(reply, deps, nama)
   })
+  scope.get<{ Params: { individu_id: string } }>(
+    '/petugas/individu/:individu_id/pindah.pdf',
+    async (request, reply) => {
+      const actor = requireActor(request)
+      const { individu_id } = request.params
+      if (!RECORDERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+      if (!isUuidText(individu_id)) throw new Problem('individu.tidak_ada')
+      const words = await runAct(deps, actor, (act) => readLembarWords(act, individu_id))
+      return sendAnswer(reply, pdfAnswer(printLembar(words), 'lembar-pindah'))
+    },
+  )
 }
 
 /** Exactly the files that the page of the case offers to this officer. */
@@ -61,20 +76,13 @@ async function openOfAct(act: Act, { pencatatan_id }: Asked['Params']): Promise<
   return String(usul.isi.berkas_dokumen)
 }
 
-/** By the first bytes, because what was uploaded may be anything. */
-const TYPES = [
-  { start: '25504446', media: 'application/pdf', ending: 'pdf' },
-  { start: 'ffd8ff', media: 'image/jpeg', ending: 'jpg' },
-  { start: '89504e47', media: 'image/png', ending: 'png' },
-] as const
-
 async function sendDokumen(reply: FastifyReply, deps: OfficeDeps, nama: string): Promise<FastifyReply> {
   const bytes = await getFileStore(deps).get(nama)
   if (!bytes) throw new Problem('perkara.tidak_ada')
-  const type = TYPES.find(({ start }) => bytes.toString('hex', 0, 4).startsWith(start))
+  const type = scanType(bytes)
   return reply
-    .type(type?.media ?? 'application/octet-stream')
-    .header('content-disposition', `attachment; filename="dokumen.${type?.ending ?? 'bin'}"`)
+    .type(type ?? 'application/octet-stream')
+    .header('content-disposition', `attachment; filename="dokumen.${type?.split('/')[1] ?? 'bin'}"`)
     .header('cache-control', 'no-store')
     .send(bytes)
 }

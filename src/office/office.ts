@@ -147,11 +147,12 @@ export function isDerived(noun: string, { sections }: Pick<OfficeDeps, 'sections
 export function mayTake(
   { actor: { petugas_id, peran }, luar }: Pick<Act, 'actor' | 'luar'>,
   declared: OfficeAct,
-  usul: Pick<Usul, 'tindakan' | 'petugas_id'>,
+  usul: Pick<Usul, 'tindakan' | 'petugas_id'> & { peran?: string },
 ): boolean {
   const isOwn = usul.petugas_id === petugas_id
   if (usul.tindakan !== declared.tindakan || isOwn || findAbsence(declared, luar)) return false
-  return takersOf(declared, luar).oleh.some((one) => one === peran)
+  const { oleh, kedua } = takersOf(declared, luar)
+  return oleh.some((one) => one === peran) && (usul.peran ?? kedua) === kedua
 }
 
 function isStepOf({ tindakan }: CaseAct, step: Step): boolean {

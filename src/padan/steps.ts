@@ -25,7 +25,7 @@ export const perbaikan = defineKind('perbaikan', {
   table: [
     { dari: ['belum_ada'], tindakan: 'openPerbaikan', oleh: SISTEM, ke: { terbuka: '' } },
     { dari: ['terbuka'], tindakan: 'repairIndividu', oleh: CHECKER, ke: { terbuka: '' } },
-    { dari: ['terbuka'], tindakan: 'recordJawabanDukcapil', oleh: { dukcapil: 'dukcapil' }, ke: { terbuka: 'kata' }, jalur: ['nik_nonaktif', 'ganda'] },
+    { dari: ['terbuka'], tindakan: 'recordJawabanDukcapil', oleh: { dukcapil: 'dukcapil', luar: 'dukcapil' }, ke: { terbuka: 'kata' }, jalur: ['nik_nonaktif', 'ganda'] },
     { dari: ['terbuka'], tindakan: 'settleKematian', oleh: CHECKER, ke: { meninggal: '', terbuka: '' }, jalur: ['meninggal'] },
     { dari: ['terbuka'], tindakan: 'acceptDifference', oleh: { pusdatin: 'pusdatin' }, ke: { diterima: '' }, kedua: { verifikator: 'verifikator' } },
     { dari: ['terbuka'], tindakan: 'acceptDifference', oleh: { kepala_opd: 'kepala_opd' }, ke: { diterima: '' }, kedua: { verifikator: 'verifikator' }, tanpa: 'kementerian' },

@@ -18,7 +18,7 @@ export async function runPindah(setara: ActDeps, sistem: Actor, isi: unknown = {
  * Whom the state insures stays insured in the new regency, since the same day: in a free place of its quota, or beside it
  * when there is none. The place in the old regency is free for others. So both ledgers add up, and nobody is in two.
  */
-export async function moveInsured(act: Act, { from, to, people }: Moved): Promise<void> {
+export async function moveInsured(act: Act, { from, to, people, isOutside }: Moved): Promise<void> {
   const newOf = new Map(
     people.flatMap(({ records, individu_id }) => records.map((old) => [old, individu_id])),
   )
@@ -28,6 +28,7 @@ export async function moveInsured(act: Act, { from, to, people }: Moved): Promis
     where individu_id = any (${old}::uuid[]) and kode_kabkota = ${from} order by aktif_sejak`.execute(act.tx)
   if (rows.length === 0) return
   await releasePlaces(act, from, old)
+  if (isOutside) return
   // two records of one person become one
   const byPerson = new Map(rows.map((row) => [newOf.get(row.individu_id) ?? row.individu_id, row]))
   const moved = [...byPerson].map(([individu_id, row]) => ({ ...row, individu_id, perkara_id: null }))

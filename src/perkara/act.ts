@@ -164,6 +164,9 @@ interface Parties {
   readonly instead?: Takers & { readonly tanpa: Pihak }
 }
 
+/** What the ministry decides, a head decides without it, proposed by a verifikator. */
+export const BY_HEAD = { tanpa: 'kementerian', oleh: ['kepala_opd'], kedua: 'verifikator' } as const
+
 /** Who takes an office act on an installation that does without these parties. */
 export function takersOf(declared: Takers & Parties, luar: readonly Pihak[]): Takers {
   return declared.instead && luar.includes(declared.instead.tanpa) ? declared.instead : declared
@@ -217,6 +220,9 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (kedua && act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
     const proposed = kedua ? await findProposed(act, tindakan, sent) : null
     if (proposed?.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
+    // a party has joined or left since it was proposed
+    if (kedua && proposed && proposed.peran !== kedua)
+      throw new Problem('perkara.tanpa_paraf', { peran: kedua })
     if (kedua && !proposed) {
       if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
       const input = readOffice(spec.fields, sent)

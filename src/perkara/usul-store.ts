@@ -9,6 +9,7 @@ export interface Usul extends Proposer {
   noun: string
   tindakan: string
   isi: Sent
+  peran: string
   waktu: Date
   /** Why it is not done; null: it was, or still waits. */
   sebab_penolakan: string | null
@@ -16,7 +17,7 @@ export interface Usul extends Proposer {
   perkara_id: string | null
   kode_kabkota: string
 }
-const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, tugas, hari, waktu, sebab_penolakan, perkara_id,
+const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, peran, tugas, hari, waktu, sebab_penolakan, perkara_id,
   kode_kabkota`
 
 /** What the first officer sent for an act that needs two officers, or null. */

@@ -106,7 +106,9 @@ async function findRoles(
     from masuk t join petugas p on p.petugas_id = t.petugas_id
     left join penugasan g on g.petugas_id = p.petugas_id and ${inForce('g')}
       and starts_with(g.kode_wilayah, t.kode_wilayah) and (t.peran is null or g.peran = t.peran)
-      and (t.kode_wilayah = '' or g.peran <> all (${BY_MINISTRY}::text[]))
+      and (t.kode_wilayah = '' or g.peran <> all (${BY_MINISTRY}::text[])
+        -- an administrator whom a head appointed: by their own key, never by a token that another one made
+        or (g.oleh_peran = 'kepala_opd' and ${kunci_id}::bytea is not null))
     order by g.peran, g.kode_wilayah`.execute(db.petugas)
   const [first] = rows
   if (!first) return null

@@ -19,8 +19,9 @@ export const rujukan = defineKind('rujukan', {
   table: [
     { dari: ['belum_ada'], tindakan: 'openRujukan', oleh: { sistem: 'sistem', pembuat: 'pengisi', ...VILLAGE, petugas_lapangan: 'pengisi', verifikator: 'pengisi', pusdatin: 'pengisi' }, ke: { dibuka: '' } },
     { dari: ['dibuka'], tindakan: 'sendRujukan', oleh: { ...VILLAGE, ...DUKCAPIL }, ke: { diproses: '' } },
+    { dari: ['dibuka'], tindakan: 'sendRujukan', oleh: { luar: 'dukcapil' }, ke: { diproses: '' }, jalur: ['khusus'] },
     { dari: ['diproses'], tindakan: 'returnRujukan', oleh: { ...DUKCAPIL, luar: 'dukcapil' }, ke: { dibuka: 'kata' } },
-    { dari: OPEN, tindakan: 'finishRujukan', oleh: { ...DUKCAPIL, ...VILLAGE, sistem: 'sistem' }, ke: { selesai: '' } },
+    { dari: OPEN, tindakan: 'finishRujukan', oleh: { ...DUKCAPIL, ...VILLAGE, sistem: 'sistem', luar: 'dukcapil' }, ke: { selesai: '' } },
     { dari: OPEN, tindakan: 'closeRujukan', oleh: { subjek: 'pengisi', pembuat: 'pengisi' }, ke: { ditutup_atas_permintaan: '' } },
     { dari: OPEN, tindakan: 'closeRujukan', oleh: VILLAGE, ke: { ditutup_atas_permintaan: '' }, kedua: { verifikator: 'verifikator' } },
   ],

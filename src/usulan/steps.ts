@@ -110,7 +110,7 @@ export const usulan = defineKind('usulan', {
     { dari: ['perlu_perbaikan'], tindakan: 'repairUsulan', oleh: MAKER, ke: { dikirim: '' } },
     { dari: ['perlu_perbaikan'], tindakan: 'acceptMatch', oleh: { pusdatin: 'pusdatin' }, ke: { padan: '' }, kedua: VERIFIKATOR },
     { dari: ['perlu_perbaikan'], tindakan: 'acceptMatch', oleh: HEADS, ke: { padan: '' }, kedua: VERIFIKATOR, tanpa: 'kementerian' },
-    { dari: ['menunggu_nik'], tindakan: 'recordNik', oleh: { operator_desa: 'pengisi', dukcapil: 'dukcapil', ...SISTEM }, ke: { dikirim: '' } },
+    { dari: ['menunggu_nik'], tindakan: 'recordNik', oleh: { operator_desa: 'pengisi', dukcapil: 'dukcapil', ...SISTEM, luar: 'dukcapil' }, ke: { dikirim: '' } },
     { dari: ['menunggu_nik'], tindakan: 'acceptWithoutNik', oleh: HEADS, ke: { lolos: '' }, kedua: VERIFIKATOR },
     { dari: ['padan'], tindakan: 'drawSample', oleh: SISTEM, ke: { qa: '', lolos: '' }, dengan: 'perguruan_tinggi' },
     { dari: ['padan', 'qa'], tindakan: 'skipSample', oleh: SISTEM, ke: { lolos: '' }, tanpa: 'perguruan_tinggi' },

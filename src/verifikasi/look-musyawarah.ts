@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { formatTanggal } from '../periode/calendar.ts'
 import type { Cell, Choice, Look, Section } from '../perkara/look.ts'
+import { RECORDERS } from '../perkara/steps.ts'
 import { INVITED } from './musyawarah.ts'
 
 interface Row {
@@ -19,16 +20,23 @@ interface Row {
 
 const MOST = 50
 
-/** The last meetings in the officer's villages, newest first. */
+/** The last meetings in the officer's villages, newest first; for who allows them, first those that wait. */
 async function findMusyawarah(act: Act): Promise<Row[]> {
   const { rows } = await sql<Row>`
     select m.musyawarah_id, m.dasar, m.nomor, m.tanggal, w.nama as desa, m.kuorum_inklusi or m.dasar = 'sptjm' as kuorum_inklusi,
-      i.keterangan, exists (select from musyawarah_berkas b where b.musyawarah_id = m.musyawarah_id
+      i.keterangan || coalesce(' (surat camat ' || c.nomor || ')', '') as keterangan, exists (select from musyawarah_berkas b where b.musyawarah_id = m.musyawarah_id
         and b.kode_kabkota = m.kode_kabkota) as "isSigned"
     from musyawarah m join wilayah w on w.kode = m.kode_desa
     left join musyawarah_izin i on i.musyawarah_id = m.musyawarah_id and i.kode_kabkota = m.kode_kabkota
-    order by m.tanggal desc, m.musyawarah_id limit ${MOST}`.execute(act.tx)
+    left join pencatatan c on c.pencatatan_id = i.pencatatan_id and c.kode_kabkota = i.kode_kabkota
+    order by (${isAllowing(act)} and not m.kuorum_inklusi and m.dasar <> 'sptjm' and i.musyawarah_id is null) desc,
+      m.tanggal desc, m.musyawarah_id limit ${MOST}`.execute(act.tx)
   return rows
+}
+
+/** The camat, or the two officers who record the camat's note. */
+function isAllowing({ actor }: Act): boolean {
+  return actor.peran === 'camat' || RECORDERS.includes(actor.peran)
 }
 
 const PAGE = '/petugas/musyawarah'
@@ -38,14 +46,16 @@ const SPTJM = { text: '', tag: 'SPTJM', tone: 'info' } as const
 
 /** The papers to print for the next meeting, and the meetings with the open tasks of each. */
 export async function lookMusyawarah(act: Act): Promise<Look> {
+  // the papers have names, and are the village's and the camat's
+  const hasPapers = !RECORDERS.includes(act.actor.peran)
   const rows = (await findMusyawarah(act)).map((row): Cell[] => {
     const { dasar, nomor, tanggal, desa, kuorum_inklusi } = row
     const quorum = dasar === 'sptjm' ? SPTJM : kuorum_inklusi ? MET : MISSING
-    return [nomor, tanggal, desa, quorum, tellLeave(act, row), ...linksOf(act, row)]
+    return [nomor, tanggal, desa, quorum, tellLeave(act, row), ...(hasPapers ? linksOf(act, row) : [])]
   })
   const columns = ['Nomor', 'Tanggal', 'Desa', 'Kuorum inklusi', 'Izin camat']
   const papers = act.actor.peran === 'operator_desa' ? ['Hasil', 'Berita acara', 'Ditandatangani'] : PAPERS
-  const held = { title: 'Musyawarah', columns: [...columns, ...papers], rows }
+  const held = { title: 'Musyawarah', columns: [...columns, ...(hasPapers ? papers : [])], rows }
   return { sections: [...(await lookAgenda(act)), held] }
 }
 
@@ -54,6 +64,8 @@ const PAPERS = ['Berita acara', 'Ditandatangani']
 /** A list without the quorum waits for the camat, who may allow it to continue. */
 function tellLeave({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan }: Row): Cell {
   if (kuorum_inklusi || keterangan !== null) return keterangan ?? ''
+  if (actor.peran === 'verifikator')
+    return { text: 'Catat surat camat', href: `${PAGE}/recordIzinMusyawarah?musyawarah_id=${musyawarah_id}` }
   if (actor.peran !== 'camat') return 'ditunggu'
   return { text: 'Izinkan', href: `${PAGE}/allowMusyawarah?musyawarah_id=${musyawarah_id}` }
 }
@@ -117,13 +129,12 @@ function attendanceOf(kode_desa: string): URLSearchParams {
   return new URLSearchParams([['kode_desa', kode_desa], ['dasar', 'berita_acara'], ...rows])
 }
 
-/** For the camat, the meetings that wait for a decision; for others, all of them. */
+/** For who allows them, the meetings that wait for a decision; for others, all of them. */
 export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
   const rows = await findMusyawarah(act)
-  const isCamat = act.actor.peran === 'camat'
   return rows.flatMap(({ musyawarah_id, nomor, tanggal, desa, kuorum_inklusi, keterangan }) => {
     const isWaiting = !kuorum_inklusi && keterangan === null
-    if (isCamat && !isWaiting) return []
+    if (isAllowing(act) && !isWaiting) return []
     const text = [nomor, formatTanggal(tanggal), desa, ...(isWaiting ? ['menunggu izin camat'] : [])].join(
       ', ',
     )

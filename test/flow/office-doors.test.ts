@@ -44,7 +44,7 @@ for (const declared of WAYS)
       const prepare = OFFICE_INPUTS[declared.tindakan]
       assert.ok(prepare, 'test/support/office-inputs.ts does not say what it asks for')
       const month = await nextMonth()
-      const own = await prepare({ regency, ...month })
+      const own = await prepare({ regency, ...month, isStandIn: declared.pihak !== undefined })
       const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
       if (declared.pihak) await runWithout(regency)
       const sent = sampleOf(declared.fields, samples)

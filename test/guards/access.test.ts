@@ -88,6 +88,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // no step of these cases was recorded
   'GET /petugas/kasus/:perkara_id/dokumen/:pencatatan_id': { open: [] },
   'GET /petugas/dokumen/:pencatatan_id': { open: [] },
+  'GET /petugas/individu/:individu_id/pindah.pdf': { open: [] },
   'GET /petugas/foto/:foto_id': { open: WORKERS },
   // these two people's home has no photo
   'GET /petugas/foto-hunian/:foto_id': { open: [] },

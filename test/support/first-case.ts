@@ -99,8 +99,10 @@ export async function beginCase(regency: Regency, kind: Kind, goal: Step, nama: 
       return perkara_id
     }
     case 'rujukan': {
-      const { individu_id } = await createCitizen(regency, nama)
-      await act(regency, 'sistem', (a) => openRujukan.take(a, [{ ...ids, ke: 'dibuka', individu_id }]))
+      const root = goal.jalur === 'khusus' ? await createCase(regency, nama, 'diajukan', 'khusus') : null
+      const { individu_id } = root?.warga ?? (await createCitizen(regency, nama))
+      const about = { individu_id, ...(root && { akar_id: root.perkara_id }) }
+      await act(regency, 'sistem', (a) => openRujukan.take(a, [{ ...ids, ...about, ke: 'dibuka' }]))
       return perkara_id
     }
     case 'pbi':

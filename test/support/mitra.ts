@@ -9,7 +9,7 @@ import { addMitraListRoutes } from '../../src/pembayaran/mitra-list-routes.ts'
 import type { Verdict } from '../../src/perkara/take.ts'
 import { send } from './ministry.ts'
 import { createOfficeApp } from './office-client.ts'
-import type { Regency } from './regency.ts'
+import { type Regency, runWithout } from './regency.ts'
 
 /** A permission as two officers write it; each test changes what it is about. */
 export const IZIN = {
@@ -19,20 +19,21 @@ export const IZIN = {
   ...{ hari_terakhir: '2027-06-30', batas_semenit: 6000, cara_tanda: 'tanpa' },
 }
 
-/** Ratna proposes a permission and Joko confirms it. Returns the new partner's key. */
-export async function createMitra(regency: Regency, change: object = {}): Promise<string> {
+/** Ratna proposes a permission and Joko confirms it; without the ministry, Budi and Hendra. Returns the new partner's key. */
+export async function createMitra(regency: Regency, change: object = {}, isStandIn = false): Promise<string> {
   const input = { ...IZIN, ...change }
-  await send(regency, 'ratna', recordMitra, input)
-  const [done] = await send(regency, 'joko', recordMitra, input)
+  if (isStandIn) await runWithout(regency)
+  await send(regency, isStandIn ? 'budi' : 'ratna', recordMitra, input)
+  const [done] = await send(regency, isStandIn ? 'hendra' : 'joko', recordMitra, input)
   return keyIn(done)
 }
 
 /** A new partner, by its code. */
-export async function idOfMitra(regency: Regency, kode_mitra: string): Promise<string> {
+export async function idOfMitra(regency: Regency, kode_mitra: string, isStandIn = false): Promise<string> {
   const { rows: now } = await regency.testDb.owner.query<{ hari: string }>(
     `select to_char(jam(), 'YYYY-MM-DD') as hari`,
   )
-  await createMitra(regency, { kode_mitra, hari_terakhir: now[0]?.hari })
+  await createMitra(regency, { kode_mitra, hari_terakhir: now[0]?.hari }, isStandIn)
   const { rows } = await regency.testDb.owner.query<{ mitra_id: string }>(
     'select mitra_id from mitra where kode = $1',
     [kode_mitra],

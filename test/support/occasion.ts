@@ -23,6 +23,8 @@ export interface Occasion {
   periode: string
   /** The tenth of the month, when all windows are open. */
   hari: string
+  /** The act will be taken with nobody else on the installation. */
+  isStandIn?: boolean
 }
 
 /** Creates what must exist before an act, and returns the field values that its schema doesn't describe. */

@@ -38,6 +38,12 @@ import {
 
 const BOGOR = { kode_kabkota: '3201' }
 
+const withoutQuorum: Prepare = async ({ regency, periode, hari }) => {
+  const said = { ...meeting(`tanpa kuorum ${periode}`), tanggal: hari, hadir_perempuan: 1 }
+  await sendOffice(regency, 'rina', recordMusyawarah, said)
+  return { musyawarah_id: said.peristiwa_id }
+}
+
 /**
  * For each act that is not about a case: creates what must exist before, and returns the field values that the schema
  * doesn't describe.
@@ -118,6 +124,16 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     individu_id: (await createCitizen(regency, `Merantau ${periode}`)).individu_id,
     ...{ mulai: hari, kode_kabkota_tujuan: '3301' },
   }),
+  recordPindahKeluar: async ({ regency, periode, hari }) => ({
+    individu_id: (await createCitizen(regency, `Keluar daerah ${periode}`)).individu_id,
+    mulai: hari,
+    kode_kabkota_tujuan: '3471',
+  }),
+  recordPindahMasuk: async ({ regency, periode, hari }) => ({
+    individu_id: (await createCitizen(regency, `Dari luar daerah ${periode}`)).individu_id,
+    mulai: hari,
+    kode_kabkota_asal: '3471',
+  }),
   async askPindah({ regency, periode, hari }) {
     const nik = `3301015708${periode.replace('-', '')}`
     const arrival = { nik, kode_desa: '3301012001' }
@@ -177,11 +193,8 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { peristiwa_id: _ofTheDoor, ...said } = meeting(`pintu ${periode}`)
     return { ...said, tanggal: hari }
   },
-  async allowMusyawarah({ regency, periode, hari }) {
-    const said = { ...meeting(`tanpa kuorum ${periode}`), tanggal: hari, hadir_perempuan: 1 }
-    await sendOffice(regency, 'rina', recordMusyawarah, said)
-    return { musyawarah_id: said.peristiwa_id }
-  },
+  allowMusyawarah: withoutQuorum,
+  recordIzinMusyawarah: withoutQuorum,
   async recordBeritaAcara({ regency, periode, hari }) {
     const said = { ...meeting(`bertanda tangan ${periode}`), tanggal: hari }
     await sendOffice(regency, 'rina', recordMusyawarah, said)

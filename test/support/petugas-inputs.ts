@@ -5,6 +5,9 @@ import { askKuota } from '../../src/office/kantor/permintaan-acts.ts'
 import { submitKeberatan } from '../../src/keberatan/submit-keberatan.ts'
 import { createToken } from '../../src/petugas/token-store.ts'
 import { createCase, holderOf } from './cases.ts'
+import { invitePetugas } from '../../src/petugas/petugas-command.ts'
+import { useLink } from './accounts.ts'
+import { createOfficeApp } from './office-client.ts'
 import { act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 
@@ -45,6 +48,11 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     await recordLayanan(regency.testDb.owner, ['3201'])
     return { kasus_luar_id: perkara_id }
+  },
+  async appointAdmin(at) {
+    const { petugas_id } = await officerOf(at)
+    await useLink(at.regency, createOfficeApp(), await invitePetugas(at.regency.setara, petugas_id))
+    return { admin_id: petugas_id }
   },
   renewUndangan: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   async confirmPetugas(at) {

@@ -68,8 +68,8 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     return { usul_id }
   },
   recordMitra: ({ periode, hari }) => ({ ...IZIN, kode_mitra: `mitra-${periode}`, hari_terakhir: hari }),
-  renewKunciMitra: async ({ regency, periode }) => ({
-    mitra_id: await idOfMitra(regency, `mitra-${periode}`),
+  renewKunciMitra: async ({ regency, periode, isStandIn }) => ({
+    mitra_id: await idOfMitra(regency, `mitra-${periode}`, isStandIn),
   }),
   stopMitra: async ({ regency, periode }) => ({ mitra_id: await idOfMitra(regency, `mitra-${periode}`) }),
 }

@@ -17,6 +17,12 @@ export const mitra = {
     pesan: 'Yang diminta di luar izin mitra ini.',
     langkah: 'Minta hanya program, wilayah, dan data yang ada di izinnya, atau minta izinnya diperluas.',
   },
+  'mitra.daerah_lain': {
+    status: 403,
+    pesan: 'Izin mitra ini tidak diberikan oleh dinas Anda.',
+    langkah:
+      'Pilih mitranya dari halaman Mitra data, atau beri izin baru untuk wilayah Anda. Tidak ada yang berubah.',
+  },
   'mitra.kode_dipakai': {
     status: 409,
     pesan: 'Kode ini sudah dipakai mitra lain.',

@@ -119,6 +119,22 @@ export const penduduk = {
     pesan: 'Kabupaten atau kota yang lain sudah menjawab.',
     langkah: 'Sudah telanjur pindah? Minta daerah tujuannya memindahkan kembali.',
   },
+  'pindah.daerah_luar': {
+    status: 409,
+    pesan: 'Kabupaten atau kota itu tidak bekerja di pemasangan ini, jadi tidak ada yang bisa menjawab.',
+    langkah: 'Pilih "Catat pindah keluar daerah" pada halaman orangnya. Belum ada yang berubah.',
+  },
+  'pindah.daerah_hadir': {
+    status: 409,
+    pesan: 'Kabupaten atau kota itu bekerja di pemasangan ini, dan menjawab kepindahannya sendiri.',
+    langkah:
+      'Pilih "Pindah ke kabupaten lain" atau "Catat pendatang dari kabupaten lain". Belum ada yang berubah.',
+  },
+  'pindah.sudah_dicatat': {
+    status: 409,
+    pesan: 'Kepindahan orang ini sudah dicatat, dan menunggu kasusnya selesai.',
+    langkah: 'Kalau catatan itu keliru, tarik dulu di halaman Orang dan keluarga.',
+  },
   'pindah.sudah': {
     status: 409,
     pesan: 'Orang ini tidak tercatat lagi sebagai penduduk di sini.',

@@ -6,8 +6,10 @@ import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../audit/keperluan.ts'
 import { PERAN_CARI } from '../../ganda/search/search-fields.ts'
 import { htmlAnswer, sendAnswer } from '../../http/answer.ts'
 import { requireActor } from '../../http/session.ts'
+import { lookLembar } from '../../individu/lembar-pindah.ts'
 import { mayReturn } from '../../individu/look-peristiwa.ts'
 import { lookPerson } from '../../individu/look-person.ts'
+import { findAnswering } from '../../individu/move-regency.ts'
 import { findPerson, findRecord, openPerson, type Person } from '../../individu/open-person.ts'
 import { findUnlisted } from '../../individu/propose-person.ts'
 import { createSuratTerdaftar, lookSurat } from '../../individu/surat-terdaftar.ts'
@@ -102,7 +104,14 @@ async function showPerson(
     hari === today && hasPart(createSuratTerdaftar, act.actor.peran) ? await lookSurat(act, person) : []
   const group = await lookOwnKelompok(act, person, hari)
   const cases = await lookCases(act, deps, person, hari === today ? null : endOfDate(hari))
-  const sections = [...letter, ...look.sections, ...group, ...answers, ...cases]
+  const sections = [
+    ...(await lookLembar(act, person)),
+    ...letter,
+    ...look.sections,
+    ...group,
+    ...answers,
+    ...cases,
+  ]
   const idle = await findIdleActs(act, person)
   const acts = [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts: own }) => own)]
     .filter((one) => isOffered(one, act) && mayChange(one, person, today))
@@ -122,7 +131,12 @@ async function showPerson(
 async function findIdleActs(act: Act, person: Person): Promise<string[]> {
   const { individu_id, kode_kabkota } = person
   const isInsured = (await findInsured(act, kode_kabkota, [individu_id])).size > 0
+  const isAlone =
+    act.luar.includes('kementerian') && (await findAnswering(act)).every((kode) => kode === kode_kabkota)
   return [
+    ...(isAlone ? ['sendPindah'] : []),
+    // the head confirms these, and starts none
+    ...(act.actor.peran === 'kepala_opd' ? ['recordPindahKeluar', 'recordPindahMasuk'] : []),
     ...((await mayReturn(act, person)) ? [] : ['recordKepulangan']),
     ...((await findPlaces(act, person)).length > 0 ? [] : ['openKelayakan']),
     ...((await findUnlisted(act, [individu_id])).length > 0 ? [] : ['proposePerson']),

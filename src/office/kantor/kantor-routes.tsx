@@ -41,7 +41,9 @@ export function addKantorPage(scope: FastifyInstance, deps: OfficeDeps): void {
           known: await findContact(act),
         },
         { noun: 'penandatangan', sections: await look('penandatangan'), acts: actsOf('penandatangan') },
-        { noun: 'permintaan', sections: await look('permintaan'), acts: actsOf('permintaan') },
+        ...(act.luar.includes('kementerian')
+          ? []
+          : [{ noun: 'permintaan', sections: await look('permintaan'), acts: actsOf('permintaan') }]),
         { noun: 'perpanjangan', sections: [await lookCalendar(act)], acts: [] },
         { noun: 'cadangan', sections: [await lookInstallation(act), await lookCadangan(act)], acts: [] },
         { noun: 'kerja', sections: await look('kerja'), acts: [] },

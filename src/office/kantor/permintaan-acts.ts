@@ -17,6 +17,7 @@ const REGENCY = ['admin_kabkota', 'kepala_opd'] as const
 /** A regency asks the ministry for places of a programme from a month on. Problem masukan.tidak_sah. */
 export const askKuota = defineOfficeAct('permintaan', 'askKuota', {
   oleh: REGENCY,
+  dengan: 'kementerian',
   fields: {
     program: Type.Enum([...BY_DECREE]),
     kode_kabkota: KodeKabkota,
@@ -31,6 +32,7 @@ export const askKuota = defineOfficeAct('permintaan', 'askKuota', {
 /** A regency asks the ministry for more days of a window. Problem masukan.tidak_sah. */
 export const askPerpanjangan = defineOfficeAct('permintaan', 'askPerpanjangan', {
   oleh: REGENCY,
+  dengan: 'kementerian',
   fields: {
     jendela: Type.Enum([...WINDOWED_KEGIATAN]),
     kode_kabkota: KodeKabkota,

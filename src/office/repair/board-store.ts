@@ -37,10 +37,10 @@ const KINDS = {
 export type RepairKind = keyof typeof KINDS
 export const REPAIR_KINDS = Object.keys(KINDS) as RepairKind[]
 
-/** Whose turn it is. */
-const OWNER = sql`case
+/** Whose turn it is. The office records what an absent Dukcapil says, so that party still owns its cases. */
+const ownerOf = ({ luar }: Act): RawBuilder<unknown> => sql`case
   when p.paraf_urutan = p.urutan and p.jenis <> 'rujukan'
-    then case when p.status = 'menunggu_nik' then 'kepala_opd' else 'pusdatin' end
+    then case when p.status = 'menunggu_nik' then 'kepala_opd' else ${sql.lit(luar.includes('kementerian') ? 'kepala_opd' : 'pusdatin')} end
   when p.jalur in ('nik_nonaktif', 'ganda') or p.status = 'diproses' then 'dukcapil'
   -- the village does not see these cases
   when p.jalur = 'khusus' and p.status in ('dibuka', 'menunggu_nik') then 'dukcapil'
@@ -75,7 +75,7 @@ function statusesOf(kind: RepairKind): RawBuilder<unknown>[] {
 /** How many repairs are open in the officer's region, by kind and owner. Each kind is counted up to a limit. */
 export async function countRepairs(act: Act): Promise<RepairCount[]> {
   const parts = REPAIR_KINDS.map(
-    (macam) => sql`(select ${macam}::text as macam, ${OWNER} as pemilik, p.tenggat from perkara p
+    (macam) => sql`(select ${macam}::text as macam, ${ownerOf(act)} as pemilik, p.tenggat from perkara p
       where ${KINDS[macam]} and ${scopeOf(act)}
         and ${macam === 'anomali' ? sql`p.status = any (${RUNNING}::text[])` : sql`true`} limit ${MOST_COUNTED})`,
   )
@@ -113,13 +113,13 @@ export async function listRepairs(act: Act, query: BoardQuery, limit = PAGE): Pr
   const { macam, pemilik, umur, sesudah } = query
   const where = [
     scopeOf(act),
-    ...(pemilik ? [sql`${OWNER} = ${pemilik}`] : []),
+    ...(pemilik ? [sql`${ownerOf(act)} = ${pemilik}`] : []),
     ...(umur ? [sql`p.tenggat <= ${act.now}`] : []),
     ...(sesudah ? [sql`(p.tenggat, p.perkara_id) > (${sesudah.tenggat}, ${sesudah.perkara_id}::uuid)`] : []),
   ]
   const parts = (macam ? [macam] : REPAIR_KINDS).flatMap((kind) =>
     statusesOf(kind).map(
-      (status) => sql`(select ${kind}::text as macam, ${OWNER} as pemilik, p.* from perkara p
+      (status) => sql`(select ${kind}::text as macam, ${ownerOf(act)} as pemilik, p.* from perkara p
         where ${KINDS[kind]} and ${status} and ${sql.join(where, sql` and `)}
         order by p.tenggat, p.perkara_id limit ${limit})`,
     ),

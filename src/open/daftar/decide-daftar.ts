@@ -2,9 +2,9 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { recordAudit } from '../../audit/audit-store.ts'
 import { insertRows } from '../../db/insert-rows.ts'
-import { defineOfficeAct } from '../../perkara/act.ts'
+import { BY_HEAD, defineOfficeAct } from '../../perkara/act.ts'
 import { Dasar, KodeKabkota } from '../../perkara/fields.ts'
-import { findSignatures } from '../../petugas/signatures.ts'
+import { findDeciders } from '../../petugas/regency-signatures.ts'
 
 /**
  * Opens the lists of recipients in a regency's villages to everybody, or closes them, on a legal basis: pusdatin proposes
@@ -13,6 +13,7 @@ import { findSignatures } from '../../petugas/signatures.ts'
 export const decideDaftar = defineOfficeAct('daftar', 'decideDaftar', {
   oleh: ['menteri'],
   kedua: 'pusdatin',
+  instead: BY_HEAD,
   fields: {
     kode_kabkota: KodeKabkota,
     keadaan_daftar: Type.Enum(['terbuka', 'tertutup']),
@@ -28,7 +29,7 @@ export const decideDaftar = defineOfficeAct('daftar', 'decideDaftar', {
     if (isKnown) return
     const terbuka = keadaan_daftar === 'terbuka'
     const row = { kebijakan_id, urutan, terbuka, dasar, waktu: act.now, kode_kabkota }
-    await insertRows(act.tx, 'daftar_kebijakan', [{ ...row, ...(await findSignatures(act, first)) }])
+    await insertRows(act.tx, 'daftar_kebijakan', [{ ...row, ...(await findDeciders(act, first)) }])
     const isi = { terbuka, dasar_daftar: dasar }
     await recordAudit(act, { jenis: 'daftar.decide', kode_kabkota, subject_id: null, isi })
   },

@@ -3,7 +3,8 @@ import type { Act } from '../../audit/act.ts'
 import { takePenerima } from '../../pembayaran/take-penerima.ts'
 import { formatPeriode } from '../../periode/calendar.ts'
 import { monthOf } from '../../periode/wib.ts'
-import type { Cell, Look } from '../../perkara/look.ts'
+import type { Cell, Look, Section } from '../../perkara/look.ts'
+import { daerahOf } from '../../petugas/regency-signatures.ts'
 
 const MOST = 100
 
@@ -48,8 +49,21 @@ export async function lookDaftar(act: Act, find: string): Promise<Look> {
   const columns = ['Bulan', 'Kabupaten atau kota', 'Penerima', 'Untuk umum', ...(mayTake ? ['Daftar'] : [])]
   return {
     hasMore: found.length > MOST,
-    sections: [{ title: 'Daftar yang sudah ditetapkan', columns, rows }],
+    sections: [...(await lookOwn(act)), { title: 'Daftar yang sudah ditetapkan', columns, rows }],
   }
+}
+
+/** For a regency that decides it itself: what holds now, also before it has any list of its own. */
+async function lookOwn(act: Act): Promise<Section[]> {
+  const kode_kabkota = act.luar.includes('kementerian') ? daerahOf(act) : null
+  if (kode_kabkota === null) return []
+  const dasar = (await findOpen(act, [{ kode_kabkota }])).get(kode_kabkota)
+  return [
+    {
+      title: 'Sekarang',
+      rows: [['Untuk umum', dasar === undefined ? 'tertutup' : `terbuka, menurut ${dasar}`]],
+    },
+  ]
 }
 
 /** Without the lists that a correction of the same month has replaced. `lists`: newest first. */
@@ -63,7 +77,10 @@ function newestOf(lists: readonly Row[]): Row[] {
 }
 
 /** The legal basis on which the lists of these regencies are open. */
-async function findOpen({ tx }: Act, lists: readonly Row[]): Promise<Map<string, string>> {
+async function findOpen(
+  { tx }: Act,
+  lists: readonly Pick<Row, 'kode_kabkota'>[],
+): Promise<Map<string, string>> {
   const kodeList = [...new Set(lists.map((row) => row.kode_kabkota))]
   const { rows } = await sql<{ kode_kabkota: string; terbuka: boolean; dasar: string }>`
     select distinct on (kode_kabkota) kode_kabkota, terbuka, dasar from daftar_kebijakan
