@@ -1,7 +1,7 @@
 import { runAct } from '../audit/act.ts'
 import type { Actor } from '../db/transaction.ts'
 import { readChunks } from '../lib/csv-file.ts'
-import { scopeOf } from '../wilayah/scope.ts'
+import { servedScopeOf } from '../wilayah/scope.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import { type CheckInput, type CheckSummary, checkRecords, summarize } from './check-usulan-file.ts'
 import type { FileKeys } from './file-keys.ts'
@@ -53,7 +53,7 @@ export async function checkUsulan(
   const seen = await seeColumns(input, { ...input, kode_wilayah, tujuan: 'usulan' }, input.path)
   const susunan = input.acceptsColumns ? (seen?.guess.susunan ?? null) : null
   const own = { source: input.path, susunan }
-  const check = await checkRecords({ ...input, ...own, ...(register && registerOf(register)) })
+  const check = await checkRecords({ ...input, ...own, ...(register && (await registerOf(register))) })
   if (check.penolakan) return refused(check.penolakan)
   const unread = input.acceptsColumns ? [] : tellUnread(seen)
   if (input.hasil?.toLowerCase().endsWith('.xlsx'))
@@ -101,10 +101,10 @@ export async function takeOrTellColumns(
   return acceptsColumns ? takeColumns(run, actor, impor) : tellColumns(run, impor)
 }
 
-function registerOf({ deps, actor }: Register): Partial<CheckInput> {
+async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput>> {
   return {
     stored: storedOf((fn) => runAct(deps, actor, fn), deps.keystore),
-    isInScope: scopeOf(actor),
+    isInScope: await runAct(deps, actor, async (act) => servedScopeOf(act)),
     kode_wilayah: wilayahOf(actor),
   }
 }

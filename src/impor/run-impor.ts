@@ -8,7 +8,7 @@ import type { FileSource } from '../lib/csv-file.ts'
 import { Problem } from '../lib/problem.ts'
 import { dateOf } from '../periode/wib.ts'
 import { usulan } from '../usulan/steps.ts'
-import { scopeOf } from '../wilayah/scope.ts'
+import { servedScopeOf } from '../wilayah/scope.ts'
 import { checkRecords, summarize } from './check-usulan-file.ts'
 import { NOT_STORED } from './codes.ts'
 import type { RelationCodes } from './code-tables.ts'
@@ -148,7 +148,7 @@ async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: File
   const check = await checkRecords({
     ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
     stored: storedOf((fn) => run.act(fn), run.keystore),
-    isInScope: scopeOf(actor),
+    isInScope: await run.act(async ({ layanan }) => servedScopeOf({ actor, layanan })),
     ...{ kode_wilayah: impor.kode_wilayah, susunan: impor.susunan, tujuan: impor.tujuan },
     onRead: tellRead(run, impor),
   })

@@ -1,3 +1,5 @@
+import type { Act } from '../audit/act.ts'
+import { isServed } from '../db/layanan.ts'
 import type { Actor } from '../db/transaction.ts'
 import type { Wilayah, WilayahList } from './wilayah.ts'
 
@@ -12,6 +14,15 @@ export function scopeOf(actor: Actor): (kode_desa: string) => boolean {
     if (regencies && !regencies.has(kode_desa.slice(0, 4))) return false
     return !ranges || ranges.some(([, low = '', high = '']) => kode_desa >= low && kode_desa <= high)
   }
+}
+
+/** The same for new rows of a file: the village must also be served. */
+export function servedScopeOf({
+  actor,
+  layanan,
+}: Pick<Act, 'actor' | 'layanan'>): (kode_desa: string) => boolean {
+  const isInScope = scopeOf(actor)
+  return (kode_desa) => isInScope(kode_desa) && isServed(layanan, kode_desa)
 }
 
 /** The regencies in an officer's region, sorted by code. */

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { Readable } from 'node:stream'
 import { after, test } from 'node:test'
 import { recordLayanan } from '../../src/db/layanan.ts'
+import { runImpor } from '../../src/impor/run-impor.ts'
+import { createImporDeps } from '../../src/main/impor-deps.ts'
 import { createPublicParts } from '../../src/main/citizen.ts'
 import { createSmsDesk } from '../../src/main/sms.ts'
-import { addPetugas } from '../../src/petugas/petugas-command.ts'
+import { addPetugas, tokenPetugas } from '../../src/petugas/petugas-command.ts'
 import { countSeptets, toGsm7 } from '../../src/lib/gsm7.ts'
 import { BAHASA, wordsIn } from '../../src/web/words/words.ts'
 import { DENIED, direct } from '../guards/guard.ts'
@@ -158,6 +161,29 @@ test('paper, the API and companions refuse it too', async () => {
   await assert.rejects(dampingi(regency, regency.setara.berkas, ningsih, outside), {
     code: 'wilayah.tidak_dilayani',
   })
+})
+
+test('a paper form that an officer types in is kept on the page, with where to go', async () => {
+  const token = await tokenPetugas(regency.setara, 'rina', 1)
+  const { body } = await app.inject({
+    method: 'POST',
+    url: '/petugas/formulir',
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/x-www-form-urlencoded' },
+    payload: `kode_desa=${DEPOK}&nama_lengkap=Marni`,
+  })
+  assert.match(body, WHERE_TO_GO)
+  assert.match(body, /value="Marni"/)
+})
+
+test('of a file, only the rows of served villages are stored', async () => {
+  const cases = await countCases()
+  const rows = `nama_lengkap,kode_desa\nSlamet Riyadi,${DESA}\nWagiman,${DEPOK}\n`
+  const file = { chunks: Readable.from([Buffer.from(rows)]), nama_berkas: 'usulan.csv' }
+  await runImpor(createImporDeps(whole), actor('ratna'), file)
+  const { rows: people } = await testDb.owner.query(
+    "select nama_lengkap from individu where nama_lengkap in ('Slamet Riyadi', 'Wagiman')",
+  )
+  assert.deepEqual([people, await countCases()], [[{ nama_lengkap: 'Slamet Riyadi' }], cases])
 })
 
 test('the database takes no new case there', async () => {

@@ -18,6 +18,7 @@ const PUBLIC = [
   'public.layanan',
   'public.migrasi',
   'public.perpanjangan',
+  'public.pihak_luar',
   'public.rancangan', // changes of programmes that anybody may comment on
   'public.wilayah',
   'public.wilayah_riwayat',
