@@ -17,12 +17,7 @@ export const deliverBpjs = defineAct(pbi, 'deliverBpjs', {
   blocked: ({ rinci }) => (rinci.isDelivered ? 'pbi.sudah_disampaikan' : null),
 })
 
-/** Does BPJS have the case as it is now? A repair, or a birth that is taken back, must be delivered again. */
-export function isWithBpjs(lastStep: string | undefined): boolean {
-  return lastStep === 'deliverBpjs'
-}
-
-/** The last step of case `p` is its recorded delivery to BPJS. */
+/** The last step of case `p` is its recorded delivery to BPJS. A repair, or a birth that is taken back, must be delivered again. */
 export const isDelivered = sql`exists (select from peristiwa v
   where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
 

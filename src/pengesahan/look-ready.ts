@@ -7,6 +7,7 @@ import { isOpen } from '../periode/periode.ts'
 import { findPlace } from '../periode/periode-store.ts'
 import { dateOf } from '../periode/wib.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
+import { lastSetuju, mayLeave } from './izin-store.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './pengesahan.ts'
 import { findLeftOut } from './read-batch.ts'
 
@@ -21,6 +22,7 @@ export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<S
     for (const kegiatan of KEGIATAN_PENGESAHAN) {
       const { jumlah, cases } = await findLeftOut(act, { kegiatan, kode_kabkota })
       const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
+      if (!isOnlyNow && peran !== 'penandatangan') sections.push(...(await warnUnasked(act, kegiatan, kode_kabkota)))
       if (jumlah === 0 || (isOnlyNow && !isNow)) continue
       if (kegiatan === 'pbi' && !isOnlyNow && peran !== 'penandatangan')
         sections.push(...(await warnKuota(act, kode_kabkota)))
@@ -47,6 +49,23 @@ export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<S
       })
     }
   return sections
+}
+
+/** Who freezes must know that protected people would stay behind. */
+async function warnUnasked(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota: string): Promise<Section[]> {
+  if (!act.luar.includes('kementerian')) return []
+  const { jenis, siap, jalur } = BATCH_KINDS[kegiatan]
+  const { rows } = await sql`select from perkara p
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = ${jenis} and p.status = ${siap} and p.tenggat is not null
+      and p.jalur = any (${jalur}::text[]) and not ${mayLeave} and ${lastSetuju} is null`.execute(act.tx)
+  if (rows.length === 0) return []
+  return [
+    {
+      title: `Siap, tetapi belum ditanya izinnya: ${KEGIATAN[kegiatan].nama} (${rows.length})`,
+      rows: [['Bila dibekukan', 'Orang yang dilindungi ini tidak ikut, dan menunggu daftar berikutnya.']],
+      next: { href: '/petugas/izin', text: 'Tanyakan dahulu' },
+    },
+  ]
 }
 
 /** Is the window open in which the head of the office freezes this list? */

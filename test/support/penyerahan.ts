@@ -2,36 +2,12 @@ import { sealIndividu } from '../../src/individu/seal-individu.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { decideReaktivasi } from '../../src/pbi/judge-pbi.ts'
 import { runBpjs } from '../../src/pbi/send-bpjs.ts'
-import type { KegiatanPengesahan } from '../../src/pengesahan/pengesahan.ts'
-import { recordPengesahan } from '../../src/pengesahan/record-pengesahan.ts'
 import { preparePenyerahan } from '../../src/penyerahan/prepare-penyerahan.ts'
 import { createCase, sendOffice } from './cases.ts'
 import type { Prepare } from './occasion.ts'
 import { askAgain, step } from './pbi.ts'
-import { freeze, print, scan, upload } from './pengesahan.ts'
+import { upload } from './pengesahan.ts'
 import { act, actor, createCitizen, DESA, type Regency, runWithout } from './regency.ts'
-
-/** Freezes a month's list, and endorses it with the scan of a letter that was signed on paper on the 10th. Returns the batch. */
-export async function endorse(
-  regency: Regency,
-  kegiatan: KegiatanPengesahan,
-  periode = '2026-11',
-): Promise<string> {
-  const kunci = `${kegiatan} ${periode}`
-  const penjelasan = 'Pabrik baru memberi pekerjaan tetap.'
-  const { pengesahan_id, kode_cek } = await freeze(regency, kunci, { periode, kegiatan, penjelasan })
-  await print(regency, pengesahan_id, { tanggal_surat: `${periode}-10`, nomor_surat: `460/${kunci}` })
-  const berkas = await upload(regency, scan(kunci))
-  const signed = {
-    peristiwa_id: uuidFrom('sah', kunci),
-    pengesahan_id,
-    tanda_tangan: 'basah',
-    berkas,
-    kode_cek,
-  }
-  for (const who of ['sri', 'hendra'] as const) await sendOffice(regency, who, recordPengesahan, signed)
-  return pengesahan_id
-}
 
 export async function seal(regency: Regency, individu_id: string): Promise<void> {
   const peristiwa_id = uuidFrom('segel', individu_id)

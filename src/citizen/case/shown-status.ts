@@ -1,5 +1,4 @@
 import type { Act } from '../../audit/act.ts'
-import { isWithBpjs } from '../../pbi/deliver-bpjs.ts'
 import { BATCH_KINDS } from '../../pengesahan/batch-kinds.ts'
 import { findWithheld } from '../../pengesahan/izin-store.ts'
 import { findDelivery } from '../../pengesahan/hand-over-state.ts'
@@ -33,7 +32,7 @@ export async function findShown(
   ]
   const shown = (said: string, hasDue: boolean) => ({ status: said, hasDue, untrue })
   if (jenis === 'pbi' && ['ditetapkan', 'didaftarkan_bpjs'].includes(status) && act.luar.includes('bpjs'))
-    return shown(isWithBpjs(steps.at(-1)?.tindakan) ? status : 'belum_ke_bpjs', true)
+    return shown(steps.at(-1)?.tindakan === 'deliverBpjs' ? status : 'belum_ke_bpjs', true)
   const batch = Object.values(BATCH_KINDS).find((one) => one.jenis === jenis)
   if (!batch || !act.luar.includes('kementerian')) return shown(status, true)
   const isEndorsed = ON_ITS_WAY.includes(status)
