@@ -36,7 +36,8 @@ async function recordOn(perkara_id: string, langkah: string): Promise<void> {
   }
   const fields = Object.entries(typed).map(([name, value]) => [`${perkara_id}.${name}`, value])
   await budi.send(path, Object.fromEntries(fields))
-  const [card = ''] = /<form(?:(?!<form).)*Setujui dan simpan/s.exec((await hendra.browser.get(path)).body) ?? []
+  const [card = ''] =
+    /<form(?:(?!<form).)*Setujui dan simpan/s.exec((await hendra.browser.get(path)).body) ?? []
   const hidden = [...card.matchAll(/type="hidden" name="([^"]+)" value="([^"]*)"/g)]
   await hendra.send(path, Object.fromEntries(hidden.map(([, name, value]) => [name, value])))
 }
@@ -55,7 +56,11 @@ test('an emergency is delivered and answered on the same day, and nobody reads o
   await recordOn(perkara_id, 'deliverBpjs.didaftarkan_bpjs')
   assert.match(await read(perkara_id), /Menunggu jawaban BPJS/)
   await runJob()
-  assert.equal((await testDb.owner.query('select from bpjs_berkas')).rowCount, 1, 'it goes into no second file')
+  assert.equal(
+    (await testDb.owner.query('select from bpjs_berkas')).rowCount,
+    1,
+    'it goes into no second file',
+  )
   await recordOn(perkara_id, 'recordJawabanBpjs.aktif')
   assert.equal(await statusOf(perkara_id), 'aktif')
 })
@@ -66,12 +71,16 @@ test('an addition under an unknown quota goes to BPJS by file, and is in the led
   await recordBare(regency, 'kementerian', uuidFrom('jawaban'), (a) => takeAll(a, determinePbi, [decided]))
   await runJob()
   assert.doesNotMatch(await read(addition), TOLD)
-  const [, berkas_bpjs_id = ''] = /berkas_bpjs_id=([\w-]+)/.exec((await budi.browser.get('/petugas/peserta')).body) ?? []
+  const [, berkas_bpjs_id = ''] =
+    /berkas_bpjs_id=([\w-]+)/.exec((await budi.browser.get('/petugas/peserta')).body) ?? []
   const file = await budi.send(`/petugas/peserta/${berkas_bpjs_id}.csv`, { isi_tanda: '', tanda: '' })
   const [acuan] = new RegExp(`${addition}-\\d+`).exec(file.body) ?? []
   await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })
   assert.match(await read(addition), /Menunggu jawaban BPJS/)
-  assert.match(wordsOf(await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })), /sudah dicatat/)
+  assert.match(
+    wordsOf(await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })),
+    /sudah dicatat/,
+  )
   const answer = async (status: string) => {
     const text = `acuan,nik,status,keterangan\n${acuan},,${status},`
     const berkas_jawaban_bpjs = await upload(regency, Buffer.from(text))
@@ -86,7 +95,12 @@ test('an addition under an unknown quota goes to BPJS by file, and is in the led
 })
 
 test('a quota that is recorded from its decree seats those who were insured beside it', async () => {
-  await record('/petugas/kuota/recordKuotaDecree', { ...BOGOR, program: 'PBI', periode: '2026-11', jumlah: '5' })
+  await record('/petugas/kuota/recordKuotaDecree', {
+    ...BOGOR,
+    program: 'PBI',
+    periode: '2026-11',
+    jumlah: '5',
+  })
   await runPlaces(regency.setara, actor('sistem'), BOGOR)
   const [ledger] = await act(regency, 'sistem', readLedger)
   assert.deepEqual([ledger?.kuota, ledger?.aktif, ledger?.di_luar], [5, 2, 0])
@@ -98,7 +112,13 @@ test('a list of only protected people who were not asked says so', async () => {
 })
 
 test('an extension that is recorded from its decree opens the days in this regency, once', async () => {
-  const days = { ...BOGOR, jendela: 'pbi', periode: '2026-11', hari_pertama: '2026-11-12', hari_terakhir: '2026-11-13' }
+  const days = {
+    ...BOGOR,
+    jendela: 'pbi',
+    periode: '2026-11',
+    hari_pertama: '2026-11-12',
+    hari_terakhir: '2026-11-13',
+  }
   await record('/petugas/perpanjangan/recordWindowDecree', days)
   const again = await record('/petugas/perpanjangan/recordWindowDecree', days)
   assert.match(wordsOf(again), /Surat ini sudah dicatat/)

@@ -70,7 +70,9 @@ export async function getClientCase(act: Act, typed: string): Promise<OpenClient
   const langkah = await sql<ClientStep>`
     select tindakan, waktu from peristiwa
     where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak'
-      and not (tindakan = 'sendBatch' and ${act.luar.includes('kementerian')}) order by urutan`.execute(act.tx)
+      and not (tindakan = 'sendBatch' and ${act.luar.includes('kementerian')}) order by urutan`.execute(
+    act.tx,
+  )
   const mayComplete = row.keperluan.includes('melengkapi')
   const diminta = mayComplete && row.status === 'perlu_dilengkapi' ? await findAsked(act, row) : null
   const { perkara_id, individu_id } = row

@@ -22,7 +22,8 @@ export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<S
     for (const kegiatan of KEGIATAN_PENGESAHAN) {
       const { jumlah, cases } = await findLeftOut(act, { kegiatan, kode_kabkota })
       const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
-      if (!isOnlyNow && peran !== 'penandatangan') sections.push(...(await warnUnasked(act, kegiatan, kode_kabkota)))
+      if (!isOnlyNow && peran !== 'penandatangan')
+        sections.push(...(await warnUnasked(act, kegiatan, kode_kabkota)))
       if (jumlah === 0 || (isOnlyNow && !isNow)) continue
       if (kegiatan === 'pbi' && !isOnlyNow && peran !== 'penandatangan')
         sections.push(...(await warnKuota(act, kode_kabkota)))

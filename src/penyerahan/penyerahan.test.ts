@@ -68,20 +68,27 @@ async function visited(nama: string, jalur: 'langsung' | 'khusus'): Promise<Test
   return kasus
 }
 
-const statusOf = async ({ perkara_id }: Pick<TestCase, 'perkara_id'>) => (await readCase(regency, perkara_id)).status
+const statusOf = async ({ perkara_id }: Pick<TestCase, 'perkara_id'>) =>
+  (await readCase(regency, perkara_id)).status
 const see = async (who: Account, path: string) => wordsOf(await who.browser.get(path))
 const runJob = () => runSend(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 const answer = ({ perkara_id }: TestCase, fields: Readonly<Record<string, string>>) =>
   budi.send('/petugas/izin/recordIzin', { perkara_id, ...fields })
 
 async function noticesOf(perkara_id: string): Promise<string[]> {
-  const { rows } = await owner.query<{ kode: string }>('select kode from kabar where perkara_id = $1', [perkara_id])
+  const { rows } = await owner.query<{ kode: string }>('select kode from kabar where perkara_id = $1', [
+    perkara_id,
+  ])
   return rows.map(({ kode }) => kode)
 }
 
 async function prepare(kegiatan: string): Promise<string> {
   const peristiwa_id = randomUUID()
-  const done = await hendra.send(`${PAGE}/preparePenyerahan`, { peristiwa_id, kode_kabkota: '3201', kegiatan })
+  const done = await hendra.send(`${PAGE}/preparePenyerahan`, {
+    peristiwa_id,
+    kode_kabkota: '3201',
+    kegiatan,
+  })
   assert.match(wordsOf(done), /Belum diserahkan/)
   return peristiwa_id
 }
@@ -108,7 +115,11 @@ test('protected people wait in the office’s queue, without their names, until 
   assert.doesNotMatch(await see(sri, '/petugas/izin'), /Ningsih|Khusus/)
   assert.match(await read(hiding.perkara_id), /Menunggu izin Anda.*operator desa juga bisa melihat/)
   assert.equal((await rina.browser.get('/petugas/izin')).statusCode, 403)
-  assert.equal((await answer(hiding, { jawaban_izin: 'setuju' })).statusCode, 422, 'she has chosen no address')
+  assert.equal(
+    (await answer(hiding, { jawaban_izin: 'setuju' })).statusCode,
+    422,
+    'she has chosen no address',
+  )
   assert.equal((await answer(sariyem, { jawaban_izin: 'menolak' })).statusCode, 409, 'she is not protected')
   await answer(hiding, { jawaban_izin: 'setuju', alamat_pilihan: 'Jl. Bersih 1', kode_desa: DESA_LAIN })
   await answer(special, { jawaban_izin: 'setuju', alamat_pilihan: 'Jl. Tegar 2', kode_desa: DESA })
@@ -138,14 +149,16 @@ test('the files hold exactly the endorsed people, with nothing that marks or fin
   const byName = new Map(rows.map((row) => [row['nama_lengkap'], row]))
   assert.deepEqual([...byName.keys()].toSorted(), ["'=Bu Sariyem 王", 'Bu Khusus', 'Bu Lama', 'Bu Ningsih'])
   const pick = (nama: string, ...columns: string[]) => columns.map((column) => byName.get(nama)?.[column])
-  assert.deepEqual(pick("'=Bu Sariyem 王", 'nomor_surat', 'diminta', 'lantai_tanah', 'tanpa_jamban', 'titik'), [
-    '460/usulan',
-    'Masuk DTKS',
-    'YA',
-    'TIDAK',
-    "'-6.482, 106.831",
+  assert.deepEqual(
+    pick("'=Bu Sariyem 王", 'nomor_surat', 'diminta', 'lantai_tanah', 'tanpa_jamban', 'titik'),
+    ['460/usulan', 'Masuk DTKS', 'YA', 'TIDAK', "'-6.482, 106.831"],
+  )
+  assert.deepEqual(pick('Bu Ningsih', 'alamat', 'desa', 'titik', 'foto'), [
+    'Jl. Bersih 1',
+    'Karadenan',
+    '',
+    '',
   ])
-  assert.deepEqual(pick('Bu Ningsih', 'alamat', 'desa', 'titik', 'foto'), ['Jl. Bersih 1', 'Karadenan', '', ''])
   assert.equal(rows.at(-1)?.['nama_lengkap'], 'Bu Ningsih', 'she stands in the village that she chose')
   assert.doesNotMatch(JSON.stringify(rows), /rumah aman|segel|"khusus"/)
   const sheet = await readTable((await take(hendra, first, 'daftar.xlsx')).rawPayload, {
@@ -168,17 +181,24 @@ test('the files hold exactly the endorsed people, with nothing that marks or fin
 })
 
 test('only the head and the one named officer take it, with their passkey, and each taking is recorded', async () => {
-  const takings = async () => (await owner.query(`select from audit where jenis = 'penyerahan.take'`)).rowCount ?? 0
+  const takings = async () =>
+    (await owner.query(`select from audit where jenis = 'penyerahan.take'`)).rowCount ?? 0
   const before = await takings()
-  const name = (penyerah_id: string) => hendra.send(`${PAGE}/assignPenyerahan`, { kode_kabkota: '3201', penyerah_id })
-  const tryAll = () => Promise.all([budi, sri, rina].map(async (who) => (await take(who, first, 'daftar.csv')).statusCode))
+  const name = (penyerah_id: string) =>
+    hendra.send(`${PAGE}/assignPenyerahan`, { kode_kabkota: '3201', penyerah_id })
+  const tryAll = () =>
+    Promise.all([budi, sri, rina].map(async (who) => (await take(who, first, 'daftar.csv')).statusCode))
   assert.deepEqual(await tryAll(), [403, 403, 404])
   assert.equal((await name(regency.petugas.yanto)).statusCode, 422, 'he works in a village too')
   await name(budi.petugas_id)
   await name(sri.petugas_id)
   assert.deepEqual(await tryAll(), [403, 200, 404])
   assert.equal((await budi.browser.get(`${PAGE}/${first}/keluarga/1`)).statusCode, 403)
-  assert.doesNotMatch((await sri.browser.get(`${PAGE}/${first}/berkas/daftar.csv`)).body, /Sariyem/, 'unsigned')
+  assert.doesNotMatch(
+    (await sri.browser.get(`${PAGE}/${first}/berkas/daftar.csv`)).body,
+    /Sariyem/,
+    'unsigned',
+  )
   assert.equal(await takings(), before + 1)
 })
 
@@ -207,7 +227,8 @@ test('the ministry’s template is mapped once, and then has a file of its own',
 })
 
 test('an officer ticks family after family without a script, and that sends nothing', async () => {
-  const [, start = ''] = /href="([^"]+\/keluarga\/\d+)"/.exec((await sri.browser.get(`${PAGE}/${first}`)).body) ?? []
+  const [, start = ''] =
+    /href="([^"]+\/keluarga\/\d+)"/.exec((await sri.browser.get(`${PAGE}/${first}`)).body) ?? []
   let page = await sri.browser.get(start)
   assert.deepEqual(findHtmlFaults(page.body), [])
   for (const n of [1, 2, 3, 4]) {
@@ -222,10 +243,16 @@ test('people read "sent" once two officers have recorded the day, and are told o
   const path = `${PAGE}/recordPenyerahan`
   const early = await record(path, { penyerahan_id: first, tanggal_dokumen: '2026-12-09' })
   assert.match(wordsOf(early), /lebih awal daripada surat/)
-  const sent = { peristiwa_id: randomUUID(), penyerahan_id: first, nomor_dokumen: 'TT/1', tanggal_dokumen: HARI }
+  const sent = {
+    peristiwa_id: randomUUID(),
+    penyerahan_id: first,
+    nomor_dokumen: 'TT/1',
+    tanggal_dokumen: HARI,
+  }
   await budi.send(path, sent)
   assert.doesNotMatch(await read(sariyem.perkara_id), SENT)
-  for (const _ of [1, 2]) assert.equal((await hendra.send(path, { peristiwa_id: sent.peristiwa_id })).statusCode, 200)
+  for (const _ of [1, 2])
+    assert.equal((await hendra.send(path, { peristiwa_id: sent.peristiwa_id })).statusCode, 200)
   await runJob()
   for (const { perkara_id } of [sariyem, stored, hiding]) assert.match(await read(perkara_id), SENT)
   assert.deepEqual((await noticesOf(sariyem.perkara_id)).toSorted(), ['usulan.dikirim', 'usulan.disahkan'])
@@ -244,7 +271,11 @@ test('a removal and an addition to PBI-JKN go the same way, the addition without
     await endorse(kegiatan)
     assert.match(await read(perkara_id), /Daftar belum dikirim/)
     const penyerahan_id = await prepare(kegiatan)
-    const rows = (await readList(penyerahan_id)).map((row) => [row['nama_lengkap'], row['diminta'], row['program']])
+    const rows = (await readList(penyerahan_id)).map((row) => [
+      row['nama_lengkap'],
+      row['diminta'],
+      row['program'],
+    ])
     assert.deepEqual(rows, [asked])
     await record(`${PAGE}/recordPenyerahan`, { penyerahan_id })
     assert.match(await read(perkara_id), /Dikirim ke Kementerian Sosial.*Kementerian Sosial yang memutuskan/)
@@ -269,6 +300,10 @@ test('a repaired proposal joins the next hand-over, and who is sealed meanwhile 
   await runJob()
   assert.deepEqual(await Promise.all([sariyem, stored].map(statusOf)), ['dikirim', 'disahkan'])
   assert.match(await read(stored.perkara_id), /Menunggu izin Anda/)
+  const propose = `/petugas/individu/proposePerson?individu_id=${stored.warga.individu_id}`
+  assert.equal((await sri.browser.get(propose)).statusCode, 404)
+  await sri.send('/petugas/izin/recordIzin', { perkara_id: stored.perkara_id, jawaban_izin: 'menolak' })
+  assert.equal((await sri.browser.get(propose)).statusCode, 200, 'who looks after her can propose local aid')
 })
 
 test('the database refuses a case of the special path in a hand-over without its person’s consent', async () => {
@@ -283,7 +318,11 @@ test('the database refuses a case of the special path in a hand-over without its
 
 test('who has not answered goes on to the next month; who declined is promised no letter', async () => {
   await testDb.setJam('2026-12-20T09:00:00+07:00')
-  await runRollOver(regency.setara, actor('sistem'), { kode_kabkota: '3201', periode: '2026-12', kegiatan: 'usulan' })
+  await runRollOver(regency.setara, actor('sistem'), {
+    kode_kabkota: '3201',
+    periode: '2026-12',
+    kegiatan: 'usulan',
+  })
   assert.deepEqual(await noticesOf(silent.perkara_id), ['usulan.bergeser'])
   assert.deepEqual(await noticesOf(declining.perkara_id), [])
 })

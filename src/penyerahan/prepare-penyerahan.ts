@@ -50,6 +50,9 @@ interface Due
   keluarga: string
 }
 
+/** The annex is printed in memory. Further families wait for another hand-over, which can be prepared at once. */
+const MOST_FAMILIES = 1500
+
 /** Numbered by village and family. A protected person stands in the village that they chose, so that the order tells nothing. */
 async function listItems(act: Act, kode_kabkota: string, kegiatan: KegiatanPengesahan) {
   const { rows } = await sql<Due>`
@@ -71,6 +74,7 @@ async function listItems(act: Act, kode_kabkota: string, kegiatan: KegiatanPenge
   const placeOf = (row: Due) => `${chosen.get(row.perkara_id)?.kode_desa ?? row.kode_desa} ${row.keluarga}`
   const families = [...Map.groupBy(rows, placeOf)].toSorted(([one], [other]) => (one < other ? -1 : 1))
   return families
+    .slice(0, MOST_FAMILIES)
     .flatMap(([, members], n) => members.map((row) => ({ ...row, nomor_keluarga: n + 1 })))
     .map(({ keluarga: _keluarga, ...row }, n) => ({
       ...row,

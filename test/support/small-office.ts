@@ -78,7 +78,9 @@ export async function openOffice(regency: Regency, hari: string) {
       'select tiket from tiket where perkara_id = $1 order by sebagai desc limit 1',
       [perkara_id],
     )
-    return wordsOf(await openCase(citizens, await act(regency, 'sistem', (a) => renewPin(a, perkara_id, rows[0]))))
+    return wordsOf(
+      await openCase(citizens, await act(regency, 'sistem', (a) => renewPin(a, perkara_id, rows[0]))),
+    )
   }
 
   return { app, hendra, budi, sri, rina, record, freeze, endorse, read }
