@@ -4253,6 +4253,92 @@ create policy buat on pencatatan_batal for insert with check (dalam_lingkup(kode
 grant select on pencatatan_batal to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pencatatan_batal to setara_pekerja, setara_petugas;
 
+create table jawaban_kementerian (
+  jawaban_id uuid not null,
+  cakupan text not null,
+  program text not null,
+  kode_wilayah text not null,
+  tanggal date not null,
+  berkas text,
+  tahap text default 'dibandingkan' not null,
+  galat text,
+  ringkasan jsonb,
+  jumlah integer default 0 not null,
+  urutan_dilihat integer,
+  urutan integer,
+  versi text,
+  kursor integer default 0 not null,
+  pencatatan_id uuid,
+  pembatal_id uuid,
+  dicatat_pada timestamptz,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (jawaban_id, kode_kabkota),
+  constraint jawaban_urutan unique (urutan, kode_kabkota),
+  constraint jawaban_berkas check (((cakupan = 'satu') = (berkas is null))),
+  check ((cakupan = any (array['lengkap', 'sebagian', 'satu']))),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check ((tahap = any (array['dibandingkan', 'gagal', 'siap', 'dicatat', 'selesai', 'ditarik', 'batal']))),
+  constraint jawaban_tercatat check (((num_nulls(pencatatan_id, urutan, versi,
+      dicatat_pada) = case when (tahap = any (array['dibandingkan', 'gagal', 'siap'])) then 4 else 0 end)
+      and ((tahap = any (array['ditarik', 'batal'])) = (pembatal_id is not null)))),
+  constraint jawaban_wilayah check (starts_with(kode_wilayah, kode_kabkota)),
+  constraint jawaban_pembatal foreign key (pembatal_id, kode_kabkota) references pencatatan(pencatatan_id, kode_kabkota),
+  constraint jawaban_pencatatan foreign key (pencatatan_id, kode_kabkota)
+      references pencatatan(pencatatan_id, kode_kabkota)
+);
+create unique index jawaban_sekali on jawaban_kementerian (berkas, cakupan, program, kode_wilayah, tanggal,
+    kode_kabkota) where (tahap = any (array['dicatat', 'selesai']));
+create policy baca on jawaban_kementerian for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'admin_kabkota', 'sistem'])));
+create policy buat on jawaban_kementerian for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'verifikator') and (petugas_id = petugas_sesi()) and baru_saja(waktu)
+      and (tahap = 'dibandingkan'));
+create policy ubah on jawaban_kementerian for update using (dalam_lingkup(kode_kabkota, null)
+    and (((current_user = 'setara_pekerja') and (peran_sesi() = 'sistem')) or ((peran_sesi() = 'verifikator')
+      and (tahap = 'dibandingkan')) or ((peran_sesi() = 'kepala_opd') and (tahap = any (array['siap', 'selesai'])))))
+      with check (dalam_lingkup(kode_kabkota, null) and ((current_user = 'setara_pekerja')
+      or ((peran_sesi() = 'verifikator') and (tahap = 'siap')) or ((peran_sesi() = 'kepala_opd')
+      and (tahap = any (array['dicatat', 'ditarik'])))));
+grant update (tahap, galat, ringkasan, jumlah, urutan_dilihat, kursor) on jawaban_kementerian to setara_pekerja;
+grant select on jawaban_kementerian to setara_pekerja, setara_petugas;
+grant insert, update (tahap, ringkasan, jumlah, urutan_dilihat, urutan, versi, kursor, pencatatan_id, pembatal_id,
+    dicatat_pada) on jawaban_kementerian to setara_petugas;
+
+create table jawaban_butir (
+  jawaban_id uuid not null,
+  nomor integer not null,
+  efek text not null,
+  baris integer,
+  individu_id uuid,
+  keluarga_id uuid,
+  unit_id uuid,
+  perkara_id uuid,
+  semula text,
+  menjadi text,
+  kata_enc bytea,
+  kode_desa text,
+  ditutup_oleh uuid,
+  ditutup_pada timestamptz,
+  kode_kabkota text not null,
+  primary key (jawaban_id, nomor, kode_kabkota),
+  constraint butir_ditutup check (((ditutup_oleh is null) = (ditutup_pada is null))),
+  constraint butir_jawaban foreign key (jawaban_id, kode_kabkota)
+      references jawaban_kementerian(jawaban_id, kode_kabkota)
+);
+create index jawaban_butir_efek on jawaban_butir (efek, jawaban_id, nomor);
+create index jawaban_butir_unit on jawaban_butir (unit_id) where (unit_id is not null);
+create policy baca on jawaban_butir for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])));
+create policy buat on jawaban_butir for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['verifikator', 'sistem'])) and (ditutup_oleh is null));
+create policy tutup on jawaban_butir for update using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and (ditutup_oleh is null))
+      with check ((ditutup_oleh = petugas_sesi()) and baru_saja(ditutup_pada));
+grant insert, select on jawaban_butir to setara_pekerja, setara_petugas;
+grant update (ditutup_oleh, ditutup_pada) on jawaban_butir to setara_petugas;
+
 create table usul_daerah (
   usul_daerah_id uuid not null,
   program text not null,
@@ -5035,6 +5121,28 @@ begin
   return true;
 end $$;
 -- may call it: setara_petugas
+
+create or replace function ikuti_jawaban(jawaban uuid, kabkota text, sesudah integer, sampai integer)
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  j record;
+begin
+  select k.tahap, k.program, k.versi, k.jumlah, to_char(k.tanggal, 'YYYY-MM') as bulan into j from public.jawaban_kementerian k
+  where k.jawaban_id = jawaban and k.kode_kabkota = kabkota and k.tahap in ('dicatat', 'ditarik');
+  if not found then
+    return;
+  end if;
+  update public.individu i set terdaftar_sejak = case
+      when j.tahap = 'ditarik' then b.semula when b.efek in ('masuk', 'terdaftar') then coalesce(i.terdaftar_sejak, j.bulan) end
+  from public.jawaban_butir b
+  where b.jawaban_id = jawaban and b.kode_kabkota = kabkota and b.nomor > sesudah and b.nomor <= least(sampai, j.jumlah)
+    and (b.efek = 'terdaftar' or j.program = 'DTKS' and b.efek in ('masuk', 'berhenti', 'hilang'))
+    and i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and i.batal_id is null;
+  if j.tahap = 'ditarik' and sesudah = 0 then
+    delete from public.desil d where d.kode_kabkota = kabkota and d.sumber = 'kementerian' and d.versi = j.versi;
+  end if;
+end $$;
+-- may call it: setara_pekerja
 
 create or replace function diakui_sesi() returns boolean language sql stable parallel safe
     return (coalesce(current_setting('app.belum_diakui', true), '') = '');

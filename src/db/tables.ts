@@ -526,6 +526,47 @@ export interface IzinPenyerahan {
   kode_kabkota: string
 }
 
+export interface JawabanButir {
+  jawaban_id: string
+  nomor: number
+  efek: string
+  baris: number | null
+  individu_id: string | null
+  keluarga_id: string | null
+  unit_id: string | null
+  perkara_id: string | null
+  semula: string | null
+  menjadi: string | null
+  kata_enc: Buffer | null
+  kode_desa: string | null
+  ditutup_oleh: string | null
+  ditutup_pada: Date | null
+  kode_kabkota: string
+}
+
+export interface JawabanKementerian {
+  jawaban_id: string
+  cakupan: string
+  program: string
+  kode_wilayah: string
+  tanggal: string
+  berkas: string | null
+  tahap: Generated<string>
+  galat: string | null
+  ringkasan: Json | null
+  jumlah: Generated<number>
+  urutan_dilihat: number | null
+  urutan: number | null
+  versi: string | null
+  kursor: Generated<number>
+  pencatatan_id: string | null
+  pembatal_id: string | null
+  dicatat_pada: Date | null
+  petugas_id: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface JawabanLuar {
   jawaban_id: string
   perkara_id: string
@@ -2245,6 +2286,8 @@ export interface DB {
   installation: Installation
   isian: Isian
   izin_penyerahan: IzinPenyerahan
+  jawaban_butir: JawabanButir
+  jawaban_kementerian: JawabanKementerian
   jawaban_luar: JawabanLuar
   jendela_hari: JendelaHari
   jumlah_penduduk: JumlahPenduduk

@@ -4,6 +4,7 @@ import { kelayakan } from './problems/kelayakan.ts'
 import { pendamping } from './problems/pendamping.ts'
 import { penduduk } from './problems/penduduk.ts'
 import { penetapan } from './problems/penetapan.ts'
+import { jawaban } from './problems/jawaban.ts'
 import { kejadian } from './problems/kejadian.ts'
 import { kelompok } from './problems/kelompok.ts'
 import { mitra } from './problems/mitra.ts'
@@ -34,6 +35,7 @@ export const PROBLEMS = {
   ...impor,
   ...pendamping,
   ...sanggahan,
+  ...jawaban,
   ...kejadian,
   ...kelompok,
   ...pengaduan,

@@ -79,6 +79,9 @@ import { traceDaftar } from '../pembayaran/trace-daftar.ts'
 import { openRancangan } from '../program/open-rancangan.ts'
 import { publishProgram } from '../program/publish-program.ts'
 import { recordKuota, recordKuotaDecree } from '../penetapan/record-kuota.ts'
+import { checkJawaban, typeJawaban } from '../jawaban/check-jawaban.ts'
+import { recordJawaban, takeBackJawaban } from '../jawaban/record-jawaban.ts'
+import { closeTugasJawaban } from '../jawaban/tasks.ts'
 import { addPeople } from '../kejadian/add-people.ts'
 import { recordKunjungan } from '../kelayakan/record-kunjungan.ts'
 import {
@@ -178,6 +181,15 @@ const PENETAPAN: readonly AnyAct[] = [
 /** What goes to programmes and comes back from them: lists of recipients, news about payments. */
 const PEMBAYARAN: readonly AnyAct[] = [recordPembayaran, takePenerima, traceDaftar]
 
+/** The answer of a ministry that is not on the installation. */
+const JAWABAN: readonly AnyAct[] = [
+  checkJawaban,
+  typeJawaban,
+  recordJawaban,
+  takeBackJawaban,
+  closeTugasJawaban,
+]
+
 /** Acts on other systems that may ask the register. */
 const MITRA: readonly AnyAct[] = [recordMitra, renewKunciMitra, stopMitra]
 
@@ -238,6 +250,7 @@ const ALONE: readonly AnyAct[] = [
   ...COUNTER,
   ...DAERAH,
   ...PENETAPAN,
+  ...JAWABAN,
   ...PEMBAYARAN,
   ...PETUGAS,
   ...MITRA,

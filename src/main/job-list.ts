@@ -13,6 +13,8 @@ import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from '../ganda/lintas-jobs.ts
 import { DESIL_JOB, runDesil } from '../individu/copy-desil.ts'
 import { eraseOldFotoHunian } from '../individu/foto-hunian.ts'
 import { PINDAH_JOB } from '../individu/move-regency.ts'
+import { JAWABAN_JOB } from '../jawaban/jawaban.ts'
+import { continueJawaban } from '../jawaban/jawaban-jobs.ts'
 import { KEJADIAN_JOB } from '../kejadian/review-jobs.ts'
 import { reviewKejadianPeople } from '../kelayakan/review-kejadian.ts'
 import { closeAnswered, PENGADUAN_JOB } from '../pengaduan/close-jobs.ts'
@@ -93,6 +95,11 @@ export function createJobs(
   const sistem = sistemOf(setara.config)
   const impor = createImporDeps(setara)
   return {
+    [JAWABAN_JOB]: {
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: (isi) => continueJawaban(setara, sistem, isi),
+    },
     [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(impor, sistem, isi) },
     [RECIPIENTS_JOB]: { run: (isi) => listRecipients(setara, sistem, isi) },
     // two minutes after the start of the day, so that the head of the office finds the list in the morning

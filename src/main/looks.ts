@@ -37,6 +37,7 @@ import { chooseBerkasBpjs } from '../pbi/deliver-bpjs.ts'
 import { choosePenyerah } from '../penyerahan/assign-penyerahan.ts'
 import { lookIzin } from '../penyerahan/look-izin.ts'
 import { choosePenyerahan, lookPenyerahan } from '../penyerahan/look-penyerahan.ts'
+import { chooseJawaban, chooseProgramJawaban, lookJawaban } from '../jawaban/look-jawaban.ts'
 import { chooseKejadian, lookPendataan } from '../kejadian/look-kejadian.ts'
 import { chooseKelompok, lookKelompok } from '../kelompok/look-kelompok.ts'
 import { chooseImpor } from '../impor/choose-impor.ts'
@@ -72,6 +73,7 @@ export const NOUN_LOOKS: Readonly<Record<string, LookNoun>> = {
   benih: lookBenih,
   daerah: lookDaerah,
   penetapan: lookPenetapan,
+  jawaban: lookJawaban,
   pembayaran: lookPembayaran,
   penerima: lookPenerima,
   mitra: lookMitra,
@@ -115,6 +117,8 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   kode_program: chooseKodeProgram,
   usul_daerah_id: chooseDaerah,
   program_dipegang: chooseProgramDipegang,
+  jawaban_id: chooseJawaban,
+  program_jawaban: chooseProgramJawaban,
   program_bantuan: chooseProgram,
   mitra_id: chooseMitra,
   program_mitra: chooseProgramMitra,

@@ -6,6 +6,7 @@ import type { OfficeDeps } from '../office/office.ts'
 import { describeMitraLists } from '../pembayaran/describe-mitra-lists.ts'
 import { PERAN_PETUGAS } from '../petugas/petugas.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
+import { withTypedJawaban } from '../jawaban/look-jawaban.ts'
 import { lineKejadian } from '../kejadian/look-kejadian.ts'
 import { lineOrang, lineRujukan } from '../verifikasi/line-orang.ts'
 import { lineUsulan } from '../verifikasi/line-usulan.ts'
@@ -37,7 +38,7 @@ export function createOfficeDeps(
   return {
     ...deps,
     acts: ACTS,
-    cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, look])),
+    cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
     lines: {
       ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),
       ...{ usulan: lineUsulan, kejadian: lineKejadian, rujukan: lineRujukan },

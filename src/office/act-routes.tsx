@@ -67,6 +67,8 @@ export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
 const BEGINS: Readonly<Record<string, string>> = {
   freezeBatch: 'pengesahan_id',
   preparePenyerahan: 'penyerahan_id',
+  checkJawaban: 'jawaban_id',
+  typeJawaban: 'jawaban_id',
   createKelompok: 'kelompok_id',
 }
 
@@ -104,7 +106,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: strin
       const made = begun ? { [begun]: body['peristiwa_id'] } : {}
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from
-      const isOfPerson = declared.noun === 'individu' || 'individu_id' in query
+      const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)
       const person = isOfPerson ? pageOfThing('individu', body) : undefined
       // a record is not saved before the head has confirmed it
       const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
@@ -281,6 +283,7 @@ const PAGES: Readonly<Record<string, string>> = {
   penyerahan: '/petugas/penyerahan/',
   individu: '/petugas/individu/',
   impor: '/petugas/impor/',
+  jawaban: '/petugas/jawaban/',
   kelompok: '/petugas/kelompok?cari=',
 }
 

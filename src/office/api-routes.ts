@@ -8,10 +8,10 @@ import { ApiPage } from './api-page.tsx'
 import type { OfficeDeps } from './office.ts'
 import { describeApi } from './openapi.ts'
 import { type Call, operationsOf } from './operations.ts'
+import { mostBytes } from './take-form.ts'
 
 /** Large enough for a table of numbers as text. */
 const JSON_BYTES = 8_000_000
-const FILE_BYTES = 20_000_000
 
 /**
  * The API of the officers' acts: requests with a token, answers in JSON. GET /api is its documentation, GET
@@ -32,7 +32,7 @@ export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
       scope.route({
         method,
         url: path.replaceAll(/\{(\w+)\}/g, ':$1'),
-        bodyLimit: isFile ? FILE_BYTES : JSON_BYTES,
+        bodyLimit: isFile ? mostBytes(deps.acts) : JSON_BYTES,
         handler: async (request, reply) => {
           const call = { params: request.params, query: request.query, body: request.body } as Call
           const answer = await runAct(deps, requireActor(request), (act) => run(act, call))

@@ -23,6 +23,7 @@ import {
   hasFile,
   idOf,
   keepFiles,
+  mostBytes,
   readAlone,
   type SentBody,
 } from './take-form.ts'
@@ -62,7 +63,6 @@ export interface FormPage {
 
 /** Maximum size of a form: texts for twenty-five people, or a scanned letter. */
 const FORM_BYTES = 1_000_000
-const FILE_BYTES = 20_000_000
 
 /**
  * GET shows the page, POST processes the form. When a rule refuses, the page comes back with everything that was
@@ -70,7 +70,7 @@ const FILE_BYTES = 20_000_000
  * the browser is redirected to the next page.
  */
 export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: FormPage): void {
-  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? FILE_BYTES : FORM_BYTES
+  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? mostBytes(page.acts) : FORM_BYTES
   scope.get(page.path, (request: FormRequest, reply) => show(request, reply))
   scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
     const actor = requireActor(request)

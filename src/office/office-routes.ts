@@ -13,6 +13,7 @@ import { addKantorPage } from './kantor/kantor-routes.tsx'
 import { addDuePage } from './individu/due-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
+import { addJawabanPage } from './jawaban-routes.tsx'
 import { addMultipart } from './multipart.ts'
 import type { OfficeDeps } from './office.ts'
 import { addDokumenRoutes } from './dokumen-routes.ts'
@@ -49,6 +50,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)
       addPenyerahanPages(scope, deps)
+      addJawabanPage(scope, deps)
       addDesaPages(scope, deps)
       addKantorPage(scope, deps)
       addPersonPage(scope, deps)

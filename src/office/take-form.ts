@@ -103,6 +103,13 @@ export function hasFile(act: AnyAct): boolean {
   return mediaIn(act).length > 0
 }
 
+const FILE_BYTES = 20_000_000
+
+/** The largest upload that one of these acts takes. */
+export function mostBytes(acts: readonly AnyAct[]): number {
+  return Math.max(FILE_BYTES, ...acts.map(({ fileBytes = 0 }) => fileBytes))
+}
+
 /** Does it need a file that is stored? */
 export function keepsFile(act: AnyAct): boolean {
   return mediaIn(act).some((media) => media !== TABLE)

@@ -76,6 +76,8 @@ export interface AnyAct {
   /** Fields for each case, by outcome. The step table defines the outcomes. */
   readonly ke: Readonly<Record<string, TProperties>>
   readonly hands?: TSchema
+  /** The size of the largest file that it takes, where that is more than a scanned letter's. */
+  readonly fileBytes?: number
   /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. */
   preview?(act: Act, sent: Sent): Promise<readonly Section[]>
   /** Validates the input and runs the act. Returns a result for each case, in order. */
@@ -193,6 +195,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     oleh: readonly [Peran, ...Peran[]]
     kedua?: Peran
     isFromRow?: true
+    fileBytes?: number
     fields: F
     hands?: R
     /**

@@ -153,6 +153,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/panggilan/:perkara_id': { open: [] },
   'POST /petugas/panggilan/:perkara_id': { open: ['verifikator'] },
   'POST /petugas/panggilan/:perkara_id/cabut': { open: ['verifikator'] },
+  'GET /petugas/jawaban/:jawaban_id': { open: [] },
   'GET /petugas/pengesahan/:pengesahan_id': { open: [] },
   'GET /petugas/pengesahan/:pengesahan_id/surat.pdf': { open: [] },
   'GET /petugas/pengesahan/:pengesahan_id/bertanda-tangan': { open: [] },

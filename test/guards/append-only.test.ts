@@ -104,6 +104,8 @@ const CHANGEABLE = [
   'update impor_baris', // the case that was created from a row
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far
+  'update jawaban_butir', // who closed its task, once
+  'update jawaban_kementerian', // its stage and cursor; the records that carry it out and take it back
   'update kabar', // sent, delivered
   'update keberatan', // withdrawn
   'update kejadian', // prolonged by a decree; open or closed

@@ -20,6 +20,7 @@ import { askAgain } from './pbi.ts'
 import { orang } from './people.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PENYERAHAN_INPUTS } from './penyerahan.ts'
+import { JAWABAN_INPUTS } from './jawaban-inputs.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from './regency.ts'
 import {
@@ -51,6 +52,7 @@ const withoutQuorum: Prepare = async ({ regency, periode, hari }) => {
 export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
   ...PENYERAHAN_INPUTS,
+  ...JAWABAN_INPUTS,
   ...PETUGAS_INPUTS,
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,

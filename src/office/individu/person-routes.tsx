@@ -151,7 +151,7 @@ const INSURANCE: readonly string[] = ['startPbi', 'startReaktivasi', 'proposePen
 const MOTHERS: readonly string[] = ['recordKehamilan', 'reportKelahiran']
 
 /** Acts about somebody who has died: that they live after all, and the end of what they received. */
-const ABOUT_DEAD: readonly string[] = ['tellKematian', 'openKelayakan', 'proposePenghapusan']
+const ABOUT_DEAD: readonly string[] = ['tellKematian', 'openKelayakan', 'proposePenghapusan', 'typeJawaban']
 
 /** Who has moved away is changed by their new regency; a child who was recorded by mistake by nobody. */
 const GONE: readonly string[] = ['pindah', 'batal']
@@ -163,7 +163,7 @@ function mayChange({ noun, tindakan, fields }: AnyAct, person: Person, today: st
   if (status_hidup === 'meninggal') return ABOUT_DEAD.includes(tindakan)
   if (INSURANCE.includes(tindakan)) return true
   if (tindakan === 'openRujukan') return nomor_sementara !== null
-  if (['openKelayakan', 'openAkses'].includes(tindakan)) return true
+  if (['openKelayakan', 'openAkses', 'typeJawaban'].includes(tindakan)) return true
   // one begins at the event that was a mistake, the other at a page that stays closed
   if (noun !== 'individu' || ['undoPeristiwa', 'openDarurat'].includes(tindakan)) return false
   if (MOTHERS.includes(tindakan)) return mayBeMother(person, today)

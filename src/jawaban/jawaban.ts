@@ -1,0 +1,75 @@
+import { DTKS } from '../penetapan/rule.ts'
+import { kabkotaOf } from '../program/daerah.ts'
+import { PROGRAMS } from '../program/load-programs.ts'
+import type { Efek } from './efek.ts'
+
+export const JAWABAN_PAGE = '/petugas/jawaban'
+/** Compares a large file, and carries out what two officers have recorded or taken back. */
+export const JAWABAN_JOB = 'jawaban.lanjut'
+
+/** An answer of the ministry: a row of `jawaban_kementerian`, whose columns migrations/0045-jawaban.sql explains. */
+export interface Jawaban {
+  jawaban_id: string
+  cakupan: 'lengkap' | 'sebagian' | 'satu'
+  program: string
+  kode_wilayah: string
+  tanggal: string
+  berkas: string | null
+  tahap: 'dibandingkan' | 'gagal' | 'siap' | 'dicatat' | 'selesai' | 'ditarik' | 'batal'
+  galat: string | null
+  ringkasan: Summary | null
+  jumlah: number
+  urutan_dilihat: number | null
+  urutan: number | null
+  versi: string | null
+  kursor: number
+  pencatatan_id: string | null
+  pembatal_id: string | null
+  waktu: Date
+  kode_kabkota: string
+}
+
+/** What was understood of a file, apart from its rows. */
+export interface Layout {
+  dibaca: string[]
+  tidak_dibaca: string[]
+  /** The sheets with content that were not read. */
+  lembar: string[]
+}
+
+/** Why the officers must say in so many words that the stops are right. */
+export interface Warning {
+  sebab: 'gelombang' | 'desa_hilang' | 'berkas_sama'
+  kode_wilayah: string
+  keluar: number
+  penerima: number
+}
+
+export type Group = 'disabilitas' | 'lansia' | 'anak' | 'hamil'
+
+export interface Summary extends Layout {
+  baris: number
+  jumlah: Partial<Record<Efek, number>>
+  /** Of those who leave. */
+  rentan: Record<Group, number>
+  peringatan: Warning[]
+}
+
+/** The register itself and the programmes that are not a regency's own. */
+export const MINISTRY_PROGRAMS = PROGRAMS.filter((one) => kabkotaOf(one) === null)
+
+export function isForFamily(program: string): boolean {
+  return program !== DTKS && PROGRAMS.some((one) => one.program === program && one.file.unit === 'keluarga')
+}
+
+export function nameProgram(program: string): string {
+  return PROGRAMS.find((one) => one.program === program)?.nama ?? program
+}
+
+export function countStops({ ringkasan }: Pick<Jawaban, 'ringkasan'>): number {
+  return (ringkasan?.jumlah.berhenti ?? 0) + (ringkasan?.jumlah.hilang ?? 0)
+}
+
+export function pageOfJawaban({ jawaban_id }: Pick<Jawaban, 'jawaban_id'>): string {
+  return `${JAWABAN_PAGE}/${jawaban_id}`
+}
