@@ -15,6 +15,7 @@ import { countPatients } from '../pbi/look-peserta.ts'
 import { AGREEMENT_READERS } from '../penetapan/look-agreement.ts'
 import { DAERAH_SECTION } from '../penetapan/look-daerah.ts'
 import { countDueMonth } from '../penetapan/look-penetapan.ts'
+import { BULAN_SECTION } from '../office/bulan/bulan.ts'
 import { chooseBukaan } from '../office/bukaan/look-bukaan.ts'
 import { handKabar } from '../office/kabar/hand-kabar.ts'
 import { countSurat } from '../office/kabar/surat.ts'
@@ -47,6 +48,7 @@ import { publishProgram } from '../program/publish-program.ts'
 
 /** Officers' pages other than those of cases (src/office), the most urgent work first. */
 export const OFFICE_SECTIONS: readonly OfficeSection[] = [
+  BULAN_SECTION,
   {
     path: KANTOR,
     nama: 'Pengelolaan kantor',

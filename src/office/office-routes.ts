@@ -5,6 +5,7 @@ import { addActPages } from './act-routes.tsx'
 import { addAgreementPage } from './agreement-routes.tsx'
 import { addApiRoutes } from './api-routes.ts'
 import { addBatchPage } from './batch-routes.tsx'
+import { addBulanPage } from './bulan/bulan-routes.tsx'
 import { addCasePage } from './case-routes.tsx'
 import { addExportPages } from './export-routes.tsx'
 import { addGate } from './expired.tsx'
@@ -51,6 +52,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addBatchPage(scope, deps)
       addPenyerahanPages(scope, deps)
       addJawabanPage(scope, deps)
+      addBulanPage(scope, deps)
       addDesaPages(scope, deps)
       addKantorPage(scope, deps)
       addPersonPage(scope, deps)

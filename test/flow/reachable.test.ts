@@ -108,7 +108,9 @@ function look(
   const present = [
     ...officers.filter(({ peran }) => isNamed(peran)).map((one) => actOf(one, luar)),
     ...['pembuat', 'subjek', 'sistem'].filter(isNamed).map((peran) => actOf(peran, luar)),
-    ...luar.filter((pihak) => steps.some(({ kelas }) => kelas === pihak)).map((pihak) => actOf(head, luar, pihak)),
+    ...luar
+      .filter((pihak) => steps.some(({ kelas }) => kelas === pihak))
+      .map((pihak) => actOf(head, luar, pihak)),
   ]
   const appointed = missing.map((peran) => actOf(newcomer(peran, 3), luar))
   const outlook: Outlook = { ahead: [], isQueued: false, missing }
@@ -133,7 +135,9 @@ function isQueued(act: Act, option: Option, acts: readonly CaseAct[], steps: rea
   if (step.peran === 'sistem') {
     // beside an officer's step the system's one is a short cut that may never come, unless it stands in for a party
     const isWork = (one: Step) =>
-      isPeranPetugas(one.peran) && tanpaOf(one) === null && acts.some((own) => own.tindakan === one.tindakan && !own.aside)
+      isPeranPetugas(one.peran) &&
+      tanpaOf(one) === null &&
+      acts.some((own) => own.tindakan === one.tindakan && !own.aside)
     return step.ke !== step.dari && (tanpaOf(step) !== null || !steps.some(isWork))
   }
   // the cases of a list wait on the page of that list

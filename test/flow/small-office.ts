@@ -95,7 +95,8 @@ export function take({ actor }: Act, state: State, { step, isParaf }: Option, ke
     const others = state.paraf.filter((one) => one.tindakan !== tindakan || one.petugas_id !== own.petugas_id)
     return { ...state, pelaku, paraf: [...others, own] }
   }
-  const sekali = isKnown && step.syarat === 'sekali' ? [...state.sekali, { tindakan, petugas_id: id }] : state.sekali
+  const sekali =
+    isKnown && step.syarat === 'sekali' ? [...state.sekali, { tindakan, petugas_id: id }] : state.sekali
   return { ...state, status: step.ke, asal: keepsAsal ? state.status : '', pelaku, paraf: [], sekali }
 }
 

@@ -87,6 +87,20 @@ export async function countSurat(act: Act): Promise<number> {
   return rows[0]?.jumlah ?? 0
 }
 
+/** How many letters of a regency nobody has handed over yet, and when the oldest is late. */
+export async function countUndelivered(
+  { tx }: Act,
+  kode_kabkota: string,
+): Promise<{ jumlah: number; tenggat: Date | null }> {
+  const { rows } = await sql<{ jumlah: number; sejak: Date | null }>`
+    select count(*)::int as jumlah, min(k.created_at) as sejak from kabar k
+    where k.kode_kabkota = ${kode_kabkota} and k.kanal = 'surat' and k.status = 'antre' and not ${isOutdated}`.execute(
+    tx,
+  )
+  const { jumlah = 0, sejak = null } = rows[0] ?? {}
+  return { jumlah, tenggat: sejak && new Date(sejak.getTime() + LETTER_DAYS * 86_400_000) }
+}
+
 /** These ask or promise something for as long as the proposal has the status of their name. */
 const WHILE: readonly KodeKabar[] = [
   ...(['usulan.perlu_dilengkapi', 'usulan.perlu_perbaikan', 'usulan.menunggu_nik'] as const),

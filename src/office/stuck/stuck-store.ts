@@ -2,7 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
 import type { CaseAct } from '../../perkara/act.ts'
 import type { PerkaraRow } from '../../perkara/perkara-store.ts'
-import type { Step } from '../../perkara/steps.ts'
+import { isOn, type Step } from '../../perkara/steps.ts'
+import { isPeranPetugas } from '../../petugas/petugas.ts'
 import { inForce } from '../../petugas/petugas-store.ts'
 import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
 
@@ -24,9 +25,12 @@ export interface Stuck extends Alike {
 export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stuck[]> {
   const stuck: Stuck[] = []
   const byKind = Map.groupBy(acts, ({ kind }) => kind.jenis)
+  const all = acts.flatMap(({ kind, tindakan, aside }) =>
+    aside ? [] : kind.steps.filter((step) => step.tindakan === tindakan && isOn(step, act.luar)),
+  )
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const officers = await findAppointed(act, kode_kabkota)
-    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`)
+    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, all)
     for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
       const [first] = same
       const steps = first ? findAwaited(byKind.get(first.jenis) ?? [], act.luar, first) : []
@@ -46,7 +50,7 @@ export async function hasTaker(
   steps: readonly Step[],
 ): Promise<boolean> {
   const officers = await findAppointed(act, kode_kabkota)
-  const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`)
+  const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`, steps)
   return cases.every((one) => findMissing(steps, one, officers).length === 0)
 }
 
@@ -59,23 +63,38 @@ export async function findAppointed({ tx }: Act, kode_kabkota: string): Promise<
   return rows
 }
 
-/** Each appeal stands alone, because a reviewer is invited for one. */
-async function readAlike({ tx }: Act, kode_kabkota: string, where: RawBuilder<unknown>): Promise<Alike[]> {
+/**
+ * What officers have done is read only where it matters to one of these steps. Each appeal stands alone, because a
+ * reviewer is invited for one.
+ */
+async function readAlike(
+  { tx }: Act,
+  kode_kabkota: string,
+  where: RawBuilder<unknown>,
+  steps: readonly Step[],
+): Promise<Alike[]> {
+  const isAt = (own: readonly Step[]) =>
+    sql`p.jenis || ' ' || p.status = any (${[...new Set(own.map(({ jenis, dari }) => `${jenis} ${dari}`))]}::text[])`
+  const hasClasses = isAt(
+    steps.filter(({ peran, peran_kedua }) => isPeranPetugas(peran) || peran_kedua !== ''),
+  )
+  const hasSekali = isAt(steps.filter(({ syarat }) => syarat === 'sekali'))
   const { rows } = await sql<Alike>`
     select jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, count(*)::int as jumlah,
       min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
     from (
       select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
         case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
-        (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
-          where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota) as pelaku,
+        case when ${hasClasses} then (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
+          where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota) else '{}' end as pelaku,
         case when p.paraf_urutan = p.urutan then (
           select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
           from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota)
           else '[]' end as paraf,
-        (select coalesce(jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id)), '[]')
+        case when ${hasSekali} then (
+          select coalesce(jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id)), '[]')
           from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-            and e.syarat = 'sekali') as sekali
+            and e.syarat = 'sekali') else '[]' end as sekali
       from perkara p where p.kode_kabkota = ${kode_kabkota} and ${where}) c
     group by jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, sendiri`.execute(tx)
   return rows

@@ -1,0 +1,72 @@
+import { formatPeriode } from '../../periode/calendar.ts'
+import { dateOf, lastOf, periodeOf } from '../../periode/wib.ts'
+import type { Cell, Section, Tone } from '../../perkara/look.ts'
+import { type Frame, OfficePage } from '../frame.tsx'
+import { Sections } from '../sections.tsx'
+import { say } from '../words.ts'
+import type { Keadaan, MonthStep } from './bulan.ts'
+
+interface BulanPageProps {
+  frame: Frame
+  regencies: readonly { nama: string; steps: readonly MonthStep[] }[]
+  now: Date
+}
+
+const TONES: { readonly [K in Keadaan]?: Tone } = {
+  selesai: 'good',
+  giliran: 'warn',
+  ditunggu: 'info',
+  lewat: 'bad',
+}
+
+/** What is next, then every step: how far it is, who does it, and by when. */
+export function BulanPage({ frame, regencies, now }: BulanPageProps) {
+  const title = `${say('bulan.judul')}: ${formatPeriode(periodeOf(now))}`
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <h1>{title}</h1>
+      </div>
+      {regencies.map(({ nama, steps }) => (
+        <>
+          <Next steps={steps} />
+          <Sections sections={[tellSteps(nama, steps, now)]} />
+        </>
+      ))}
+    </OfficePage>
+  )
+}
+
+/** The first step that the office can take. */
+function Next({ steps }: { steps: readonly MonthStep[] }) {
+  const next = steps.find(({ keadaan }) => keadaan === 'giliran')
+  if (!next) return <p class="note info">{say('bulan.tenang')}</p>
+  return (
+    <p class="note info">
+      {`${say('bulan.berikutnya')}: `}
+      <a href={next.href}>{next.nama}</a>
+      {`. ${next.kata}`}
+    </p>
+  )
+}
+
+function tellSteps(title: string, steps: readonly MonthStep[], now: Date): Section {
+  const rows = steps.map(({ nama, href, keadaan, kata, oleh, tenggat }, n): Cell[] => {
+    const tone = TONES[keadaan]
+    return [
+      { text: `${n + 1}. ${nama}`, href },
+      { text: '', tag: say(`bulan.keadaan.${keadaan}`), ...(tone && { tone }) },
+      kata,
+      oleh,
+      tellDue(tenggat, now),
+    ]
+  })
+  const columns = ['kolom.langkah', 'kolom.keadaan', 'bulan.rincian', 'bulan.siapa', 'bulan.kapan']
+  return { title, columns: columns.map((key) => say(key)), rows }
+}
+
+function tellDue(tenggat: Date | null, now: Date): Cell {
+  if (tenggat === null) return ''
+  const text = dateOf(lastOf(tenggat))
+  return tenggat <= now ? { text, tag: say('bulan.terlambat'), tone: 'bad' } : text
+}
