@@ -4090,7 +4090,6 @@ create table padan_daftar (
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index padan_daftar_individu on padan_daftar (individu_id, waktu);
-create index padan_daftar_waktu on padan_daftar (kode_kabkota, waktu);
 create policy baca on padan_daftar for select using (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
 create policy buat on padan_daftar for insert with check (dalam_lingkup(kode_kabkota, null)

@@ -19,7 +19,6 @@ create table padan_daftar (
 );
 select sebar('padan_daftar', 'kode_kabkota');
 create index padan_daftar_individu on padan_daftar (individu_id, waktu);
-create index padan_daftar_waktu on padan_daftar (kode_kabkota, waktu);
 alter table padan_daftar enable row level security;
 create policy baca on padan_daftar for select using (
   dalam_lingkup(kode_kabkota, null) and peran_sesi() in ('verifikator', 'kepala_opd'));

@@ -6,6 +6,7 @@ import type { Actor } from '../db/transaction.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { withPencatatan } from '../perkara/pencatatan.ts'
 import { IS_UNPROTECTED } from './daftar-padan.ts'
+import { joinCurrent } from './pemadanan-store.ts'
 import type { FileAnswer } from './place-answers.ts'
 import { closeIdle, type PadanResult } from './record-padan.ts'
 import { recordPemadanan, recordRound } from './record-pemadanan.ts'
@@ -67,7 +68,7 @@ async function toResults(
   const { rows } = await sql<{ individu_id: string; kode_desa: string; tanggal: string }>`
     select i.individu_id, i.kode_desa, c.tanggal from individu i
     join pencatatan c on c.pencatatan_id = ${pencatatan_id} and c.kode_kabkota = i.kode_kabkota
-    left join padan_individu s on s.individu_id = i.individu_id and s.kode_kabkota = i.kode_kabkota
+    ${joinCurrent('i')}
     where i.individu_id = any (${part.map(({ individu_id }) => individu_id)}::uuid[]) and i.kode_kabkota = ${kode_kabkota}
       and ${IS_UNPROTECTED} and (s.tanggal_jawaban is null or s.tanggal_jawaban <= c.tanggal)`.execute(tx)
   const people = new Map(rows.map((row) => [row.individu_id, row]))

@@ -5,7 +5,7 @@ import { recordAudit, recordAuditBulk } from '../audit/audit-store.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
-import { openOrang, type Place } from './pemadanan-store.ts'
+import { joinCurrent, openOrang, type Place } from './pemadanan-store.ts'
 
 /** A list that a clerk can still work through, and whose answer is previewed while the officer waits. */
 export const LIST_MAX = 10_000
@@ -62,7 +62,7 @@ async function findDue(act: Act, kode_kabkota: string, isEverybody: boolean): Pr
       and p.jenis in ('usulan', 'perbaikan', 'pbi'))`
   const { rows } = await sql<Place>`
     select i.individu_id, i.kode_desa, i.kode_kabkota from individu i
-    left join padan_individu s on s.individu_id = i.individu_id and s.kode_kabkota = i.kode_kabkota
+    ${joinCurrent('i')}
     left join lateral (select max(d.waktu) as waktu from padan_daftar d
       where d.individu_id = i.individu_id and d.kode_kabkota = i.kode_kabkota) asked on true
     where i.kode_kabkota = ${kode_kabkota} and i.nik_bi is not null and i.status_hidup = 'hidup' and i.digabung_ke is null
@@ -104,7 +104,8 @@ export async function openDaftarPadan(act: Act, daftar_id: string): Promise<stri
 async function findListed({ tx, actor }: Act, daftar_id: string): Promise<Place[]> {
   const { rows } = await sql<Place>`
     select i.individu_id, i.kode_desa, i.kode_kabkota from padan_daftar d
-    join individu i on i.individu_id = d.individu_id and i.kode_kabkota = d.kode_kabkota
+    join lateral (select x.individu_id, x.kode_desa, x.kode_kabkota, x.protection_level from individu x
+      where x.individu_id = d.individu_id and x.kode_kabkota = d.kode_kabkota limit 1) i on true
     where d.daftar_id = ${daftar_id} and d.petugas_id = ${actor.petugas_id} and d.waktu > jam() - interval '1 day'
       and ${IS_UNPROTECTED}
     order by i.kode_desa, i.individu_id`.execute(tx)

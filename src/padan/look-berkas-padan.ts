@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { dateOf } from '../periode/wib.ts'
 import type { Cell, Look, Section } from '../perkara/look.ts'
+import { joinCurrent } from './pemadanan-store.ts'
 
 export const PEMADANAN_PAGE = '/petugas/pemadanan'
 const MOST = 24
@@ -27,7 +28,7 @@ async function lookLists({ tx, actor }: Act): Promise<Section> {
       d.petugas_id = ${actor.petugas_id} and d.waktu > jam() - interval '1 day' as "isOpen"
     from padan_daftar d
     join petugas g on g.petugas_id = d.petugas_id
-    left join padan_individu s on s.individu_id = d.individu_id and s.kode_kabkota = d.kode_kabkota
+    ${joinCurrent('d')}
     where d.kode_kabkota = ${actor.kabkota.slice(0, 4)} and d.waktu > jam() - interval '90 days'
     group by d.daftar_id, d.waktu, d.petugas_id, g.nama order by d.waktu desc, d.daftar_id desc limit ${MOST}`.execute(
     tx,

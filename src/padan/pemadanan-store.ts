@@ -108,6 +108,13 @@ export async function findOrangById(act: Act, individu_id: string): Promise<Oran
   return openOrang(act, await selectOrang(act, sql`i.individu_id = ${individu_id}`, 1))
 }
 
+/** Joins `s`, the current result of the person in the table with this alias. Lateral for the reason given below. */
+export function joinCurrent(alias: string): RawBuilder<unknown> {
+  const of = sql.table(alias)
+  return sql`left join lateral (select x.* from padan_individu x
+    where x.individu_id = ${of}.individu_id and x.kode_kabkota = ${of}.kode_kabkota limit 1) s on true`
+}
+
 /**
  * The last answer is read with a lateral join, one person at a time: on a table without statistics, the planner would
  * otherwise read the whole table for each person.
@@ -115,8 +122,7 @@ export async function findOrangById(act: Act, individu_id: string): Promise<Oran
 async function selectOrang(act: Act, where: RawBuilder<unknown>, limit: number): Promise<Place[]> {
   const { rows } = await sql<Place>`
     select i.individu_id, i.kode_desa, i.kode_kabkota from individu i
-    left join lateral (select x.versi, x.diperiksa_pada, x.kedaluwarsa, x.tanggal_jawaban from padan_individu x
-      where x.individu_id = i.individu_id and x.kode_kabkota = i.kode_kabkota limit 1) s on true
+    ${joinCurrent('i')}
     where ${where} and i.digabung_ke is null order by i.kode_desa, i.individu_id limit ${limit}`.execute(
     act.tx,
   )

@@ -6,7 +6,7 @@ import { findByNikBulk } from '../penduduk/nik-store.ts'
 import { findFaktaRiwayat } from '../penduduk/open-individu.ts'
 import { IS_UNPROTECTED } from './daftar-padan.ts'
 import type { Comparison, StatusPadan } from './pemadanan.ts'
-import { type OrangRegister, openOrang, type Place } from './pemadanan-store.ts'
+import { joinCurrent, type OrangRegister, openOrang, type Place } from './pemadanan-store.ts'
 import type { AnswerSheet } from './read-answer-file.ts'
 import type { ReadRow, RowFault } from './read-answer-row.ts'
 
@@ -119,13 +119,16 @@ async function findAsked(
   const owners = await findByNikBulk(act, nikList)
   const ids = [...owners.values()].map(({ individu_id }) => individu_id)
   const { rows } = await sql<Place & Omit<Asked, keyof OrangRegister>>`
-    select distinct on (i.individu_id) i.individu_id, i.kode_desa, i.kode_kabkota, i.status_padan,
+    select i.individu_id, i.kode_desa, i.kode_kabkota, i.status_padan,
       d.versi as versi_ditanya, s.tanggal_jawaban
     from individu i
-    join padan_daftar d on d.individu_id = i.individu_id and d.kode_kabkota = i.kode_kabkota
-    left join padan_individu s on s.individu_id = i.individu_id and s.kode_kabkota = i.kode_kabkota
-    where i.individu_id = any (${ids}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${IS_UNPROTECTED}
-      and (d.waktu at time zone 'Asia/Jakarta')::date <= ${tanggal}::date
-    order by i.individu_id, d.waktu desc, d.versi desc`.execute(act.tx)
+    join lateral (select x.versi from padan_daftar x
+      where x.individu_id = i.individu_id and x.kode_kabkota = i.kode_kabkota
+        and (x.waktu at time zone 'Asia/Jakarta')::date <= ${tanggal}::date
+      order by x.waktu desc, x.versi desc limit 1) d on true
+    ${joinCurrent('i')}
+    where i.individu_id = any (${ids}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${IS_UNPROTECTED}`.execute(
+    act.tx,
+  )
   return new Map((await openOrang(act, rows)).map((one) => [one.orang.nik ?? '', one]))
 }

@@ -7,6 +7,7 @@ import { XLSX_TYPE } from '../lib/xlsx-write.ts'
 import { FileField } from '../perkara/fields.ts'
 import { defineRecordedAct } from '../perkara/pencatatan.ts'
 import { FILE_JOB } from './enqueue-padan.ts'
+import { joinCurrent } from './pemadanan-store.ts'
 import { type FileAnswer, type PlacedRow, placeAnswers } from './place-answers.ts'
 import { ANSWER_FIELD, type AnswerSheet, readAnswerFile, wrongFile } from './read-answer-file.ts'
 import { tellAnswerFile } from './tell-answer-file.ts'
@@ -70,7 +71,7 @@ async function countUnanswered({ tx, actor }: Act, answers: readonly FileAnswer[
   const kode_kabkota = actor.kabkota.slice(0, 4)
   const { rows } = await sql<{ individu_id: string }>`
     select distinct d.individu_id from padan_daftar d
-    left join padan_individu s on s.individu_id = d.individu_id and s.kode_kabkota = d.kode_kabkota
+    ${joinCurrent('d')}
     where d.kode_kabkota = ${kode_kabkota} and (s.diperiksa_pada is null or s.diperiksa_pada < d.waktu)
       and d.waktu = (select max(waktu) from padan_daftar where kode_kabkota = ${kode_kabkota})`.execute(tx)
   const answered = new Set(answers.map(({ individu_id }) => individu_id))
