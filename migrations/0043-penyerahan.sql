@@ -133,17 +133,16 @@ alter table kuota add constraint kuota_peran_check check (
   peran = 'pusdatin' or peran = 'kepala_opd' and pencatatan_id is not null) not valid;
 grant insert on kuota to setara_petugas;
 
--- Every machine of a cluster has this table, so no key can lead from it to the record.
+-- Every machine of a cluster has this table, so no key can lead from it to the record, and a function asks for the ministry.
+create function perpanjangan_dicatat() returns boolean language sql stable
+  return exists (select from pihak_luar where pihak = 'kementerian');
 alter table perpanjangan add column pencatatan_id uuid;
-alter table perpanjangan add column pihak_luar text; -- as in pencatatan
-alter table perpanjangan add constraint perpanjangan_luar foreign key (pihak_luar)
-  references pihak_luar (pihak) on delete set null not valid;
 alter table perpanjangan drop constraint perpanjangan_peran_check;
 alter table perpanjangan add constraint perpanjangan_peran_check check (
   peran = 'pusdatin' or peran = 'kepala_opd' and pencatatan_id is not null) not valid;
 create policy catat on perpanjangan for insert with check (
   peran_sesi() = 'kepala_opd' and peran = 'kepala_opd' and petugas_id = petugas_sesi() and baru_saja(waktu)
-  and pihak_luar = 'kementerian' and dalam_lingkup(kode_wilayah, null));
+  and perpanjangan_dicatat() and dalam_lingkup(kode_wilayah, null));
 create policy catat on jendela_hari for insert with check (
   peran_sesi() = 'kepala_opd' and perpanjangan_id is not null and dalam_lingkup(kode_wilayah, null));
 grant insert on perpanjangan, jendela_hari to setara_petugas;

@@ -1646,7 +1646,6 @@ export const COLUMNS = {
     wilayah_tugas: 'text',
     waktu: 'timestamp with time zone',
     pencatatan_id: 'uuid',
-    pihak_luar: 'text',
   },
   persetujuan: {
     perkara_id: 'uuid',

@@ -1785,7 +1785,6 @@ export interface Perpanjangan {
   wilayah_tugas: string
   waktu: Generated<Date>
   pencatatan_id: string | null
-  pihak_luar: string | null
 }
 
 export interface Persetujuan {

@@ -28,9 +28,7 @@ import { PANGGILAN } from '../pendamping/callback-pages.tsx'
 import { tellKematian } from '../padan/settle-kematian.ts'
 import { countWaitingKematian, KEMATIAN_PAGE } from '../padan/waiting-kematian.ts'
 import { countLetters, countPrinted } from '../pengesahan/look-pengesahan.ts'
-import { countForBpjs } from '../pbi/deliver-bpjs.ts'
-import { countUnasked } from '../penyerahan/look-izin.ts'
-import { countPenyerahan, PENYERAHAN } from '../penyerahan/look-penyerahan.ts'
+import { PENYERAHAN_SECTIONS } from '../penyerahan/sections.ts'
 import { countPanggilan, PERAN_PANGGILAN } from '../pendamping/callback-store.ts'
 import { chooseMusyawarah } from '../verifikasi/look-musyawarah.ts'
 import { VISIT_OF } from '../verifikasi/visit-people.ts'
@@ -162,32 +160,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     peran: ['verifikator'],
     count: countPrinted,
   },
-  {
-    path: '/petugas/izin',
-    isDerived: true,
-    nama: 'Izin orang yang dilindungi',
-    keterangan: 'Tanyakan sebelum daftar dibekukan: bolehkah datanya diserahkan ke kementerian?',
-    peran: ['verifikator', 'kepala_opd'],
-    tanpa: 'kementerian',
-    count: countUnasked,
-  },
-  {
-    path: PENYERAHAN,
-    isDerived: true,
-    nama: 'Penyerahan ke kementerian',
-    keterangan: 'Yang sudah disahkan tidak terkirim sendiri: ambil berkasnya, serahkan, lalu catat harinya.',
-    peran: ['verifikator', 'kepala_opd'],
-    tanpa: 'kementerian',
-    count: countPenyerahan,
-  },
-  {
-    path: '/petugas/peserta#halaman',
-    nama: 'Belum disampaikan ke BPJS',
-    keterangan: 'Sampaikan, lalu catat. Yang darurat hari ini juga.',
-    peran: ['verifikator', 'kepala_opd'],
-    tanpa: 'bpjs',
-    count: countForBpjs,
-  },
+  ...PENYERAHAN_SECTIONS,
   {
     path: JAWABAN_PAGE,
     isDerived: true,

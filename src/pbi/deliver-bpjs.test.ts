@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
+import { sql } from 'kysely'
 import { createCase, readCase } from '../../test/support/cases.ts'
 import { createAddition } from '../../test/support/pbi.ts'
 import { createPengesahanTest, upload } from '../../test/support/pengesahan.ts'
@@ -129,4 +130,17 @@ test('an extension that is recorded from its decree opens the days in this regen
     { kode_wilayah: '3201', hari: '2026-11-12' },
     { kode_wilayah: '3201', hari: '2026-11-13' },
   ])
+})
+
+test('the database lets no head open a window once the ministry has joined', async () => {
+  const copy = () =>
+    act(regency, 'hendra', ({ tx }) =>
+      sql`insert into perpanjangan (perpanjangan_id, nomor_surat, periode, jendela, dari, sampai, kode_wilayah, penugasan_id,
+          petugas_id, peran, wilayah_tugas, pencatatan_id)
+        select gen_random_uuid(), ${randomUUID()}, periode, jendela, dari, sampai, kode_wilayah, penugasan_id, petugas_id,
+          peran, wilayah_tugas, pencatatan_id from perpanjangan limit 1`.execute(tx),
+    )
+  await copy()
+  await runWithout(regency, [])
+  await assert.rejects(copy, { code: '42501' })
 })

@@ -80,7 +80,6 @@ async function openDays(act: Act, input: Days, nomor_surat: string, kode_wilayah
     peran: act.actor.peran,
     wilayah_tugas: own.kode_wilayah,
     pencatatan_id: act.pencatatan?.pencatatan_id ?? null,
-    pihak_luar: act.pencatatan?.pihak ?? null,
   }
   if ((await insertRows(act.tx, 'perpanjangan', [row], sql`(perpanjangan_id) do nothing`)) === 0) return false
   const days = []

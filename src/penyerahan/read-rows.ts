@@ -17,10 +17,10 @@ import { findChosenPlaces } from './record-izin.ts'
 /** One person of a hand-over, as it leaves. Nothing in it tells whether they are protected. */
 export interface LeavingRow {
   cells: Readonly<Partial<Record<Column, string>>>
-  photos: readonly Photo[]
+  photos: readonly LeavingFoto[]
 }
 
-export interface Photo {
+export interface LeavingFoto {
   foto_id: string
   /** Its file in the hand-over. */
   nama: string
@@ -57,12 +57,12 @@ async function findItems(act: Act, penyerahan: Penyerahan, nomor_keluarga: numbe
   return rows
 }
 
-function photosOf({ nomor, foto_ids }: Item): Photo[] {
+function photosOf({ nomor, foto_ids }: Item): LeavingFoto[] {
   return foto_ids.map((foto_id, n) => ({ foto_id, nama: `${String(nomor).padStart(4, '0')}-${n + 1}.jpg` }))
 }
 
 /** The photos that leave with a hand-over. It opens nobody's data. */
-export async function listPhotos(act: Act, penyerahan: Penyerahan): Promise<Photo[]> {
+export async function listPhotos(act: Act, penyerahan: Penyerahan): Promise<LeavingFoto[]> {
   return (await findItems(act, penyerahan, null)).flatMap(photosOf)
 }
 

@@ -13,7 +13,7 @@ import { openFoto } from '../usulan/foto-store.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import { COLUMN_NAMES } from './columns.ts'
 import { findLetters, type Penyerahan } from './penyerahan-store.ts'
-import { type LeavingRow, listPhotos, type Photo, readRows } from './read-rows.ts'
+import { type LeavingRow, listPhotos, type LeavingFoto, readRows } from './read-rows.ts'
 import { findTemplat } from './templat.ts'
 
 const ANNEX = readFileSync(new URL('./lampiran.typ', import.meta.url), 'utf8')
@@ -80,7 +80,7 @@ async function readLetters(act: Act, penyerahan: Penyerahan): Promise<Packed[]> 
   return files
 }
 
-async function readPhotos(act: Act, photos: readonly Photo[], part: number): Promise<Packed[]> {
+async function readPhotos(act: Act, photos: readonly LeavingFoto[], part: number): Promise<Packed[]> {
   const files: Packed[] = []
   for (const { foto_id, nama } of photos.slice((part - 1) * PHOTOS_AT_ONCE, part * PHOTOS_AT_ONCE))
     files.push([`foto/${nama}`, await openFoto(act, foto_id, 'penyerahan')])
