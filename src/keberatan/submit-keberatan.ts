@@ -10,6 +10,7 @@ import { Kata, Uuid } from '../perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../perkara/perkara-store.ts'
 import { subjectOf } from '../perkara/write-steps.ts'
 import { dateOf, periodeOf } from '../periode/wib.ts'
+import { findProgramsOf } from '../program/daerah.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { findRefused, lastDayFrom } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
@@ -37,9 +38,13 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
     const { jalur, status, individu_id, keluarga_id, kode_desa } = decided
     const remedy = program ? await findRefused(act, decided, program) : await findRemedy(act, decided)
     if (!remedy) throw new Problem('perkara.langkah_salah', { status, tindakan: 'submitKeberatan' })
+    const isMinistrys =
+      'waktu' in remedy
+        ? !(await findProgramsOf(act, decided.kode_kabkota)).includes(remedy.program)
+        : ['pusdatin', 'luar'].includes(remedy.peran)
     return {
       ...{ akar_id, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal },
-      jalur: `${'waktu' in remedy || ['pusdatin', 'luar'].includes(remedy.peran) ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
+      jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
     }
   },
   async check(act, { input: { akar_id, program } }) {

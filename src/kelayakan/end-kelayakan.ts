@@ -6,7 +6,7 @@ import { findPembawa } from '../kabar/kabar.ts'
 import { insertKabar } from '../kabar/kabar-store.ts'
 import { type Case, defineAct } from '../perkara/act.ts'
 import { Catatan } from '../perkara/fields.ts'
-import { BY_DECREE } from '../program/load-programs.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import { Refusal } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
@@ -73,7 +73,7 @@ export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
 export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
   ke: { dipulihkan: {} },
   blocked: ({ rinci: { program } }: Ended['perkara'], { luar }) =>
-    luar.includes('kementerian') && ['DTKS', ...BY_DECREE].includes(program)
+    luar.includes('kementerian') && ['DTKS', ...NATIONAL_PROGRAMS].includes(program)
       ? 'kelayakan.hak_kementerian'
       : null,
   write: oweMissed,

@@ -90,10 +90,11 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
 /** Lists of the partner's programmes and regions that were written since, oldest first. One that is new may come twice. */
 async function findLists({ tx, now }: Act, { program, wilayah }: Mitra, since: Date) {
   const { rows } = await sql<{ program: string; periode: string; kode_kabkota: string; waktu: Date }>`
-    select p.program, p.periode, p.kode_kabkota, k.waktu from penetapan_program p
-    join penetapan_kabkota k on k.kode_kabkota = p.kode_kabkota and k.periode = p.periode
-    where k.waktu > ${since} and p.program = any (${program}::text[])
-    order by k.waktu fetch first ${sql.lit(AT_ONCE)} rows with ties`.execute(tx)
+    select p.program, p.periode, p.kode_kabkota, coalesce(d.waktu, k.waktu) as waktu from penetapan_program p
+    left join penetapan_kabkota k on k.kode_kabkota = p.kode_kabkota and k.periode = p.periode
+    left join daftar_daerah d on d.kode_kabkota = p.kode_kabkota and d.periode = p.periode and d.program = p.program
+    where coalesce(d.waktu, k.waktu) > ${since} and p.program = any (${program}::text[])
+    order by 4 fetch first ${sql.lit(AT_ONCE)} rows with ties`.execute(tx)
   const late = now.getTime() - LATE_MS
   const until = rows.length < AT_ONCE ? late : Math.min(late, rows.at(-1)?.waktu.getTime() ?? late)
   return {

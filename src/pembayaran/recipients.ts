@@ -4,7 +4,7 @@ import { findNoKkBulk } from '../penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../penduduk/open-individu.ts'
 import { openAmount } from '../penetapan/amounts.ts'
 import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../periode/wib.ts'
-import { BY_DECREE } from '../program/load-programs.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
@@ -60,7 +60,7 @@ async function findRecorded(
   { program, periode, wilayah }: ListAsk,
 ): Promise<Written[]> {
   const isMonth = !isCorrection(periode) && periode <= periodeOf(now)
-  if (!luar.includes('kementerian') || !BY_DECREE.includes(program) || !isMonth) return []
+  if (!luar.includes('kementerian') || !NATIONAL_PROGRAMS.includes(program) || !isMonth) return []
   const { rows } = await sql<{ kode_kabkota: string }>`
     select distinct kode_kabkota from kepesertaan
     where program = ${program} and tanggal_sumber < ${`${nextPeriode(periode)}-01`}::date

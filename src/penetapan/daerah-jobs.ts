@@ -6,7 +6,7 @@ import type { Actor } from '../db/transaction.ts'
 import { withPencatatan } from '../perkara/pencatatan.ts'
 import { DAERAH_JOB, kabkotaOf } from '../program/daerah.ts'
 import { SERVED } from '../program/load-programs.ts'
-import { type Daerah, listDaerah, listUndecided, noteLastMonths } from './daerah-store.ts'
+import { type Daerah, hasRule, listDaerah, listUndecided, noteLastMonths } from './daerah-store.ts'
 import { endSome, referSome } from './determine-daerah.ts'
 import { countDaerah, type DecidedDaerah, writeDaerah } from './write-daerah.ts'
 
@@ -42,8 +42,9 @@ async function spread({ tx }: Act): Promise<void> {
     await enqueue(tx, { nama: DAERAH_JOB, isi: { kode_kabkota }, key: kode_kabkota })
 }
 
+/** One whose file is missing waits for it, and holds up no other programme. */
 function isUnwritten(list: Daerah): list is DecidedDaerah {
-  return list.penetapan_id !== null && list.akar === null
+  return list.penetapan_id !== null && list.akar === null && hasRule(list)
 }
 
 /** The steps of a recorded decision name its record. Otherwise the system takes them, under the regent's decree. */

@@ -61,11 +61,16 @@ export async function findNewest(
   return new Map(rows.map(({ program, periode }) => [program, periode]))
 }
 
+/** Whether a file says the rule of this list. */
+export function hasRule({ program, periode }: Daerah): boolean {
+  return programsOf(monthOf(periode)).some((one) => one.program === program)
+}
+
 /** The proposed lists that the regent can still decide: no later one has overtaken them. */
 export async function listUndecided(act: Pick<Act, 'tx'>, kode_kabkota: string): Promise<Daerah[]> {
   const newest = await findNewest(act, kode_kabkota)
   return (await listDaerah(act, kode_kabkota)).filter(
-    ({ penetapan_id, program, periode }) => penetapan_id === null && periode > (newest.get(program) ?? ''),
+    (list) => list.penetapan_id === null && list.periode > (newest.get(list.program) ?? '') && hasRule(list),
   )
 }
 

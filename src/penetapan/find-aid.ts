@@ -4,9 +4,10 @@ import { findReceives, listsSql, type Receives } from '../kepesertaan/receives.t
 import { addPeriode, monthOf, periodeOf } from '../periode/wib.ts'
 import { findAdvice } from '../program/advice.ts'
 import { answerOf } from '../program/answer.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Known, Row } from '../program/judge.ts'
 import { findFamily, findKnown, type KnownFamily } from '../program/known.ts'
-import { BY_DECREE, isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
+import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
@@ -82,7 +83,8 @@ export async function findAid(
   const lines = await findMonth(act, family, people, lists)
   const individuIds = [...people, ...person.records]
   const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
-  const list = (await readDecided(act, { periode, kode_kabkota }))
+  const awaited = await findAwaited(act, person)
+  const list = (await readRules(act, kode_kabkota, periode, lists))
     .filter(({ program }) => program !== DTKS)
     .map((program) => {
       const asked = program.unit === 'pelajar' && isOpen ? people : [own]
@@ -93,13 +95,15 @@ export async function findAid(
         (word) =>
           word.program === program.program && holders.includes(word.individu_id ?? word.keluarga_id ?? ''),
       )
-      const isMinistrys = isRecorded && decided === null && BY_DECREE.includes(program.program)
+      const isMinistrys = isRecorded && decided === null && NATIONAL_PROGRAMS.includes(program.program)
       if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null))
         return { ...tellRecorded(program, said), nasihat: [], decided: null, whose }
       const mine = lines.filter(
         (line) =>
           line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
       )
+      if (mine.length === 0 && awaited.includes(program.program))
+        return { program, ...AWAITED, whose }
       const one = { known, asked, lines: mine, isOpen, isListed: decided !== null }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
@@ -111,6 +115,35 @@ export async function findAid(
   const told = { isReceiving: false, jumlah: null, alasan: 'program.berakhir', nasihat: [], decided: null }
   const gone = ended.map((program) => ({ ...told, program, whose: [family.keluarga_id, own] }))
   return { periode, isRecorded, list: [...list, ...gone], desil: rankOf(known) }
+}
+
+const AWAITED = { isReceiving: false, jumlah: null, alasan: 'program.menunggu_daftar', nasihat: [], decided: null }
+
+/** The regency's own programmes for which a checked proposal of this person waits. */
+async function findAwaited(
+  { tx }: Pick<Act, 'tx'>,
+  { records, kode_kabkota }: { records: readonly string[]; kode_kabkota: string },
+): Promise<string[]> {
+  const { rows } = await sql<{ program: string }>`
+    select u.program from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = 'lolos_daerah'`.execute(tx)
+  return rows.map(({ program }) => program)
+}
+
+/** The programmes of a month; each that has a list, with the numbers by which that was decided. */
+async function readRules(
+  act: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  periode: string,
+  lists: readonly Decided[],
+): Promise<Program[]> {
+  const listed: Program[] = []
+  for (const [name, own] of Map.groupBy(lists, (one) => one.periode)) {
+    const rules = name === periode ? [] : await readDecided(act, { periode: name, kode_kabkota })
+    listed.push(...rules.filter((rule) => own.some(({ program }) => program === rule.program)))
+  }
+  const rules = await readDecided(act, { periode, kode_kabkota })
+  return rules.map((rule) => listed.find(({ program }) => program === rule.program) ?? rule)
 }
 
 /** The newest list since a month. A month that decided only who is in the register is one too. */
@@ -161,7 +194,8 @@ async function findEnded(
     select program from penetapan_butir
     where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${[keluarga_id, ...people]}::uuid[])
       and (periode, program) in (select * from unnest(${ended.map(({ berlaku }) => berlaku.sampai)}::text[],
-        ${ended.map(({ program }) => program)}::text[]))
+        ${ended.map(({ program }) => program)}::text[])
+        union all select max(periode), program from daftar_daerah where kode_kabkota = ${kode_kabkota} group by program)
       and alasan = any (${RECEIVES}::text[])`.execute(tx)
   return ended.filter(({ program }) => rows.some((row) => row.program === program))
 }

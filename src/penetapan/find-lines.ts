@@ -38,7 +38,10 @@ export async function findLines(
       select keluarga_id, dari, sampai from anggota_keluarga
       where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota})
     select b.program, b.periode, ${TOLD} as alasan, b.kelas_posisi, b.individu_id from penetapan_butir b
-    join penetapan_kabkota p on p.periode = b.periode and p.kode_kabkota = b.kode_kabkota
+    join (
+      select periode, waktu, null::text as program, kode_kabkota from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
+      union all select periode, waktu, program, kode_kabkota from daftar_daerah where kode_kabkota = ${kode_kabkota}) p
+      on p.periode = b.periode and p.kode_kabkota = b.kode_kabkota and coalesce(p.program, b.program) = b.program
     where b.kode_kabkota = ${kode_kabkota} and b.program = any (${programs.map((row) => row.program)}::text[])
       and b.keluarga_id = any (${individu_ids}::uuid[] || array(select keluarga_id from keluarga_mereka)) and p.periode >= ${since}
       and (b.individu_id = any (${individu_ids}::uuid[]) or exists (

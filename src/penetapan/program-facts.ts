@@ -2,6 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Tx } from '../db/transaction.ts'
 import { receivesSql, refusesSql, toldSql } from '../kepesertaan/receives.ts'
 import { monthOf } from '../periode/periode.ts'
+import { findTakenOver } from '../program/daerah.ts'
+import { SERVED } from '../program/load-programs.ts'
 import { asksNow, type Scope, within } from './facts.ts'
 import { holderSql } from './places.ts'
 import type { Listed } from './programs.ts'
@@ -42,10 +44,12 @@ export async function insertProgramFacts(
 
 /** Who receives a programme by the lists of others. */
 export async function insertReceived(tx: Tx, scope: Scope, asker: Asker, program: string): Promise<void> {
+  // of two lists, each reads the other as it stands
+  const hasOwnList = scope.daerah ? program !== scope.daerah : (await findTakenOver({ tx }, scope.kode_kabkota)).includes(program)
   await sql`
     insert into fakta_program (program, hal, id, kode_kabkota)
     select ${program}::text, ${`ikut_${asker}`}::text, id, kode_kabkota
-    from (${listedElsewhere(scope, program, asker)}) e`.execute(tx)
+    from (${listedElsewhere(scope, program, asker, hasOwnList)}) e`.execute(tx)
 }
 
 /**
@@ -133,11 +137,17 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
 }
 
 /** Who gets a programme by the newest list of others, or has health insurance: people, and families of which somebody does. */
-function listedElsewhere({ kode_kabkota }: Scope, program: string, asker: Asker) {
+function listedElsewhere({ kode_kabkota }: Scope, program: string, asker: Asker, hasOwnList: boolean) {
   // no month decides health insurance, so there is no earlier list of it to leave out
-  const words = program === 'PBI' ? receivesSql : toldSql
+  const words = program === 'PBI' || hasOwnList ? receivesSql : toldSql
+  const isPersonal = hasOwnList && SERVED.some((one) => one.program === program && one.isPersonal)
+  // a line of a local programme for single people stands under the family, too
+  const told = isPersonal
+    ? sql`select coalesce(individu_id, penerima_id) as individu_id, null::uuid as keluarga_id, kode_kabkota, status
+      from (${words({ kode_kabkota, program })}) w`
+    : words({ kode_kabkota, program })
   const newest = (whose: 'individu_id' | 'keluarga_id') => sql`
-    select ${sql.ref(whose)}, kode_kabkota, status from (${words({ kode_kabkota, program })}) t where ${sql.ref(whose)} is not null`
+    select ${sql.ref(whose)}, kode_kabkota, status from (${told}) t where ${sql.ref(whose)} is not null`
   const people = sql`
     select case when o.lebur then o.digabung_ke else o.individu_id end as individu_id, o.keluarga_id, o.kode_kabkota
     from (

@@ -1,4 +1,5 @@
 import { ALASAN, type Alasan, getAlasan } from '../usulan/alasan.ts'
+import { kabkotaOf } from './daerah.ts'
 import { PROGRAMS } from './load-programs.ts'
 
 const PREFIX = 'program.'
@@ -21,5 +22,9 @@ export function findAlasan(kode: string, program?: string): Alasan & { kode: str
         const source = file.dasar[dasar ?? '']?.kata ?? file.nama
         return { kode: `${name}.${own}`, kata, ubah, bukti: file.nama, dasar: source }
       }
-  return getAlasan(kode)
+  const local = PROGRAMS.findLast((one) => one.program === program && kabkotaOf(one) !== null)
+  if (own === null || !local) return getAlasan(kode)
+  // the catalogue names the nation's laws
+  const sources = Object.values(local.file.dasar).map(({ kata }) => kata)
+  return { ...getAlasan(kode), dasar: sources.join('; ') }
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { nextPeriode } from '../periode/wib.ts'
-import { isDecidedMonthly, PROGRAMS, SERVED } from './load-programs.ts'
+import { BY_DECREE, isDecidedMonthly, PROGRAMS, SERVED } from './load-programs.ts'
 import type { Program } from './program.ts'
 
 /** Job: moves proposals to a regency's own programmes, and writes their lists (src/penetapan/daerah-jobs.ts). */
@@ -14,6 +14,11 @@ export function kabkotaOf(program: Program): string | null {
   const isOwn = kode.length === 4 && others.length === 0 && kuota.tingkat !== 'nasional'
   return isOwn && isDecidedMonthly(program) ? kode : null
 }
+
+/** The programmes that a ministry decides, also when it is not on this installation. */
+export const NATIONAL_PROGRAMS: readonly string[] = SERVED.filter(
+  (one) => BY_DECREE.includes(one.program) && kabkotaOf(one) === null,
+).map(({ program }) => program)
 
 /** A village chooses who gets its own aid in its meeting: nobody asks for it by name, and nobody reminds the regency of it. */
 export function isOfVillage({ file }: Program): boolean {

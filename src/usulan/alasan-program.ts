@@ -143,6 +143,12 @@ export const ALASAN_PROGRAM = {
     kata: 'Menurut data terbaru, Anda memenuhi syarat. Anda ikut dihitung bulan depan.',
     ubah: 'Tidak perlu mengusulkan lagi.',
   },
+  'program.menunggu_daftar': {
+    dasar: OWN,
+    bukti: 'Usulan yang lolos sesudah daftar terakhir.',
+    kata: 'Usulan Anda menunggu daftar berikutnya. Ini bukan penolakan.',
+    ubah: 'Tidak perlu mengusulkan lagi.',
+  },
   'program.belum_diputuskan': {
     dasar: OWN,
     bukti: 'Kuota daerah ini belum ada.',

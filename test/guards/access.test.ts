@@ -121,6 +121,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'dpo', 'auditor', 'pusdatin'],
   },
   'GET /petugas/pengesahan': { open: ['verifikator', 'kepala_opd', 'penandatangan'] },
+  'GET /petugas/daerah': { open: ['verifikator', 'kepala_opd', 'penandatangan'] },
   'GET /petugas/daftar': { open: ['pemilik_program', 'pusdatin', 'menteri'] },
   'GET /petugas/peserta/:berkas_id.csv': { open: [] },
   'POST /petugas/peserta/:berkas_id.csv': { open: ALL },

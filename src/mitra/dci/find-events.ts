@@ -84,6 +84,8 @@ export async function findGone(act: Act, wanted: Wanted, regency: Regency, slice
       and case when r.program = ${DTKS} then r.periode = ${periode} and starts_with(r.alasan, 'dtks.dikeluarkan')
         else r.periode = (select max(l.periode) from penetapan_kabkota l
             where l.kode_kabkota = ${kode_kabkota} and l.periode < ${periode})
+          -- a programme that the regency has taken over is missing from the ministry's list, and has not ended
+          and r.program not in (select t.program from penetapan_daerah t where t.kode_kabkota = ${kode_kabkota})
           and r.nomor is not null and not exists (select from penetapan_butir b
             where b.kode_kabkota = r.kode_kabkota and b.program = r.program and b.keluarga_id = r.keluarga_id
               and b.periode = ${periode} and b.nomor is not null) end

@@ -5,17 +5,22 @@ import { findReceives } from '../../../src/kepesertaan/receives.ts'
 import { uuidFrom } from '../../../src/lib/uuid.ts'
 import { findDaerahMonth } from '../../../src/penetapan/daerah-store.ts'
 import { decideDaerah } from '../../../src/penetapan/decide-daerah.ts'
+import { recordPembayaran } from '../../../src/pembayaran/record-pembayaran.ts'
+import { referReviewed } from '../../../src/penetapan/refer-reviewed.ts'
+import { recordKuota } from '../../../src/penetapan/record-kuota.ts'
 import { runRepeat } from '../../../src/penetapan/repeat-list.ts'
 import { freezeBatch } from '../../../src/pengesahan/freeze-batch.ts'
 import { publishProgram } from '../../../src/program/publish-program.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
-import { verify, visit, WORDS } from '../cases.ts'
+import { readCase, verify, visit, WORDS } from '../cases.ts'
 import { createSampleApp } from '../citizen-app.ts'
 import { playList, proposeList, writeOwnLists } from '../daerah.ts'
 import { createTestDatabase } from '../database.ts'
 import { fillForm } from '../forms.ts'
 import { findHtmlFaults } from '../html.ts'
+import { confirm, handLetter, propose as proposeLeaving, signLetter } from '../kelayakan.ts'
+import { appointPenandatangan } from '../pengesahan.ts'
 import { playMonth, send } from '../ministry.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../office-client.ts'
 import {
@@ -164,7 +169,8 @@ test('a proposal for it never enters the list for the ministry, and waits for th
   await writeOwnLists(regency)
   const page = await read(sariyem)
   assert.match(page, /Menunggu tempat di daftar yang ditetapkan bupati/)
-  assert.doesNotMatch(page, /Kementerian/)
+  assert.match(page, /Beras untuk lansia [^.]*Usulan Anda menunggu daftar berikutnya/)
+  assert.doesNotMatch(page.split('Bantuan ')[0] ?? '', /Kementerian/)
 })
 
 test('the head proposes the month and sees what it would do; nothing is decided by that', async () => {
@@ -203,6 +209,7 @@ test('the recorded decree gives the list: within the quota, without who has PKH,
   )
   assert.equal(receiving.length, 3)
   assert.match(await read(sariyem), /Disetujui bupati atau wali kota.*460\/77\/2026/)
+  assert.match(await read(sariyem), /Beras untuk lansia Menerima Rp150\.000/)
   assert.match(
     await read(lastri),
     /Tidak masuk daftar program daerah.*Beras ini untuk keluarga dengan lansia\./,
@@ -215,6 +222,15 @@ test('the list for who pays it out has its recipients', async () => {
   await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', asked)
   const { body } = await ask('hendra', 'GET', `/petugas/penerima/${peristiwa_id}/daftar.csv`)
   assert.equal(body.split('\n').filter((line) => /BERAS.*150000/.test(line)).length, 3)
+})
+
+test('a payment by the regency stands on the case page', async () => {
+  const { body } = await ask('hendra', 'GET', `/petugas/penerima/${uuidFrom('penerima')}/daftar.csv`)
+  const acuan = /[0-9A-Z]{8}-\w{32}/.exec(body.split('\n').find((line) => line.includes('Sariyem')) ?? '')?.[0]
+  const table = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${acuan},BERAS,2026-11,dibayar,2026-11-10,150000,desa\n`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table))
+  await send(regency, 'hendra', recordPembayaran, { berkas_pembayaran })
+  assert.match(await read(sariyem), /Rp150\.000 untuk November 2026/)
 })
 
 test('a draft changes a number; the decided list stays as it was, and computing it again gives the same', async () => {
@@ -248,6 +264,29 @@ test('a correction answers a refusal again, and takes no place away', async () =
   const lines = await linesOf(regency, '2026-11.1')
   assert.deepEqual([lines['Lastri'], lines['Mbah Sumi']], ['di_luar_kuota', 'ditinjau'])
   assert.match(await read(lastri), /Menunggu tempat di daftar/)
+  assert.match(await read(sariyem), /Menerima Rp200\.000/)
+})
+
+test('who found no place appeals to the regency, not to the ministry', async () => {
+  await (await openCase(site, lastri)).press('contestAid', { isi: 'Kami lebih membutuhkan.', program: 'BERAS' })
+  const { rows } = await testDb.owner.query('select jalur from perkara join keberatan using (perkara_id) where program is not null')
+  assert.deepEqual(rows, [{ jalur: 'daerah' }])
+})
+
+let leaving = ''
+
+test('who no longer qualifies is examined, and keeps the place until the letter is signed', async () => {
+  await referReviewed(regency.setara, actor('sistem'), { kode_kabkota: '3201', periode: '2026-11.1', daerah: 'BERAS' })
+  const { rows } = await testDb.owner.query("select perkara_id from kelayakan where program = 'BERAS'")
+  assert.equal(rows.length, 1)
+  leaving = rows[0].perkara_id
+  await proposeLeaving(regency, leaving)
+  await handLetter(regency, leaving)
+  await testDb.setJam('2026-12-01T09:00:00+07:00')
+  await confirm(regency, leaving)
+  await appointPenandatangan(regency)
+  await signLetter(regency, '2026-12', '2026-12-01')
+  assert.equal((await readCase(regency, leaving)).status, 'disahkan')
 })
 
 test('the regency decides the appeal against a refusal, and a granted one gives the place', async () => {
@@ -255,7 +294,7 @@ test('the regency decides the appeal against a refusal, and a granted one gives 
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await playList(regency, { ...BERAS, periode: '2026-12' })
   await (await openCase(site, wati)).press('submitKeberatan', { isi: 'Ibu saya tinggal bersama saya.' })
-  const { rows } = await testDb.owner.query("select perkara_id, jalur from perkara where jenis = 'keberatan'")
+  const { rows } = await testDb.owner.query("select perkara_id, jalur from perkara join keberatan using (perkara_id) where program is null")
   assert.equal(rows[0]?.jalur, 'daerah')
   const take = async (who: 'sri' | 'hendra', tindakan: string, sent: object) => {
     const url = `/api/v1/perkara/${rows[0].perkara_id}/${tindakan}`
@@ -267,6 +306,12 @@ test('the regency decides the appeal against a refusal, and a granted one gives 
   await testDb.setJam('2027-01-10T09:00:00+07:00')
   await playList(regency, { ...BERAS, periode: '2027-01' })
   assert.match(await read(wati), /Disetujui bupati atau wali kota/)
+})
+
+test('the list of the month after the letter ends the aid', async () => {
+  const reasons = [(await linesOf(regency, '2026-12'))['Mbah Sumi'], (await linesOf(regency, '2027-01'))['Mbah Sumi']]
+  assert.deepEqual(reasons, ['ditinjau', 'dikecualikan'])
+  assert.equal((await readCase(regency, leaving)).status, 'dikecualikan')
 })
 
 test('after the programme’s last month nobody receives it, and who still waited is told so', async () => {
@@ -293,6 +338,8 @@ test('the ministry’s month decides it until the regency takes it over with its
   await assert.rejects(send(nation, 'surya', decideDaerah, { usul_daerah_id, dasar: 'SK lain' }), {
     code: 'penetapan.sudah_ada',
   })
+  await send(nation, 'ratna', recordKuota, { program: 'PKH', kode_kabkota: '3201', periode: '2026-12', jumlah: 1, dasar: 'SK 3' })
+  await nationDb.owner.query("update individu set nik_bi = sha256(individu_id::text::bytea) where nama_lengkap = 'Mbah Miskin'")
   await playMonth(nation, { ...month, periode: '2026-12' })
   assert.deepEqual(await linesOf(nation, '2026-12'), { ...first, 'Mbah Miskin': 'di_luar_kuota' })
   for (const daerah of [{}, { daerah: 'BERAS' }])
@@ -301,6 +348,9 @@ test('the ministry’s month decides it until the regency takes it over with its
     `select from penetapan_ulang where akar in (select akar from penetapan_kabkota union select akar from daftar_daerah)`,
   )
   assert.equal(rows.length, 2)
+  // the ministry's own list is a fact for the regency's
+  await playList(nation, { ...BERAS, periode: '2026-12', sebab_perbaikan: 'PKH baru ditetapkan.' })
+  assert.deepEqual(await linesOf(nation, '2026-12.1'), first)
   const change = { ...BERAS, periode: '2027-01', angka_baru: 'jumlah: 1', dasar: 'Kepmensos 2/2026' }
   await assert.rejects(send(nation, 'ratna', publishProgram, change), { code: 'masukan.tidak_sah' })
 })
