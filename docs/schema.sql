@@ -4364,7 +4364,8 @@ create table usul_daerah (
 );
 create policy baca on usul_daerah for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pratinjau is null));
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pratinjau is null)
+      and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
 create policy hitung on usul_daerah for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
 grant select on usul_daerah to setara_nasional, setara_pekerja, setara_petugas;
 grant update (pratinjau) on usul_daerah to setara_pekerja;
@@ -4403,7 +4404,8 @@ create table penetapan_daerah (
 );
 create policy baca on penetapan_daerah for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on penetapan_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
+      and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
 grant select on penetapan_daerah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on penetapan_daerah to setara_petugas;
 

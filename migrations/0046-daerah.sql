@@ -83,12 +83,14 @@ select sebar('daftar_daerah', 'kode_kabkota');
 alter table usul_daerah enable row level security;
 create policy baca on usul_daerah for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
-  and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu) and pratinjau is null);
+  and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu) and pratinjau is null
+  and coalesce(current_setting('app.belum_diakui', true), '') = '');
 create policy hitung on usul_daerah for update using (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 alter table penetapan_daerah enable row level security;
 create policy baca on penetapan_daerah for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on penetapan_daerah for insert with check (dalam_lingkup(kode_kabkota, null)
-  and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu));
+  and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu)
+  and coalesce(current_setting('app.belum_diakui', true), '') = '');
 alter table daftar_daerah enable row level security;
 create policy baca on daftar_daerah for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on daftar_daerah for insert with check (

@@ -82,19 +82,24 @@ export function refusesSql(asked: Asked): RawBuilder<unknown> {
 
 /** The own list that is in force for each programme: `program`, `periode`, when it was decided (`waktu`, `hari`), `kode_kabkota`. */
 export function listsSql(asked: Asked): RawBuilder<unknown> {
-  const month = asked.periode ?? asked.hari?.slice(0, 7)
   const today = sql`to_char(jam() at time zone 'Asia/Jakarta', 'YYYY-MM')`
   // a programme that the regency has taken over has lists of its own, which hold until its last month
   return sql`
-    select program, periode, waktu, hari, kode_kabkota from (
+    select program, periode, waktu, hari, kode_kabkota from (${newestSql(asked)}) l
+    where sampai is null or sampai >= ${asked.periode ?? asked.hari?.slice(0, 7) ?? today}`
+}
+
+/** Also the last list of a programme that has ended: an old payment must not make somebody its recipient again. */
+function newestSql(asked: Asked): RawBuilder<unknown> {
+  const month = asked.periode ?? asked.hari?.slice(0, 7)
+  return sql`
       select distinct on (kode_kabkota, program) * from (
         ${nationalSql(asked, month)}
         union all
         select program, periode, waktu, hari, kode_kabkota, true, sampai from daftar_daerah d
         where ${within(asked, 'd')} ${knownThen(asked, 'd.waktu')}
           ${month === undefined ? sql`` : sql`and left(periode, 7) <= ${month}`}) l
-      order by kode_kabkota, program, is_daerah desc, periode desc) l
-    where sampai is null or sampai >= ${month ?? today}`
+      order by kode_kabkota, program, is_daerah desc, periode desc`
 }
 
 function nationalSql(asked: Asked, month: string | undefined): RawBuilder<unknown> {
@@ -128,7 +133,7 @@ function wordsSql(asked: Asked): RawBuilder<unknown> {
       null::uuid as penerima_id, null::text as kode_desa, null::uuid as anggota, b.pencatatan_id, b.tegas, b.created_at,
       b.kepesertaan_id, b.kode_kabkota
     from (${factsSql(asked)}) b
-    left join (${listsSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
+    left join (${newestSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
     left join pbi_tempat t on t.program = b.program and t.individu_id = b.individu_id and t.kode_kabkota = b.kode_kabkota
       ${trueThen(asked, 't.aktif_sejak')}
     where case when b.pencatatan_id is null then l.program is null and t.tempat_id is null

@@ -102,8 +102,7 @@ export async function findAid(
         (line) =>
           line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
       )
-      if (mine.length === 0 && awaited.includes(program.program))
-        return { program, ...AWAITED, whose }
+      if (mine.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
       const one = { known, asked, lines: mine, isOpen, isListed: decided !== null }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
@@ -117,7 +116,13 @@ export async function findAid(
   return { periode, isRecorded, list: [...list, ...gone], desil: rankOf(known) }
 }
 
-const AWAITED = { isReceiving: false, jumlah: null, alasan: 'program.menunggu_daftar', nasihat: [], decided: null }
+const AWAITED = {
+  isReceiving: false,
+  jumlah: null,
+  alasan: 'program.menunggu_daftar',
+  nasihat: [],
+  decided: null,
+}
 
 /** The regency's own programmes for which a checked proposal of this person waits. */
 async function findAwaited(
@@ -126,7 +131,9 @@ async function findAwaited(
 ): Promise<string[]> {
   const { rows } = await sql<{ program: string }>`
     select u.program from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = 'lolos_daerah'`.execute(tx)
+    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = 'lolos_daerah'`.execute(
+    tx,
+  )
   return rows.map(({ program }) => program)
 }
 

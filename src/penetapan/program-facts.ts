@@ -45,7 +45,9 @@ export async function insertProgramFacts(
 /** Who receives a programme by the lists of others. */
 export async function insertReceived(tx: Tx, scope: Scope, asker: Asker, program: string): Promise<void> {
   // of two lists, each reads the other as it stands
-  const hasOwnList = scope.daerah ? program !== scope.daerah : (await findTakenOver({ tx }, scope.kode_kabkota)).includes(program)
+  const hasOwnList = scope.daerah
+    ? program !== scope.daerah
+    : (await findTakenOver({ tx }, scope.kode_kabkota)).includes(program)
   await sql`
     insert into fakta_program (program, hal, id, kode_kabkota)
     select ${program}::text, ${`ikut_${asker}`}::text, id, kode_kabkota

@@ -89,6 +89,8 @@ export function seedOf(
 
 /** The regency whose programme it is, if that is the officer's own and can be decided for this month. */
 export async function requireProgram(act: Act, program: string, periode: string): Promise<string> {
+  // the head and the regent are two humans only when somebody has confirmed whose accounts these are
+  if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
   const rule = programsOf(monthOf(periode)).find((one) => one.program === program)
   const kode_kabkota = rule && isOwnProgram(act, rule) ? kabkotaOf(rule) : null
   if (kode_kabkota === null)

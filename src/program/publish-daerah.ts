@@ -15,6 +15,7 @@ import { type Change, CHANGE_FIELDS, requireChange } from './publish-program.ts'
 export const publishDaerah = defineOfficeAct('daerah', 'publishDaerah', {
   oleh: ['penandatangan'],
   kedua: 'kepala_opd',
+  dengan: 'bupati',
   fields: { ...CHANGE_FIELDS, dasar: Dasar },
   tanda: () => ({}),
   async check(act, input) {
@@ -26,6 +27,7 @@ export const publishDaerah = defineOfficeAct('daerah', 'publishDaerah', {
 /** The same, from the decree of a regent who does not sign in. */
 export const recordAngkaDaerah = defineRecordedAct('daerah', 'recordAngkaDaerah', {
   pihak: 'bupati',
+  isFromRow: true,
   fields: CHANGE_FIELDS,
   async check(act, input) {
     if (!(await isPublished(act, input.peristiwa_id))) await requireChange(act, input)

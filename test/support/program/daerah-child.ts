@@ -7,9 +7,12 @@ import { findDaerahMonth } from '../../../src/penetapan/daerah-store.ts'
 import { decideDaerah } from '../../../src/penetapan/decide-daerah.ts'
 import { recordPembayaran } from '../../../src/pembayaran/record-pembayaran.ts'
 import { referReviewed } from '../../../src/penetapan/refer-reviewed.ts'
+import { proposeDaerah } from '../../../src/penetapan/propose-daerah.ts'
 import { recordKuota } from '../../../src/penetapan/record-kuota.ts'
 import { runRepeat } from '../../../src/penetapan/repeat-list.ts'
 import { freezeBatch } from '../../../src/pengesahan/freeze-batch.ts'
+import { openRancangan } from '../../../src/program/open-rancangan.ts'
+import { addTanggapan } from '../../../src/program/tanggapan-store.ts'
 import { publishProgram } from '../../../src/program/publish-program.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
@@ -226,7 +229,9 @@ test('the list for who pays it out has its recipients', async () => {
 
 test('a payment by the regency stands on the case page', async () => {
   const { body } = await ask('hendra', 'GET', `/petugas/penerima/${uuidFrom('penerima')}/daftar.csv`)
-  const acuan = /[0-9A-Z]{8}-\w{32}/.exec(body.split('\n').find((line) => line.includes('Sariyem')) ?? '')?.[0]
+  const acuan = /[0-9A-Z]{8}-\w{32}/.exec(
+    body.split('\n').find((line) => line.includes('Sariyem')) ?? '',
+  )?.[0]
   const table = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${acuan},BERAS,2026-11,dibayar,2026-11-10,150000,desa\n`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table))
   await send(regency, 'hendra', recordPembayaran, { berkas_pembayaran })
@@ -253,6 +258,17 @@ test('a draft changes a number; the decided list stays as it was, and computing 
   assert.match((await ask('hendra', 'GET', '/petugas/daerah')).body, /sama persis/)
 })
 
+test('the head opens a draft to comments, and reads them', async () => {
+  const draft = { ...BERAS, periode: '2026-12', angka_baru: 'umur_min: 65', tanggapan_sampai: '2026-11-25' }
+  await send(regency, 'hendra', openRancangan, { ...draft, sebab_rancangan: 'Anggarannya bertambah.' })
+  const rancangan_id =
+    /name="rancangan_id" value="([^"]+)"/.exec((await site.inject('/rancangan')).body)?.[1] ?? ''
+  await act(regency, { ...actor('warga'), kabkota: '0000' }, (a) =>
+    addTanggapan(a, rancangan_id, { nama: '', isi: 'Kami setuju sekali.' }),
+  )
+  assert.match((await ask('hendra', 'GET', '/petugas/program/BERAS')).body, /Kami setuju sekali/)
+})
+
 test('a correction answers a refusal again, and takes no place away', async () => {
   await assert.rejects(proposeList(regency, { ...BERAS, periode: '2026-11' }), { code: 'masukan.tidak_sah' })
   await testDb.owner.query("update individu set tanggal_lahir = '1940-01-01' where nama_lengkap = 'Lastri'")
@@ -268,15 +284,24 @@ test('a correction answers a refusal again, and takes no place away', async () =
 })
 
 test('who found no place appeals to the regency, not to the ministry', async () => {
-  await (await openCase(site, lastri)).press('contestAid', { isi: 'Kami lebih membutuhkan.', program: 'BERAS' })
-  const { rows } = await testDb.owner.query('select jalur from perkara join keberatan using (perkara_id) where program is not null')
+  await (await openCase(site, lastri)).press('contestAid', {
+    isi: 'Kami lebih membutuhkan.',
+    program: 'BERAS',
+  })
+  const { rows } = await testDb.owner.query(
+    'select jalur from perkara join keberatan using (perkara_id) where program is not null',
+  )
   assert.deepEqual(rows, [{ jalur: 'daerah' }])
 })
 
 let leaving = ''
 
 test('who no longer qualifies is examined, and keeps the place until the letter is signed', async () => {
-  await referReviewed(regency.setara, actor('sistem'), { kode_kabkota: '3201', periode: '2026-11.1', daerah: 'BERAS' })
+  await referReviewed(regency.setara, actor('sistem'), {
+    kode_kabkota: '3201',
+    periode: '2026-11.1',
+    daerah: 'BERAS',
+  })
   const { rows } = await testDb.owner.query("select perkara_id from kelayakan where program = 'BERAS'")
   assert.equal(rows.length, 1)
   leaving = rows[0].perkara_id
@@ -294,7 +319,9 @@ test('the regency decides the appeal against a refusal, and a granted one gives 
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await playList(regency, { ...BERAS, periode: '2026-12' })
   await (await openCase(site, wati)).press('submitKeberatan', { isi: 'Ibu saya tinggal bersama saya.' })
-  const { rows } = await testDb.owner.query("select perkara_id, jalur from perkara join keberatan using (perkara_id) where program is null")
+  const { rows } = await testDb.owner.query(
+    'select perkara_id, jalur from perkara join keberatan using (perkara_id) where program is null',
+  )
   assert.equal(rows[0]?.jalur, 'daerah')
   const take = async (who: 'sri' | 'hendra', tindakan: string, sent: object) => {
     const url = `/api/v1/perkara/${rows[0].perkara_id}/${tindakan}`
@@ -309,7 +336,10 @@ test('the regency decides the appeal against a refusal, and a granted one gives 
 })
 
 test('the list of the month after the letter ends the aid', async () => {
-  const reasons = [(await linesOf(regency, '2026-12'))['Mbah Sumi'], (await linesOf(regency, '2027-01'))['Mbah Sumi']]
+  const reasons = [
+    (await linesOf(regency, '2026-12'))['Mbah Sumi'],
+    (await linesOf(regency, '2027-01'))['Mbah Sumi'],
+  ]
   assert.deepEqual(reasons, ['ditinjau', 'dikecualikan'])
   assert.equal((await readCase(regency, leaving)).status, 'dikecualikan')
 })
@@ -338,8 +368,16 @@ test('the ministry’s month decides it until the regency takes it over with its
   await assert.rejects(send(nation, 'surya', decideDaerah, { usul_daerah_id, dasar: 'SK lain' }), {
     code: 'penetapan.sudah_ada',
   })
-  await send(nation, 'ratna', recordKuota, { program: 'PKH', kode_kabkota: '3201', periode: '2026-12', jumlah: 1, dasar: 'SK 3' })
-  await nationDb.owner.query("update individu set nik_bi = sha256(individu_id::text::bytea) where nama_lengkap = 'Mbah Miskin'")
+  await send(nation, 'ratna', recordKuota, {
+    program: 'PKH',
+    kode_kabkota: '3201',
+    periode: '2026-12',
+    jumlah: 1,
+    dasar: 'SK 3',
+  })
+  await nationDb.owner.query(
+    "update individu set nik_bi = sha256(individu_id::text::bytea) where nama_lengkap = 'Mbah Miskin'",
+  )
   await playMonth(nation, { ...month, periode: '2026-12' })
   assert.deepEqual(await linesOf(nation, '2026-12'), { ...first, 'Mbah Miskin': 'di_luar_kuota' })
   for (const daerah of [{}, { daerah: 'BERAS' }])
@@ -353,6 +391,14 @@ test('the ministry’s month decides it until the regency takes it over with its
   assert.deepEqual(await linesOf(nation, '2026-12.1'), first)
   const change = { ...BERAS, periode: '2027-01', angka_baru: 'jumlah: 1', dasar: 'Kepmensos 2/2026' }
   await assert.rejects(send(nation, 'ratna', publishProgram, change), { code: 'masukan.tidak_sah' })
+})
+
+test('an account that nobody has confirmed proposes no list', async () => {
+  const sent = { peristiwa_id: uuidFrom('belum diakui'), ...BERAS, periode: '2027-01' }
+  const proposed = act(regency, { ...actor('hendra'), isUnconfirmed: true }, (a) =>
+    proposeDaerah.call(a, sent),
+  )
+  await assert.rejects(proposed, { code: 'petugas.belum_diakui' })
 })
 
 test('the database refuses a decision by the head alone or with another seed, and lines that no list has named', async () => {
