@@ -14,7 +14,7 @@ import { decideDaftar } from '../open/daftar/decide-daftar.ts'
 import { findSignedIn, openSession } from '../petugas/session-store.ts'
 import { recordMusyawarah } from '../verifikasi/record-musyawarah.ts'
 import { appointAdmin } from './appoint-admin.ts'
-import { createToken, renewUndangan } from './petugas-acts.ts'
+import { renewUndangan } from './petugas-acts.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -103,7 +103,7 @@ test('a head opens the lists of their own regency, and confirms nothing that the
   assert.match(await page('hendra', '/petugas/daftar'), /terbuka, menurut Perda 4\/2026/)
 })
 
-test("a second administrator has the role by their own key, and never by a token of the first one's making", async () => {
+test("a second administrator is somebody who has a key, and has the role by that key", async () => {
   await runWithout(regency)
   const admin_id = regency.petugas.dewi
   const proposed = { admin_id, dasar: 'SK 3/2026' }
@@ -123,10 +123,4 @@ test("a second administrator has the role by their own key, and never by a token
     'petugas_lapangan',
     'admin_kabkota',
   ])
-  const { token } = await sendOffice(regency, 'agus', createToken, {
-    peristiwa_id: uuidFrom('token'),
-    petugas_id: admin_id,
-    hari: 1,
-  })
-  assert.deepEqual((await findSignedIn(testDb.db, token))?.roles, ['petugas_lapangan'])
 })

@@ -53,7 +53,7 @@ for (const declared of WAYS)
 
 /** When an act needs two officers, the first sends the data, and the second sends only the same id. */
 async function takeByApi({ noun, tindakan, oleh: [peran], kedua }: OfficeAct, sent: object): Promise<void> {
-  const peristiwa_id = uuidFrom(tindakan, JSON.stringify(sent))
+  const peristiwa_id = uuidFrom(tindakan, peran, JSON.stringify(sent))
   const url = `/api/v1/${noun}/${tindakan}`
   const [first = '', second] = [kedua, peran].flatMap((one) => one ?? [])
   const answer = await ask(playerOf(first), 'POST', url, { ...sent, peristiwa_id })
