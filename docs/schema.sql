@@ -2859,8 +2859,9 @@ create table daftar_kebijakan (
 );
 create policy baca on daftar_kebijakan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on daftar_kebijakan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and ((peran <> 'kepala_opd')
-      or (pihak_luar = 'kementerian')));
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
+      and (((current_user = 'setara_nasional') and (peran = 'menteri')) or ((peran = 'kepala_opd')
+      and (pihak_luar = 'kementerian'))));
 grant select on daftar_kebijakan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on daftar_kebijakan to setara_nasional, setara_petugas;
 
@@ -2961,9 +2962,9 @@ create table pindah (
   constraint pindah_disetujui unique (pindah_id, setuju, kode_kabkota),
   constraint pindah_desa check (case when (sisi = 'asal') then (kode_desa is null) else (((kode_desa is not null)
       or (not setuju)) and starts_with(kode_desa, kode_kabkota)) end),
-  check (case num_nonnulls(petugas_kedua_id,
-      peran_kedua) when 0 then (peran = 'verifikator') when 2 then ((peran = 'kepala_opd')
-      and (petugas_kedua_id <> petugas_id)) else false end),
+  check ((((num_nonnulls(petugas_kedua_id, peran_kedua) = 0) and (peran = 'verifikator'))
+      or ((num_nonnulls(petugas_kedua_id, peran_kedua) = 2) and (peran = 'kepala_opd')
+      and (petugas_kedua_id <> petugas_id)))),
   check (peran_kedua = 'verifikator'),
   constraint pindah_sisi check (((kode_kabkota_asal <> kode_kabkota_tujuan)
       and (kode_kabkota = case sisi when 'asal' then kode_kabkota_asal else kode_kabkota_tujuan end))),
@@ -4012,6 +4013,8 @@ create table pihak_luar (
   primary key (pihak),
   check ((pihak = any (array['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati'])))
 );
+create policy baca on pihak_luar for select using true;
+grant insert on pihak_luar to setara_nasional, setara_pekerja, setara_petugas;
 grant select on pihak_luar to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
 
 create table pencatatan (

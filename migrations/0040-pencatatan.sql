@@ -33,6 +33,10 @@ alter table peristiwa add constraint peristiwa_disiapkan check (
   untuk = '' or not starts_with(untuk, perkara_id::text) or untuk = perkara_id::text || '/' || urutan::text) not valid;
 
 -- Below, `pihak_luar` is as in pencatatan: a head writes the party's name there, which its key allows only while it is absent.
+-- Citus locks the list with the tables that point to it, and asks for the right to write there. No policy lets a row in.
+alter table pihak_luar enable row level security;
+create policy baca on pihak_luar for select using (true);
+grant insert on pihak_luar to setara_petugas, setara_nasional, setara_pekerja;
 
 -- Without the ministry the head opens the list of an event, on the regent's emergency decree.
 alter table kejadian add column pihak_luar text;
@@ -63,7 +67,7 @@ alter table daftar_kebijakan add constraint kebijakan_peran check (
   peran = 'menteri' and peran_kedua = 'pusdatin' or peran = 'kepala_opd' and peran_kedua = 'verifikator');
 alter policy buat on daftar_kebijakan with check (
   dalam_lingkup(kode_kabkota, null) and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu)
-  and (peran <> 'kepala_opd' or pihak_luar = 'kementerian'));
+  and (current_user = 'setara_nasional' and peran = 'menteri' or peran = 'kepala_opd' and pihak_luar = 'kementerian'));
 grant insert on daftar_kebijakan to setara_petugas;
 
 alter table mitra add column daerah text check (daerah ~ '^[0-9]{4}$'); -- the regency that admitted it; null: the ministry
@@ -138,8 +142,9 @@ alter table pindah add constraint pindah_luar foreign key (pihak_luar) reference
 alter table pindah add constraint pindah_disiapkan foreign key (pindah_id, petugas_kedua_id, peran_kedua, kode_kabkota)
   references usul_tindakan (usul_id, petugas_id, peran, kode_kabkota);
 alter table pindah drop constraint pindah_peran_check;
-alter table pindah add constraint pindah_peran_check check (case num_nonnulls(petugas_kedua_id, peran_kedua)
-  when 0 then peran = 'verifikator' when 2 then peran = 'kepala_opd' and petugas_kedua_id <> petugas_id else false end);
+alter table pindah add constraint pindah_peran_check check (
+  num_nonnulls(petugas_kedua_id, peran_kedua) = 0 and peran = 'verifikator'
+  or num_nonnulls(petugas_kedua_id, peran_kedua) = 2 and peran = 'kepala_opd' and petugas_kedua_id <> petugas_id);
 alter policy buat on pindah with check (
   dalam_lingkup(kode_kabkota, null) and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu)
   and selesai_pada is null and (peran <> 'kepala_opd' or pihak_luar = 'kementerian'));

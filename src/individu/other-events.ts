@@ -102,7 +102,7 @@ async function tellRecorded(act: Act, { records, kode_kabkota }: Person, before:
     from individu i
     join pindah p on p.kode_kabkota = i.kode_kabkota and (p.individu_id = i.individu_id or p.pindah_id = i.pindah_id)
     join usul_tindakan u on u.usul_id = p.pindah_id and u.kode_kabkota = p.kode_kabkota
-    join wilayah w on w.kode = case p.sisi when 'asal' then p.kode_kabkota_tujuan else p.kode_kabkota_asal end
+    join wilayah w on w.kode = case when p.sisi = 'asal' then p.kode_kabkota_tujuan else p.kode_kabkota_asal end
     join petugas a on a.petugas_id = p.petugas_kedua_id
     join petugas b on b.petugas_id = p.petugas_id
     where i.individu_id = any (${records}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and p.waktu < ${before}

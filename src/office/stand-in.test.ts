@@ -103,7 +103,7 @@ test('a head opens the lists of their own regency, and confirms nothing that the
   assert.match(await page('hendra', '/petugas/daftar'), /terbuka, menurut Perda 4\/2026/)
 })
 
-test("a second administrator is somebody who has a key, and has the role by that key", async () => {
+test('a second administrator is somebody who has a key, and has the role by that key', async () => {
   await runWithout(regency)
   const admin_id = regency.petugas.dewi
   const proposed = { admin_id, dasar: 'SK 3/2026' }

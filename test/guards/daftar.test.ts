@@ -15,7 +15,6 @@ import {
   DENIED,
   direct,
   functionPart,
-  grant,
   missingKey,
   policyPart,
   type Sql,
@@ -64,7 +63,13 @@ test('only the minister can open a village’s list, after pusdatin, at the curr
   await assertGuard(testDb, () => direct(testDb, menteri, [decide('x', '2020-01-01')]), DENIED, waktu)
   const forged = { ...menteri, kabkota: '3201' }
   const send = () => direct(testDb, forged, [decide()], { role: 'setara_petugas' })
-  await assertGuard(testDb, send, DENIED, grant('insert', 'daftar_kebijakan', 'setara_petugas'))
+  const national = await policyPart(
+    testDb,
+    'daftar_kebijakan',
+    'buat',
+    "(CURRENT_USER = 'setara_nasional'::name)",
+  )
+  await assertGuard(testDb, send, DENIED, national)
   for (const text of ["update daftar_kebijakan set dasar = 'y'", 'delete from daftar_kebijakan'])
     await assert.rejects(direct(testDb, menteri, [[text]]), DENIED)
 })

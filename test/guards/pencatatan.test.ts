@@ -146,6 +146,15 @@ test("a head acts in the ministry's place only while it is not on the installati
   }
 })
 
+test('no role that serves requests can declare a party absent', async () => {
+  await runWithout(regency, [])
+  for (const who of ['hendra', 'ratna', 'sistem'] as const)
+    await assert.rejects(
+      direct(testDb, actor(who), [["insert into pihak_luar values ('kementerian')"]]),
+      DENIED,
+    )
+})
+
 test('a head makes no administrator without a third human', async () => {
   await runWithout(regency)
   const [, text = '', ...values] = IN_PLACE['penugasan'] ?? []
