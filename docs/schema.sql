@@ -1904,6 +1904,8 @@ create policy buat on penetapan_butir for insert with check ((kode_kabkota = cur
     and (peran_sesi() = 'menteri'));
 create policy buat_daerah on penetapan_butir for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
     and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+create policy penelaah_baca on penetapan_butir for select to setara_petugas using (ditelaah_sesi(individu_id)
+    or ditelaah_sesi(keluarga_id));
 grant insert on penetapan_butir to setara_nasional, setara_pekerja;
 grant select on penetapan_butir to setara_nasional, setara_pekerja, setara_petugas;
 

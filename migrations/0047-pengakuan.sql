@@ -107,6 +107,8 @@ create policy penelaah_baca on verifikasi for select to setara_petugas using (di
 create policy penelaah_baca on musyawarah_beda for select to setara_petugas using (ditelaah_sesi(perkara_id));
 create policy penelaah_baca on individu for select to setara_petugas using (ditelaah_sesi(individu_id));
 create policy penelaah_baca on hunian for select to setara_petugas using (ditelaah_sesi(keluarga_id));
+create policy penelaah_baca on penetapan_butir for select to setara_petugas using (
+  ditelaah_sesi(individu_id) or ditelaah_sesi(keluarga_id));
 create policy penelaah_baca on keys.subject_key for select to setara_petugas using (ditelaah_sesi(subject_id));
 create policy penelaah_buat on audit for insert to setara_petugas with check (
   ditelaah_sesi(subject_id) and petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(waktu));

@@ -88,7 +88,7 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
 
 /** What a month decided about a programme for the person or their family. The person's page explains it from today's data. */
 async function readMonth(
-  { tx }: Act,
+  { tx, actor }: Act,
   { individu_id, keluarga_id, kode_kabkota }: Perkara,
   { program, periode }: { program: string; periode: string },
 ): Promise<Section> {
@@ -108,7 +108,7 @@ async function readMonth(
   return {
     title: 'Keputusan yang dilawan',
     rows: [
-      ['Keputusannya', { text: decision, href }],
+      ['Keputusannya', actor.ditelaah ? decision : { text: decision, href }],
       ...(alasan ? [['Alasan waktu itu', findAlasan(alasan, program).kata]] : []),
     ],
   }

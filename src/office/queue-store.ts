@@ -54,6 +54,8 @@ export function findTurns(act: Act, acts: readonly CaseAct[]): Turn[] {
     const steps = stepsOn(kind, act.luar).filter(({ tindakan, dari, peran: second, peran_kedua: first }) => {
       const isAside = asideOf.get(tindakan)
       if (isAside === undefined || dari === 'belum_ada') return false
+      // a reviewer from outside records nothing for the office
+      if (second === 'luar' && act.actor.ditelaah) return false
       if (second === 'luar' && first !== peran)
         return peran === 'kepala_opd' || (peran === 'verifikator' && !isAside)
       return isAside ? first !== '' && first !== peran && second === peran : [second, first].includes(peran)

@@ -104,6 +104,7 @@ async function tellPrograms(act: Act, { kode_kabkota, periode }: Month): Promise
     }),
     kata: `${say(`bulan.daerah.${keadaan}`)} ${say('bulan.daerah.usulan', { jumlah: menunggu })}`,
     oleh: say('bulan.daerah.oleh'),
+    isForHead: true,
     tenggat: keadaan === 'selesai' ? null : startOfDate(`${nextPeriode(periode)}-01`),
   }))
 }

@@ -37,17 +37,18 @@ export function BulanPage({ frame, regencies, now }: BulanPageProps) {
   )
 }
 
-/** The first step that the office can take. */
+/** The first step that the office can take, and the head's own first one: some proposal is always on its way. */
 function Next({ steps }: { steps: readonly MonthStep[] }) {
-  const next = steps.find(({ keadaan }) => keadaan === 'giliran')
-  if (!next) return <p class="note info">{say('bulan.tenang')}</p>
-  return (
+  const open = steps.filter(({ keadaan }) => keadaan === 'giliran')
+  const [first] = open
+  if (!first) return <p class="note info">{say('bulan.tenang')}</p>
+  return [...new Set([first, open.find(({ isForHead }) => isForHead) ?? first])].map((step) => (
     <p class="note info">
-      {`${say('bulan.berikutnya')}: `}
-      <a href={next.href}>{next.nama}</a>
-      {`. ${next.kata}`}
+      {`${say(step === first ? 'bulan.berikutnya' : 'bulan.giliran_anda')}: `}
+      <a href={step.href}>{step.nama}</a>
+      {`. ${step.kata}`}
     </p>
-  )
+  ))
 }
 
 function tellSteps(title: string, steps: readonly MonthStep[], now: Date): Section {

@@ -24,7 +24,7 @@ async function readMonth(): Promise<{ next: string; steps: Record<string, string
   for (const href of new Set(rows.map(([, own = '']) => own.replaceAll('&amp;', '&'))))
     assert.equal((await ask('hendra', 'GET', href)).statusCode, 200, href)
   return {
-    next: plain(/<p class="note info">(.*?)<\/p>/.exec(body)?.[1] ?? ''),
+    next: plain(body.match(/<p class="note info">.*?<\/p>/g)?.join('') ?? ''),
     steps: Object.fromEntries(rows.map(([, , nama = '', rest = '']) => [nama, plain(rest)])),
   }
 }
@@ -67,7 +67,10 @@ test('it follows the proposals to their letter, with who is next and by when', a
   await freeze(regency, 'bulan ini')
   await createCase(regency, 'Pak Karta', 'diajukan', 'langsung')
   const frozen = await readMonth()
-  assert.match(frozen.next, /Kunjungan \. 1 dikunjungi bulan ini\. 1 menunggu kunjungan/)
+  assert.match(
+    frozen.next,
+    /Kunjungan \. 1 dikunjungi bulan ini\. 1 menunggu kunjungan\. Giliran Anda: Surat pengesahan usulan/,
+  )
   assert.match(
     frozen.steps['Surat pengesahan usulan'] ?? '',
     /^perlu dikerjakan .* belum dicetak\. kepala dinas 17 Nov/,

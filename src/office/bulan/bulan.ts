@@ -25,6 +25,8 @@ export interface MonthStep {
   kata: string
   /** Who does it. */
   oleh: string
+  /** It is the head who can go on. */
+  isForHead?: boolean
   /** The first moment at which it is late; null when no day is set. */
   tenggat: Date | null
 }

@@ -84,6 +84,7 @@ function tellFreezing(lists: readonly List[]): MonthStep {
     keadaan: pickKeadaan(Object.fromEntries(lists.map(({ freezing }) => [freezing, true]))),
     kata: said.join(' '),
     oleh: say('peran.kepala_opd'),
+    isForHead: true,
     tenggat: findFreezeBy(lists),
   }
 }
@@ -110,6 +111,7 @@ async function tellLetter(act: Act, { kegiatan, batch, freezing, letterBy }: Lis
     keadaan: 'giliran',
     kata: say(`bulan.surat.${stage}`, values),
     oleh: say(`bulan.surat.${stage}.oleh`),
+    isForHead: stage !== 'tanda_tangan',
     tenggat: letterBy,
   }
 }

@@ -42,6 +42,7 @@ function tellHandOver(month: Month, taken: Taken, jumlah: number): MonthStep {
     keadaan: pickKeadaan({ giliran: jumlah > 0, selesai: sudah > 0 }),
     kata: say('bulan.serah.kata', { sudah, jumlah }),
     oleh: say('bulan.serah.oleh'),
+    isForHead: true,
     tenggat: jumlah > 0 ? sumOpen(month, ({ status }) => status === 'disahkan').tenggat : null,
   }
 }

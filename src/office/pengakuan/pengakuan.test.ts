@@ -62,10 +62,7 @@ test('an account takes a part in a case only after the head has confirmed whose 
   const proposed = await wulan.send('/petugas/individu/openDarurat', {})
   assert.match(proposed.body, /belum dihitung sebagai satu dari dua petugas/)
   assert.match(await readPage(head, '/petugas'), /Akun yang belum diakui 1 /)
-  assert.match(
-    await readPage(head, '/petugas/pengakuan/confirmPetugas'),
-    /Wulan, verifikator \(pertama masuk/,
-  )
+  assert.match(await readPage(head, '/petugas/pengakuan/confirmPetugas'), /Wulan, verifikator \(kunci dibuat/)
   assert.equal((await confirm(head, wulan)).statusCode, 200)
   await verify(wulan, first)
   assert.equal(await statusOf(first), 'layak')

@@ -58,5 +58,5 @@ function tellRemedy(one: Stuck, invited: Invited | undefined): Cell {
   const href = `/petugas/penelaah/invitePenelaah?perkara_id=${one.perkara_id}`
   if (!invited) return { text: say('invitePenelaah'), href }
   const tag = say(invited.hasKunci ? 'penelaah.ditunggu' : 'penelaah.belum_masuk', { nama: invited.nama })
-  return { text: say('penelaah.ganti'), href, tag, tone: 'info' }
+  return { text: `${say('penelaah.ganti')} `, href, tag, tone: 'info' }
 }

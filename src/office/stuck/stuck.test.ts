@@ -5,7 +5,7 @@ import { type Account, readPage, signIn, useLink } from '../../../test/support/a
 import { createCase, holderOf, readCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { freeze } from '../../../test/support/pengesahan.ts'
-import { act, actor, createRegency } from '../../../test/support/regency.ts'
+import { act, actor, createRegency, runWithout } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { submitKeberatan } from '../../keberatan/submit-keberatan.ts'
 import { uuidFrom } from '../../lib/uuid.ts'
@@ -21,19 +21,17 @@ after(async () => {
 const { budi, yanto } = regency.petugas
 const refused = await createCase(regency, 'Bu Sariyem', 'tidak_layak', 'langsung')
 const other = await createCase(regency, 'Pak Karta', 'terverifikasi_lapangan', 'langsung')
-const perkara_id = uuidFrom('keberatan')
-await act(regency, holderOf(refused.perkara_id), (own) =>
-  submitKeberatan.take(own, [
-    {
-      perkara_id,
-      peristiwa_id: perkara_id,
-      ke: 'diajukan',
-      akar_id: refused.perkara_id,
-      kanal: 'web',
-      isi: 'Rumah itu milik kakak saya.',
-    },
-  ]),
-)
+const byMinistry = await createCase(regency, 'Pak Ujang', 'tidak_ditetapkan', 'langsung')
+
+async function contest(akar_id: string): Promise<string> {
+  const own = uuidFrom('keberatan', akar_id)
+  const said = { ke: 'diajukan', kanal: 'web', isi: 'Rumah itu milik kakak saya.' } as const
+  await act(regency, holderOf(akar_id), (holder) =>
+    submitKeberatan.take(holder, [{ ...said, akar_id, perkara_id: own, peristiwa_id: own }]),
+  )
+  return own
+}
+let perkara_id = await contest(refused.perkara_id)
 await testDb.owner.query(`update installation set jenis = 'nyata'`)
 await testDb.owner.query(
   `update penugasan set sampai = '2026-11-01' where petugas_id = $1 and peran <> 'kepala_opd'`,
@@ -123,6 +121,18 @@ test('the deputy confirms the reviewer, grants the appeal, and may freeze the li
   assert.equal((await reviewer.browser.get(`/petugas/kasus/${perkara_id}`)).statusCode, 404)
   await freeze(regency, 'dengan keberatan', { oleh: actor('yanto', 'kepala_opd') })
   assert.equal((await readCase(regency, refused.perkara_id)).status, 'menunggu_pengesahan')
+})
+
+test('a reviewer from outside also reviews an appeal against a ministry that is not on the installation', async () => {
+  await runWithout(regency, ['kementerian'])
+  perkara_id = await contest(byMinistry.perkara_id)
+  assert.match(await readPage(head, '/petugas'), /Undang penelaah dari luar/)
+  const second = await useLink(regency, app, (await invite('Pak Jaksa')).body)
+  await deputy.send('/petugas/pengakuan/confirmPetugas', { akun_diakui: second.petugas_id })
+  assert.match(await readPage(second, `/petugas/kasus/${perkara_id}`), /Pak Ujang .* Keputusan yang dilawan/)
+  await take(second, 'reviewKeberatan.ditelaah', 'alasan', 'kabul')
+  assert.equal((await readCase(regency, perkara_id)).status, 'ditelaah')
+  assert.doesNotMatch(await readPage(second, '/petugas'), /Mulai|Teruskan/)
 })
 
 test('cases of other kinds stand there too: a village without an operator', async () => {
