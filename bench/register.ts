@@ -40,7 +40,7 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
   }
 }
 
-async function importRegister(testDb: TestDatabase, dir: string, path: string): Promise<RegisterRun> {
+export async function importRegister(testDb: TestDatabase, dir: string, path: string): Promise<RegisterRun> {
   const term = { peran: 'admin_kabkota', wilayah: '3201', dasar: 'SK 1/2026', mulai: '2020-01-01' }
   const deps = { db: testDb.db, keystore: openKeystore(join(dir, 'kunci')) }
   const petugas_id = await addPetugas(deps, { nama: 'Agus', ...term })

@@ -11,6 +11,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench(jumlah?: number): P
   generate: () => import('./generate.ts'),
   impor: () => import('./impor.ts'),
   register: () => import('./register.ts'),
+  jawaban: () => import('./jawaban.ts'),
   penetapan: () => import('./penetapan.ts'),
   publik: () => import('./publik.ts'),
   'cek-waktu': () => import('./cek-waktu.ts'),

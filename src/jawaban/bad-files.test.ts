@@ -3,8 +3,8 @@ import { after, test } from 'node:test'
 import { createTestDatabase } from '../../test/support/database.ts'
 import {
   createAnswerDesk,
-  createHousehold,
-  type Household,
+  createFamily,
+  type Family,
   listOf,
   nextVillage,
 } from '../../test/support/jawaban.ts'
@@ -23,11 +23,11 @@ const CONFIRMED = { penegasan_jawaban: 'Ditanyakan ke Pusdatin lewat telepon.' }
 async function createVillage(
   names: readonly string[],
   desa = nextVillage(),
-): Promise<[Household, Household, ...Household[]]> {
+): Promise<[Family, Family, ...Family[]]> {
   const families = []
   for (const nama of names)
     families.push(
-      await createHousehold(regency, nama, desa, { program: 'PKH', head: { terdaftar_sejak: '2025-01' } }),
+      await createFamily(regency, nama, desa, { program: 'PKH', head: { terdaftar_sejak: '2025-01' } }),
     )
   const [first, second, ...others] = families
   assert.ok(first && second)
@@ -76,6 +76,16 @@ test('a file of another regency, village or programme is refused, and so are dam
   await assertRefused('nik,nama\n', own.kode_desa, 'jawaban_kosong')
 })
 
+test('titles, repeated heads, totals, cards alone and numbers as spreadsheets write them are read', async () => {
+  const [first, second] = await createVillage(['Pak Zaenal', 'Pak Yusuf'])
+  const spaced = BigInt(second.nik).toLocaleString('en')
+  const files = [
+    `\ufeffDaftar KPM\r\n\r\nNo;NIK;Status\r\n1;'${first.nik};Aktif.\r\nNo;NIK;Status\r\n2;${spaced};✔️\r\nJumlah;64020266561600032;\r\n`,
+    `No. KK\tJenis Bansos\n${first.no_kk}.0\tPKH, Sembako\n${second.no_kk}\tPKH\n`,
+  ]
+  for (const file of files) assert.deepEqual(await desk.counts(await desk.compare(file, first.kode_desa)), {})
+})
+
 test('an unread second sheet is named, and blocks every stop by absence; an empty one does not', async () => {
   const [first, second] = await createVillage(['Pak Cecep', 'Pak Dadang'])
   const id = await desk.apply(
@@ -90,7 +100,7 @@ test('an unread second sheet is named, and blocks every stop by absence; an empt
 
 test('an X or another unclear mark is neither yes nor no, and blocks every stop by absence', async () => {
   const [ticked, absent] = await createVillage(['Pak Eman', 'Pak Fajar'])
-  const newcomer = await createHousehold(regency, 'Pak Gani', ticked.kode_desa)
+  const newcomer = await createFamily(regency, 'Pak Gani', ticked.kode_desa)
   for (const [heading, mark] of [
     ['PKH', 'X'],
     ['PKH', '?'],
@@ -142,7 +152,7 @@ test('a file that ends within a row is refused; one that ends between rows needs
 
 test('a village that vanishes needs confirming, however small it is', async () => {
   const listed = await createVillage(['Bu Nani', 'Bu Oom'], '3201011001')
-  await createHousehold(regency, 'Bu Popon', '3201011002', { program: 'PKH' })
+  await createFamily(regency, 'Bu Popon', '3201011002', { program: 'PKH' })
   const id = await desk.compare(listOf(...listed), '320101')
   assert.match(await desk.page(`/petugas/jawaban/${id}`), /Karadenan: tidak ada satu baris pun/)
   assert.equal(await desk.confirm('recordJawaban', id), 'jawaban.perlu_penegasan')
@@ -151,7 +161,7 @@ test('a village that vanishes needs confirming, however small it is', async () =
 test('last month’s file is history; under today’s date it is recognised; the same file twice counts once', async () => {
   const [stays, left] = await createVillage(['Pak Rahmat', 'Pak Soleh'])
   const { kode_desa } = stays
-  const joined = await createHousehold(regency, 'Pak Tatang', kode_desa)
+  const joined = await createFamily(regency, 'Pak Tatang', kode_desa)
   const [october, november] = [listOf(stays, left), listOf(stays, joined)]
   const twin = await desk.compare(november, kode_desa)
   await desk.apply(november, kode_desa)
@@ -173,7 +183,7 @@ test('a large file is compared by the job, and a kill in the middle of its work 
     nik: `3201020101${700_001 + n}`,
     nama: 'Tamu'.padEnd(200),
   }))
-  const joins = await createHousehold(regency, 'Pak Yayan', stays.kode_desa)
+  const joins = await createFamily(regency, 'Pak Yayan', stays.kode_desa)
   const file = `nik,nama,desil\n${stays.nik},,3\n${strangers.map(({ nik, nama }) => `${nik},${nama},\n`).join('')}${joins.nik},,\n`
   const [id, cut] = [
     await desk.compare(file, stays.kode_desa),

@@ -58,7 +58,7 @@ export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
     if (!jawaban) return
     await requireUnrecorded(act, jawaban)
     const { kode_kabkota } = jawaban
-    const bytes = (await getFileStore(act).get(berkas))?.length ?? 0
+    const bytes = await getFileStore(act).measure(berkas)
     if (bytes <= BYTES_AT_ONCE) await compareFile(act, jawaban)
     else await enqueue(act.tx, { nama: JAWABAN_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   },

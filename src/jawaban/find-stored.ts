@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import { findReceives, receivesSql } from '../kepesertaan/receives.ts'
+import { UuidMap } from '../lib/uuid-map.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { STATED } from './efek.ts'
 import type { Found } from './find-people.ts'
@@ -26,8 +27,9 @@ export interface Waiting {
 
 /** What the register holds about a programme before an answer. */
 export interface Stored {
-  /** The village of each unit that receives. */
-  recipients: ReadonlyMap<string, string>
+  /** Each unit that receives, with the place of its village in `villages`. */
+  recipients: UuidMap
+  villages: readonly string[]
   /** By unit. */
   cases: ReadonlyMap<string, readonly Waiting[]>
   /** Proposals for the register itself, by person: any listing answers them. */
@@ -48,15 +50,17 @@ export async function findStored(
   const waiting = await findWaiting(act, jawaban)
   const unitOf = (one: Waiting) =>
     isForFamily(program) ? (one.keluarga_id ?? '') : personOf(one.individu_id)
-  const recipients = new Map<string, string>()
-  for (const { kode_desa, units } of await findRecipients(act, jawaban, only))
-    for (const unit of units.split(',')) recipients.set(personOf(unit), kode_desa)
+  const recipients = new UuidMap()
+  const villages = await findRecipients(act, jawaban, only)
+  for (const [place, { units }] of villages.entries())
+    for (const unit of units.split(',')) recipients.set(personOf(unit), place)
   const { rows: later } = await sql<Stored['later'][number]>`
     select program, kode_wilayah from jawaban_kementerian
     where kode_kabkota = ${kode_kabkota} and cakupan = 'lengkap' and tahap in ('dicatat', 'selesai')
       and program in (${program}, ${DTKS}) and tanggal > ${tanggal}`.execute(act.tx)
   return {
     recipients,
+    villages: villages.map(({ kode_desa }) => kode_desa),
     cases: Map.groupBy(
       waiting.filter((one) => one.program === program),
       unitOf,

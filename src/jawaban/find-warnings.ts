@@ -21,8 +21,10 @@ export async function findWarnings(
 ): Promise<Warning[]> {
   const { kode_kabkota, kode_wilayah } = jawaban
   const recipients = new Map<string, number>()
-  for (const kode_desa of stored.recipients.values())
+  for (const place of stored.recipients.values()) {
+    const kode_desa = stored.villages[place] ?? ''
     recipients.set(kode_desa, (recipients.get(kode_desa) ?? 0) + 1)
+  }
   const before = await countEarlierStops(act, jawaban)
   const villages = [...leaving].flatMap(([kode_desa, keluar]): Warning[] => {
     const counts = { kode_wilayah: kode_desa, keluar, penerima: recipients.get(kode_desa) ?? 0 }

@@ -1,5 +1,6 @@
 import type { Act } from '../audit/act.ts'
 import { isLikeNama } from '../lib/name-similarity.ts'
+import { UuidMap } from '../lib/uuid-map.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import type { Butir, Efek } from './efek.ts'
 import { type Found, findByCard, findByNik, findMembers } from './find-people.ts'
@@ -23,7 +24,7 @@ export interface Matched {
  * number, so a list of a million fits in memory.
  */
 export class Gathering {
-  readonly heard = new Map<string, number>()
+  readonly heard = new UuidMap()
   /** The units whose rows may change something. */
   readonly said = new Map<string, Said>()
   /** Listed people who are not in the register yet, or have asked for it. */
@@ -32,7 +33,7 @@ export class Gathering {
   /** The villages in which a row matched somebody. */
   readonly villages = new Set<string>()
   readonly counts = { rows: 0, matched: 0, foreign: 0, outside: 0, rounded: 0 }
-  readonly #ranked = new Set<string>()
+  readonly #ranked = new UuidMap()
   readonly #jawaban: Jawaban
   readonly #stored: Stored
   readonly #merged: ReadonlyMap<string, Found>
@@ -189,7 +190,7 @@ export class Gathering {
     const told = matched.flatMap(({ row, people: [person] }) => {
       const keluarga_id = person?.keluarga_id
       if (row.desil === '' || !person || !keluarga_id || this.#ranked.has(keluarga_id)) return []
-      this.#ranked.add(keluarga_id)
+      this.#ranked.set(keluarga_id, 1)
       return [{ row, person, keluarga_id }]
     })
     const { kode_kabkota, tanggal, program } = this.#jawaban

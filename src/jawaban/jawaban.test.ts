@@ -5,13 +5,7 @@ import { createCase, readCase } from '../../test/support/cases.ts'
 import { createTestDatabase } from '../../test/support/database.ts'
 import { beginCase } from '../../test/support/first-case.ts'
 import { fillForm } from '../../test/support/forms.ts'
-import {
-  createAnswerDesk,
-  createHousehold,
-  listOf,
-  nextNik,
-  nextVillage,
-} from '../../test/support/jawaban.ts'
+import { createAnswerDesk, createFamily, listOf, nextNik, nextVillage } from '../../test/support/jawaban.ts'
 import { act, createRegency, listCitizen, runWithout } from '../../test/support/regency.ts'
 import { walk, wayTo } from '../../test/support/walk.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
@@ -75,8 +69,8 @@ async function endorse(kind: Kind, jalur: string, nama: string) {
 
 test('a whole list is shown first, and changes nothing until the head has confirmed it', async () => {
   const desa = nextVillage()
-  const stays = await createHousehold(regency, 'Pak Karta', desa, { ...PKH, others: ['Bu Karti'] })
-  const leaves = await createHousehold(regency, 'Mbah Sumi', desa, {
+  const stays = await createFamily(regency, 'Pak Karta', desa, { ...PKH, others: ['Bu Karti'] })
+  const leaves = await createFamily(regency, 'Mbah Sumi', desa, {
     ...PKH,
     head: { tanggal_lahir: '1950-01-02' },
   })
@@ -131,8 +125,8 @@ test('a refusal and a stop keep the ministry’s words, at every status after en
   const proposed = []
   for (const status of ['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'])
     proposed.push(await propose(`Bu ${status.replace('_', ' ')}`, desa, 'PKH', status))
-  const stopped = await createHousehold(regency, 'Pak Darno', desa, PKH)
-  const unnamed = await createHousehold(regency, 'Pak Sabar', desa, PKH)
+  const stopped = await createFamily(regency, 'Pak Darno', desa, PKH)
+  const unnamed = await createFamily(regency, 'Pak Sabar', desa, PKH)
   const rows = proposed.map(({ nik }) => `${nik},Ditolak,Terindikasi <ASN> K-17`)
   await desk.apply(
     ['nik,status,alasan', ...rows, `${stopped.nik},TIDAK,Graduasi mandiri`].join('\n'),
@@ -155,7 +149,7 @@ test('a refusal and a stop keep the ministry’s words, at every status after en
 
 test('a list of the register enters and removes people one by one, and any listing grants a proposal for it', async () => {
   const desa = nextVillage()
-  const family = await createHousehold(regency, 'Pak Ujang', desa, { others: ['Bu Imas'] })
+  const family = await createFamily(regency, 'Pak Ujang', desa, { others: ['Bu Imas'] })
   const [wife] = family.others
   assert.ok(wife)
   for (const { individu_id } of [family, wife]) await listCitizen(regency, individu_id, '2025-03')
@@ -173,11 +167,11 @@ test('a list of the register enters and removes people one by one, and any listi
 
 test('possible matches, sealed people and people without NIK are tasks, never stops', async () => {
   const desa = nextVillage()
-  const listed = await createHousehold(regency, 'Pak Harun', desa, PKH)
-  const otherNik = await createHousehold(regency, 'Siti Maemunah', desa, PKH)
-  const otherName = await createHousehold(regency, 'Dedi Supriadi', desa, PKH)
-  const sealed = await createHousehold(regency, 'Bu Rahasia', desa, PKH)
-  const without = await createHousehold(regency, 'Mak Icih', desa, { ...PKH, head: { nik: null } })
+  const listed = await createFamily(regency, 'Pak Harun', desa, PKH)
+  const otherNik = await createFamily(regency, 'Siti Maemunah', desa, PKH)
+  const otherName = await createFamily(regency, 'Dedi Supriadi', desa, PKH)
+  const sealed = await createFamily(regency, 'Bu Rahasia', desa, PKH)
+  const without = await createFamily(regency, 'Mak Icih', desa, { ...PKH, head: { nik: null } })
   await act(regency, 'sistem', (a) => sealIndividu(a, { individu_id: sealed.individu_id, ...SOURCE }))
   const file = listOf(
     listed,
@@ -211,7 +205,7 @@ test('possible matches, sealed people and people without NIK are tasks, never st
 
 test('a proposal that three answers pass over still waits, and becomes a task', async () => {
   const desa = nextVillage()
-  const listed = await createHousehold(regency, 'Pak Tohir', desa, PKH)
+  const listed = await createFamily(regency, 'Pak Tohir', desa, PKH)
   const waiting = await propose('Bu Nunggu', desa)
   for (const day of [11, 12, 13]) {
     assert.doesNotMatch(await desk.page('/petugas/jawaban'), /Bu Nunggu/)
@@ -272,10 +266,10 @@ test('the answer ends endorsed removals and cases of health insurance, and takin
 
 test('taking an answer back restores aid and deciles, reopens cases, cancels or corrects notices, and frees the file', async () => {
   const desa = nextVillage()
-  const stays = await createHousehold(regency, 'Pak Oman', desa, PKH)
+  const stays = await createFamily(regency, 'Pak Oman', desa, PKH)
   const [told, untold] = [
-    await createHousehold(regency, 'Pak Endang', desa, PKH),
-    await createHousehold(regency, 'Pak Asep', desa, PKH),
+    await createFamily(regency, 'Pak Endang', desa, PKH),
+    await createFamily(regency, 'Pak Asep', desa, PKH),
   ]
   const granted = await propose('Bu Lilis', desa)
   const file = `nik,desil\n${stays.nik},4\n${granted.nik},\n`
@@ -309,8 +303,8 @@ test('taking an answer back restores aid and deciles, reopens cases, cancels or 
 test('a comparison that another answer has overtaken is not recorded', async () => {
   const desa = nextVillage()
   const [one, other] = [
-    await createHousehold(regency, 'Pak Satu', desa, PKH),
-    await createHousehold(regency, 'Pak Dua', desa, PKH),
+    await createFamily(regency, 'Pak Satu', desa, PKH),
+    await createFamily(regency, 'Pak Dua', desa, PKH),
   ]
   const whole = await desk.compare(listOf(one, other), desa)
   const typed = [
@@ -322,7 +316,7 @@ test('a comparison that another answer has overtaken is not recorded', async () 
 })
 
 test('the database lets no verifikator record an answer, and registers nobody by one that is only compared', async () => {
-  const family = await createHousehold(regency, 'Pak Titip', nextVillage())
+  const family = await createFamily(regency, 'Pak Titip', nextVillage())
   const id = await desk.compare(listOf(family), family.kode_desa)
   const moved = await act(regency, 'budi', ({ tx }) =>
     sql`update jawaban_kementerian set tahap = 'dicatat' where jawaban_id = ${id}`.execute(tx),

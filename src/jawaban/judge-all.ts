@@ -112,7 +112,7 @@ function judgeOne(
 function* findAbsent({ jawaban, stored, gathering }: Judging): Generator<string> {
   const isAbsent = (unit: string, kode_desa: string) =>
     ((gathering.heard.get(unit) ?? 0) & ~HEARD.possible) === 0 && kode_desa.startsWith(jawaban.kode_wilayah)
-  for (const [unit, kode_desa] of stored.recipients) if (isAbsent(unit, kode_desa)) yield unit
+  for (const [unit, place] of stored.recipients) if (isAbsent(unit, stored.villages[place] ?? '')) yield unit
   for (const [unit, cases] of stored.cases)
     if (
       unit !== '' &&

@@ -22,7 +22,7 @@ const BARE =
   /^(ditolak|tolak|tidak disetujui|tidak ditetapkan|berhenti|dihentikan|non[ -]?aktif|dinonaktifkan|tidak aktif|dihapus|dikeluarkan|exclude)$/
 
 export function readMark(cell: string, isForFamily: boolean): Mark {
-  const text = wordKey(cell).replace('\ufe0f', '')
+  const text = plain(cell)
   if (text === '' || text === '-') return 'kosong'
   if (YES.test(text)) return 'ikut'
   if (REFUSED.test(text)) return 'ditolak'
@@ -32,8 +32,13 @@ export function readMark(cell: string, isForFamily: boolean): Mark {
 
 /** Does a mark against somebody say why, as "Graduasi mandiri" does? */
 export function hasReason(cell: string): boolean {
-  const text = wordKey(cell)
+  const text = plain(cell)
   return !NO.test(text) && !BARE.test(text)
+}
+
+/** Without a full stop, and without the sign that makes a tick a picture. */
+function plain(cell: string): string {
+  return wordKey(cell).replace(/(?<=.)[.\ufe0f]$/, '')
 }
 
 /** The marks of several columns of one row as one: a row lists somebody only when all of them do. */

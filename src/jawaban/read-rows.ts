@@ -29,6 +29,7 @@ type Scope = Pick<Jawaban, 'program' | 'cakupan'>
 const PIECE_BYTES = 256 * 1024
 const LONGEST_WORDS = 1_000
 const SCIENTIFIC = /^\d[.,]?\d*E\+?\d+$/i
+const TOTAL = /^\s*(jumlah|total)( (total|seluruhnya|penerima))?\s*:?\s*$/i
 /** So many digits were meant as a NIK or as the number of a card. */
 const LONG_NUMBER = /(\d\D?){6}/
 
@@ -105,6 +106,7 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
     const isNumbered = hasNumber || /^\d{3,}$/.test(nik || no_kk)
     if (isCut && (isNumbered || /^\d+$/.test(cells[0] ?? ''))) throw wrongFile('jawaban_terpotong', baris)
     if (!isNumbered && (!/\p{L}/u.test(nama_lengkap) || isHead(cells))) return null
+    if (!isWellFormed(nik) && !isWellFormed(no_kk) && cells.some((cell) => TOTAL.test(cell))) return null
     const said = markOf(cells)
     const row = {
       baris,
@@ -127,7 +129,7 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
 function readNumber(cell: string | undefined, baris: number): string {
   const text = readOptionalCell(cell)
   if (SCIENTIFIC.test(text)) throw wrongFile('jawaban_ilmiah', baris)
-  return readDigits(text.replace(/^="(.*)"$|[.,]0+$/, '$1'))
+  return readDigits(text.replace(/^="(.*)"$|^(\d{16})[.,]0+$/, '$1$2').replaceAll(',', ''))
 }
 
 /** What a row says about the programme, and why. `lacksStatus`: a status was due and is missing. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Keystore } from './keys.ts'
-import { type FileDb, readPieces, writePiece } from './piece-store.ts'
+import { type FileDb, measurePieces, readPieces, writePiece } from './piece-store.ts'
 
 /**
  * Stores files: printed letters, signed files, scans. They are encrypted, and named by a keyed hash of their bytes: who
@@ -13,6 +13,8 @@ export interface FileStore {
   receive(bytes: Uint8Array): Promise<string>
   /** Returns the bytes stored under that name, or null. Throws when they were changed since. */
   get(nama: string): Promise<Buffer | null>
+  /** How many bytes it takes, a few more than the file has, without reading it; 0 for an unknown name. */
+  measure(nama: string): Promise<number>
 }
 
 /** Throws a Problem for a file that must not be taken. */
@@ -42,7 +44,7 @@ export function openFileStore(db: FileDb, keystore: Keystore, scan?: Scan): File
     await scan?.(bytes)
     return put(bytes)
   }
-  return { put, receive, get }
+  return { put, receive, get, measure: (nama) => measurePieces(db, nama) }
 }
 
 /** The SHA-256 of a file, which anybody who has the file can compare. */

@@ -27,3 +27,11 @@ export async function* readPieces(db: FileDb, nama: string): AsyncGenerator<Buff
     if (rows.length < AT_ONCE) return
   }
 }
+
+export async function measurePieces(db: FileDb, nama: string): Promise<number> {
+  const { rows } = await sql<{ bytes: number }>`
+    select coalesce(sum(octet_length(isi)), 0)::int as bytes from berkas where nama = ${nama}`.execute(
+    db.pekerja,
+  )
+  return rows[0]?.bytes ?? 0
+}

@@ -122,4 +122,5 @@ export const FILES: FileStore = {
   },
   receive: (bytes) => FILES.put(bytes),
   get: async (name) => kept.get(name) ?? null,
+  measure: async (name) => kept.get(name)?.length ?? 0,
 }

@@ -2,7 +2,7 @@ import { checkJawaban } from '../../src/jawaban/check-jawaban.ts'
 import { continueJawaban } from '../../src/jawaban/jawaban-jobs.ts'
 import { recordJawaban } from '../../src/jawaban/record-jawaban.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
-import { createHousehold, listOf, nextVillage } from './jawaban.ts'
+import { createFamily, listOf, nextVillage } from './jawaban.ts'
 import type { Prepare } from './occasion.ts'
 import { act, actor, runWithout } from './regency.ts'
 
@@ -11,11 +11,11 @@ type Occasion = Parameters<Prepare>[0]
 /** A list of a village that leaves out a recipient without NIK, which is a task. */
 async function fileOf({ regency, periode, hari }: Occasion) {
   const wilayah = nextVillage()
-  const listed = await createHousehold(regency, `Tercantum ${periode}`, wilayah, {
+  const listed = await createFamily(regency, `Tercantum ${periode}`, wilayah, {
     program: 'PKH',
     head: { terdaftar_sejak: '2026-01' },
   })
-  await createHousehold(regency, `Tanpa nomor ${periode}`, wilayah, { program: 'PKH', head: { nik: null } })
+  await createFamily(regency, `Tanpa nomor ${periode}`, wilayah, { program: 'PKH', head: { nik: null } })
   const berkas_jawaban = await regency.setara.berkas.put(Buffer.from(listOf(listed)))
   return { cakupan: 'lengkap', program_jawaban: 'PKH', wilayah, tanggal_jawaban: hari, berkas_jawaban }
 }
@@ -45,7 +45,7 @@ async function applied(at: Occasion): Promise<string> {
 export const JAWABAN_INPUTS: Readonly<Record<string, Prepare>> = {
   checkJawaban: fileOf,
   async typeJawaban({ regency, periode, hari }) {
-    const { individu_id } = await createHousehold(regency, `Diketik ${periode}`, nextVillage())
+    const { individu_id } = await createFamily(regency, `Diketik ${periode}`, nextVillage())
     return { individu_id, program_jawaban: 'PKH', tanggal_jawaban: hari }
   },
   recordJawaban: async (at) => ({ jawaban_id: await compared(at) }),

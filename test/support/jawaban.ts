@@ -17,7 +17,7 @@ export interface Relative {
   nama: string
   nik: string
 }
-export interface Household extends Relative {
+export interface Family extends Relative {
   keluarga_id: string
   no_kk: string
   kode_desa: string
@@ -43,12 +43,12 @@ interface Wanted {
 }
 
 /** A family in the register, named by its head. */
-export async function createHousehold(
+export async function createFamily(
   regency: Regency,
   nama: string,
   kode_desa: string,
   { others = [], program, head }: Wanted = {},
-): Promise<Household> {
+): Promise<Family> {
   const [keluarga_id, no_kk, kode_kabkota] = [uuidFrom('keluarga', nama), nextNik(), kode_desa.slice(0, 4)]
   const people = [nama, ...others].map((one, at) =>
     orang(one, { nik: nextNik(), kode_desa, tanggal_lahir: '1980-03-15', ...(at === 0 && head) }),
@@ -184,7 +184,7 @@ export function createAnswerDesk(regency: Regency) {
       return shown.body
     },
     /** Whether each of these families receives PKH. */
-    async receive(...families: readonly Pick<Household, 'keluarga_id'>[]): Promise<boolean[]> {
+    async receive(...families: readonly Pick<Family, 'keluarga_id'>[]): Promise<boolean[]> {
       const keluargaIds = families.map(({ keluarga_id }) => keluarga_id)
       const found = await act(regency, 'sistem', (a) =>
         findReceives(a, { kode_kabkota: '3201', program: 'PKH', keluargaIds }),

@@ -1,0 +1,110 @@
+import { execFile } from 'node:child_process'
+import { once } from 'node:events'
+import { createWriteStream } from 'node:fs'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { recordPihakLuar } from '../src/db/pihak.ts'
+import { roleUrls } from '../src/db/prepare-database.ts'
+import { openKeystore } from '../src/keys/keys.ts'
+import { csvLine } from '../src/lib/csv-write.ts'
+import { addPetugas } from '../src/petugas/petugas-command.ts'
+import { generatePopulation } from '../src/simulasi/generate-populasi.ts'
+import { createTestDatabase } from '../test/support/database.ts'
+import { writeRegister } from '../test/support/register-file.ts'
+import { importRegister } from './register.ts'
+import type { BenchRow } from './row.ts'
+
+const PEOPLE = 30_000
+const PEOPLE_PER_FAMILY = 3.2
+const MOST_RATIO = 0.5
+const MOST_MIB = 1e9 / 2 ** 20
+
+/** What the process of one answer measures. Times in seconds since its start. */
+export interface JawabanRun {
+  rows: number
+  masuk: number
+  berhenti: number
+  compared: number
+  all: number
+  peak_mib: number
+}
+
+/**
+ * Imports a register, and records two whole lists of it: the first registers nearly everybody; in the second, one in a hundred
+ * has left and one in a hundred has entered.
+ */
+export async function bench(people = PEOPLE): Promise<BenchRow[]> {
+  const dir = await mkdtemp(join(tmpdir(), 'setara-bench-'))
+  const testDb = await createTestDatabase()
+  try {
+    const keluarga = Math.round(people / PEOPLE_PER_FAMILY)
+    const path = join(dir, 'berkas.csv')
+    await writeRegister(path, keluarga)
+    const imported = await importRegister(testDb, dir, path)
+    await recordPihakLuar(testDb.owner, ['kementerian'])
+    const deps = { db: testDb.db, keystore: openKeystore(join(dir, 'kunci')) }
+    const term = { wilayah: '3201', dasar: 'SK 1/2026', mulai: '2020-01-01' }
+    const officers = [
+      await addPetugas(deps, { ...term, nama: 'Budi', peran: 'verifikator' }),
+      await addPetugas(deps, { ...term, nama: 'Hendra', peran: 'kepala_opd' }),
+    ]
+    const record = async (missing: number): Promise<JawabanRun> => {
+      await writeList(path, keluarga, missing)
+      // a month lies between these steps, in which the server does this by itself
+      await testDb.owner.query('analyze')
+      const args = [dir, path, JSON.stringify(roleUrls(testDb.url)), ...officers]
+      const { stdout } = await promisify(execFile)(process.execPath, [
+        join(import.meta.dirname, 'jawaban-child.ts'),
+        ...args,
+      ])
+      return JSON.parse(stdout)
+    }
+    const title = `jawaban kementerian: daftar lengkap ${people.toLocaleString('id')} orang`
+    const [first, second] = [await record(0), await record(50)]
+    const isMet = second.all <= imported.all * MOST_RATIO && second.peak_mib < MOST_MIB
+    const allowance = `≤ 0,5 × impor dan < 1 GB: ${isMet ? 'tercapai' : 'belum'}`
+    return [
+      rowOf(`${title}, pertama kali`, first, imported.all),
+      { ...rowOf(`${title}, 2% berubah`, second, imported.all), allowance },
+    ]
+  } finally {
+    await testDb.close()
+    await rm(dir, { recursive: true })
+  }
+}
+
+/** Everybody of the register that has a NIK, but one in each hundred. */
+async function writeList(path: string, keluarga: number, missing: number): Promise<void> {
+  const file = createWriteStream(path)
+  file.write(csvLine(['No. KK', 'NIK', 'Nama', 'Status', 'Desil']))
+  let count = 0
+  for (const { no_kk, anggota, desil } of generatePopulation({ kode_kabkota: '3201', keluarga, seed: 1 })) {
+    const listed = anggota.filter(({ nik }) => nik !== null && (count += 1) % 100 !== missing)
+    const lines = listed.map(({ nik, nama_lengkap }) =>
+      csvLine([no_kk ?? '', nik ?? '', nama_lengkap, 'Aktif', String(desil.desil ?? '')]),
+    )
+    if (!file.write(lines.join(''))) await once(file, 'drain')
+  }
+  file.end()
+  await once(file, 'finish')
+}
+
+function rowOf(
+  nama: string,
+  { rows, masuk, berhenti, compared, all, peak_mib }: JawabanRun,
+  imported_s: number,
+): BenchRow {
+  const counts = [
+    `${rows.toLocaleString('id')} baris`,
+    `${masuk.toLocaleString('id')} masuk`,
+    `${berhenti.toLocaleString('id')} berhenti`,
+  ]
+  return {
+    nama,
+    hasil: `${all.toFixed(1)} s, ${compared.toFixed(1)} s di antaranya membandingkan; ${counts.join(', ')}; puncak memori ${Math.round(peak_mib)} MiB`,
+    lantai: `impor pertama orang yang sama: ${imported_s.toFixed(1)} s`,
+    ratio: all / imported_s,
+  }
+}
