@@ -50,7 +50,10 @@ test('every other status has an act for a person, or for the system where there 
   const withoutHuman = waiting.filter(
     (status) =>
       !steps.some(
-        (step) => step.dari === status && step.peran !== 'sistem' && step.tindakan !== 'withdrawUsulan',
+        (step) =>
+          step.dari === status &&
+          !['sistem', 'luar'].includes(step.peran) &&
+          step.tindakan !== 'withdrawUsulan',
       ),
   )
   assert.deepEqual(withoutHuman.toSorted(), ['dikirim', 'disahkan', 'padan'])
