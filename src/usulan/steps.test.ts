@@ -56,7 +56,8 @@ test('every other status has an act for a person, or for the system where there 
           step.tindakan !== 'withdrawUsulan',
       ),
   )
-  assert.deepEqual(withoutHuman.toSorted(), ['dikirim', 'disahkan', 'padan'])
+  // a regency's own list, which the regent decides, ends `lolos_daerah`
+  assert.deepEqual(withoutHuman.toSorted(), ['dikirim', 'disahkan', 'lolos_daerah', 'padan'])
 })
 
 test('a refusal needs a reason, and a text for the person where an officer refuses', () => {
