@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { holderOf, readCase } from '../../test/support/cases.ts'
+import { openCase } from '../../test/support/browser.ts'
+import { caseWeb } from '../../test/support/case-web.ts'
+import { createSampleApp } from '../../test/support/citizen-app.ts'
+import { createCase, holderOf, readCase } from '../../test/support/cases.ts'
 import { createTestDatabase } from '../../test/support/database.ts'
 import { beginCase } from '../../test/support/first-case.ts'
 import { fillForm } from '../../test/support/forms.ts'
@@ -8,6 +11,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../test/support/office-cl
 import { act, createRegency, runWithout } from '../../test/support/regency.ts'
 import { DOKUMEN_SAMPLE, recordBare, walkWithout } from '../../test/support/without.ts'
 import { uuidFrom } from '../lib/uuid.ts'
+import { addressOf, BAHASA, wordsIn } from '../web/words/words.ts'
 import { returnRujukan } from '../rujukan/acts.ts'
 import { rujukan } from '../rujukan/steps.ts'
 
@@ -126,4 +130,21 @@ test('nobody records alone, and a wrong document is refused beside its field', a
   await runWithout(regency, [])
   assert.equal(await send('hendra', perkara_id), 'sesi.peran_salah')
   assert.equal((await readCase(regency, perkara_id)).status, 'diproses')
+})
+
+test('the person reads who decided and by which document, in each language, and no name of an officer', async () => {
+  await runWithout(regency, [])
+  const kasus = await createCase(regency, 'Mak Iyah', 'menunggu_nik', 'khusus')
+  await runWithout(regency)
+  const url = `/api/v1/perkara/${kasus.perkara_id}/recordNik`
+  const peristiwa_id = uuidFrom('nik terbit')
+  await ask('sri', 'POST', url, { peristiwa_id, nik: '3201015708610001', ...DOKUMEN_SAMPLE })
+  const site = createSampleApp({ cases: caseWeb(regency.setara) })
+  assert.doesNotMatch((await openCase(site, kasus, '/kasus')).body, /470\/12/)
+  await ask('hendra', 'POST', url, { peristiwa_id })
+  for (const bahasa of BAHASA) {
+    const { body } = await openCase(site, kasus, addressOf(bahasa, '/kasus'))
+    assert.match(body, new RegExp(`${wordsIn(bahasa).kasus.dokumen.pihak.dukcapil}, [^<]*470/12/2026`))
+    assert.doesNotMatch(body, /\b(sri|hendra)\b/)
+  }
 })

@@ -9,6 +9,8 @@ import { confirmPencatatan } from '../../src/perkara/pencatatan.ts'
 import { takeOne } from '../../src/perkara/record-step.ts'
 import { returnRujukan, sendRujukan } from '../../src/rujukan/acts.ts'
 import { rujukan } from '../../src/rujukan/steps.ts'
+import { recordMusyawarah } from '../../src/verifikasi/record-musyawarah.ts'
+import { meeting, sendOffice } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { beginCase } from '../support/first-case.ts'
 import { send } from '../support/ministry.ts'
@@ -86,6 +88,22 @@ test('the village does not see that a case has a record', async () => {
     [await direct(testDb, actor('rina'), [read]), await direct(testDb, actor('sri'), [read])],
     [[0], [1]],
   )
+})
+
+test("a head lets a meeting's list go on only by a record of the camat's note", async () => {
+  const held = { ...meeting('tanpa kuorum'), hadir_perempuan: 1 }
+  await sendOffice(regency, 'rina', recordMusyawarah, held)
+  const allow: Sql = [
+    `insert into musyawarah_izin (musyawarah_id, keterangan, petugas_id, peran, tugas, kode_desa, perekam_id, kode_kabkota)
+     values ($1, 'Banjir', $2, 'kepala_opd', '3201', $3, $4, '3201')`,
+    held.peristiwa_id,
+    hendra,
+    held.kode_desa,
+    regency.petugas.rina,
+  ]
+  const name = 'musyawarah_izin_peran_check'
+  const removal = await constraint(testDb, 'musyawarah_izin', name)
+  await assertGuard(testDb, () => direct(testDb, actor('hendra'), [allow]), unfit(name), removal)
 })
 
 const OWN = [uuidFrom('penugasan', 'hendra', 'kepala_opd'), hendra]
