@@ -54,7 +54,7 @@ export async function openPerson(act: Act, individu_id: string, keperluan: Keper
   return person
 }
 
-/** Who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them. */
+/** Who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move. */
 async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
   const { tx, actor } = act
   if (actor.peran === 'sistem') return true
@@ -68,8 +68,8 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
       and petugas_pertama = ${actor.petugas_id}
     union all
     select 1 from usul_tindakan
-    where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and tindakan = 'unsealIndividu'
-      and diambil_pada is null and ${actor.peran} = 'kepala_opd'
+    where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
     limit 1`.execute(tx)
   return rows.length > 0
 }

@@ -147,7 +147,9 @@ test('a move is recorded only where nobody can answer it, and proposed only wher
     },
   )
   const arrival = { ...move, ...letter, kode_kabkota_asal: '3471' }
-  for (const who of ['budi', 'hendra'] as const) await send(regency, who, recordPindahMasuk, arrival)
+  await send(regency, 'budi', recordPindahMasuk, arrival)
+  assert.match((await ask('hendra', 'GET', '/petugas/usul_tindakan')).body, /Pak Wiryo.*Kota Yogyakarta/s)
+  await send(regency, 'hendra', recordPindahMasuk, arrival)
   await carryOut()
   assert.deepEqual(await statesOf([individu_id]), ['hidup'])
   assert.match(await pageOf(individu_id), /Datang dari Kota Yogyakarta/)

@@ -85,7 +85,7 @@ export function NounPage(props: {
           <button class="send">{say('tampilkan')}</button>
         </form>
       )}
-      <div class={usulList.length > 0 ? 'two' : ''}>
+      <div class={usulList.length > 0 && sections.length > 0 ? 'two' : ''}>
         <div>
           <Sections sections={sections} />
         </div>

@@ -81,7 +81,7 @@ function tellPrepared({ usul_id, declared, input }: PreparedView, choices: FormS
   const names = Object.keys({ ...ke[input.ke], ...fields, ...DOKUMEN }).filter((name) => sent.has(name))
   const file = { text: say('pencatatan.unduh'), href: documentHref(input.perkara_id, usul_id) }
   return [
-    [say('kolom.langkah'), say([`${tindakan}.${input.ke}`, tindakan])],
+    [say('pencatatan.langkah'), say([`${tindakan}.${input.ke}`, tindakan])],
     ...names.map((name) => [
       say([`${tindakan}.${name}`, name]),
       name === 'berkas_dokumen' ? file : tellValue(name, sent.get(name), choices),

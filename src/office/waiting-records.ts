@@ -1,7 +1,10 @@
 import type { Act } from '../audit/act.ts'
+import { findRecord, mayOpen, openPerson } from '../individu/open-person.ts'
+import { findFakta } from '../penduduk/open-individu.ts'
+import type { OfficeAct } from '../perkara/act.ts'
 import { findWaitingOnEnded } from '../perkara/prepared-store.ts'
 import { RECORDERS } from '../perkara/steps.ts'
-import { findWaitingUsul } from '../perkara/usul-store.ts'
+import { findWaitingUsul, type Usul } from '../perkara/usul-store.ts'
 import type { MenuLink } from './frame.tsx'
 import { isStandIn, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
 import { say } from './words.ts'
@@ -30,4 +33,15 @@ export async function findWaitingRecords(act: Act, deps: OfficeDeps): Promise<Me
       jumlah: 1,
     })),
   ]
+}
+
+/** The head who confirms a record about a person reads the name, to compare it with the document. The person can read that. */
+export async function tellWhom(act: Act, declared: OfficeAct, usul: Usul): Promise<{ nama?: string }> {
+  const isAsked =
+    isStandIn(declared, act.luar) && usul.sebab_penolakan === null && mayTake(act, declared, usul)
+  if (!isAsked || !('individu_id' in usul.isi)) return {}
+  const person = await findRecord(act, String(usul.isi.individu_id))
+  if (!(await mayOpen(act, person))) return {}
+  await openPerson(act, person.individu_id, 'diperiksa')
+  return { nama: (await findFakta(act, person.individu_id)).nama_lengkap }
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
+import { PIHAK } from '../../src/db/pihak.ts'
 import { continueImpor } from '../../src/impor/impor-jobs.ts'
 import { stepsOn } from '../../src/perkara/steps.ts'
 import { imporRoutes } from '../../src/impor/impor-routes.tsx'
@@ -29,7 +30,15 @@ import { beginCase } from '../support/first-case.ts'
 import { findHtmlFaults, structureOf } from '../support/html.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
-import { actor, createRegency, createCitizen, DESA, type Regency, WINDOW_OPEN } from '../support/regency.ts'
+import {
+  actor,
+  createRegency,
+  createCitizen,
+  DESA,
+  type Regency,
+  runWithout,
+  WINDOW_OPEN,
+} from '../support/regency.ts'
 import { objectTo } from '../support/sanggahan.ts'
 import { isOfficer, officerFor, playerOf } from '../support/walk.ts'
 
@@ -206,6 +215,15 @@ async function findForms(): Promise<State[]> {
   return [...begun, ...nouns, ...forms]
 }
 
+/** Whether the act of this page, or the first one of its noun, stands in for a party that is not on the installation. */
+function needsAbsent(path: string): boolean {
+  const [, , noun, tindakan] = path.split(/[/?]/)
+  const declared = officeActsOf(ACTS).find(
+    (one) => one.noun === noun && (tindakan ?? one.tindakan) === one.tindakan,
+  )
+  return declared?.pihak !== undefined
+}
+
 function whoseOf({ oleh: [peran], kedua }: OfficeAct): Who {
   return playerOf(kedua ?? peran)
 }
@@ -238,6 +256,7 @@ test('they find nothing on the form of any act either', async () => {
   const known = new Set<string>()
   await withPage(PHONE, async (page) => {
     for (const [who, path] of await findForms()) {
+      await runWithout(regency, needsAbsent(path) ? PIHAK : [])
       const { body, statusCode } = await app.inject({
         url: path,
         headers: { cookie: `petugas=${tokenOf(who)}` },
@@ -260,6 +279,7 @@ test('they find nothing on the form of any act either', async () => {
       for (const one of elements) known.add(one)
     }
   })
+  await runWithout(regency, [])
 })
 
 /** Presses Tab until this element has the focus. */

@@ -12,6 +12,7 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
 
 /** Pages whose procedure has another name than the page. */
 const OF_PAGE: Readonly<Record<string, string>> = {
+  admin: 'kantor',
   anomali: 'perbaiki',
   benih: 'penetapan',
   desil: 'penetapan',
@@ -33,6 +34,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   persetujuan: 'pendamping',
   rute: 'kunjungan',
   tiket: 'sms-dan-kertas',
+  usul_tindakan: 'pencatatan',
 }
 
 /** What each role does most; for the pages of proposals and cases. */
