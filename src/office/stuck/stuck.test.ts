@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { DENIED, direct } from '../../../test/guards/guard.ts'
 import { type Account, readPage, signIn, useLink } from '../../../test/support/accounts.ts'
-import { createCase, holderOf, readCase } from '../../../test/support/cases.ts'
+import { createCase, holderOf, readCase, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { freeze } from '../../../test/support/pengesahan.ts'
 import { act, actor, createRegency, runWithout } from '../../../test/support/regency.ts'
@@ -108,7 +108,7 @@ test('in every table the database gives the reviewer’s session only rows of th
   await assert.rejects(direct(testDb, session, [join]), DENIED)
 })
 
-test('the deputy confirms the reviewer, grants the appeal, and may freeze the list with that person', async () => {
+test('the deputy confirms the reviewer, grants the appeal, and may endorse the list with that person', async () => {
   const review = () => take(reviewer, 'reviewKeberatan.ditelaah', 'alasan', 'kabul')
   assert.equal((await review()).statusCode, 403, 'the head had the link in hand')
   const confirm = (by: Account) =>
@@ -120,7 +120,8 @@ test('the deputy confirms the reviewer, grants the appeal, and may freeze the li
   assert.equal((await readCase(regency, refused.perkara_id)).status, 'layak')
   assert.equal((await reviewer.browser.get(`/petugas/kasus/${perkara_id}`)).statusCode, 404)
   await freeze(regency, 'dengan keberatan', { oleh: actor('yanto', 'kepala_opd') })
-  assert.equal((await readCase(regency, refused.perkara_id)).status, 'menunggu_pengesahan')
+  await step(regency, refused.perkara_id, actor('yanto', 'kepala_opd'), 'recordPengesahan', 'disahkan')
+  assert.equal((await readCase(regency, refused.perkara_id)).status, 'disahkan')
 })
 
 test('a reviewer from outside also reviews an appeal against a ministry that is not on the installation', async () => {

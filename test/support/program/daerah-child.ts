@@ -178,6 +178,8 @@ test('a proposal for it never enters the list for the ministry, and waits for th
 
 test('the head proposes the month and sees what it would do; nothing is decided by that', async () => {
   assert.deepEqual(await stateOf('2026-11'), ['belum_diusulkan'])
+  const { body: month } = await ask('hendra', 'GET', '/petugas/bulan')
+  assert.match(month, /Program daerah: [^<]+<\/a>.*perlu dikerjakan.*Daftar bulan ini belum diusulkan/)
   const page = await follow('hendra', '/petugas', 'Program daerah')
   const form = await follow('hendra', page, 'Usulkan daftarnya')
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))
