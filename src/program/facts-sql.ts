@@ -149,5 +149,5 @@ function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown
         and not exists (
           select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
           where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program
-            and q.status in ('lolos', 'ditetapkan') and q.created_at > p.created_at))`
+            and q.status in ('lolos', 'ditetapkan', 'lolos_daerah', 'ditetapkan_daerah') and q.created_at > p.created_at))`
 }

@@ -15,7 +15,7 @@ const PURPOSE: Keperluan = 'perbaikan'
 const RUNNING = [
   ...['diajukan', 'perlu_dilengkapi', 'daftar_awal', 'daftar_akhir', 'terverifikasi_lapangan'],
   ...['usul_tidak_layak', 'perlu_verifikasi_ulang', 'layak', 'menunggu_pengesahan', 'disahkan', 'dikirim'],
-  ...['padan', 'qa', 'lolos'],
+  ...['padan', 'qa', 'lolos', 'lolos_daerah'],
 ]
 
 /** The kinds of repair on the board, the ones that stop a proposal first. Each reads ranges of an index. */
