@@ -10,8 +10,8 @@ import { findFamily, findKnown, type KnownFamily } from '../program/known.ts'
 import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
-import { readDecided } from '../program/published-store.ts'
 import { openAmount } from './amounts.ts'
+import { findAwaited, readRules } from './aid-rules.ts'
 import { DTKS, RECEIVES, TOLD } from './rule.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
@@ -122,35 +122,6 @@ const AWAITED = {
   alasan: 'program.menunggu_daftar',
   nasihat: [],
   decided: null,
-}
-
-/** The regency's own programmes for which a checked proposal of this person waits. */
-async function findAwaited(
-  { tx }: Pick<Act, 'tx'>,
-  { records, kode_kabkota }: { records: readonly string[]; kode_kabkota: string },
-): Promise<string[]> {
-  const { rows } = await sql<{ program: string }>`
-    select u.program from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = 'lolos_daerah'`.execute(
-    tx,
-  )
-  return rows.map(({ program }) => program)
-}
-
-/** The programmes of a month; each that has a list, with the numbers by which that was decided. */
-async function readRules(
-  act: Pick<Act, 'tx'>,
-  kode_kabkota: string,
-  periode: string,
-  lists: readonly Decided[],
-): Promise<Program[]> {
-  const listed: Program[] = []
-  for (const [name, own] of Map.groupBy(lists, (one) => one.periode)) {
-    const rules = name === periode ? [] : await readDecided(act, { periode: name, kode_kabkota })
-    listed.push(...rules.filter((rule) => own.some(({ program }) => program === rule.program)))
-  }
-  const rules = await readDecided(act, { periode, kode_kabkota })
-  return rules.map((rule) => listed.find(({ program }) => program === rule.program) ?? rule)
 }
 
 /** The newest list since a month. A month that decided only who is in the register is one too. */
