@@ -25,8 +25,7 @@ import { KANTOR, KANTOR_READERS } from '../office/kantor/kantor.ts'
 import { countPermintaan, findTodos } from '../office/kantor/look-kantor.ts'
 import { PENGAKUAN_SECTIONS } from '../office/pengakuan/look-pengakuan.ts'
 import { PANGGILAN } from '../pendamping/callback-pages.tsx'
-import { tellKematian } from '../padan/settle-kematian.ts'
-import { countWaitingKematian, KEMATIAN_PAGE } from '../padan/waiting-kematian.ts'
+import { KEMATIAN_SECTION } from '../padan/waiting-kematian.ts'
 import { countLetters, countPrinted } from '../pengesahan/look-pengesahan.ts'
 import { PENYERAHAN_SECTIONS } from '../penyerahan/sections.ts'
 import { countPanggilan, PERAN_PANGGILAN } from '../pendamping/callback-store.ts'
@@ -110,13 +109,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     peran: ['petugas_faskes'],
     count: countPatients,
   },
-  {
-    path: KEMATIAN_PAGE,
-    nama: 'Kabar duka yang perlu dipastikan',
-    keterangan: 'Kematian baru berlaku sesudah petugas lain mencatat sumber kedua.',
-    peran: tellKematian.oleh,
-    count: countWaitingKematian,
-  },
+  KEMATIAN_SECTION,
   {
     path: BOARD,
     nama: 'Perbaiki data',

@@ -41,9 +41,9 @@ export async function runBerkasPadan(
 /** False when nothing was left. */
 async function applyNext(act: Act, recorded: Recorded, masa: PadanValidity): Promise<boolean> {
   const { pencatatan_id, kode_kabkota } = recorded
-  const isOwn = sql`pencatatan_id = ${pencatatan_id} and kode_kabkota = ${kode_kabkota}`
   const { rows } = await sql<{ jawaban: FileAnswer[]; diterapkan: number }>`
-    select jawaban, diterapkan from padan_berkas where ${isOwn} for update`.execute(act.tx)
+    select jawaban, diterapkan from padan_berkas
+    where pencatatan_id = ${pencatatan_id} and kode_kabkota = ${kode_kabkota} for update`.execute(act.tx)
   const { jawaban = [], diterapkan = 0 } = rows[0] ?? {}
   const part = jawaban.slice(diterapkan, diterapkan + PEOPLE_AT_ONCE)
   if (part.length === 0) return false
@@ -54,7 +54,8 @@ async function applyNext(act: Act, recorded: Recorded, masa: PadanValidity): Pro
     recording,
     results.filter(({ individu_id }) => !moved.has(individu_id)),
   )
-  await sql`update padan_berkas set diterapkan = ${diterapkan + part.length} where ${isOwn}`.execute(act.tx)
+  await sql`update padan_berkas set diterapkan = ${diterapkan + part.length}
+    where pencatatan_id = ${pencatatan_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   return true
 }
 

@@ -8,8 +8,18 @@ import {
   type KeteranganKematian,
 } from '../penduduk/kematian.ts'
 import type { Cell, Section } from '../perkara/look.ts'
+import type { OfficeSection } from '../petugas/home.ts'
+import { tellKematian } from './settle-kematian.ts'
 
 export const KEMATIAN_PAGE = '/petugas/kematian'
+
+export const KEMATIAN_SECTION: OfficeSection = {
+  path: KEMATIAN_PAGE,
+  nama: 'Kabar duka yang perlu dipastikan',
+  keterangan: 'Kematian baru berlaku sesudah petugas lain mencatat sumber kedua.',
+  peran: tellKematian.oleh,
+  count: countWaitingKematian,
+}
 
 const MOST_SHOWN = 50
 
@@ -37,7 +47,7 @@ interface WaitingDeath {
 }
 
 /** The deaths that this officer can confirm. */
-export async function countWaitingKematian(act: Act): Promise<number> {
+async function countWaitingKematian(act: Act): Promise<number> {
   return (await findWaiting(act)).filter(({ sources }) => sources.length > 0).length
 }
 
