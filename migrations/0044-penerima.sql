@@ -10,8 +10,32 @@ alter policy buat on kepesertaan with check (
   dalam_lingkup(kode_kabkota, null) and petugas_id is not distinct from petugas_sesi() and baru_saja(created_at)
   and dalam_program(program)
   and (pencatatan_id is null or peran_sesi() = 'kepala_opd' or peran_sesi() = 'sistem' and current_user = 'setara_pekerja'));
--- Who receives the ministry's aid by an imported register is on its list (src/impor/register/list-recipients.ts).
-grant update (terdaftar_sejak) on individu to setara_pekerja;
+
+-- The ministry gives these programmes only to people on its list. While it is not on the installation, who receives one by an
+-- imported register is listed since the month of that file. Returns how many of these people were; nobody else can be.
+create function daftarkan_penerima(orang uuid[], kabkota text) returns integer
+  language plpgsql volatile security definer set search_path = pg_catalog, public as $$
+declare
+  jumlah integer;
+begin
+  if not exists (select from public.pihak_luar where pihak = 'kementerian') then return 0; end if;
+  update public.individu i set terdaftar_sejak = r.sejak
+  from (
+    select b.individu_id, to_char(min(b.tanggal_sumber), 'YYYY-MM') as sejak, b.kode_kabkota from (
+      select k.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.kepesertaan k
+      where k.individu_id = any (orang) and k.kode_kabkota = kabkota
+      union all
+      select a.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.anggota_keluarga a
+      join public.kepesertaan k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
+      where a.individu_id = any (orang) and a.kode_kabkota = kabkota and a.sampai is null) b
+    where b.program in ('BPNT', 'PKH', 'PBI') and b.status = 'ikut' and b.sumber = 'impor'
+    group by b.individu_id, b.kode_kabkota) r
+  where i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and i.kode_kabkota = kabkota and i.terdaftar_sejak is null;
+  get diagnostics jumlah = row_count;
+  return jumlah;
+end $$;
+revoke execute on function daftarkan_penerima(uuid[], text) from public;
+grant execute on function daftarkan_penerima(uuid[], text) to setara_pekerja;
 
 -- A record that was wrong. Its facts stay as history and count for nothing.
 create table pencatatan_batal (

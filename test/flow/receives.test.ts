@@ -1,28 +1,30 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { openPenghentian, resumePenghentian, takeBackPenghentian } from '../../src/kelayakan/penghentian.ts'
-import { cancelPencatatan, recordKepesertaanBulk } from '../../src/kepesertaan/kepesertaan-store.ts'
+import { sql } from 'kysely'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { findSurat } from '../../src/office/kabar/surat.ts'
 import { countAngka } from '../../src/open/angka/angka-store.ts'
 import { listRecipients } from '../../src/open/daftar/daftar-store.ts'
 import { handTiket } from '../../src/perkara/tiket.ts'
 import { actsOn, openCase, Reader } from '../support/browser.ts'
+import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createImporClient, fileForm } from '../support/impor.ts'
+import { createAnswerDesk } from '../support/jawaban.ts'
 import { handLetter } from '../support/kelayakan.ts'
-import { createOfficeClient } from '../support/office-client.ts'
 import { decideLists } from '../support/recipients.ts'
-import { act, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
+import { act, createRegency, DESA, DESA_LAIN, type OfficerName, runWithout } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
-import { DOKUMEN_SAMPLE, recordBare } from '../support/without.ts'
+import { DOKUMEN_SAMPLE } from '../support/without.ts'
 
 // A regency whose ministry decides elsewhere: every page says the same about who receives, and who is stopped can appeal.
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 await decideLists(regency, true, 'Perbup Bogor 12/2026')
+const kasusWati = await createCase(regency, 'Bu Wati', 'dikirim', 'langsung', DESA_LAIN)
 await runWithout(regency)
-const ask = createOfficeClient(regency)
+const desk = createAnswerDesk(regency)
+const { ask } = desk
 const impor = await createImporClient(regency)
 const { app } = createWholeApp({ testDb, setara: regency.setara })
 after(async () => {
@@ -34,6 +36,7 @@ const RECEIVING = [
   ...['Sariyem', 'Painem', 'Halimah', 'Rosmawati', 'Aminah', 'Nunung', 'Euis', 'Yohana'],
   ...['Ketut', 'Lastri', 'Tumini', 'Wartini', 'Zubaidah'],
 ]
+const TODAY = '2026-11-10'
 const NAMES = [...RECEIVING, 'Fransiska']
 const placeOf = (nama: string) => String(NAMES.indexOf(nama) + 1).padStart(4, '0')
 const nikOf = (nama: string) => `320101410780${placeOf(nama)}`
@@ -56,6 +59,8 @@ async function recordStep(perkara_id: string, tindakan: string, input: object): 
 }
 
 async function importRegister(tanggal: string): Promise<string> {
+  // the desk has done the work of the answers' jobs itself
+  await query('delete from graphile_worker._private_jobs')
   const rows = NAMES.map((nama) => {
     const pkh = RECEIVING.includes(nama) ? 'YA' : 'TIDAK'
     return `320101010110${placeOf(nama)},${nikOf(nama)},${nama},1980-07-01,P,Ibu ${nama},kepala keluarga,${DESA},${pkh},${tanggal}`
@@ -82,39 +87,26 @@ async function personOf(nama: string) {
   return row ?? assert.fail(nama)
 }
 
-/** The ministry's answer about one person's PKH. Returns the id of its record. */
+/** The ministry's answer about one person, as a file. Returns its id. */
 async function answer(
   nama: string,
-  tanggal: string,
-  status: 'ikut' | 'berhenti',
-  kata: string | null = null,
+  tanggal_jawaban: string,
+  mark: 'YA' | 'TIDAK',
+  kata = '',
+  program_jawaban = 'PKH',
 ) {
-  const pencatatan_id = uuidFrom('jawaban', nama, tanggal)
-  const { individu_id, keluarga_id } = await personOf(nama)
-  await recordBare(regency, 'kementerian', pencatatan_id, async (a) => {
-    const fact = {
-      program: 'PKH',
-      status,
-      individu_id: null,
-      keluarga_id,
-      sumber: 'kementerian',
-      tanggal_sumber: tanggal,
-    }
-    await recordKepesertaanBulk(a, [
-      { ...fact, kepesertaan_id: pencatatan_id, pencatatan_id, kode_kabkota: '3201' },
-    ])
-    if (status === 'berhenti')
-      await openPenghentian(a, [{ individu_id, keluarga_id, kode_desa: DESA, program: 'PKH', kata }])
-    await resumePenghentian(a, '3201')
-  })
-  return pencatatan_id
+  const file = `nik,status,alasan\n${nikOf(nama)},${mark},${kata}\n`
+  const jawaban_id = await desk.compare(file, DESA, { cakupan: 'sebagian', program_jawaban, tanggal_jawaban })
+  // in so small a village each stop looks like a wave
+  await desk.record(
+    jawaban_id,
+    mark === 'YA' ? {} : { jumlah_berhenti: 1, penegasan_jawaban: 'Sudah dilihat di SIKS-NG.' },
+  )
+  return jawaban_id
 }
 
-function takeBack(pencatatan_id: string): Promise<void> {
-  return recordBare(regency, 'kementerian', uuidFrom('tarik', pencatatan_id), async (a) => {
-    await cancelPencatatan(a, pencatatan_id, '3201')
-    await takeBackPenghentian(a, pencatatan_id)
-  })
+async function takeBack(jawaban_id: string): Promise<void> {
+  assert.equal(await desk.takeBack(jawaban_id), null)
 }
 
 /** The case of somebody's stop, with the ticket and the PIN of its letter. */
@@ -181,9 +173,10 @@ test('after the administrator’s import a PKH recipient is found on /cek, and s
   await assertReceiving(RECEIVING, 'Sariyem')
 })
 
-test('who is stopped gets a letter and a case with the ministry’s own words, and receives on no page', async () => {
-  await answer('Sariyem', '2026-11-02', 'berhenti', 'Graduasi <b>alamiah</b> K-17')
+test('after a later file with TIDAK she has a letter and a case with the ministry’s own words, and receives on no page', async () => {
+  await answer('Sariyem', '2026-11-02', 'TIDAK', 'Graduasi <b>alamiah</b> K-17')
   assert.deepEqual(await lettersTo('Sariyem'), ['kelayakan.dihentikan'])
+  assert.equal((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).statusCode, 200)
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
   assert.match(page, /Belum menerima Kementerian Sosial menghentikan bantuan ini/)
@@ -220,16 +213,13 @@ test('an appeal is reviewed here and decided by the ministry; the aid is back on
   assert.match(granted, /Bantuan belum jalan lagi.*Jawaban Kementerian Sosial: Sanggah diterima/)
   assert.doesNotMatch(granted, /berjalan lagi|Menerima/)
   await assertReceiving(without('Sariyem'), 'Sariyem')
-  await answer('Sariyem', '2026-11-08', 'ikut')
+  await answer('Sariyem', TODAY, 'YA')
   assert.match(await readCase('Sariyem'), /Nama Anda ada lagi di daftar.*\(PKH\) Menerima/)
   await assertReceiving(RECEIVING, 'Sariyem')
 })
 
 test('taking an answer back cancels its unsent letters, corrects delivered ones, and keeps appeals', async () => {
-  const records = [
-    await answer('Painem', '2026-11-03', 'berhenti'),
-    await answer('Halimah', '2026-11-03', 'berhenti'),
-  ]
+  const records = [await answer('Painem', TODAY, 'TIDAK'), await answer('Halimah', TODAY, 'TIDAK')]
   assert.match(await readCase('Halimah', '/en/kasus'), /The Ministry of Social Affairs gave no reason/)
   const keberatan = await contest('Halimah')
   await assertReceiving(without('Painem', 'Halimah'), 'Painem')
@@ -246,14 +236,51 @@ test('taking an answer back cancels its unsent letters, corrects delivered ones,
 })
 
 test('a stop holds again when the answer that ended it is taken back', async () => {
-  await answer('Aminah', '2026-11-03', 'berhenti', 'Desil 7')
-  await takeBack(await answer('Aminah', '2026-11-06', 'ikut'))
+  await answer('Aminah', TODAY, 'TIDAK', 'Desil 7')
+  await takeBack(await answer('Aminah', TODAY, 'YA'))
   assert.match(await readCase('Aminah'), /Dihentikan Kementerian Sosial.*Desil 7/)
   await assertReceiving(without('Aminah'), 'Aminah')
 })
 
+test('who is taken off the register is on no page of it, also after an old file is imported again', async () => {
+  await answer('Zubaidah', TODAY, 'TIDAK', '', 'DTKS')
+  await importRegister(TODAY)
+  assert.equal(await check('Zubaidah'), 'Belum ditemukan')
+  const page = await readCase('Zubaidah')
+  assert.match(page, /Dihentikan Kementerian Sosial.*Pendataan Anda di DTKS/)
+  assert.doesNotMatch(page, /Surat keterangan terdaftar/)
+})
+
+test('the database lists nobody whom no imported file names as a recipient', async () => {
+  const people = [(await personOf('Fransiska')).individu_id]
+  await act(regency, 'sistem', ({ tx }) =>
+    sql`select daftarkan_penerima(${people}::uuid[], '3201')`.execute(tx),
+  )
+  assert.equal(await check('Fransiska'), 'Belum ditemukan')
+})
+
+test('a proposal shows the recorded refusal with its reason, then the appeal, then the result', async () => {
+  const { individu_id } = kasusWati.warga
+  const read = async () => plain((await openCase(app, kasusWati)).body)
+  await desk.record(await desk.type(individu_id, 'DTKS', 'ditolak', { kata_kementerian: 'Punya mobil' }))
+  assert.match(await read(), /Tidak disetujui Kementerian Sosial.*memberi alasan ini: Punya mobil/)
+  await (await openCase(app, kasusWati)).press('submitKeberatan', { isi: 'Itu mobil majikan saya.' })
+  const [row] = await query<{ perkara_id: string }>(
+    'select perkara_id from keberatan where akar_id = $1',
+    kasusWati.perkara_id,
+  )
+  assert.ok(row)
+  await post('sri', `perkara/${row.perkara_id}/reviewKeberatan`, { ke: 'ditelaah', alasan: 'tolak' })
+  await recordStep(row.perkara_id, 'forwardKeberatan', { ke: 'diteruskan' })
+  await recordStep(row.perkara_id, 'answerKeberatan', { ke: 'dikabulkan', kata: 'Sanggah diterima.' })
+  assert.match(await read(), /Kementerian Sosial mengabulkannya\. Bantuan mengikuti daftar penerima/)
+  assert.doesNotMatch(await read(), /Disetujui Kementerian|Tidak disetujui Kementerian|Menerima/)
+  await desk.record(await desk.type(individu_id, 'PKH', 'menerima'))
+  assert.match(await read(), /Disetujui Kementerian Sosial.*\(PKH\) Menerima/)
+})
+
 test('the time to appeal runs from the day on which the letter was handed over', async () => {
-  for (const nama of ['Nunung', 'Euis']) await answer(nama, '2026-11-04', 'berhenti')
+  for (const nama of ['Nunung', 'Euis']) await answer(nama, TODAY, 'TIDAK')
   await handLetter(regency, (await stopOf('Nunung')).perkara_id)
   await testDb.setJam('2027-02-01T09:00:00+07:00')
   const mayContest = async (nama: string) =>

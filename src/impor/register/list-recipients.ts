@@ -11,6 +11,7 @@ export const RECIPIENTS_JOB = 'impor.penerima'
 
 /** The ministry gives these only to people who are on its list. */
 const FOR_LISTED: readonly string[] = ['BPNT', 'PKH', 'PBI']
+const BATCH = 10_000
 const JobInput = Type.Object({ impor_id: Type.String(), kode_kabkota: Type.String() })
 
 /** Where the ministry is on the installation, it says itself who is on its list. */
@@ -26,29 +27,28 @@ export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota
 export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return
   const { impor_id, kode_kabkota } = isi
-  await runAct(deps, sistem, async (act) => {
-    if (!act.luar.includes('kementerian')) return
-    const { numAffectedRows } = await sql`
-      update individu i set terdaftar_sejak = r.sejak
-      from (
-        select coalesce(r.individu_id, a.individu_id) as individu_id, to_char(min(r.tanggal_sumber), 'YYYY-MM') as sejak, r.kode_kabkota
-        from (${receivesSql({ kode_kabkota })}) r
-        left join anggota_keluarga a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota and a.sampai is null
-        where r.status = 'ikut' and r.sumber = 'impor' and r.program = any (${FOR_LISTED}::text[])
-        group by 1, r.kode_kabkota) r
-      where i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and i.kode_kabkota = ${kode_kabkota}
-        and i.terdaftar_sejak is null and i.status_hidup = 'hidup' and i.digabung_ke is null
-        and not exists (
-          select from kelayakan k join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-          where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and k.program = 'DTKS'
-            and p.status in ('dikecualikan', 'dihentikan', 'menunggu_daftar'))`.execute(act.tx)
-    const jumlah = Number(numAffectedRows ?? 0n)
-    if (jumlah > 0)
-      await recordAudit(act, {
-        jenis: 'impor.list_recipients',
-        kode_kabkota,
-        subject_id: null,
-        isi: { impor_id, jumlah },
-      })
-  })
+  const people = await runAct(deps, sistem, (act) => findUnlisted(act, kode_kabkota))
+  for (let at = 0; at < people.length; at += BATCH)
+    await runAct(deps, sistem, async (act) => {
+      const { rows } = await sql<{ jumlah: number }>`
+        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(
+        act.tx,
+      )
+      const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
+      await recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted })
+    })
+}
+
+async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select distinct i.individu_id from (${receivesSql({ kode_kabkota })}) r
+    left join anggota_keluarga a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota and a.sampai is null
+    join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
+    where r.status = 'ikut' and r.sumber = 'impor' and r.program = any (${FOR_LISTED}::text[])
+      and i.terdaftar_sejak is null and i.status_hidup = 'hidup' and i.digabung_ke is null
+      and not exists (
+        select from kelayakan k join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and k.program = 'DTKS'
+          and p.status in ('dikecualikan', 'dihentikan', 'menunggu_daftar'))`.execute(tx)
+  return rows.map(({ individu_id }) => individu_id)
 }
