@@ -18,7 +18,7 @@ export interface Lembar extends Pick<Dokumen, 'nomor_dokumen' | 'tanggal_dokumen
   keluarga: readonly string[] | null
 }
 
-export interface StoredLembar extends Lembar {
+interface StoredLembar extends Lembar {
   mulai: string
   nama_asal: string
   nama_tujuan: string

@@ -13,7 +13,7 @@ import { findPerson, findRecord, mayOpen, openPerson } from './open-person.ts'
 const TEMPLATE = readFileSync(new URL('pindah.typ', import.meta.url), 'utf8')
 
 /** The texts of the sheet. It is in Indonesian, because an office in Indonesia reads it. */
-export interface LembarWords {
+interface LembarWords {
   hari: string
   kantor: string
   alamat: string

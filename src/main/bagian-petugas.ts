@@ -39,9 +39,7 @@ import { countLate } from '../office/progress/progress-store.ts'
 import { PROGRESS_READERS } from '../office/progress/progress-routes.tsx'
 import { BOARD } from '../office/repair/board-page.tsx'
 import type { OfficeSection } from '../petugas/home.ts'
-import { findWaitingUsul } from '../perkara/usul-store.ts'
-import { PROGRAM_PAGE } from '../program/look-program.ts'
-import { publishProgram } from '../program/publish-program.ts'
+import { PROGRAM_SECTIONS } from '../program/program-sections.ts'
 
 /** Officers' pages other than those of cases (src/office), the most urgent work first. */
 export const OFFICE_SECTIONS: readonly OfficeSection[] = [
@@ -257,28 +255,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     peran: PERAN_CARI,
     count: null,
   },
-  {
-    path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Siapa yang dilayani tiap program, berapa, dan menurut aturan mana.',
-    peran: ['pusdatin', 'provinsi', 'admin_kabkota', 'kepala_opd', 'verifikator', 'operator_desa'],
-    count: null,
-  },
-  {
-    path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Perubahan angka yang menunggu Anda terbitkan, dan aturan tiap program.',
-    peran: publishProgram.oleh,
-    count: async (act) =>
-      (await findWaitingUsul(act)).filter(({ noun }) => noun === publishProgram.noun).length,
-  },
-  {
-    path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Aturan program Anda: siapa yang dilayani, berapa, dan menurut dasar apa.',
-    peran: ['pemilik_program'],
-    count: null,
-  },
+  ...PROGRAM_SECTIONS,
   {
     path: '/petugas/daftar#halaman',
     nama: 'Daftar yang baru ditetapkan',

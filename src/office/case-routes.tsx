@@ -1,5 +1,6 @@
 import { VISIT_OF } from '../verifikasi/visit-people.ts'
 import type { FastifyInstance } from 'fastify'
+import type { TProperties } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../audit/act.ts'
 import { requireActor } from '../http/session.ts'
@@ -43,12 +44,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const part = partOf(request.query)
       const askHref = withQuery(`/petugas/kasus/${id}`, { ...part, dukcapil: 'ya' })
       const view = await readCase(act, deps, id, { asked, askHref })
-      const { perkara, look, options } = view
-      const asking = [
-        ...options.map(({ act: one }) => one),
-        ...(view.prepared ? [view.prepared.declared] : []),
-      ]
-      const fields = asking.flatMap((one) => [one.fields, ...Object.values(one.ke)])
+      const { perkara, look } = view
       const values = Object.entries(look.values ?? {}).map(([name, value]) => [
         `${perkara.perkara_id}.${name}`,
         value,
@@ -57,7 +53,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const form = {
         ...prepareWords(view, typed, errorsOf(again?.verdicts ?? [])),
         words: look.words ?? {},
-        choices: { ...(await readChoices(act, deps, fields)), ...look.choices },
+        choices: { ...(await readChoices(act, deps, fieldsOf(view))), ...look.choices },
       }
       const village = deps.wilayah.path(perkara.kode_desa).slice(-2).toReversed().join(', ')
       const isOnRoute = isVisit(act, view.kind)
@@ -90,6 +86,13 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       }
     },
   })
+}
+
+/** The fields of the possible steps, and of the one that was prepared. */
+function fieldsOf({ options, prepared }: CaseView): TProperties[] {
+  const asked = options.flatMap(({ act, step }) => [act.fields, act.ke[step.ke] ?? {}])
+  if (!prepared) return asked
+  return [...asked, prepared.declared.fields, prepared.declared.ke[prepared.input.ke] ?? {}]
 }
 
 async function isPrepared(act: Act, kind: Kind, perkara: Perkara, usul_id: string): Promise<boolean> {

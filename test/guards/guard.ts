@@ -220,8 +220,9 @@ export type Palsu = Readonly<Record<string, unknown>> & { status?: string }
 export function forge(baris: Baris, step: Step, actor: Actor, { status, ...forgedRow }: Palsu = {}): Sql[] {
   const { perkara_id, akar_id, periode, kode_desa, kode_kabkota } = baris
   const { petugas_id, tugas, dasar = null } = actor
+  const { dengan: _notStored, ...stored } = step
   const row: Readonly<Record<string, unknown>> = {
-    ...{ ...step, perkara_id, akar_id, periode, kode_desa, kode_kabkota, petugas_id, dasar },
+    ...{ ...stored, perkara_id, akar_id, periode, kode_desa, kode_kabkota, petugas_id, dasar },
     ...{
       urutan: baris.urutan + 1,
       peristiwa_id: randomUUID(),
