@@ -98,7 +98,7 @@ create function ikuti_jawaban(jawaban uuid, kabkota text, sesudah integer, sampa
 declare
   j record;
 begin
-  select k.tahap, k.program, k.versi, k.jumlah, to_char(k.tanggal, 'YYYY-MM') as bulan into j from public.jawaban_kementerian k
+  select k.tahap, k.program, k.versi, k.jumlah, k.dicatat_pada, to_char(k.tanggal, 'YYYY-MM') as bulan into j from public.jawaban_kementerian k
   where k.jawaban_id = jawaban and k.kode_kabkota = kabkota and k.tahap in ('dicatat', 'ditarik');
   if not found then
     return;
@@ -108,7 +108,14 @@ begin
   from public.jawaban_butir b
   where b.jawaban_id = jawaban and b.kode_kabkota = kabkota and b.nomor > sesudah and b.nomor <= least(sampai, j.jumlah)
     and (b.efek = 'terdaftar' or j.program = 'DTKS' and b.efek in ('masuk', 'berhenti', 'hilang'))
-    and i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and i.batal_id is null;
+    and i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and i.batal_id is null
+    -- a later answer about another of their programmes found them registered, and so stored nothing
+    and not (j.tahap = 'ditarik' and b.semula is null and exists (
+      select from public.kepesertaan f
+      join public.jawaban_kementerian l on l.program = f.program and l.kode_kabkota = f.kode_kabkota
+      where f.kode_kabkota = b.kode_kabkota and (f.individu_id = b.individu_id or f.keluarga_id = b.keluarga_id)
+        and f.status = 'ikut' and l.program <> j.program and l.tahap = 'selesai' and l.dicatat_pada > j.dicatat_pada
+        and (f.pencatatan_id = l.pencatatan_id or l.cakupan = 'lengkap' and starts_with(b.kode_desa, l.kode_wilayah))));
   if j.tahap = 'ditarik' and sesudah = 0 then
     delete from public.desil d where d.kode_kabkota = kabkota and d.sumber = 'kementerian' and d.versi = j.versi;
   end if;

@@ -3,6 +3,7 @@ import type { Act } from '../audit/act.ts'
 import { findReceives, receivesSql } from '../kepesertaan/receives.ts'
 import { UuidMap } from '../lib/uuid-map.ts'
 import { DTKS } from '../penetapan/rule.ts'
+import { mayLeave } from '../pengesahan/izin-store.ts'
 import { STATED } from './efek.ts'
 import type { Found } from './find-people.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
@@ -19,6 +20,8 @@ export interface Waiting {
   isRemoval: boolean
   /** It is about a part of the programme, which no list shows. */
   isPart: boolean
+  /** It is no protected person's, or they have agreed that the ministry hears of it. */
+  mayLeave: boolean
   /** The day of its endorsement. */
   disahkan: string
   /** On how many days an earlier answer was silent about it. */
@@ -126,7 +129,7 @@ async function findWaiting(act: Act, { program, kode_kabkota, tanggal }: Jawaban
   const { rows } = await sql<Omit<Waiting, 'silent'>>`
     select p.perkara_id, p.jenis, ${PROGRAM_OF_CASE} as program, p.individu_id, p.kode_desa,
       coalesce(a.keluarga_id, p.keluarga_id) as keluarga_id, p.jenis = 'kelayakan' or p.jalur = 'hapus' as "isRemoval",
-      k.komponen_bi is not null as "isPart",
+      k.komponen_bi is not null as "isPart", ${mayLeave} as "mayLeave",
       (select max(e.hari) from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
         and e.tindakan in ('recordPengesahan', 'grantKeberatan')) as disahkan
     from perkara p

@@ -203,10 +203,12 @@ test('possible matches, sealed people and people without NIK are tasks, never st
   assert.match(left, /Dedi Supriadi/)
 })
 
-test('a proposal that three answers pass over still waits, and becomes a task', async () => {
+test('a proposal that three answers pass over still waits, and becomes a task unless it was kept from the ministry', async () => {
   const desa = nextVillage()
   const listed = await createFamily(regency, 'Pak Tohir', desa, PKH)
   const waiting = await propose('Bu Nunggu', desa)
+  const { individu_id } = await propose('Bu Sembunyi', desa)
+  await act(regency, 'sistem', (a) => sealIndividu(a, { individu_id, ...SOURCE }))
   for (const day of [11, 12, 13]) {
     assert.doesNotMatch(await desk.page('/petugas/jawaban'), /Bu Nunggu/)
     await testDb.setJam(`2026-11-${day}T09:00:00+07:00`)
@@ -298,6 +300,16 @@ test('taking an answer back restores aid and deciles, reopens cases, cancels or 
   )
   await desk.apply(file, desa)
   assert.deepEqual(await desk.receive(told, granted), [false, true])
+})
+
+test('who was listed for another programme since stays in the register when the first answer is taken back', async () => {
+  const desa = nextVillage()
+  const both = await createFamily(regency, 'Pak Rangkap', desa, { program: 'BPNT' })
+  const only = await createFamily(regency, 'Pak Tunggal', desa)
+  const wrong = await desk.apply(listOf(both, only), desa)
+  await desk.apply(listOf(both), desa, { program_jawaban: 'BPNT' })
+  assert.equal(await desk.takeBack(wrong), null)
+  assert.deepEqual([(await desk.about(both)).sejak, (await desk.about(only)).sejak], ['2026-11', null])
 })
 
 test('a comparison that another answer has overtaken is not recorded', async () => {

@@ -224,6 +224,7 @@ function* findSilent({ jawaban, stored, differences, isUnderstood }: Judging): G
       continue
     const who = { perkara_id, individu_id, keluarga_id, kode_desa }
     yield { ...who, efek: 'menunggu' }
-    if (one.silent + 1 >= SILENT_ANSWERS) yield { ...who, efek: 'tanyakan' }
+    // to ask about somebody who has declined the hand-over would give them away
+    if (one.mayLeave && one.silent + 1 >= SILENT_ANSWERS) yield { ...who, efek: 'tanyakan' }
   }
 }

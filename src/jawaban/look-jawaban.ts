@@ -4,7 +4,9 @@ import { recordAuditBulk } from '../audit/audit-store.ts'
 import type { Keperluan } from '../audit/keperluan.ts'
 import { kodeOf } from '../lib/uuid.ts'
 import type { Cell, FindChoices, Look, LookCase, Section, Tone } from '../perkara/look.ts'
+import { formatTanggal } from '../periode/calendar.ts'
 import { dateOf } from '../periode/wib.ts'
+import type { OfficeSection } from '../petugas/home.ts'
 import { loadWilayah } from '../wilayah/wilayah.ts'
 import { EFEK, TASKS } from './efek.ts'
 import { IS_WAITING, PROGRAM_OF_CASE } from './find-stored.ts'
@@ -17,7 +19,7 @@ import {
   pageOfJawaban,
 } from './jawaban.ts'
 import { listJawaban } from './jawaban-store.ts'
-import { findTasks } from './tasks.ts'
+import { countTasks, findTasks } from './tasks.ts'
 
 export const TAHAP: Readonly<Record<Jawaban['tahap'], { tag: string; tone: Tone }>> = {
   dibandingkan: { tag: 'sedang dibandingkan', tone: 'info' },
@@ -36,6 +38,16 @@ const CAKUPAN: Readonly<Record<Jawaban['cakupan'], string>> = {
 const TASKS_SHOWN = 25
 const PURPOSE: Keperluan = 'diperiksa'
 
+export const JAWABAN_SECTION: OfficeSection = {
+    path: JAWABAN_PAGE,
+    isDerived: true,
+    tanpa: 'kementerian',
+    nama: 'Jawaban kementerian',
+    keterangan: 'Catat keputusan kementerian, periksa yang meragukan, dan usulkan lagi yang rentan.',
+    peran: ['verifikator', 'kepala_opd'],
+    count: countTasks,
+  }
+
 /** The tasks that recorded answers have left, and the latest answers. */
 export async function lookJawaban(act: Act): Promise<Look> {
   const tasks = await findTasks(act, TASKS_SHOWN)
@@ -47,7 +59,7 @@ export async function lookJawaban(act: Act): Promise<Look> {
     const rows = own.map((task): Cell[] => [
       nameOf(task),
       loadWilayah().nama(task.kode_desa),
-      { text: `${task.program}, ${task.tanggal}`, href: pageOfJawaban(task) },
+      { text: `${task.program}, ${formatTanggal(task.tanggal)}`, href: pageOfJawaban(task) },
       {
         text: 'Tutup',
         href: `${JAWABAN_PAGE}/closeTugasJawaban?tugas_id=${task.jawaban_id}&nomor_tugas=${task.nomor}`,
@@ -69,9 +81,9 @@ export async function lookJawaban(act: Act): Promise<Look> {
   }
 }
 
-/** "Daftar lengkap: Program Keluarga Harapan (PKH), Kabupaten Bogor, 2026-11-25". */
+/** "Daftar lengkap: Program Keluarga Harapan (PKH), Kabupaten Bogor, 25 November 2026". */
 export function tellJawaban({ cakupan, program, kode_wilayah, tanggal }: Jawaban): string {
-  return `${CAKUPAN[cakupan]}: ${nameProgram(program)}, ${loadWilayah().nama(kode_wilayah)}, ${tanggal}`
+  return `${CAKUPAN[cakupan]}: ${nameProgram(program)}, ${loadWilayah().nama(kode_wilayah)}, ${formatTanggal(tanggal)}`
 }
 
 interface About {

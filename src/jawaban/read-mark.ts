@@ -38,7 +38,7 @@ export function hasReason(cell: string): boolean {
 
 /** Without a full stop, and without the sign that makes a tick a picture. */
 function plain(cell: string): string {
-  return wordKey(cell).replace(/(?<=.)[.\ufe0f]$/, '')
+  return wordKey(cell).replace(/(?<=.)(\.|\ufe0f)$/, '')
 }
 
 /** The marks of several columns of one row as one: a row lists somebody only when all of them do. */

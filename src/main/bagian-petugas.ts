@@ -8,8 +8,7 @@ import { PERAN_TELAAH } from '../ganda/telaah.ts'
 import { IMPOR } from '../impor/impor-pages.tsx'
 import { countReadImpor, findLeftImpor } from '../impor/impor-store.ts'
 import { REGISTER_ROLES } from '../impor/run-impor.ts'
-import { JAWABAN_PAGE } from '../jawaban/jawaban.ts'
-import { countTasks } from '../jawaban/tasks.ts'
+import { JAWABAN_SECTION } from '../jawaban/look-jawaban.ts'
 import { countNewLists } from '../open/daftar/look-daftar.ts'
 import { countPatients } from '../pbi/look-peserta.ts'
 import { AGREEMENT_READERS } from '../penetapan/look-agreement.ts'
@@ -152,15 +151,7 @@ export const OFFICE_SECTIONS: readonly OfficeSection[] = [
     count: countPrinted,
   },
   ...PENYERAHAN_SECTIONS,
-  {
-    path: JAWABAN_PAGE,
-    isDerived: true,
-    tanpa: 'kementerian',
-    nama: 'Jawaban kementerian',
-    keterangan: 'Catat keputusan kementerian, periksa yang meragukan, dan usulkan lagi yang rentan.',
-    peran: ['verifikator', 'kepala_opd'],
-    count: countTasks,
-  },
+  JAWABAN_SECTION,
   {
     path: '/petugas/desa',
     nama: 'Usulan desa',
