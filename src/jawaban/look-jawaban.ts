@@ -39,14 +39,14 @@ const TASKS_SHOWN = 25
 const PURPOSE: Keperluan = 'diperiksa'
 
 export const JAWABAN_SECTION: OfficeSection = {
-    path: JAWABAN_PAGE,
-    isDerived: true,
-    tanpa: 'kementerian',
-    nama: 'Jawaban kementerian',
-    keterangan: 'Catat keputusan kementerian, periksa yang meragukan, dan usulkan lagi yang rentan.',
-    peran: ['verifikator', 'kepala_opd'],
-    count: countTasks,
-  }
+  path: JAWABAN_PAGE,
+  isDerived: true,
+  tanpa: 'kementerian',
+  nama: 'Jawaban kementerian',
+  keterangan: 'Catat keputusan kementerian, periksa yang meragukan, dan usulkan lagi yang rentan.',
+  peran: ['verifikator', 'kepala_opd'],
+  count: countTasks,
+}
 
 /** The tasks that recorded answers have left, and the latest answers. */
 export async function lookJawaban(act: Act): Promise<Look> {
