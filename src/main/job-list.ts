@@ -93,15 +93,8 @@ export function createJobs(
 ): Readonly<Record<string, Job>> {
   const ganda = { ...setara, openModel: openModelIndividu }
   const sistem = sistemOf(setara.config)
-  const impor = createImporDeps(setara)
   return {
-    [JAWABAN_JOB]: {
-      cron: '*/10 * * * *',
-      atStart: true,
-      run: (isi) => continueJawaban(setara, sistem, isi),
-    },
-    [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(impor, sistem, isi) },
-    [RECIPIENTS_JOB]: { run: (isi) => listRecipients(setara, sistem, isi) },
+    ...createFileJobs(setara, sistem),
     // two minutes after the start of the day, so that the head of the office finds the list in the morning
     [FREEZE_JOB]: { cron: '2 17 * * *', run: (isi) => runFreeze(setara, sistem, isi) },
     // five minutes after the start of the day: moves cases whose window closed at the end of the day before
@@ -153,6 +146,23 @@ export function createJobs(
     ...createSmsJobs(setara, sistem),
     ...createMitraJobs(setara, sistem),
     ...createSurelJobs(setara, sistem),
+  }
+}
+
+/** Files that officers sent: imports, and the ministry's answers. */
+function createFileJobs(
+  setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
+  sistem: Actor,
+): Readonly<Record<string, Job>> {
+  const impor = createImporDeps(setara)
+  return {
+    [JAWABAN_JOB]: {
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: (isi) => continueJawaban(setara, sistem, isi),
+    },
+    [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(impor, sistem, isi) },
+    [RECIPIENTS_JOB]: { run: (isi) => listRecipients(setara, sistem, isi) },
   }
 }
 
