@@ -21,6 +21,14 @@ test('each language has every text, no extra text, and no empty text', () => {
   }
 })
 
+test('no name stands twice in a catalogue, where the later text would win unseen', () => {
+  for (const file of [...BAHASA.map((bahasa) => `${bahasa}.json`), '../../office/words.json']) {
+    const names = readFileSync(new URL(file, import.meta.url), 'utf8').match(/^ {2}"[^"]+":/gm) ?? []
+    const twice = Object.entries(Object.groupBy(names, String)).filter(([, all = []]) => all.length > 1)
+    assert.deepEqual(twice, [], file)
+  }
+})
+
 test('each translation has the same placeholders as the Indonesian text', () => {
   for (const bahasa of BAHASA)
     for (const [key, text] of Object.entries(read(bahasa)))
