@@ -3,14 +3,17 @@ import type { Act } from '../audit/act.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 
-/** The regency's own programmes for which a checked proposal of this person waits. */
+const ENDORSED = ['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos']
+
+/** The programmes for which a checked proposal of this person waits: for the regent's list, or for the ministry's word. */
 export async function findAwaited(
-  { tx }: Pick<Act, 'tx'>,
+  { tx, luar }: Pick<Act, 'tx' | 'luar'>,
   { records, kode_kabkota }: { records: readonly string[]; kode_kabkota: string },
 ): Promise<string[]> {
+  const statuses = luar.includes('kementerian') ? ['lolos_daerah', ...ENDORSED] : ['lolos_daerah']
   const { rows } = await sql<{ program: string }>`
     select u.program from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = 'lolos_daerah'`.execute(
+    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.status = any (${statuses}::text[])`.execute(
     tx,
   )
   return rows.map(({ program }) => program)

@@ -96,8 +96,11 @@ export async function findAid(
           word.program === program.program && holders.includes(word.individu_id ?? word.keluarga_id ?? ''),
       )
       const isMinistrys = isRecorded && decided === null && NATIONAL_PROGRAMS.includes(program.program)
-      if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null))
-        return { ...tellRecorded(program, said), nasihat: [], decided: null, whose }
+      if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null)) {
+        const recorded = tellRecorded(program, said)
+        const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
+        return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
+      }
       const mine = lines.filter(
         (line) =>
           line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
