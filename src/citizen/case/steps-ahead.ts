@@ -22,7 +22,9 @@ export function stepsAhead(
   // also when a month was decided without a place for them
   if (own.status === 'lolos') return [{ tindakan: 'determine', until: isOutside ? null : due }]
   if (own.status === 'lolos_daerah') return [{ tindakan: 'determineDaerah', until: due }]
-  const isDone = (tindakan: string) => steps.some((step) => step.tindakan === tindakan)
+  // after a refusal the history does not name the verification, and a granted appeal stands in its place
+  const taken = steps.map(({ tindakan }) => (tindakan === 'grantKeberatan' ? 'verifyUsulan' : tindakan))
+  const isDone = (tindakan: string) => taken.includes(tindakan)
   const next = periodeTujuan('pengesahan', due)
   const periode = next > own.periode && !isDone('recordPengesahan') ? next : own.periode
   const knownOf = (end: Date | null) => (end && !isLate ? lastOf(end) : null)
