@@ -37,7 +37,7 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
   ]
   return {
     sections: [
-      { title: 'Disahkan, belum diserahkan', columns: ['Daftar', 'Kasus', 'Langkah'], rows: due },
+      { title: 'Disahkan, berkasnya belum disiapkan', columns: ['Daftar', 'Kasus', 'Langkah'], rows: due },
       {
         title: 'Berkasnya siap: serahkan, lalu catat harinya',
         columns: ['Daftar', 'Kasus', 'Disiapkan'],

@@ -24,7 +24,7 @@ export const WAITING = {
   },
   menunggu_desil: {
     kurang: 'peringkat kesejahteraan keluarga',
-    langkah: 'Pusdatin memasukkannya. Keluarga tidak perlu berbuat apa-apa.',
+    langkah: 'Datangnya dari kementerian. Keluarga tidak perlu berbuat apa-apa.',
   },
   menunggu_hunian: { kurang: 'keadaan rumah', langkah: 'Kunjungi keluarganya, lalu catat rumahnya.' },
 } as const

@@ -74,7 +74,7 @@ test('on a person’s page each programme says yes, no or what is missing, and b
   const unknown = await createListed('Bu Halimah', null)
   assert.match(
     await read('budi', page(unknown.individu_id)),
-    /Program Sembako \(BPNT\) menunggu data Bukan penolakan\. Pusdatin memasukkannya/,
+    /Program Sembako \(BPNT\) menunggu data Bukan penolakan\. Datangnya dari kementerian/,
   )
   assert.doesNotMatch(await read('rina', page(ujang.individu_id)), /Program mana yang cocok/)
 })
