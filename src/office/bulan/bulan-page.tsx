@@ -37,12 +37,14 @@ export function BulanPage({ frame, regencies, now }: BulanPageProps) {
   )
 }
 
-/** The first step that the office can take, and the head's own first one: some proposal is always on its way. */
+/** The first step that the office can take, and the head's own most urgent one: some proposal is always on its way. */
 function Next({ steps }: { steps: readonly MonthStep[] }) {
   const open = steps.filter(({ keadaan }) => keadaan === 'giliran')
   const [first] = open
   if (!first) return <p class="note info">{say('bulan.tenang')}</p>
-  return [...new Set([first, open.find(({ isForHead }) => isForHead) ?? first])].map((step) => (
+  const dueOf = ({ tenggat }: MonthStep) => tenggat?.getTime() ?? Number.MAX_SAFE_INTEGER
+  const [own = first] = open.filter(({ isForHead }) => isForHead).toSorted((a, b) => dueOf(a) - dueOf(b))
+  return [...new Set([first, own])].map((step) => (
     <p class="note info">
       {`${say(step === first ? 'bulan.berikutnya' : 'bulan.giliran_anda')}: `}
       <a href={step.href}>{step.nama}</a>

@@ -1,17 +1,33 @@
 import { sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
-import { addPeriode, periodeOf, startOfDate } from '../../periode/wib.ts'
+import { ANSWER_DAYS } from '../../kelayakan/details.ts'
+import { addPeriode, dateOf, periodeOf, startOfDate } from '../../periode/wib.ts'
 import { isWithin } from '../queue-store.ts'
 import type { Month, OpenCases } from './bulan.ts'
 
 /** This month in a regency, with its open cases of all months. */
 export async function readMonth({ tx, now }: Act, kode_kabkota: string): Promise<Month> {
   const { rows: open } = await sql<OpenCases>`
-    select jenis, jalur, status, periode, count(*)::int as jumlah, min(tenggat) as tenggat from perkara
-    where kode_kabkota = ${kode_kabkota} and tenggat is not null group by jenis, jalur, status, periode`.execute(
+    select jenis, jalur, status, periode, ${isAnswering(now)} as "isAnswering", count(*)::int as jumlah,
+      min(tenggat) as tenggat
+    from perkara p where kode_kabkota = ${kode_kabkota} and tenggat is not null group by 1, 2, 3, 4, 5`.execute(
     tx,
   )
   return { kode_kabkota, periode: periodeOf(now), open }
+}
+
+/** Of `perkara p`. Who leaves by their own wish has nothing to answer. */
+function isAnswering(now: Date) {
+  return sql`case when p.status in ('diusulkan_tidak_layak', 'penghapusan_diusulkan') and p.jalur <> 'keinginan_sendiri'
+    then not exists (select from pbi b
+        where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota and b.keinginan_sendiri)
+      and not exists (select from diberitahu d
+        where d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
+          and d.hari + ${ANSWER_DAYS}::int < ${dateOf(now)}::date
+          and d.urutan = (select max(e.urutan) from peristiwa e
+            where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+              and e.tindakan in ('assessKelayakan', 'proposePenghapusan')))
+    else false end`
 }
 
 /** Steps have no index by time, so they are found by their cases: open ones, and those of the last months. */

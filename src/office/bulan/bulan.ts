@@ -37,6 +37,8 @@ export interface OpenCases {
   jalur: string
   status: string
   periode: string
+  /** A removal that nobody may confirm yet: the person's time to answer has not ended, or not begun. */
+  isAnswering: boolean
   jumlah: number
   tenggat: Date
 }

@@ -55,13 +55,16 @@ const WORK: readonly CaseWork[] = [
 /** The work on single cases that comes before the lists: proposals, visits, verification. */
 export function tellCaseSteps(month: Month, taken: ReadonlyMap<string, number>): MonthStep[] {
   return WORK.map(({ name, jenis, acts, isWaiting, href }) => {
-    const { jumlah, tenggat } = sumOpen(month, (cases) => cases.jenis === jenis && isWaiting(cases))
+    const isOwn = (cases: OpenCases) => cases.jenis === jenis && isWaiting(cases)
+    const { jumlah, tenggat } = sumOpen(month, (cases) => isOwn(cases) && !cases.isAnswering)
+    const answering = sumOpen(month, (cases) => isOwn(cases) && cases.isAnswering).jumlah
+    const more = answering > 0 ? ` ${say('bulan.menjawab', { jumlah: answering })}` : ''
     const sudah = acts.reduce((sum, tindakan) => sum + (taken.get(`${jenis} ${tindakan}`) ?? 0), 0)
     return {
       nama: say(`bulan.${name}`),
       href: href ?? hrefOf(jenis, { bagian: 'semua' }),
-      keadaan: pickKeadaan({ giliran: jumlah > 0, selesai: sudah > 0 }),
-      kata: say(`bulan.${name}.kata`, { sudah, jumlah }),
+      keadaan: pickKeadaan({ giliran: jumlah > 0, ditunggu: answering > 0, selesai: sudah > 0 }),
+      kata: say(`bulan.${name}.kata`, { sudah, jumlah }) + more,
       oleh: say(`bulan.${name}.oleh`),
       tenggat,
     }
