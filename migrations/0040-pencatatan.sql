@@ -50,7 +50,8 @@ grant update (pihak_luar) on kejadian to setara_nasional;
 
 -- The camat's leave for a meeting without the quorum, recorded from their note.
 alter table musyawarah_izin add column pencatatan_id uuid;
-alter table musyawarah_izin add column pihak text not null default 'camat' check (pihak = 'camat');
+alter table musyawarah_izin add column pihak text not null default 'camat';
+alter table musyawarah_izin add constraint musyawarah_izin_pihak_check check (pihak = 'camat');
 alter table musyawarah_izin add constraint musyawarah_izin_pencatatan foreign key (pencatatan_id, pihak, kode_kabkota)
   references pencatatan (pencatatan_id, pihak, kode_kabkota);
 alter table musyawarah_izin drop constraint musyawarah_izin_peran_check;
@@ -70,7 +71,8 @@ alter policy buat on daftar_kebijakan with check (
   and (current_user = 'setara_nasional' and peran = 'menteri' or peran = 'kepala_opd' and pihak_luar = 'kementerian'));
 grant insert on daftar_kebijakan to setara_petugas;
 
-alter table mitra add column daerah text check (daerah ~ '^[0-9]{4}$'); -- the regency that admitted it; null: the ministry
+alter table mitra add column daerah text; -- the regency that admitted it; null: the ministry
+alter table mitra add constraint mitra_daerah_check check (daerah ~ '^[0-9]{4}$');
 alter table mitra add column pihak_luar text;
 alter table mitra add constraint mitra_luar foreign key (pihak_luar) references pihak_luar (pihak) on delete set null;
 alter table mitra add constraint mitra_daerah unique (mitra_id, daerah);
@@ -135,7 +137,8 @@ alter policy buat on penugasan with check (current_user = 'setara_pekerja'
 
 -- A move to or from a regency that is not on this installation has one row: two officers record it from the moving letter.
 alter table pindah add column petugas_kedua_id uuid;
-alter table pindah add column peran_kedua text check (peran_kedua = 'verifikator');
+alter table pindah add column peran_kedua text;
+alter table pindah add constraint pindah_peran_kedua_check check (peran_kedua = 'verifikator');
 alter table pindah add column pihak_luar text;
 alter table pindah add column lembar_enc bytea; -- what the sheet to take along says, under the key of the person
 alter table pindah add constraint pindah_luar foreign key (pihak_luar) references pihak_luar (pihak) on delete set null;

@@ -161,9 +161,10 @@ test('a spread table is altered in one way at a time, and only in ways that reac
     const altered = /^alter table ([\w.]+) /.exec(text)?.[1]
     if (altered === undefined || !seen.has(altered)) return []
     const isOne = (text.match(/\b(add|drop) constraint\b/g) ?? []).length <= 1
-    return ways.test(text) && isOne ? [] : `${file}: ${text.slice(0, 90)}`
+    const isUnnamed = / add column .*\b(check|references|unique|primary key)\b/.test(text)
+    return ways.test(text) && isOne && !isUnnamed ? [] : `${file}: ${text.slice(0, 90)}`
   })
-  assertNone(broken, 'alter it before sebar(), or one constraint a statement')
+  assertNone(broken, 'alter it before sebar(), or one constraint a statement, apart from its column')
 })
 
 /** Stretches of SQL in the program's templates that begin with `start`, up to the end of the template. */
