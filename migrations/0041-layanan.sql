@@ -112,6 +112,18 @@ end $$;
 revoke execute on function perkara_luar(), jawab_luar(uuid, uuid, uuid, bytea) from public;
 grant execute on function perkara_luar(), jawab_luar(uuid, uuid, uuid, bytea) to setara_petugas;
 
+-- On a cluster no transaction works under two roles on rows that it changes. So these two have the rights of their caller
+-- there, as lepas_nik() has, and the program widens the session for them.
+do $$ begin
+  if exists (select from pg_extension where extname = 'citus') then
+    alter function kabar_ke_tim(uuid[]) security invoker;
+    alter function jawab_luar(uuid, uuid, uuid, bytea) security invoker;
+    create policy buat on jawaban_luar for insert with check (dalam_lingkup(kode_kabkota, null)
+      and petugas_id = petugas_sesi() and peran_sesi() in ('kepala_opd', 'verifikator', 'pengawas') and baru_saja(waktu));
+    grant insert on jawaban_luar to setara_petugas;
+  end if;
+end $$;
+
 -- Whether only the holder has seen the PIN (null: not known, as in stored tickets), and when the ticket was opened last.
 alter table tiket add column pin_sendiri boolean;
 alter table tiket add column dibuka timestamptz[] not null default '{}';

@@ -35,3 +35,23 @@ export async function setLocal<R extends object = object>(
   if (!row) throw new Error('the settings gave no row')
   return row
 }
+
+/**
+ * Calls a function that looks beyond the session and returns nothing. On PostgreSQL it has the owner's rights. On Citus
+ * it has the caller's, so the session sees every region and case for this one statement.
+ */
+export async function runUnscoped(tx: Tx, call: RawBuilder<unknown>): Promise<void> {
+  if (!(await isCitus(tx))) return void (await call.execute(tx))
+  const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' }
+  const names = [...Object.keys(wide), 'app.kabkota']
+  // each regency by its code, because '*' is not for every database role
+  const { rows } = await sql<{ own: Record<string, string>; regencies: string }>`
+    select json_build_object(${sql.join(names.map((name) => sql`${sql.lit(name)}, current_setting(${name})`))}) as own,
+      array_to_string(array(select w.kode from wilayah w
+        where w.kode_induk = any (array(select v.kode from wilayah v where v.kode_induk is null))), ',') as regencies`.execute(tx)
+  const [row] = rows
+  if (!row) throw new Error('the settings gave no row')
+  await setLocal(tx, { ...wide, 'app.kabkota': row.regencies })
+  await call.execute(tx)
+  await setLocal(tx, row.own)
+}

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { runUnscoped } from '../db/citus.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { uuid7 } from '../lib/uuid.ts'
 import { type KodeKabar, LETTER_ONLY, type Pembawa, SMS_ONLY } from './kabar.ts'
@@ -54,7 +55,8 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
 
 /** Of these people, those with a case on the special path get all their waiting letters from their case team. */
 export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
-  if (people.length > 0) await sql`select kabar_ke_tim(${people}::uuid[])`.execute(act.tx)
+  if (people.length === 0) return
+  await runUnscoped(act.tx, sql`select kabar_ke_tim(${people}::uuid[])`)
 }
 
 /** The waiting letters of people who are being sealed: from now on their case team brings them. */

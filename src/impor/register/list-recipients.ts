@@ -28,15 +28,17 @@ export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown)
   if (!Value.Check(JobInput, isi)) return
   const { impor_id, kode_kabkota } = isi
   const people = await runAct(deps, sistem, (act) => findUnlisted(act, kode_kabkota))
-  for (let at = 0; at < people.length; at += BATCH)
-    await runAct(deps, sistem, async (act) => {
-      const { rows } = await sql<{ jumlah: number }>`
-        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(
-        act.tx,
-      )
-      const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
-      await recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted })
-    })
+  for (let at = 0; at < people.length; at += BATCH) {
+    // alone, because a cluster lets no transaction write a region's rows under two roles
+    const { rows } = await runAct(deps, sistem, ({ tx }) =>
+      sql<{ jumlah: number }>`
+        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(tx),
+    )
+    const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
+    await runAct(deps, sistem, (act) =>
+      recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted }),
+    )
+  }
 }
 
 async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]> {
