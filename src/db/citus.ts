@@ -48,7 +48,9 @@ export async function runUnscoped(tx: Tx, call: RawBuilder<unknown>): Promise<vo
   const { rows } = await sql<{ own: Record<string, string>; regencies: string }>`
     select json_build_object(${sql.join(names.map((name) => sql`${sql.lit(name)}, current_setting(${name})`))}) as own,
       array_to_string(array(select w.kode from wilayah w
-        where w.kode_induk = any (array(select v.kode from wilayah v where v.kode_induk is null))), ',') as regencies`.execute(tx)
+        where w.kode_induk = any (array(select v.kode from wilayah v where v.kode_induk is null))), ',') as regencies`.execute(
+    tx,
+  )
   const [row] = rows
   if (!row) throw new Error('the settings gave no row')
   await setLocal(tx, { ...wide, 'app.kabkota': row.regencies })

@@ -20,11 +20,13 @@ export async function readTicketUse(
   isOpening: boolean,
 ): Promise<TicketUse> {
   const isOwn = sql`tiket = ${holder.tiket} and kode_kabkota = ${holder.kode_kabkota}`
-  const columns = sql`pin_sendiri, to_jsonb(dibuka) as dibuka`
-  const query = isOpening
-    ? sql`update tiket set dibuka = (${now}::timestamptz || dibuka)[1:${sql.lit(MOST_KEPT)}] where ${isOwn} returning ${columns}`
-    : sql`select ${columns} from tiket where ${isOwn}`
-  const { rows } = await sql<{ pin_sendiri: boolean | null; dibuka: string[] }>`${query}`.execute(tx)
+  // two statements, because Citus allows no to_jsonb() in `returning`
+  if (isOpening)
+    await sql`update tiket set dibuka = (${now}::timestamptz || dibuka)[1:${sql.lit(MOST_KEPT)}] where ${isOwn}`.execute(
+      tx,
+    )
+  const { rows } = await sql<{ pin_sendiri: boolean | null; dibuka: string[] }>`
+    select pin_sendiri, to_jsonb(dibuka) as dibuka from tiket where ${isOwn}`.execute(tx)
   const opened = (rows[0]?.dibuka ?? []).slice(1).map((waktu) => new Date(waktu))
   // nobody knows who has seen the PIN of an older ticket, so its holder is asked once
   return { isHanded: !(rows[0]?.pin_sendiri ?? opened.length > 0), opened }

@@ -32,7 +32,9 @@ export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown)
     // alone, because a cluster lets no transaction write a region's rows under two roles
     const { rows } = await runAct(deps, sistem, ({ tx }) =>
       sql<{ jumlah: number }>`
-        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(tx),
+        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(
+        tx,
+      ),
     )
     const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
     await runAct(deps, sistem, (act) =>
