@@ -237,7 +237,8 @@ test('one person’s answer is typed from the page of the case, and stands in no
   await desk.record(location.slice(-36))
   assert.equal((await lastStep(usulan, one.perkara_id))?.kata, 'Punya mobil')
   const { rows } = await testDb.owner.query(
-    "select from usul_tindakan u, jawaban_kementerian j where u::text like '%Punya mobil%' or j::text like '%Punya mobil%'",
+    `select 1 from usul_tindakan u where u::text like '%Punya mobil%'
+     union all select 1 from jawaban_kementerian j where j::text like '%Punya mobil%'`,
   )
   assert.equal(rows.length, 0)
   assert.match(

@@ -144,7 +144,8 @@ export async function noteLook(
   act: Act,
   { pengesahan_id, kode_kabkota }: Pick<PengesahanRow, 'pengesahan_id' | 'kode_kabkota'>,
 ): Promise<Date | null> {
-  const isNew = sql`l.pukul < ${act.now}::timestamptz - interval '1 hour'`
+  // computed here: Citus refuses `- interval` in `do update`
+  const isNew = sql`l.pukul < ${new Date(act.now.getTime() - 3_600_000)}`
   const { rows } = await sql<{ sebelumnya: Date | null }>`
     insert into pengesahan_dilihat as l (pengesahan_id, petugas_id, pukul, kode_kabkota)
     values (${pengesahan_id}, ${act.actor.petugas_id}, ${act.now}, ${kode_kabkota})

@@ -236,7 +236,8 @@ test('a stored complaint is read and answered only by an inspector', async () =>
 test('the database shows such cases to no other role, and takes an answer from none', async () => {
   const id = await idOf(stored)
   const reach = (who: ReturnType<typeof actor>) =>
-    direct(testDb, who, [
+    // with the case's region in the session, as the program calls it
+    direct(testDb, { ...who, kabkota: '3201,3276' }, [
       ['select from perkara_luar()'],
       ["select where jawab_luar(gen_random_uuid(), $1, $1, 'x')", id],
     ])

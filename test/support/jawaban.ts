@@ -199,9 +199,11 @@ export function createAnswerDesk(regency: Regency) {
         sejak: string | null
       }>(
         `select terdaftar_sejak as sejak,
-           array(select status from perkara where individu_id = $1 and jenis = $2 order by created_at) as cases,
-           array(select kode || ' ' || status from kabar where individu_id = $1 order by created_at, kode) as kabar
-         from individu where individu_id = $1`,
+           array(select status from perkara where individu_id = $1 and kode_kabkota = i.kode_kabkota and jenis = $2
+             order by created_at) as cases,
+           array(select kode || ' ' || status from kabar where individu_id = $1 and kode_kabkota = i.kode_kabkota
+             order by created_at, kode) as kabar
+         from individu i where individu_id = $1`,
         [individu_id, jenis],
       )
       assert.ok(rows[0])

@@ -20,11 +20,11 @@ export async function readTicketUse(
   isOpening: boolean,
 ): Promise<TicketUse> {
   const isOwn = sql`tiket = ${holder.tiket} and kode_kabkota = ${holder.kode_kabkota}`
-  // two statements, because Citus allows no to_jsonb() in `returning`
+  // Citus allows no to_jsonb() in `returning`, and a slice in `set` ends its server process
   if (isOpening)
-    await sql`update tiket set dibuka = (${now}::timestamptz || dibuka)[1:${sql.lit(MOST_KEPT)}] where ${isOwn}`.execute(
-      tx,
-    )
+    await sql`update tiket
+      set dibuka = trim_array(${now}::timestamptz || dibuka, greatest(cardinality(dibuka) - ${sql.lit(MOST_KEPT - 1)}, 0))
+      where ${isOwn}`.execute(tx)
   const { rows } = await sql<{ pin_sendiri: boolean | null; dibuka: string[] }>`
     select pin_sendiri, to_jsonb(dibuka) as dibuka from tiket where ${isOwn}`.execute(tx)
   const opened = (rows[0]?.dibuka ?? []).slice(1).map((waktu) => new Date(waktu))
