@@ -282,6 +282,18 @@ test('whether a conflict changes a row depends on values, not on a clock that ea
   )
 })
 
+test('a write does not compute with time zones in `do update` or `returning`, and cuts no array by a slice', () => {
+  const found = [
+    ...sqlOf(/do update set/g).filter(({ text }) => /[-+] interval\b/.test(text)),
+    ...sqlOf(/\breturning /g).filter(({ text }) => /\b(to_jsonb?|to_char)\(/.test(text)),
+    ...sqlOf(/\bupdate \w+\s+set /g).filter(({ text }) => /\)\[\d*:/.test(text)),
+  ]
+  assertNone(
+    found.map(({ path, text }) => `${path}: ${text.slice(0, 90)}`),
+    'give the value as a parameter, read it in a statement of its own, or use trim_array()',
+  )
+})
+
 test('settings of a transaction go through setLocal(): set_config() stays on the coordinator', () => {
   const found = program.filter(({ path, text }) => path !== 'src/db/citus.ts' && text.includes('set_config('))
   assertNone(

@@ -47,14 +47,16 @@ const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls la
  * counts only where none of them has spoken.
  */
 export function receivesSql(asked: Asked): RawBuilder<unknown> {
-  // `anggota`: a local programme may serve several members of one family
+  // `anggota`: a local programme may serve several members of one family. The last `where` tells Citus the region
+  // of the tables that callers join; without it such a left join ends the server process.
   return sql`
     select program, status, individu_id, keluarga_id, sumber, tanggal_sumber, periode, penerima_id, kode_desa, pencatatan_id,
       kode_kabkota
     from (
       select distinct on (kode_kabkota, program, individu_id, keluarga_id, anggota) *
       from (${wordsSql(asked)} union all ${linesSql(asked)} union all ${insuredSql(asked)}) r
-      order by kode_kabkota, program, individu_id, keluarga_id, anggota, ${BEST_FIRST}) r`
+      order by kode_kabkota, program, individu_id, keluarga_id, anggota, ${BEST_FIRST}) r
+    where ${within({ kode_kabkota: asked.kode_kabkota }, 'r')}`
 }
 
 /** `receivesSql`, ordered by programme. */

@@ -232,7 +232,7 @@ async function findLines(
       from (${placesOf(periode_lalu, here)}) l
       where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where i.protection_level = 'biasa'`.execute(tx)
+    where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'biasa'`.execute(tx)
   return rows
 }
 

@@ -25,9 +25,16 @@ export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyeraha
   hands: Type.Object({ penyerahan_id: Uuid }),
   async run(act, { peristiwa_id: penyerahan_id, kode_kabkota, kegiatan }) {
     await requirePenyerah(act, kode_kabkota)
+    // Found first, because Citus locks no rows by a condition with such subqueries.
+    const { rows: due } = await sql<{ perkara_id: string }>`
+      select p.perkara_id from perkara p where p.kode_kabkota = ${kode_kabkota} and ${isDue(kegiatan)}`.execute(
+      act.tx,
+    )
     // The second of two officers who prepare at once waits here, and then reads what the first has left.
-    await sql`select from perkara p where p.kode_kabkota = ${kode_kabkota} and ${isDue(kegiatan)}
-      order by p.perkara_id for update of p`.execute(act.tx)
+    await sql`select from perkara where kode_kabkota = ${kode_kabkota}
+      and perkara_id = any (${due.map((row) => row.perkara_id)}::uuid[]) order by perkara_id for update`.execute(
+      act.tx,
+    )
     if (await findPenyerahan(act, penyerahan_id)) return { penyerahan_id }
     const items = await listItems(act, kode_kabkota, kegiatan)
     if (items.length === 0) throw new Problem('penyerahan.kosong')
