@@ -8,7 +8,10 @@ const PATIENCE_MS = 60_000
  * Runs these tasks until the queue is empty. Throws the error of the first failed job. (The package's own runOnce may
  * return while its last job is still running.)
  */
-export async function drainQueue(testDb: TestDatabase, taskList: TaskList): Promise<void> {
+export async function drainQueue(
+  testDb: Pick<TestDatabase, 'owner' | 'url'>,
+  taskList: TaskList,
+): Promise<void> {
   const runner = await run({
     connectionString: testDb.url('setara_pekerja'),
     logger: new Logger(() => () => {}),
@@ -24,7 +27,7 @@ export async function drainQueue(testDb: TestDatabase, taskList: TaskList): Prom
   }
 }
 
-async function emptied(testDb: TestDatabase): Promise<void> {
+async function emptied(testDb: Pick<TestDatabase, 'owner'>): Promise<void> {
   const end = Date.now() + PATIENCE_MS
   while (Date.now() < end) {
     const { rows } = await testDb.owner.query<{ last_error: string | null }>(

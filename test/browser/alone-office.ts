@@ -1,0 +1,202 @@
+import assert from 'node:assert/strict'
+import { readBoldText } from '../support/pdf-text.ts'
+import type { Site } from './alone-site.ts'
+import type { Clerk } from './clerk.ts'
+
+type Fields = Readonly<Record<string, string>>
+export interface Ticket {
+  tiket: string
+  pin: string
+}
+
+/** Opens an invitation, and makes a passkey. */
+export async function useLink(site: Site, nama: string, text: string): Promise<Clerk> {
+  const clerk = await site.browserOf(nama)
+  await clerk.page.goto(/\/petugas\/undangan\/\w+/.exec(text)?.[0] ?? assert.fail(text))
+  await clerk.go('Buat kunci sandi di perangkat ini')
+  return clerk
+}
+
+/** An officer on their home page, signed in again if the session has ended. `peran`: for those who have several. */
+export async function at(site: Site, nama: string, peran?: string): Promise<Clerk> {
+  const clerk = await site.browserOf(nama)
+  const { page } = clerk
+  await page.goto('/petugas')
+  if (page.url().includes('/masuk')) await clerk.go('Masuk dengan kunci sandi')
+  const role = page.locator(`button[name=peran][value="${peran}"]`)
+  if ((await role.count()) === 0) return clerk
+  if (!(await role.isVisible())) await page.click('.who summary')
+  await clerk.press(role)
+  return clerk
+}
+
+/** Answers the questions of the public form of a proposal in the order in which they come, and sends it. */
+export async function propose(site: Site, answers: Fields): Promise<Ticket> {
+  const warga = await site.browserOf('warga')
+  const { page } = warga
+  await page.goto('/')
+  await warga.go('Usulkan')
+  while (!page.url().endsWith('/periksa')) {
+    const asked = await page
+      .locator('main [name]:visible')
+      .evaluateAll((all) => all.map((one) => one.getAttribute('name')))
+    const before = await warga.read()
+    await warga.fill(Object.fromEntries(Object.entries(answers).filter(([name]) => asked.includes(name))))
+    // the village is looked for first, then chosen among those that were found
+    const village = page.locator('main [type=radio][name=wilayah]')
+    const isFound = (await village.count()) > 0
+    if (isFound) await village.first().check()
+    const isSearch = asked.includes('cari') && !isFound
+    await warga.press(page.locator(`main form${isSearch ? ':has([name=cari])' : ''} button`).first())
+    assert.notEqual(await warga.read(), before)
+  }
+  await warga.press(page.locator('form[action$="/kirim"] button').first())
+  const [tiket = '', pin = ''] = await page.locator('strong.kode').allInnerTexts()
+  return { tiket, pin }
+}
+
+/** A citizen opens their case with ticket and PIN, and reads these sentences. */
+export async function reads(
+  site: Site,
+  { tiket, pin }: Ticket,
+  ...sentences: readonly (string | RegExp)[]
+): Promise<Clerk> {
+  const warga = await site.browserOf('warga')
+  await warga.page.goto('/kasus')
+  await warga.fill({ tiket, pin })
+  await warga.press(warga.page.locator('main form button').first())
+  await warga.sees(...sentences)
+  return warga
+}
+
+/** What `/cek` tells anybody who knows a person's village, name and day of birth. */
+export async function check(site: Site, person: Fields): Promise<Clerk> {
+  const warga = await site.browserOf('warga')
+  await warga.page.goto('/')
+  await warga.go('Cek status')
+  await warga.fill({ cari: 'Pondok Rajeg' })
+  await warga.go('Cari desa')
+  await warga.tick('Pondok Rajeg')
+  await warga.go('Lanjut')
+  await warga.fill(person)
+  await warga.press(warga.page.locator('main form button').first())
+  return warga
+}
+
+/** Finds somebody by name, and opens their page. */
+export async function openPerson(clerk: Clerk, nama: string): Promise<void> {
+  await clerk.go('Cari orang')
+  await clerk.fill({ nama })
+  await clerk.go('Cari', nama, 'Orangnya datang atau menelepon')
+}
+
+/** Reads the ticket and PIN that a page hands out. */
+export async function readTicket(clerk: Clerk): Promise<Ticket> {
+  const text = await clerk.read()
+  const [, tiket = '', pin = ''] = /(3201-?\w{4}-?\w{4})\b.*?PIN:? (\d{6})/.exec(text) ?? assert.fail(text)
+  return { tiket, pin }
+}
+
+/** Rina prints the letters that wait, and records that they were handed over. Returns their bold words. */
+export async function handLetters(site: Site): Promise<string[]> {
+  const rina = await at(site, 'Rina')
+  await rina.go('Surat untuk diserahkan')
+  const letters = readBoldText(await rina.download('Cetak'))
+  await rina.go('Catat surat yang sudah diserahkan')
+  for (const box of await rina.page.locator('[name=kabar_id]').all()) await box.check()
+  await rina.send()
+  return letters
+}
+
+/** The ticket and PIN that stand in a letter to this person. */
+export function findTicket(letters: readonly string[], nama: string): Ticket {
+  const printed = new RegExp(`Kabar untuk ${nama} (?:(?!Kabar).)*(3201 \\w{4} \\w{4}) (\\d{6})`)
+  const [, tiket = '', pin = ''] = printed.exec(letters.join('\n')) ?? assert.fail(letters.join('\n'))
+  return { tiket, pin }
+}
+
+/** Hendra opens a step of the month's page. */
+export async function openStep(site: Site, nama: string): Promise<Clerk> {
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Bulan ini')
+  await hendra.press(hendra.page.locator('main td a', { hasText: nama }))
+  return hendra
+}
+
+/** A frozen list gets its letter: Hendra prints it, Sri uploads the signed paper, and Hendra endorses it. */
+export async function endorse(site: Site, daftar: string, nomor_surat: string): Promise<void> {
+  const hendra = await openStep(site, `Surat pengesahan ${daftar}`)
+  await hendra.go('Cetak surat')
+  await hendra.send({ nomor_surat })
+  const [, kode_cek = ''] = /Kode cek (\S+)/.exec(await hendra.read()) ?? []
+  const scan = Buffer.concat([await hendra.download(nomor_surat), Buffer.from('\n% signed and scanned')])
+  const sri = await at(site, 'Sri', 'verifikator')
+  await sri.go('Surat yang ditunggu tanda tangannya')
+  await sri.press(sri.page.locator('main tr', { hasText: nomor_surat }).locator('a').first())
+  await sri.go('Catat surat yang sudah ditandatangani')
+  await sri.attach('berkas', 'pindaian.pdf', scan)
+  await sri.send({ tanda_tangan: 'basah', kode_cek })
+  await hendra.page.reload()
+  await hendra.go('Sahkan daftar ini')
+  await site.work()
+}
+
+/** Nining agrees to what a verifikator has copied from the document of an outside party, and the jobs carry it out. */
+export async function agree(site: Site, tindakan: string): Promise<void> {
+  const nining = await at(site, 'Nining')
+  await nining.go(tindakan, 'Setujui dan simpan')
+  assert.deepEqual(await nining.page.locator('main .problem:visible').allInnerTexts(), [])
+  await site.work()
+}
+
+/** Hendra prepares the files of an endorsed list, and takes its table. */
+export async function takeHandOver(site: Site, daftar: string): Promise<string> {
+  const hendra = await openStep(site, 'Penyerahan ke kementerian')
+  await hendra.goBeside(daftar, 'Siapkan berkasnya')
+  await hendra.send()
+  return String(await hendra.download('daftar.csv'))
+}
+
+/** Sri copies the ministry's receipt for a list. It counts once `agree` has followed. */
+export async function copyReceipt(site: Site, daftar: string, dokumen: Fields): Promise<void> {
+  const sri = await at(site, 'Sri', 'verifikator')
+  await sri.go('Penyerahan ke kementerian', daftar, 'Catat penyerahan ke kementerian')
+  await sri.send(dokumen)
+}
+
+/** Sri sends a file of the ministry, and stands on the page of its differences. */
+export async function compareAnswer(site: Site, file: string, about: Fields): Promise<Clerk> {
+  const sri = await at(site, 'Sri', 'verifikator')
+  await sri.go('Jawaban kementerian', 'Kirim berkas jawaban')
+  await sri.attach('berkas_jawaban', 'jawaban.csv', file)
+  await sri.send({ ...about, wilayah: '3201' })
+  await site.work()
+  await sri.page.reload()
+  return sri
+}
+
+/** Sri types what the ministry's screen says about one person, and stands on the page of its differences. */
+export async function typeAnswer(site: Site, nama: string, answer: Fields): Promise<Clerk> {
+  const sri = await at(site, 'Sri', 'verifikator')
+  await openPerson(sri, nama)
+  await sri.go('Ketik jawaban kementerian')
+  await sri.send(answer)
+  return sri
+}
+
+/** From the page of an answer's differences, two officers record it. */
+export async function recordAnswer(site: Site, verifikator: Clerk, nomor_dokumen: string): Promise<void> {
+  await verifikator.go('Catat jawaban ini')
+  await verifikator.send({ nomor_dokumen })
+  await agree(site, 'Catat jawaban')
+}
+
+/** Sri copies an outside party's document onto one case of a queue, and Nining agrees on the case's page. */
+export async function recordOnCase(site: Site, queue: string, nama: string, fields: Fields): Promise<void> {
+  const sri = await at(site, 'Sri', 'verifikator')
+  await sri.go(queue, nama)
+  await sri.send(fields)
+  const nining = await at(site, 'Nining')
+  await nining.go(queue, nama, 'Setujui dan simpan')
+  await site.work()
+}

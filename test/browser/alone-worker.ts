@@ -1,0 +1,44 @@
+// The database and the jobs of the register in SETARA_DATA, in a process of their own, because a process reads the
+// programmes once. Started by alone-site.ts, which says when to work; nothing here runs by a timer.
+import pg from 'pg'
+import { setClock } from '../../src/db/clock.ts'
+import { readConfig } from '../../src/main/config.ts'
+import { createJobs } from '../../src/main/job-list.ts'
+import { openSetara } from '../../src/main/setara.ts'
+import { readSettings } from '../../src/main/settings-file.ts'
+import { taskListOf } from '../../src/main/worker.ts'
+import { drainQueue } from '../support/queue.ts'
+
+export interface Order {
+  /** The clock goes to nine o'clock of this day, and runs on from there. */
+  day?: string
+  /** `asked`: the jobs that acts have asked for. `all`: before them, once, every job that has a schedule. */
+  jobs?: 'asked' | 'all'
+}
+
+const setara = await openSetara(readConfig(readSettings(process.env)))
+const owner = new pg.Client(setara.urls.setara_migrasi)
+await owner.connect()
+const jobs = createJobs(setara)
+
+async function obey({ day, jobs: which }: Order): Promise<void> {
+  if (day !== undefined) {
+    const ahead = Date.parse(`${day}T09:00:00+07:00`) - Date.now()
+    await setClock(owner, `now() + interval '${ahead} milliseconds'`)
+  }
+  if (which === 'all')
+    for (const [nama, job] of Object.entries(jobs)) if (job.cron) await job.run({}, `${nama} ${day}`)
+  if (which) await drainQueue({ owner, url: (role) => setara.urls[role] }, taskListOf(jobs))
+}
+
+process.on('message', (order: Order) => {
+  obey(order).then(
+    () => process.send?.(''),
+    (error: Error) => process.send?.(error.stack),
+  )
+})
+process.on('disconnect', async () => {
+  await owner.end()
+  await setara.close()
+})
+process.send?.('')

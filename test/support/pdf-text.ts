@@ -1,0 +1,34 @@
+import { inflateSync } from 'node:zlib'
+
+const ESCAPES: Readonly<Record<string, string>> = { b: '\b', t: '\t', n: '\n', f: '\f', r: '\r' }
+
+/** The bold words of one of our PDFs, page by page. Its pages begin with a bold heading, so that font is its first. */
+export function readBoldText(pdf: Buffer): string[] {
+  const streams = [...pdf.toString('latin1').matchAll(/stream\n([^]*?)\nendstream/g)].map(([, body = '']) =>
+    body.startsWith('x') ? inflateSync(Buffer.from(body, 'latin1')).toString('latin1') : body,
+  )
+  const table = streams.find((one) => one.includes('beginbfchar')) ?? ''
+  const letters = new Map(
+    [...table.matchAll(/<(\w{4})> <(\w{4})>/g)].map(([, glyph = '', code = '']) => [
+      Number.parseInt(glyph, 16),
+      String.fromCharCode(Number.parseInt(code, 16)),
+    ]),
+  )
+  const toWords = (run: string) =>
+    readGlyphs(run)
+      .map((glyph) => letters.get(glyph))
+      .join('')
+  return streams
+    .filter((one) => one.includes('] TJ'))
+    .map((page) => [...page.matchAll(/\/f0 [^[]*\[(.*)\] TJ/g)].map(([, run = '']) => toWords(run)).join(' '))
+}
+
+/** A run is strings of two bytes a glyph, with spacing between them. */
+function readGlyphs(run: string): number[] {
+  const text = [...run.matchAll(/\(((?:\\.|[^\\)])*)\)/g)].map(([, part]) => part).join('')
+  const plain = text.replace(/\\(\d{3}|.)/g, (_, sign: string) =>
+    sign.length === 3 ? String.fromCharCode(Number.parseInt(sign, 8)) : (ESCAPES[sign] ?? sign),
+  )
+  const bytes = Buffer.from(plain, 'latin1')
+  return Array.from({ length: bytes.length / 2 }, (_, n) => bytes.readUInt16BE(2 * n))
+}
