@@ -3,15 +3,16 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { sql } from 'kysely'
 import { createCase, readCase } from '../../test/support/cases.ts'
-import { createAddition } from '../../test/support/pbi.ts'
+import { askAgain, createAddition, step } from '../../test/support/pbi.ts'
 import { createPengesahanTest, upload } from '../../test/support/pengesahan.ts'
-import { grantEmergency } from '../../test/support/penyerahan.ts'
-import { act, actor, runWithout } from '../../test/support/regency.ts'
+import { grantEmergency, seal } from '../../test/support/penyerahan.ts'
+import { act, actor, createCitizen, DESA, DESA_LAIN, runWithout } from '../../test/support/regency.ts'
 import { openOffice, wordsOf } from '../../test/support/small-office.ts'
 import { recordBare } from '../../test/support/without.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { takeAll } from '../perkara/take.ts'
 import { determinePbi } from './batch-steps.ts'
+import { decideReaktivasi } from './judge-pbi.ts'
 import { runPlaces } from './pbi-jobs.ts'
 import { runBpjs } from './send-bpjs.ts'
 import { readLedger } from './tempat.ts'
@@ -105,6 +106,32 @@ test('a quota that is recorded from its decree seats those who were insured besi
   await runPlaces(regency.setara, actor('sistem'), BOGOR)
   const [ledger] = await act(regency, 'sistem', readLedger)
   assert.deepEqual([ledger?.kuota, ledger?.aktif, ledger?.di_luar], [5, 2, 0])
+})
+
+test('the file for BPJS has the village that a sealed person chose, or none, and never their own', async () => {
+  const cases: string[] = []
+  for (const nama of ['Bu Memilih', 'Bu Sembunyi']) {
+    const warga = await createCitizen(regency, nama)
+    const perkara_id = await askAgain(regency, warga)
+    await seal(regency, warga.individu_id)
+    await act(regency, 'budi', (a) =>
+      decideReaktivasi.take(a, [{ ...step(perkara_id), ke: 'didaftarkan_bpjs' }]),
+    )
+    cases.push(perkara_id)
+  }
+  await budi.send('/petugas/izin/recordIzin', {
+    perkara_id: cases[0] ?? '',
+    jawaban_izin: 'setuju',
+    alamat_pilihan: 'Jl. Bersih 1',
+    kode_desa: DESA_LAIN,
+  })
+  await runJob()
+  const [, berkas_id = ''] =
+    /berkas_bpjs_id=([\w-]+)/.exec((await budi.browser.get('/petugas/peserta')).body) ?? []
+  const { body } = await budi.send(`/petugas/peserta/${berkas_id}.csv`, { isi_tanda: '', tanda: '' })
+  assert.match(body, new RegExp(`"Bu Memilih",.*,"${DESA_LAIN}"`))
+  assert.match(body, /"Bu Sembunyi",.*,""\n/)
+  assert.ok(!body.includes(DESA))
 })
 
 test('a list of only protected people who were not asked says so', async () => {

@@ -7,6 +7,7 @@ import { insertRows } from '../db/insert-rows.ts'
 import type { Actor } from '../db/transaction.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { findFaktaBulk } from '../penduduk/open-individu.ts'
+import { findChosenPlaces } from '../individu/chosen-place.ts'
 import { defineAct } from '../perkara/act.ts'
 import { type Change, writeBpjsFile } from './bpjs-file.ts'
 import { insertBpjsFile } from './bpjs-store.ts'
@@ -55,6 +56,7 @@ interface Unsent {
   isGranted: boolean
   /** The birth was recorded by mistake. */
   isVoid: boolean
+  isSealed: boolean
 }
 
 /** Returns whether a file was written. */
@@ -63,7 +65,8 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
   const { rows } = await sql<Unsent>`
     select p.perkara_id, p.individu_id, p.urutan, d.perubahan, d.sumber_pbi,
       exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-        and e.tindakan = 'grantKeberatan') as "isGranted", i.status_hidup = 'batal' as "isVoid"
+        and e.tindakan = 'grantKeberatan') as "isGranted", i.status_hidup = 'batal' as "isVoid",
+      i.protection_level = 'tersegel' as "isSealed"
     from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     join pbi d on d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
@@ -75,9 +78,14 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
     act,
     rows.map((row) => row.individu_id),
   )
+  const sealed = rows.filter(({ isSealed }) => isSealed).map(({ perkara_id }) => perkara_id)
+  const chosen = await findChosenPlaces(act, kode_kabkota, sealed)
   const sent = rows.flatMap((row) => {
     const fakta = people.get(row.individu_id)
-    return fakta ? [{ ...row, fakta }] : []
+    if (!fakta) return []
+    // where a sealed person lives never leaves: the village that they chose, or none
+    const kode_desa = row.isSealed ? (chosen.get(row.perkara_id)?.kode_desa ?? '') : fakta.kode_desa
+    return [{ ...row, fakta: { ...fakta, kode_desa } }]
   })
   if (sent.length === 0) return false
   const isi = writeBpjsFile(sent.map((row) => ({ ...row, perubahan: changeOf(row) })))

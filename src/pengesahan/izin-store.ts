@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { isProtected } from '../individu/case-team.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
 import { kabkotaOf } from '../program/daerah.ts'
 import { SERVED } from '../program/load-programs.ts'
@@ -12,10 +13,6 @@ export const isForMinistry = sql`(
     where u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota and u.program = any (${LOCAL}::text[]))
   and not exists (select from kelayakan k
     where k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota and k.program = any (${LOCAL}::text[])))`
-
-/** Case `p` is on the special path, or about a sealed person. */
-export const isProtected = sql`(p.jalur = 'khusus' or exists (select from individu s
-  where s.individu_id = p.individu_id and s.kode_kabkota = p.kode_kabkota and s.protection_level = 'tersegel'))`
 
 /** Of the newest answer about case `p`: true, false, or null when the person has not answered. */
 export const lastSetuju = sql`(select z.setuju from izin_penyerahan z

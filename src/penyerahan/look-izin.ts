@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { isProtected } from '../individu/case-team.ts'
 import { kodeOf } from '../lib/uuid.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { isUndelivered } from '../pengesahan/hand-over-state.ts'
-import { isForMinistry, isProtected, lastSetuju } from '../pengesahan/izin-store.ts'
+import { isForMinistry, lastSetuju } from '../pengesahan/izin-store.ts'
 import { dateOf } from '../periode/wib.ts'
 import type { Cell, Look } from '../perkara/look.ts'
 

@@ -4,13 +4,13 @@ import type { Act } from '../audit/act.ts'
 import { recordAudit } from '../audit/audit-store.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
+import { findChosenPlaces } from '../individu/chosen-place.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../pengesahan/pengesahan.ts'
 import { defineOfficeAct } from '../perkara/act.ts'
 import { KodeKabkota, Uuid } from '../perkara/fields.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
 import { requirePenyerah } from './assign-penyerahan.ts'
 import { findPenyerahan, isDue } from './penyerahan-store.ts'
-import { findChosenPlaces } from './record-izin.ts'
 
 /**
  * Fixes which cases leave together: all endorsed ones of an activity that wait, also those of earlier letters that never left or were
