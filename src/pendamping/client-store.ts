@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
+import { findShown } from '../pengesahan/shown-status.ts'
 import { getSubjectKey } from '../keys/keys-store.ts'
 import { readTiket } from '../lib/crockford.ts'
 import { Problem } from '../lib/problem.ts'
@@ -11,18 +12,21 @@ import type { Way } from './pendamping.ts'
 export interface ClientCase {
   tiket: string
   nama: string
+  /** As the client reads it. */
   status: string
   periode: string
   waktu: Date
   sampai: string
   cara: Way
-  /** When the next step is due; null when the case has ended. */
+  /** When the next step is due; null when the case has ended, or this office can promise nothing. */
   tenggat: Date | null
 }
 
 interface Row extends Omit<ClientCase, 'nama'> {
   perkara_id: string
   individu_id: string
+  jenis: string
+  kode_kabkota: string
   urutan: number
   keperluan: string[]
 }
@@ -30,7 +34,7 @@ interface Row extends Omit<ClientCase, 'nama'> {
 // A refusal proposed by one officer is shown as the earlier status until a second officer has confirmed it.
 const OWN = sql`
   select t.tiket, c.periode, p.waktu, p.sampai, p.cara, p.keperluan, c.tenggat, c.perkara_id, c.individu_id, c.urutan,
-    case when c.status = 'usul_tidak_layak' then 'terverifikasi_lapangan' else c.status end as status
+    c.jenis, c.kode_kabkota, case when c.status = 'usul_tidak_layak' then 'terverifikasi_lapangan' else c.status end as status
   from persetujuan p
   join perkara c on c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota
   join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and t.sebagai = 'pembuat'
@@ -67,16 +71,15 @@ export async function getClientCase(act: Act, typed: string): Promise<OpenClient
   const [row] = rows
   const [kasus] = await nameRows(act, rows)
   if (!row || !kasus) throw new Problem('perkara.tidak_ada')
-  const langkah = await sql<ClientStep>`
+  const steps = await sql<ClientStep>`
     select tindakan, waktu from peristiwa
-    where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak'
-      and not (tindakan = 'sendBatch' and ${act.luar.includes('kementerian')}) order by urutan`.execute(
-    act.tx,
-  )
+    where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak' order by urutan`.execute(act.tx)
+  const { untrue } = await findShown(act, row, steps.rows)
+  const langkah = steps.rows.filter(({ tindakan }) => !untrue.includes(tindakan))
   const mayComplete = row.keperluan.includes('melengkapi')
   const diminta = mayComplete && row.status === 'perlu_dilengkapi' ? await findAsked(act, row) : null
   const { perkara_id, individu_id } = row
-  return { ...kasus, perkara_id, individu_id, langkah: langkah.rows, diminta, mayComplete }
+  return { ...kasus, perkara_id, individu_id, langkah, diminta, mayComplete }
 }
 
 /** What is missing, in the officer's words. Only for a companion who may complete the case. */
@@ -97,8 +100,12 @@ async function nameRows(act: Act, rows: readonly Row[]): Promise<ClientCase[]> {
     act,
     rows.map((row) => row.individu_id),
   )
-  return rows.map(({ tiket, status, periode, waktu, sampai, cara, tenggat, individu_id }) => {
-    const nama = facts.get(individu_id)?.nama_lengkap ?? ''
-    return { tiket, status, periode, waktu, sampai, cara, tenggat, nama }
-  })
+  const cases: ClientCase[] = []
+  for (const row of rows) {
+    const { tiket, periode, waktu, sampai, cara } = row
+    const nama = facts.get(row.individu_id)?.nama_lengkap ?? ''
+    const { status, hasDue } = await findShown(act, row, [])
+    cases.push({ tiket, status, periode, waktu, sampai, cara, tenggat: hasDue ? row.tenggat : null, nama })
+  }
+  return cases
 }

@@ -229,7 +229,8 @@ function NextStep({ context, kasus, answer }: Parameters<typeof ClientCasePage>[
 
 /** The texts of a status; a test checks that all exist. */
 function statusOf(bahasa: Bahasa, { status }: Pick<ClientCase, 'status'>) {
-  const all: Readonly<Record<string, { nama: string; berikutnya: string }>> = wordsIn(bahasa).kasus.statusKata
+  const { penyerahan, statusKata } = wordsIn(bahasa).kasus
+  const all: Readonly<Record<string, { nama: string; berikutnya: string }>> = { ...penyerahan, ...statusKata }
   return all[status] ?? { nama: status, berikutnya: '' }
 }
 

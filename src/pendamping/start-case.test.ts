@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto'
 import { after, before, test } from 'node:test'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../test/support/database.ts'
-import { holderOf, sendOffice, step, visit } from '../../test/support/cases.ts'
-import { act, WINDOW_OPEN, createRegency } from '../../test/support/regency.ts'
+import { holderOf, sendOffice, step, verify, visit } from '../../test/support/cases.ts'
+import { act, WINDOW_OPEN, createRegency, runWithout } from '../../test/support/regency.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../../test/support/pendamping.ts'
 import { unseal } from '../keys/cipher.ts'
 import { getSubjectKey } from '../keys/keys-store.ts'
@@ -215,6 +215,26 @@ test('a companion who is also an officer can have no other role in the client’
   const verify = (nama: 'budi' | 'sri') => step(regency, perkara_id, nama, 'verifyUsulan', 'layak')
   await assert.rejects(verify('budi'), { code: 'perkara.orang_sama' })
   await verify('sri')
+})
+
+test('a companion does not read "sent" before the hand-over to an absent ministry is recorded', async () => {
+  await testDb.setJam(WINDOW_OPEN)
+  const pendamping = await createPendampingForTest(regency, 'Bu Rukmini')
+  const { perkara_id, tiket } = await dampingi(regency, berkas, pendamping, dampinganOf('Bu Menanti'))
+  await visit(regency, perkara_id, 'asep')
+  await verify(regency, perkara_id, 'layak')
+  await step(regency, perkara_id, 'hendra', 'freezeBatch', 'menunggu_pengesahan')
+  await step(regency, perkara_id, 'hendra', 'recordPengesahan', 'disahkan')
+  await step(regency, perkara_id, 'sistem', 'sendBatch', 'dikirim')
+  const read = async () => {
+    const kasus = await runPendamping(setara, pendamping, (a) => getClientCase(a, tiket))
+    const [listed] = await runPendamping(setara, pendamping, listClientCases)
+    return [kasus.status, listed?.status, kasus.langkah.at(-1)?.tindakan]
+  }
+  assert.deepEqual(await read(), ['dikirim', 'dikirim', 'sendBatch'])
+  await runWithout(regency)
+  assert.deepEqual(await read(), ['belum_diserahkan', 'belum_diserahkan', 'recordPengesahan'])
+  await runWithout(regency, [])
 })
 
 test('a suspended companion can’t submit cases', async () => {

@@ -36,7 +36,7 @@ import { hasSurat } from './own-surat.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './recorded-section.tsx'
 import { readRujukan } from './read-rujukan.ts'
-import { findShown } from './shown-status.ts'
+import { findShown } from '../../pengesahan/shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
 
 interface Step {

@@ -1,8 +1,8 @@
-import type { Act } from '../../audit/act.ts'
-import { BATCH_KINDS } from '../../pengesahan/batch-kinds.ts'
-import { findWithheld } from '../../pengesahan/izin-store.ts'
-import { findDelivery } from '../../pengesahan/hand-over-state.ts'
-import type { PerkaraRow } from '../../perkara/perkara-store.ts'
+import type { Act } from '../audit/act.ts'
+import { BATCH_KINDS } from './batch-kinds.ts'
+import { findWithheld } from './izin-store.ts'
+import { findDelivery } from './hand-over-state.ts'
+import type { PerkaraRow } from '../perkara/perkara-store.ts'
 
 /** What the person reads about the way of their case to a party that is not on this installation. */
 interface Shown {
@@ -20,7 +20,7 @@ const ON_ITS_WAY: readonly string[] = ['disahkan', 'dikirim', 'padan', 'qa', 'lo
 /** Nobody reads that the ministry or BPJS has their case before two officers have recorded it. `steps` are the case's own, in order. */
 export async function findShown(
   act: Act,
-  perkara: PerkaraRow,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'status' | 'kode_kabkota' | 'tenggat'>,
   steps: readonly { tindakan: string }[],
 ): Promise<Shown> {
   const { jenis, status, kode_kabkota, tenggat } = perkara
