@@ -1,7 +1,8 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../audit/act.ts'
 import type { PerkaraRow } from '../perkara/perkara-store.ts'
-import { isForMinistry, mayLeave } from './izin-store.ts'
+import { BATCH_KINDS } from './batch-kinds.ts'
+import { isForMinistry, lastSetuju, mayLeave } from './izin-store.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 
 /** Steps after which the ministry has not seen a case as it is now. */
@@ -19,6 +20,15 @@ export const isUndelivered = sql`(p.tenggat is not null
       and not exists (select from peristiwa r
         where r.perkara_id = d.perkara_id and r.kode_kabkota = d.kode_kabkota and r.urutan > d.urutan
           and r.tindakan = any (${RENEWING}::text[]))))`
+
+/** Case `p` would go to the absent ministry next, and its person has declined. It stays open, but waits for nobody and is never late. */
+export function isDeclined({ luar }: Pick<Act, 'luar'>): RawBuilder<unknown> {
+  if (!luar.includes('kementerian')) return sql`false`
+  const ready = Object.values(BATCH_KINDS).map(
+    ({ jenis, siap }) => sql`p.jenis = ${jenis} and p.status = ${siap}`,
+  )
+  return sql`(${lastSetuju} is false and not ${mayLeave} and (${sql.join(ready, sql` or `)} or ${isUndelivered}))`
+}
 
 /** How far a batch is on its way to a ministry that is not on this installation. */
 export interface HandOver {

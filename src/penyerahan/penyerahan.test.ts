@@ -13,6 +13,8 @@ import { seal } from '../../test/support/penyerahan.ts'
 import { act, actor, DESA, DESA_LAIN, runWithout } from '../../test/support/regency.ts'
 import { openOffice, wordsOf } from '../../test/support/small-office.ts'
 import { uuidFrom } from '../lib/uuid.ts'
+import { countProgress } from '../office/progress/count-progress.ts'
+import { readProgress } from '../office/progress/progress-store.ts'
 import { runRollOver, runSend } from '../pengesahan/pengesahan-jobs.ts'
 import { readTable } from '../perkara/read-table.ts'
 import { getRow } from '../perkara/perkara-store.ts'
@@ -325,6 +327,17 @@ test('who has not answered goes on to the next month; who declined is promised n
   })
   assert.deepEqual(await noticesOf(silent.perkara_id), ['usulan.bergeser'])
   assert.deepEqual(await noticesOf(declining.perkara_id), [])
+})
+
+test('who declined is never late on the progress pages; who was not asked is', async () => {
+  await testDb.setJam('2027-03-01T09:00:00+07:00')
+  await countProgress(regency.setara, actor('sistem'))
+  const { total } = await act(regency, 'hendra', (a) => readProgress(a, undefined))
+  const late = total.filter(({ jenis, status }) => jenis === 'usulan' && status !== 'dikirim')
+  assert.deepEqual(
+    late.map(({ status, terlambat }) => [status, terlambat]),
+    [['layak', 1]],
+  )
 })
 
 test('when the ministry joins, the system sends what waited for a hand-over', async () => {

@@ -1,18 +1,19 @@
 import { sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
 import { ANSWER_DAYS } from '../../kelayakan/details.ts'
+import { isDeclined } from '../../pengesahan/hand-over-state.ts'
 import { addPeriode, dateOf, periodeOf, startOfDate } from '../../periode/wib.ts'
 import { isWithin } from '../queue-store.ts'
 import type { Month, OpenCases } from './bulan.ts'
 
 /** This month in a regency, with its open cases of all months. */
-export async function readMonth({ tx, now }: Act, kode_kabkota: string): Promise<Month> {
+export async function readMonth(act: Act, kode_kabkota: string): Promise<Month> {
+  const { tx, now } = act
   const { rows: open } = await sql<OpenCases>`
     select jenis, jalur, status, periode, ${isAnswering(now)} as "isAnswering", count(*)::int as jumlah,
       min(tenggat) as tenggat
-    from perkara p where kode_kabkota = ${kode_kabkota} and tenggat is not null group by 1, 2, 3, 4, 5`.execute(
-    tx,
-  )
+    from perkara p where kode_kabkota = ${kode_kabkota} and tenggat is not null and not ${isDeclined(act)}
+    group by 1, 2, 3, 4, 5`.execute(tx)
   return { kode_kabkota, periode: periodeOf(now), open }
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../audit/act.ts'
 import type { Actor } from '../../db/transaction.ts'
 import { insertRows } from '../../db/insert-rows.ts'
+import { isDeclined } from '../../pengesahan/hand-over-state.ts'
 import { addUp, type Station } from './progress.ts'
 
 export const PROGRESS_JOB = 'kemajuan.hitung'
@@ -39,7 +40,7 @@ async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
       count(*) filter (where p.tenggat <= ${act.now})::int as terlambat, min(e.waktu) as sejak
     from perkara p join peristiwa e
       on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and p.tenggat is not null and p.jenis <> 'pengaduan'
+    where p.kode_kabkota = ${kode_kabkota} and p.tenggat is not null and p.jenis <> 'pengaduan' and not ${isDeclined(act)}
     group by 1, 2, 3, 4 order by 1, 3, 4`.execute(act.tx)
   const isi = addUp(rows, ({ jenis, status }) => `${jenis} ${status}`)
   const per_desa = rows.filter(({ isHidden }) => !isHidden)
