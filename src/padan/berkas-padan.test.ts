@@ -284,3 +284,28 @@ test('a reported death waits in the queue of other officers until a second sourc
   )
   assert.deepEqual(rows, [{ nama_lengkap: 'Mbah Darmo' }])
 })
+
+test('the reported death of a sealed person waits for their case team, without name and village', async () => {
+  const { individu_id } = await createCitizen(regency, 'Bu Samaran')
+  const tell = (who: OfficerName, sumber: string) =>
+    fillForm(app, who, `/petugas/individu/tellKematian?individu_id=${individu_id}`, [
+      ['arah', 'meninggal'],
+      ['sumber', sumber],
+      ['bukti', 'Didengar sendiri.'],
+    ])
+  await tell('rina', 'desa')
+  await sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: randomUUID(),
+    individu_id,
+    diminta_oleh: 'diri',
+  })
+  const [team, other] = [await open('budi', '/petugas/kematian'), await open('sri', '/petugas/kematian')]
+  assert.ok(team.includes(`tellKematian?individu_id=${individu_id}`))
+  assert.match(other, /Menunggu tim kasusnya/)
+  assert.ok(!other.includes(individu_id))
+  assert.doesNotMatch(team + other, /Samaran|Pondok Rajeg/)
+  for (const who of ['rina', 'asep'] as const)
+    assert.doesNotMatch(await open(who, '/petugas/kematian'), /orang ini dilindungi/)
+  await tell('budi', 'keluarga')
+  assert.doesNotMatch(await open('budi', '/petugas/kematian'), /orang ini dilindungi/)
+})
