@@ -12,7 +12,7 @@ import { insertProgramFacts } from './program-facts.ts'
 import type { MonthRules } from './programs.ts'
 import { DTKS } from './rule.ts'
 import { openSealed } from './sealed-facts.ts'
-import { followFamilies } from './split-families.ts'
+import { followFamilies, followNewFamilies } from './split-families.ts'
 
 /** One regency's month: all inputs of its list besides the register. */
 export interface Scope {
@@ -46,8 +46,7 @@ export async function readFacts(
   await foldMerged(act, scope)
   await (scope.daerah ? keepRegister(act, scope) : refuseEntrants(act, scope, dtks))
   await insertKeluarga(act, scope)
-  // only the ministry's lists say who was in which family
-  if (!scope.daerah) await followFamilies(act, scope)
+  await (scope.daerah ? followNewFamilies(act, scope) : followFamilies(act, scope))
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx)))
     await sql`analyze fakta_orang, fakta_keluarga, fakta_pecah, fakta_program`.execute(act.tx)

@@ -11,6 +11,8 @@ import { DTKS } from './rule.ts'
 /** Why a decision keeps somebody out who is dead: they were in the register, or had asked for it. */
 const DEAD: readonly string[] = ['dtks.dikeluarkan_meninggal', 'meninggal']
 
+const PERSONAL = PROGRAMS.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
+
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
 /**
@@ -21,8 +23,9 @@ export async function oweAlive(setara: ActDeps, sistem: Actor, isi: unknown): Pr
   if (!Value.Check(Region, isi)) throw new Error('a job without a regency')
   const { kode_kabkota } = isi
   await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+    const lost = [...(await findLost(act, kode_kabkota)), ...(await findLostDaerah(act, kode_kabkota))]
     // what ends by a correction ends with the next month
-    const owed = (await findLost(act, kode_kabkota)).map(({ dari, ...row }) => ({
+    const owed = lost.map(({ dari, ...row }) => ({
       ...{ ...row, dari: isCorrection(dari) ? nextPeriode(dari) : dari, kode_kabkota },
     }))
     await insertRows(act.tx, 'kelayakan_utang', owed, sql`do nothing`)
@@ -42,7 +45,6 @@ interface Lost {
  */
 async function findLost({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
   const codes = PROGRAMS.map(({ program }) => program)
-  const personal = PROGRAMS.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
   const own = (table: string) => sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}`
   const { rows } = await sql<Lost>`
     with orang as (
@@ -75,10 +77,33 @@ async function findLost({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
       from akhir a join rumah r on r.individu_id = a.individu_id
       join penetapan_butir l on l.keluarga_id = r.keluarga_id and l.periode = a.lalu and ${own('l')} and l.nomor is not null
         and l.program = any (${codes}::text[])
-      where case when l.program = any (${personal}::text[]) then l.individu_id = a.individu_id
+        and not exists (select from daftar_daerah d where ${own('d')} and d.program = l.program and d.periode <= a.dari)
+      where case when l.program = any (${PERSONAL}::text[]) then l.individu_id = a.individu_id
         else not exists (
           select from penetapan_butir n where ${own('n')} and n.program = l.program and n.keluarga_id = l.keluarga_id
             and n.periode = a.dari and (n.nomor is not null or n.alasan = 'program.dikecualikan')) end) h on h.individu_id = o.individu_id
     order by o.individu_id, h.program`.execute(tx)
+  return rows
+}
+
+/** The places, theirs or their family's, that a list of the regency's own ended while they counted as dead, but not by a letter. */
+async function findLostDaerah({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
+  const isTheirs = (line: string) =>
+    sql`(d.program <> all (${PERSONAL}::text[]) or ${sql.ref(`${line}.individu_id`)} = k.individu_id)`
+  const { rows } = await sql<Lost>`
+    select distinct on (k.individu_id, d.program, d.periode) k.individu_id, k.kematian_id, d.program, d.periode as dari
+    from kematian k
+    join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
+    join daftar_daerah d on d.kode_kabkota = k.kode_kabkota and d.waktu >= k.waktu
+    join penetapan_butir l on l.kode_kabkota = d.kode_kabkota and l.program = d.program and l.periode = d.periode_lalu
+      and l.keluarga_id = coalesce(a.keluarga_id, k.individu_id) and l.nomor is not null and ${isTheirs('l')}
+    where k.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'hidup'
+      and exists (select from kematian_keterangan h
+        where h.individu_id = k.individu_id and h.kode_kabkota = k.kode_kabkota and h.arah = 'hidup' and h.waktu >= d.waktu)
+      and not exists (select from penetapan_butir n
+        where n.kode_kabkota = d.kode_kabkota and n.program = d.program and n.periode = d.periode
+          and n.keluarga_id = l.keluarga_id and ${isTheirs('n')} and (n.nomor is not null or n.alasan = 'program.dikecualikan'))
+    order by k.individu_id, d.program, d.periode, k.waktu desc`.execute(tx)
   return rows
 }

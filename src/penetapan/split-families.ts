@@ -42,6 +42,36 @@ export async function followFamilies({ tx }: { tx: Tx }, scope: Scope): Promise<
   )
 }
 
+/**
+ * The same for a regency's own list, which has no line for each person. So the register says it: a family that was made since the last
+ * list comes from the one in which a member of it was on that list's day.
+ */
+export async function followNewFamilies(
+  { tx }: { tx: Tx },
+  { kode_kabkota, lalu, daerah }: Scope,
+): Promise<void> {
+  const { rows: lists } = await sql<{ waktu: Date; hari: string }>`
+    select waktu, hari from (
+      select waktu, hari, 1 as urutan from daftar_daerah
+      where kode_kabkota = ${kode_kabkota} and program = ${daerah} and periode = ${lalu}
+      union all select waktu, hari, 2 from penetapan_kabkota where kode_kabkota = ${kode_kabkota} and periode = ${lalu}) d
+    order by urutan limit 1`.execute(tx)
+  const [last] = lists
+  if (!last) return
+  const { rows } = await sql<{ keluarga_id: string; asal_id: string; kode_kabkota: string }>`
+    select distinct keluarga_id, asal_id, kode_kabkota from (
+      select distinct on (o.individu_id, o.kode_kabkota) o.keluarga_id, a.keluarga_id as asal_id, o.kode_kabkota
+      from fakta_orang o
+      join keluarga n on n.keluarga_id = o.keluarga_id and n.kode_kabkota = o.kode_kabkota
+      join anggota_keluarga a on a.individu_id = o.individu_id and a.kode_kabkota = o.kode_kabkota
+      join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
+      where o.kode_kabkota = ${kode_kabkota} and o.hilang is null and n.created_at > ${last.waktu}
+        and k.created_at <= ${last.waktu} and a.dari <= ${last.hari}::date
+      order by o.individu_id, o.kode_kabkota, a.dari desc) f
+    order by 1, 2`.execute(tx)
+  await insertRows(tx, 'fakta_pecah', rows)
+}
+
 /** The only listed member has left or died, and the family has a place: whoever receives for it now is listed in their stead. */
 async function keepListed(tx: Tx, scope: Scope, families: readonly string[]): Promise<void> {
   const { kode_kabkota, lalu } = scope
