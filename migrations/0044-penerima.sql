@@ -86,14 +86,21 @@ create or replace function daftar_penerima(desa text, dari integer, paling_banya
 declare
   kabkota text := left(desa, 4);
   terbuka boolean := public.daftar_dasar(kabkota) is not null;
+  bulan text := to_char(public.jam() at time zone 'Asia/Jakarta', 'YYYY-MM');
   tercatat boolean := exists (select from public.pihak_luar where pihak = 'kementerian');
 begin
   return query
     with recursive daftar as materialized (
-      select p.program, p.periode, k.hari from public.penetapan_kabkota k
-      join public.penetapan_program p on p.periode = k.periode and p.kode_kabkota = k.kode_kabkota
-      where k.kode_kabkota = kabkota
-        and k.periode = (select max(t.periode) from public.penetapan_kabkota t where t.kode_kabkota = kabkota)),
+      select distinct on (s.program) s.program, s.periode, s.hari, s.berlaku, s.daerah from (
+        select p.program, p.periode, k.hari, true as berlaku, false as daerah from public.penetapan_kabkota k
+        join public.penetapan_program p on p.periode = k.periode and p.kode_kabkota = k.kode_kabkota
+        where k.kode_kabkota = kabkota
+          and k.periode = (select max(t.periode) from public.penetapan_kabkota t where t.kode_kabkota = kabkota)
+        union all
+        -- the regency's own lists (0046-daerah.sql)
+        select d.program, d.periode, d.hari, coalesce(d.sampai >= bulan, true), true from public.daftar_daerah d
+        where d.kode_kabkota = kabkota) s
+      order by s.program, s.daerah desc, s.periode desc),
     kata as materialized (
       select distinct on (b.program, b.keluarga_id) b.program, b.keluarga_id, b.status
       from public.keluarga k join public.kepesertaan b on b.keluarga_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota
@@ -106,7 +113,12 @@ begin
       select b.individu_id, b.keluarga_id, b.program from public.penetapan_butir b
       where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null and terbuka
         and b.periode = (select max(p.periode) from public.penetapan_kabkota p where p.kode_kabkota = kabkota)
+        and b.program not in (select l.program from daftar l where l.daerah)
         and (b.program, b.keluarga_id) not in (select w.program, w.keluarga_id from kata w)
+      union all
+      select b.individu_id, b.keluarga_id, b.program from daftar l
+      join public.penetapan_butir b on b.program = l.program and b.periode = l.periode
+      where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null and terbuka and l.daerah and l.berlaku
       union all
       (select distinct on (w.program, w.keluarga_id) a.individu_id, w.keluarga_id, w.program from kata w
       join public.anggota_keluarga a on a.keluarga_id = w.keluarga_id and a.kode_kabkota = kabkota and a.sampai is null

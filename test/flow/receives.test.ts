@@ -12,6 +12,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { createImporClient, fileForm } from '../support/impor.ts'
 import { createAnswerDesk } from '../support/jawaban.ts'
 import { handLetter } from '../support/kelayakan.ts'
+import { createMitra, createMitraApp, searchNames } from '../support/mitra.ts'
 import { decideLists } from '../support/recipients.ts'
 import { act, createRegency, DESA, DESA_LAIN, type OfficerName, runWithout } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
@@ -22,7 +23,10 @@ const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 await decideLists(regency, true, 'Perbup Bogor 12/2026')
 const kasusWati = await createCase(regency, 'Bu Wati', 'dikirim', 'langsung', DESA_LAIN)
+const kasusYati = await createCase(regency, 'Bu Yati', 'dikirim', 'langsung', DESA_LAIN)
 await runWithout(regency)
+const kunci = await createMitra(regency, { program_mitra: ['PKH'] }, true)
+const partners = createMitraApp(regency)
 const desk = createAnswerDesk(regency)
 const { ask } = desk
 const impor = await createImporClient(regency)
@@ -141,12 +145,13 @@ async function check(nama_lengkap: string): Promise<string> {
   return /<h1[^>]*>([^<]+)/.exec((await new Reader(app).post('/cek', asked)).body)?.[1] ?? ''
 }
 
-/** The figures, the public list, the list for payments and the person's page all say that exactly these receive PKH. */
+/** The figures, the public list, a partner's search, the list for payments and the person's page all say that exactly these receive PKH. */
 async function assertReceiving(names: readonly string[], about: string): Promise<void> {
   const { program } = await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))
   assert.equal(program.find(({ hal }) => hal === 'penerima.PKH')?.jumlah, names.length)
   const { penerima } = await listRecipients(testDb.db.publik, DESA, 1)
   assert.deepEqual(penerima.map(({ nama_lengkap }) => nama_lengkap).toSorted(), names.toSorted())
+  assert.deepEqual(await searchNames(partners, kunci), names.map((nama) => `${nama} PKH`).toSorted())
   const list = { program: 'PKH', periode: '2026-11', isi_daftar: 'semua', bentuk: 'csv' }
   const berkas_id = await post('agus', 'penerima/takePenerima', list)
   const lines = (await ask('agus', 'GET', `/petugas/penerima/${berkas_id}/daftar.csv`)).body.split('\n')
@@ -277,6 +282,17 @@ test('a proposal shows the recorded refusal with its reason, then the appeal, th
   assert.doesNotMatch(await read(), /Disetujui Kementerian|Tidak disetujui Kementerian|Menerima/)
   await desk.record(await desk.type(individu_id, 'PKH', 'menerima'))
   assert.match(await read(), /Disetujui Kementerian Sosial.*\(PKH\) Menerima/)
+})
+
+test('an approval that was taken back is no decision in the public figures', async () => {
+  const count = async () =>
+    (await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))).jumlah.ditetapkan
+  const before = await count()
+  const jawaban_id = await desk.type(kasusYati.warga.individu_id, 'PKH', 'menerima')
+  await desk.record(jawaban_id)
+  assert.equal(await count(), before + 1)
+  await takeBack(jawaban_id)
+  assert.equal(await count(), before)
 })
 
 test('the time to appeal runs from the day on which the letter was handed over', async () => {

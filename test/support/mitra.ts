@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { RateLimit } from '../../src/http/rate-limit.ts'
 import { addDciRoutes } from '../../src/mitra/dci/dci-routes.ts'
@@ -72,4 +73,27 @@ export function messageOf(action: string, message: object, header: object = {}) 
 /** One search in a message. */
 export function searchOf(search_criteria: object): object {
   return { search_request: [{ reference_id: '1', timestamp: new Date().toISOString(), search_criteria }] }
+}
+
+/** The names that a partner finds by searching all its people, each with the programmes that their record names. */
+export async function searchNames(app: FastifyInstance, kunci: string): Promise<string[]> {
+  const criteria = { response_entity: 'Member', query_type: 'predicate', query: 'person.age >= 0' }
+  const answer = await app.inject({
+    method: 'POST',
+    url: '/registry/sync/search',
+    headers: { authorization: `Bearer ${kunci}` },
+    payload: messageOf('search', searchOf(criteria)),
+  })
+  const records: Searched[] | undefined = answer.json().message?.search_response?.[0]?.data?.reg_records
+  assert.ok(records, answer.body)
+  return records
+    .map(({ demographic_info, additional_attributes = [] }) =>
+      [demographic_info.name.given_name, ...additional_attributes.map(({ value }) => value)].join(' '),
+    )
+    .toSorted()
+}
+
+interface Searched {
+  demographic_info: { name: { given_name: string } }
+  additional_attributes?: { value: string }[]
 }

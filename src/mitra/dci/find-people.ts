@@ -1,7 +1,9 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
+import { listsSql } from '../../kepesertaan/receives.ts'
 import { DTKS } from '../../penetapan/rule.ts'
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
+import { heldSql, type List, type Sources } from './held-places.ts'
 
 /** Which of a partner's regions and programmes are asked about. */
 export interface Places {
@@ -19,9 +21,7 @@ export interface Found {
 }
 
 /** A regency, and the newest month whose lists are written there. */
-export interface Regency {
-  kode_kabkota: string
-  periode: string | null
+export interface Regency extends Sources {
   /** Lines of that month: never fewer than the people who can be found. */
   baris: number
 }
@@ -42,7 +42,7 @@ export interface Wanted extends Places {
 }
 
 /** The regencies in which the wanted regions lie. */
-export async function findRegencies({ tx }: Act, { wilayah }: Places): Promise<Regency[]> {
+export async function findRegencies({ tx, luar }: Act, { wilayah }: Places): Promise<Regency[]> {
   const starts = wilayah.map((kode) => kode.slice(0, 4))
   const { rows } = await sql<Regency>`
     select w.kode as kode_kabkota, p.periode, coalesce(p.jumlah, 0) as baris from wilayah w
@@ -50,7 +50,11 @@ export async function findRegencies({ tx }: Act, { wilayah }: Places): Promise<R
       order by kode_kabkota, periode desc) p on p.kode_kabkota = w.kode
     where w.tingkat = 2 and exists (select 1 from unnest(${starts}::text[]) as s (kode) where starts_with(w.kode, s.kode))
     order by w.kode`.execute(tx)
-  return rows
+  const kode_kabkota = rows.map((row) => row.kode_kabkota)
+  const inForce = await sql<List & { kode_kabkota: string }>`${listsSql({ kode_kabkota })}`.execute(tx)
+  const lists = Map.groupBy(inForce.rows, (row) => row.kode_kabkota)
+  const isRecorded = luar.includes('kementerian')
+  return rows.map((row) => ({ ...row, lists: lists.get(row.kode_kabkota) ?? [], isRecorded }))
 }
 
 /** How many there are in each village of a regency. */
@@ -149,11 +153,9 @@ export function idOf({ entity }: Wanted): RawBuilder<unknown> {
  */
 function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
   const { program, filter } = wanted
-  const monthly = program.filter((kode) =>
-    SERVED.some((one) => one.program === kode && isDecidedMonthly(one)),
-  )
+  const monthly = monthlyOf(program)
   const branches = [
-    ...(monthly.length > 0 && regency.periode !== null ? [placesSql(wanted, regency, monthly)] : []),
+    ...(monthly.length > 0 ? [placesSql(wanted, regency, monthly)] : []),
     ...(program.includes(DTKS) ? [listedSql(wanted, regency)] : []),
     ...(program.includes('PBI') ? [insuredSql(wanted, regency)] : []),
   ]
@@ -163,6 +165,11 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
     where i.kode_kabkota = ${regency.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
       and i.protection_level = 'biasa' ${branches.length > 1 ? sql`and ${onceSql(program)}` : sql``}
       and ${filter ? sql`(${filter})` : sql`true`}`
+}
+
+/** Programmes whose places a list gives: neither the register itself nor health insurance. */
+export function monthlyOf(program: readonly string[]): string[] {
+  return program.filter((kode) => SERVED.some((one) => one.program === kode && isDecidedMonthly(one)))
 }
 
 /** Who has moved since the list was written stands there under the old village, and in the register under the new one. */
@@ -183,9 +190,10 @@ const NOBODY = sql`select kode_desa, keluarga_id, individu_id, sejak, program, k
  */
 function placesSql(
   { entity, wilayah, whom, villages }: Wanted,
-  { kode_kabkota, periode }: Regency,
+  regency: Regency,
   program: readonly string[],
 ) {
+  const { kode_kabkota } = regency
   const shared = sharedOf(program)
   const isShared = sql`b.program = any (${shared}::text[])`
   const members = sql`
@@ -198,12 +206,11 @@ function placesSql(
       o.status_hidup <> 'hidup' and o.digabung_ke is null and ${isShared} as diganti,
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
-    from penetapan_butir b
+    from (${heldSql(regency, program, whom)}) b
     join individu o on o.individu_id = b.individu_id and o.kode_kabkota = b.kode_kabkota and o.protection_level = 'biasa'
     left join anggota_keluarga a on a.individu_id = coalesce(o.digabung_ke, o.individu_id)
       and a.kode_kabkota = o.kode_kabkota and a.sampai is null
-    where b.kode_kabkota = ${kode_kabkota} and b.periode = ${periode} and b.program = any (${program}::text[])
-      and b.nomor is not null and ${villagesSql('b', wilayah, kode_kabkota, villages)}
+    where ${villagesSql('b', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and b.keluarga_id = any (${homesSql(whom, kode_kabkota)})` : sql``}`
   return sql`
     select p.* from (

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../audit/act.ts'
 import { CODE_WORDS } from '../../impor/code-tables.ts'
+import { findReceives } from '../../kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../penduduk/individu.ts'
 import { HUBUNGAN } from '../../penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../penduduk/keluarga-store.ts'
@@ -9,7 +10,7 @@ import { monthOf } from '../../periode/wib.ts'
 import { type KolomMitra, maySee, type Mitra } from '../mitra.ts'
 import { toPseudonym } from '../pseudonym.ts'
 import { recordSight } from '../record-sight.ts'
-import type { Found } from './find-people.ts'
+import { type Found, monthlyOf } from './find-people.ts'
 
 /** A record of the standard: only what the partner may see. */
 export type DciRecord = Readonly<Record<string, unknown>>
@@ -60,7 +61,7 @@ export async function tellPeople(
     ...{ act, mitra, facts: await findFaktaBulk(act, ids) },
     cards: may('no_kk') ? await findNoKkBulk(act, ids) : new Map(),
     ranks: may('desil') ? await findRanks(act, families) : new Map(),
-    aid: may('bantuan') ? await findAidOf(act, mitra, families) : new Map(),
+    aid: may('bantuan') ? await findAidOf(act, mitra, found) : new Map(),
   }
   if (entity === 'Member')
     return found.map((one) => ({
@@ -120,15 +121,19 @@ async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<strin
   return new Map(rows.flatMap(({ keluarga_id, desil }) => (desil === null ? [] : [[keluarga_id, desil]])))
 }
 
-/** The partner's programmes that each family gets by the newest list. */
-async function findAidOf({ tx }: Act, { program }: Mitra, ids: readonly string[]) {
-  const { rows } = await sql<{ keluarga_id: string; program: string[] }>`
-    select b.keluarga_id, array_agg(distinct b.program order by b.program) as program from penetapan_butir b
-    join (select kode_kabkota, max(periode) as periode from penetapan_kabkota group by kode_kabkota) m
-      on m.kode_kabkota = b.kode_kabkota and m.periode = b.periode
-    where b.keluarga_id = any (${ids}::uuid[]) and b.program = any (${program}::text[]) and b.nomor is not null
-    group by b.keluarga_id`.execute(tx)
-  return new Map(rows.map((row) => [row.keluarga_id, row.program]))
+/** The partner's programmes that each family, or one of its members, receives. */
+async function findAidOf(act: Act, mitra: Mitra, found: readonly Found[]): Promise<Map<string, string[]>> {
+  const people = await findMembers(act, found)
+  const familyOf = new Map(people.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+  const all = await findReceives(act, {
+    kode_kabkota: [...new Set(people.map(({ kode_kabkota }) => kode_kabkota))],
+    individuIds: [...familyOf.keys()],
+    keluargaIds: found.map(({ keluarga_id }) => keluarga_id),
+  })
+  const monthly = monthlyOf(mitra.program)
+  const own = all.filter(({ status, program }) => status === 'ikut' && monthly.includes(program))
+  const byFamily = Map.groupBy(own, (one) => one.keluarga_id ?? familyOf.get(one.individu_id ?? '') ?? '')
+  return new Map([...byFamily].map(([id, rows]) => [id, [...new Set(rows.map(({ program }) => program))]]))
 }
 
 function tellGroup(known: Known, found: Found, members: readonly Person[], isWhole: boolean): DciRecord {

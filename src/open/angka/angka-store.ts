@@ -53,7 +53,11 @@ interface Month {
   sampai: Date
 }
 
-const REFUSED = sql`('tidak_ditetapkan', 'tidak_layak', 'tidak_disepakati')`
+const REFUSED = sql`('tidak_ditetapkan', 'tidak_ditetapkan_daerah', 'tidak_layak', 'tidak_disepakati')`
+/** Step `e` is not a recorded answer that was taken back: the ministry never decided that. */
+const STANDS = sql`not exists (select from peristiwa t
+  where t.perkara_id = e.perkara_id and t.kode_kabkota = e.kode_kabkota and t.urutan = e.urutan + 1
+    and t.tindakan = 'takeBackDecision')`
 const VISITS = sql`('recordVerifikasiLapangan', 'verifyUsulan')`
 
 const inMonth = ({ dari, sampai }: Month, at: string) =>
@@ -77,9 +81,9 @@ function selectCases(month: Month) {
       from kasus k join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
       where e.ke in ('ditetapkan', 'tidak_ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik', 'duplikat',
           'ditetapkan_daerah', 'tidak_ditetapkan_daerah')
-        and e.waktu < ${month.sampai}
+        and e.waktu < ${month.sampai} and ${STANDS}
     ), putus as (
-      select count(*) filter (where ke = 'ditetapkan') as ditetapkan,
+      select count(*) filter (where ke in ('ditetapkan', 'ditetapkan_daerah')) as ditetapkan,
         count(*) filter (where ke in ('ditarik', 'duplikat')) as ditarik,
         percentile_cont(0.5) within group (order by extract(epoch from waktu - created_at) / 86400)
           filter (where ke not in ('ditarik', 'duplikat')) as median_hari
@@ -102,6 +106,7 @@ function selectTidak(month: Month) {
     select case when e.alasan = any (${ALASAN}::text[]) then e.alasan else 'lain' end as alasan, count(*)::int as jumlah
     from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
     where ${within(month, 'p')} and p.jenis = 'usulan' and e.ke in ${REFUSED} and ${inMonth(month, 'e.waktu')}
+      and ${STANDS}
     group by 1`
 }
 

@@ -37,12 +37,14 @@ export function BulanPage({ context, bulan }: BulanProps) {
 function StatusSection({ context, bulan }: BulanProps) {
   const { bulan: kata } = wordsIn(context.bahasa)
   const write = (value: number) => formatAngka(context.bahasa, value)
-  const ditetapkan = bulan.per_status.find((row) => row.status === 'ditetapkan')
+  const ditetapkan = bulan.per_status
+    .filter(({ status }) => ['ditetapkan', 'ditetapkan_daerah'].includes(status))
+    .reduce((sum, { jumlah }) => sum + jumlah, 0)
   // sum only the shown rows: a total of all cases would reveal the hidden ones
   const total = bulan.per_status.reduce((sum, { jumlah }) => sum + jumlah, 0)
   const temuan = [
     fill(kata.temuan, { jumlah: write(total) }),
-    ...(ditetapkan ? [fill(kata.temuanDitetapkan, { jumlah: write(ditetapkan.jumlah) })] : []),
+    ...(ditetapkan > 0 ? [fill(kata.temuanDitetapkan, { jumlah: write(ditetapkan) })] : []),
   ].join(' ')
   const rows = bulan.per_status.map((row) => ({
     nama: wordsOfStatus(context.bahasa, { jenis: 'usulan', status: row.status }).nama,

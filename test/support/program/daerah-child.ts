@@ -1,8 +1,13 @@
 // Tests of an office whose folder of programmes holds beras.yaml. Started by test/flow/daerah.test.ts.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { leaveKeluarga } from '../../../src/individu/change-keluarga.ts'
 import { findReceives } from '../../../src/kepesertaan/receives.ts'
 import { uuidFrom } from '../../../src/lib/uuid.ts'
+import { countAngka } from '../../../src/open/angka/angka-store.ts'
+import { listRecipients } from '../../../src/open/daftar/daftar-store.ts'
+import { tellKematian } from '../../../src/padan/settle-kematian.ts'
+import { oweAlive } from '../../../src/penetapan/owe-alive.ts'
 import { findDaerahMonth } from '../../../src/penetapan/daerah-store.ts'
 import { decideDaerah } from '../../../src/penetapan/decide-daerah.ts'
 import { recordPembayaran } from '../../../src/pembayaran/record-pembayaran.ts'
@@ -25,6 +30,8 @@ import { findHtmlFaults } from '../html.ts'
 import { confirm, handLetter, propose as proposeLeaving, signLetter } from '../kelayakan.ts'
 import { appointPenandatangan } from '../pengesahan.ts'
 import { playMonth, send } from '../ministry.ts'
+import { createMitra, createMitraApp, searchNames } from '../mitra.ts'
+import { decideLists } from '../recipients.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../office-client.ts'
 import {
   act,
@@ -39,6 +46,7 @@ import {
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
+const villageDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 await runWithout(regency)
 const site = createSampleApp({
@@ -48,7 +56,7 @@ const site = createSampleApp({
 })
 const office = createOfficeApp(doorsOf(regency))
 const ask = clientOf(office)
-after(() => Promise.all([site.close(), testDb.close(), nationDb.close()]))
+after(() => Promise.all([site.close(), testDb.close(), nationDb.close(), villageDb.close()]))
 
 const BERAS = { kode_program: 'BERAS' }
 const plain = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
@@ -219,6 +227,14 @@ test('the recorded decree gives the list: within the quota, without who has PKH,
     await read(lastri),
     /Tidak masuk daftar program daerah.*Beras ini untuk keluarga dengan lansia\./,
   )
+})
+
+test('the public figures count the regent’s decisions, and a partner finds the recipients', async () => {
+  const { jumlah, tidak } = await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))
+  assert.deepEqual([jumlah.ditetapkan, tidak], [1, { lain: 1 }])
+  const kunci = await createMitra(regency, { program_mitra: ['BERAS'] }, true)
+  const found = await searchNames(createMitraApp(regency), kunci)
+  assert.deepEqual(found, ['Mbah Karto BERAS', 'Mbah Sumi BERAS', 'Sariyem BERAS'])
 })
 
 test('the list for who pays it out has its recipients', async () => {
@@ -393,6 +409,59 @@ test('the ministry’s month decides it until the regency takes it over with its
   assert.deepEqual(await linesOf(nation, '2026-12.1'), first)
   const change = { ...BERAS, periode: '2027-01', angka_baru: 'jumlah: 1', dasar: 'Kepmensos 2/2026' }
   await assert.rejects(send(nation, 'ratna', publishProgram, change), { code: 'masukan.tidak_sah' })
+})
+
+test('a place follows a family that splits, comes back after a wrong death, and stands in the public list', async () => {
+  const village = await createRegency(villageDb)
+  const { owner } = villageDb
+  await decideLists(village, true, 'Perbup Bogor 12/2026')
+  await runWithout(village)
+  const idOf = (nama: string) => uuidFrom('individu', nama)
+  for (const nama of ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut']) await createElder(village, nama, 1)
+  await owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2',
+    [uuidFrom('keluarga', 'Mbah A'), idOf('Mbah Ikut')],
+  )
+  // a village's list is shown from ten recipients on
+  for (const letter of 'PQRSTUVW') {
+    const { keluarga_id } = await createCitizen(village, `Bu ${letter}`)
+    await owner.query(
+      `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
+       values ($1, 'PKH', 'ikut', $1, 'impor', '2026-10-01', '3201')`,
+      [keluarga_id],
+    )
+  }
+  const play = async (periode: string) => {
+    await villageDb.setJam(`${periode}-10T09:00:00+07:00`)
+    await playList(village, { ...BERAS, periode })
+    const { penerima } = await listRecipients(villageDb.db.publik, DESA, 1)
+    return penerima.filter(({ program }) => program === 'Beras untuk lansia').map((one) => one.nama_lengkap)
+  }
+  const tell = (who: 'rina' | 'asep', arah: string) =>
+    send(village, who, tellKematian, {
+      peristiwa_id: uuidFrom(who, arah),
+      individu_id: idOf('Mbah C'),
+      arah,
+      sumber: 'keluarga',
+      bukti: 'Disampaikan anaknya.',
+    })
+  assert.deepEqual(await play('2026-11'), ['Mbah A', 'Mbah B', 'Mbah C'])
+  await villageDb.setJam('2026-11-20T09:00:00+07:00')
+  await send(village, 'rina', leaveKeluarga, {
+    individu_id: idOf('Mbah Ikut'),
+    mulai: '2026-11-20',
+    bukti: 'KK baru.',
+  })
+  for (const who of ['rina', 'asep'] as const) await tell(who, 'meninggal')
+  await createElder(village, 'Mbah Baru', 1)
+  assert.deepEqual(await play('2026-12'), ['Mbah A', 'Mbah B', 'Mbah Ikut'])
+  await tell('rina', 'hidup')
+  for (const _ of [1, 2]) await oweAlive(village.setara, actor('sistem'), { kode_kabkota: '3201' })
+  assert.deepEqual(await play('2027-01'), ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut'], 'above the quota, too')
+  const owed = await owner.query('select program, dari, sampai from kelayakan_utang')
+  assert.deepEqual(owed.rows, [{ program: 'BERAS', dari: '2026-12', sampai: '2026-12' }])
+  await villageDb.setJam('2027-02-01T09:00:00+07:00')
+  assert.equal((await listRecipients(villageDb.db.publik, DESA, 1)).semua, 0, 'the programme has ended')
 })
 
 test('an account that nobody has confirmed proposes no list', async () => {
