@@ -11,6 +11,7 @@ import { walk, wayTo } from '../../test/support/walk.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
 import { pbi } from '../pbi/steps.ts'
 import { changeIndividu, sealIndividu } from '../penduduk/change-individu.ts'
+import { loadWilayah } from '../wilayah/wilayah.ts'
 import { getRow } from '../perkara/perkara-store.ts'
 import { readSteps } from '../perkara/read-steps.ts'
 import type { Kind } from '../perkara/steps.ts'
@@ -190,6 +191,11 @@ test('possible matches, sealed people and people without NIK are tasks, never st
   assert.deepEqual(await desk.receive(otherNik, otherName, sealed, without), [true, true, true, true])
   const tasks = await desk.page('/petugas/jawaban')
   assert.doesNotMatch(tasks + (await desk.page(`/petugas/jawaban/${id}`)), /Rahasia/)
+  for (const page of [tasks, await desk.page(`/petugas/jawaban/${id}`)]) {
+    const rowOf = (text: string) => page.split('<tr').find((row) => row.includes(text)) ?? assert.fail(text)
+    assert.ok(rowOf('Mak Icih').includes(loadWilayah().nama(desa)))
+    assert.ok(!rowOf(sealed.individu_id).includes(loadWilayah().nama(desa)), 'nor is her village shown')
+  }
   const close =
     /Mak Icih.*?href="([^"]*closeTugasJawaban[^"]*)"/s.exec(tasks)?.[1]?.replaceAll('&amp;', '&') ?? ''
   const nomor = new URL(close, 'http://localhost').searchParams.get('nomor_tugas') ?? ''

@@ -57,8 +57,7 @@ export async function lookJawaban(act: Act): Promise<Look> {
     const [first] = own
     if (!first) return []
     const rows = own.map((task): Cell[] => [
-      nameOf(task),
-      loadWilayah().nama(task.kode_desa),
+      ...nameOf(task),
       { text: `${task.program}, ${formatTanggal(task.tanggal)}`, href: pageOfJawaban(task) },
       {
         text: 'Tutup',
@@ -89,10 +88,14 @@ export function tellJawaban({ cakupan, program, kode_wilayah, tanggal }: Jawaban
 interface About {
   individu_id: string | null
   perkara_id: string | null
+  kode_desa: string | null
 }
 
-/** The names of these people, as links to their case or page. Each can read that they were shown; a sealed person is not. */
-export async function namePeople(act: Act, list: readonly About[]): Promise<(one: About) => Cell> {
+/**
+ * Two cells for each of these people: the name, as a link to their case or page, and the village. Each can read that they were
+ * shown. Of a sealed person neither is.
+ */
+export async function namePeople(act: Act, list: readonly About[]): Promise<(one: About) => Cell[]> {
   const { rows } = await sql<{ individu_id: string; nama_lengkap: string; kode_kabkota: string }>`
     select individu_id, nama_lengkap, kode_kabkota from individu
     where individu_id = any (${list.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[]) and nama_lengkap is not null`.execute(
@@ -108,10 +111,14 @@ export async function namePeople(act: Act, list: readonly About[]): Promise<(one
     })),
   )
   const names = new Map(rows.map((row) => [row.individu_id, row.nama_lengkap]))
-  return ({ individu_id, perkara_id }) => {
-    if (individu_id === null) return ''
+  return ({ individu_id, perkara_id, kode_desa }) => {
+    const desa = loadWilayah().nama(kode_desa ?? '')
+    if (individu_id === null) return ['', desa]
     const href = perkara_id ? `/petugas/kasus/${perkara_id}` : `/petugas/individu/${individu_id}`
-    return { text: names.get(individu_id) ?? `Orang yang dilindungi ${kodeOf(individu_id)}`, href }
+    const text = names.get(individu_id)
+    return text === undefined
+      ? [{ text: `Orang yang dilindungi ${kodeOf(individu_id)}`, href }, '']
+      : [{ text, href }, desa]
   }
 }
 

@@ -44,7 +44,7 @@ export function addJawabanPage(scope: FastifyInstance, deps: OfficeDeps): void {
           usulList.every((one) => one.sebab_penolakan !== null)
         const sections = [
           ...lookSummary(jawaban, deps.wilayah),
-          ...(await lookDifferences(act, jawaban, deps.wilayah, request.query)),
+          ...(await lookDifferences(act, jawaban, request.query)),
         ]
         return renderPage(
           <JawabanPage

@@ -74,7 +74,6 @@ function effectsOf({ jumlah }: Summary, always: readonly Efek[] = []): Efek[] {
 export async function lookDifferences(
   act: Act,
   jawaban: Jawaban,
-  wilayah: WilayahList,
   asked: { efek?: string; sesudah?: number },
 ): Promise<Section[]> {
   const { ringkasan } = jawaban
@@ -94,14 +93,7 @@ export async function lookDifferences(
     const section = {
       title: `${EFEK[efek]} (${tellCount(ringkasan.jumlah[efek])})`,
       columns: ['orang', 'desa', 'baris', 'keterangan'].map((name) => say(`jawaban.kolom.${name}`)),
-      rows: list
-        .slice(0, most)
-        .map((one) => [
-          nameOf(one),
-          wilayah.nama(one.kode_desa ?? ''),
-          String(one.baris ?? ''),
-          tellMore(one),
-        ]),
+      rows: list.slice(0, most).map((one) => [...nameOf(one), String(one.baris ?? ''), tellMore(one)]),
     }
     const href = `${pageOfJawaban(jawaban)}?efek=${efek}&sesudah=${list[most - 1]?.nomor}`
     return list.length > most ? { ...section, next: { href, text: say('jawaban.berikutnya') } } : section
