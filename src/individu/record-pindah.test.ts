@@ -13,6 +13,8 @@ import {
   listCitizen,
   runWithout,
 } from '../../test/support/regency.ts'
+import { scan, upload } from '../../test/support/pengesahan.ts'
+import { seal } from '../../test/support/penyerahan.ts'
 import { DOKUMEN_SAMPLE } from '../../test/support/without.ts'
 import { uuidFrom } from '../lib/uuid.ts'
 import { runPindah } from '../pbi/move-insured.ts'
@@ -153,4 +155,29 @@ test('a move is recorded only where nobody can answer it, and proposed only wher
   await carryOut()
   assert.deepEqual(await statesOf([individu_id]), ['hidup'])
   assert.match(await pageOf(individu_id), /Datang dari Kota Yogyakarta/)
+})
+
+test('where a sealed person moves to, and their letter, are shown to the two officers only', async () => {
+  const { individu_id } = await createCitizen(regency, 'Bu Pergi')
+  await seal(regency, individu_id)
+  const peristiwa_id = uuidFrom('pergi')
+  await sendOffice(regency, 'budi', recordPindahKeluar, {
+    ...letter,
+    peristiwa_id,
+    individu_id,
+    sekeluarga: false,
+    kode_kabkota_tujuan: '3276',
+    berkas_dokumen: await upload(regency, scan('pindah')),
+  })
+  const seen = []
+  for (const who of ['budi', 'hendra', 'sri'] as const)
+    seen.push([
+      (await ask(who, 'GET', '/petugas/usul_tindakan')).body.includes('Kota Depok'),
+      (await ask(who, 'GET', `/petugas/dokumen/${peristiwa_id}`)).statusCode,
+    ])
+  assert.deepEqual(seen, [
+    [true, 200],
+    [true, 200],
+    [false, 404],
+  ])
 })

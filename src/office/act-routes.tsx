@@ -40,7 +40,7 @@ import {
 import { draftHref } from './program/program-page.tsx'
 import { findTurns, PAGE, readQueue } from './queue-store.ts'
 import { aloneFields, type FormBody, takeAlone, takeMarked } from './take-form.ts'
-import { tellWhom, WAITING_NOUN } from './waiting-records.ts'
+import { isClosedTo, tellWhom, WAITING_NOUN } from './waiting-records.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
@@ -250,10 +250,11 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
   for (const one of [...(await findWaitingUsul(act)), ...(await findRefusedUsul(act))]) {
     const declared = acts.find(({ tindakan }) => tindakan === one.tindakan)
     if (!declared) continue
+    const isMine = acts.some((own) => mayTake(act, own, one))
+    if (!isMine && (await isClosedTo(act, one))) continue
     const whom = await tellWhom(act, declared, one)
     const isi: object = { ...whom, ...(await tellInput(act, deps, declared, one.isi)) }
     const isOwn = one.petugas_id === act.actor.petugas_id
-    const isMine = acts.some((own) => mayTake(act, own, one))
     const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
     views.push({ ...one, isi, isMine, isOwn, page: href })
   }

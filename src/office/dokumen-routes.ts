@@ -12,6 +12,7 @@ import { findUsul } from '../perkara/usul-store.ts'
 import { subjectOf } from '../perkara/write-steps.ts'
 import { readCase } from './case-store.ts'
 import type { OfficeDeps } from './office.ts'
+import { isClosedTo } from './waiting-records.ts'
 
 interface Asked {
   Params: { perkara_id: string; pencatatan_id: string }
@@ -65,7 +66,8 @@ async function openOfCase(
 async function openOfAct(act: Act, { pencatatan_id }: Asked['Params']): Promise<string> {
   if (!RECORDERS.includes(act.actor.peran)) throw new Problem('sesi.peran_salah')
   const usul = await findUsul(act, pencatatan_id)
-  if (!usul || !('berkas_dokumen' in usul.isi)) throw new Problem('perkara.tidak_ada')
+  if (!usul || !('berkas_dokumen' in usul.isi) || (await isClosedTo(act, usul)))
+    throw new Problem('perkara.tidak_ada')
   const { kode_kabkota } = usul
   await recordAudit(act, {
     jenis: 'pencatatan.download',

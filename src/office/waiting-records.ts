@@ -1,5 +1,6 @@
 import type { Act } from '../audit/act.ts'
-import { findRecord, mayOpen, openPerson } from '../individu/open-person.ts'
+import { findPerson, findRecord, mayOpen, openPerson } from '../individu/open-person.ts'
+import { Problem } from '../lib/problem.ts'
 import { findFakta } from '../penduduk/open-individu.ts'
 import type { OfficeAct } from '../perkara/act.ts'
 import { findWaitingOnEnded } from '../perkara/prepared-store.ts'
@@ -33,6 +34,20 @@ export async function findWaitingRecords(act: Act, deps: OfficeDeps): Promise<Me
       jumlah: 1,
     })),
   ]
+}
+
+/** A record about a sealed person, such as where they move to, is for its two officers and the case team only. */
+export async function isClosedTo(act: Act, usul: Pick<Usul, 'isi' | 'petugas_id'>): Promise<boolean> {
+  if (!('nomor_dokumen' in usul.isi && 'individu_id' in usul.isi) || usul.petugas_id === act.actor.petugas_id)
+    return false
+  try {
+    await findPerson(act, String(usul.isi.individu_id))
+    return false
+  } catch (error) {
+    // also of somebody outside the officer's villages
+    if (error instanceof Problem && error.code === 'individu.tidak_ada') return true
+    throw error
+  }
 }
 
 /** The head who confirms a record about a person reads the name, to compare it with the document. The person can read that. */
