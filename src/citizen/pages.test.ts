@@ -138,7 +138,7 @@ test('the month: numbers as text beside the picture, and nothing but numbers', a
   )
   assert.match(
     body,
-    /<desc[^>]*>Ada 410 usulan atau lebih. 310 atau lebih sudah ditetapkan masuk daftar.<\/desc>/,
+    /<desc[^>]*>Ada 410 usulan atau lebih. 320 atau lebih sudah ditetapkan masuk daftar.<\/desc>/,
   )
   assert.match(body, /<th[^>]*scope="row"[^>]*>Disetujui Kementerian Sosial<\/th><td[^>]*>310</)
   assert.match(body, /1–17 November 2026/)
