@@ -42,9 +42,9 @@ export function heldSql(
   const told = sql`
     select * from (${receivesSql({ kode_kabkota, ...whose })}) r where periode is null and program = any (${program}::text[])`
   return sql`${lines}
-      and not exists (select from (${told}) t
+      and not exists (select t.program from (${told}) t
         where t.kode_kabkota = b.kode_kabkota and t.program = b.program and t.keluarga_id = b.keluarga_id)
-      and not exists (select from (${told}) t
+      and not exists (select t.program from (${told}) t
         where t.kode_kabkota = b.kode_kabkota and t.program = b.program and t.individu_id = b.individu_id)
     union all (
       select distinct on (t.kode_kabkota, t.program, t.keluarga_id, t.individu_id) i.kode_desa,
