@@ -126,6 +126,10 @@ function selectKeberatan(month: Month) {
 function selectProgram({ luar }: Act, kode_kabkota: string, periode: string) {
   const isRecorded = luar.includes('kementerian')
   const hari = dateOf(lastOf(startOfDate(`${nextPeriode(periode)}-01`)))
+  const waits = sql`(alasan = 'program.di_luar_kuota' or starts_with(alasan, 'program.menunggu'))`
+  // the regency's own lists have corrections of their own
+  const local = sql`select program, max(periode) from daftar_daerah
+    where kode_kabkota = ${kode_kabkota} and left(periode, 7) = ${periode} group by program`
   return sql<MonthCounts['program'][number]>`
     select case when program = 'DTKS' then 'terdaftar' else 'menunggu.' || program end as hal, kode_desa as kode_wilayah,
       count(*)::int as jumlah
@@ -133,8 +137,12 @@ function selectProgram({ luar }: Act, kode_kabkota: string, periode: string) {
     where kode_kabkota = ${kode_kabkota}
       and periode = coalesce((select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
         and periode >= ${periode} and periode < ${nextPeriode(periode)}), ${periode})
-      and nomor is null and (alasan = 'dtks.ditetapkan' and not ${isRecorded} or alasan = 'program.di_luar_kuota'
-        or starts_with(alasan, 'program.menunggu'))
+      and nomor is null and (alasan = 'dtks.ditetapkan' and not ${isRecorded} or ${waits})
+      and program not in (select program from (${local}) l)
+    group by 1, 2
+    union all
+    select 'menunggu.' || program, kode_desa, count(*)::int from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and (program, periode) in (${local}) and nomor is null and ${waits}
     group by 1, 2
     union all
     select 'terdaftar', kode_desa, count(*)::int from individu

@@ -297,6 +297,8 @@ test('a correction answers a refusal again, and takes no place away', async () =
   await recordDecree()
   const lines = await linesOf(regency, '2026-11.1')
   assert.deepEqual([lines['Lastri'], lines['Mbah Sumi']], ['di_luar_kuota', 'ditinjau'])
+  const { program } = await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))
+  assert.equal(program.find(({ hal }) => hal === 'menunggu.BERAS')?.jumlah, 2, 'Lastri and Mbah Kaya')
   assert.match(await read(lastri), /Menunggu tempat di daftar/)
   assert.match(await read(sariyem), /Menerima Rp200\.000/)
 })
