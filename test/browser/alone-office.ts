@@ -41,7 +41,7 @@ export async function propose(site: Site, answers: Fields): Promise<Ticket> {
       .locator('main [name]:visible')
       .evaluateAll((all) => all.map((one) => one.getAttribute('name')))
     const before = await warga.read()
-    await warga.fill(Object.fromEntries(Object.entries(answers).filter(([name]) => asked.includes(name))))
+    await warga.enter(Object.fromEntries(Object.entries(answers).filter(([name]) => asked.includes(name))))
     // the village is looked for first, then chosen among those that were found
     const village = page.locator('main [type=radio][name=wilayah]')
     const isFound = (await village.count()) > 0
@@ -63,7 +63,7 @@ export async function reads(
 ): Promise<Clerk> {
   const warga = await site.browserOf('warga')
   await warga.page.goto('/kasus')
-  await warga.fill({ tiket, pin })
+  await warga.enter({ tiket, pin })
   await warga.press(warga.page.locator('main form button').first())
   await warga.sees(...sentences)
   return warga
@@ -74,11 +74,11 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
   const warga = await site.browserOf('warga')
   await warga.page.goto('/')
   await warga.go('Cek status')
-  await warga.fill({ cari: 'Pondok Rajeg' })
+  await warga.enter({ cari: 'Pondok Rajeg' })
   await warga.go('Cari desa')
   await warga.tick('Pondok Rajeg')
   await warga.go('Lanjut')
-  await warga.fill(person)
+  await warga.enter(person)
   await warga.press(warga.page.locator('main form button').first())
   return warga
 }
@@ -86,7 +86,7 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
 /** Finds somebody by name, and opens their page. */
 export async function openPerson(clerk: Clerk, nama: string): Promise<void> {
   await clerk.go('Cari orang')
-  await clerk.fill({ nama })
+  await clerk.enter({ nama })
   await clerk.go('Cari', nama, 'Orangnya datang atau menelepon')
 }
 

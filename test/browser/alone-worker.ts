@@ -1,5 +1,6 @@
 // The database and the jobs of the register in SETARA_DATA, in a process of their own, because a process reads the
 // programmes once. Started by alone-site.ts, which says when to work; nothing here runs by a timer.
+import { once } from 'node:events'
 import pg from 'pg'
 import { setClock } from '../../src/db/clock.ts'
 import { readConfig } from '../../src/main/config.ts'
@@ -37,8 +38,7 @@ process.on('message', (order: Order) => {
     (error: Error) => process.send?.(error.stack),
   )
 })
-process.on('disconnect', async () => {
-  await owner.end()
-  await setara.close()
-})
 process.send?.('')
+await once(process, 'disconnect')
+await owner.end()
+await setara.close()

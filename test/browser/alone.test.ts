@@ -128,7 +128,7 @@ test('the command line confirms the head, the head everybody else, and the signa
 test('the existing register comes in, and who receives aid by it is found', async () => {
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
   await lilis.go('Register yang sudah ada')
-  await lilis.fill({ asal: 'SIKS-NG' })
+  await lilis.enter({ asal: 'SIKS-NG' })
   await lilis.attach('berkas', 'siks.csv', REGISTER)
   await lilis.go('Kirim dan periksa')
   await site.work()
@@ -156,7 +156,7 @@ test('the village sends its file and holds its meeting, and Maryam gets her tick
   await rina.send()
   await rina.go('Musyawarah desa', 'Catat siapa yang hadir')
   for (const n of [0, 1, 2, 3])
-    await rina.fill({ [`kehadiran.${n}.hadir`]: 'Ya', [`kehadiran.${n}.keterangan`]: 'Dua orang hadir.' })
+    await rina.enter({ [`kehadiran.${n}.hadir`]: 'Ya', [`kehadiran.${n}.keterangan`]: 'Dua orang hadir.' })
   await rina.send({
     nomor: '140/1/2026',
     tanggal: '2026-11-02',
@@ -204,7 +204,7 @@ test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Sl
 test('Slamet reads why and appeals; the two who had no part in the refusal grant it', async () => {
   const warga = await reads(site, slamet, 'Belum memenuhi syarat', 'Rumah Anda dinilai layak huni.')
   await warga.unfold('Ajukan keberatan')
-  await warga.fill({ 'isi.isi': 'Lantai rumah saya tanah. Petugas melihat rumah sebelah.' })
+  await warga.enter({ 'isi.isi': 'Lantai rumah saya tanah. Petugas melihat rumah sebelah.' })
   await warga.go('Ajukan keberatan')
   await warga.sees('Keberatan Anda sudah kami terima.')
   const lilis = await at(site, 'Lilis', 'verifikator')

@@ -40,7 +40,7 @@ export class Clerk {
   }
 
   /** Fills fields by their names, without the id of the case before them. A list takes a value or its words, a box its value. */
-  async fill(fields: Readonly<Record<string, string>>): Promise<void> {
+  async enter(fields: Readonly<Record<string, string>>): Promise<void> {
     for (const [name, value] of Object.entries(fields)) {
       const all = this.page.locator(`main :is([name="${name}"], [name$=".${name}"]):visible`)
       const [kind] = await all.evaluateAll((found) => found.map((one) => (one as HTMLInputElement).type))
@@ -54,7 +54,7 @@ export class Clerk {
 
   /** Fills a form and sends it with its main button. It must be accepted. */
   async send(fields: Readonly<Record<string, string>> = {}): Promise<void> {
-    await this.fill(fields)
+    await this.enter(fields)
     await this.press(this.page.locator('main button.send:visible').first())
     assert.deepEqual(await this.page.locator('main .problem:visible').allInnerTexts(), [])
   }
