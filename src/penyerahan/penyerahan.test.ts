@@ -315,7 +315,8 @@ test('the database refuses a case of the special path in a hand-over without its
      from perkara p join izin_penyerahan z using (perkara_id) where p.perkara_id = $2`,
     [first, declining.perkara_id],
   )
-  await assert.rejects(insert, { constraint: 'penyerahan_izin' })
+  // by the message: a cluster names the key only there
+  await assert.rejects(insert, /foreign key constraint "penyerahan_izin(_\d+)?"/)
 })
 
 test('who has not answered goes on to the next month; who declined is promised no letter', async () => {
