@@ -484,12 +484,14 @@ test('the database refuses a decision by the head alone or with another seed, an
        from usul_daerah where program = 'BLT_DESA'`,
       [peran, petugas_id, benih],
     )
-  await assert.rejects(decide('kepala_opd', regency.petugas.hendra, 'x'), {
-    constraint: 'penetapan_daerah_oleh',
-  })
-  await assert.rejects(decide('penandatangan', regency.petugas.surya, 'x'), {
-    constraint: 'penetapan_daerah_diusulkan',
-  })
+  await assert.rejects(
+    decide('kepala_opd', regency.petugas.hendra, 'x'),
+    /constraint "penetapan_daerah_oleh(_\d+)?"/,
+  )
+  await assert.rejects(
+    decide('penandatangan', regency.petugas.surya, 'x'),
+    /constraint "penetapan_daerah_diusulkan(_\d+)?"/,
+  )
   const row = {
     periode: '2026-12',
     program: 'BLT_DESA',
