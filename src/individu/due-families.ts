@@ -41,11 +41,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
   const kode_kabkota = kode_desa.slice(0, 4)
   const since = `${addPeriode(periodeOf(act.now), -FRESH_MONTHS)}${today.slice(7)}`
   const asked = [...(await findBirths(act, kode_desa)), ...(await findDeaths(act, kode_desa))]
-  const { rows: families } = await sql<{ keluarga_id: string }>`
-    select keluarga_id from keluarga where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota}`.execute(
-    act.tx,
-  )
-  const keluargaIds = families.map(({ keluarga_id }) => keluarga_id)
+  const keluargaIds = await findKeluargaIds(act, kode_desa)
   const { rows } = await sql<DueFamily>`
     with orang as materialized (
       select i.individu_id, i.status_padan, a.keluarga_id, a.hubungan_keluarga,
@@ -99,6 +95,13 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
     left join datang d using (keluarga_id) left join tunggu t using (keluarga_id)
     group by o.keluarga_id order by o.keluarga_id`.execute(act.tx)
   return rows
+}
+
+async function findKeluargaIds({ tx }: Act, kode_desa: string): Promise<string[]> {
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from keluarga
+    where kode_desa = ${kode_desa} and kode_kabkota = ${kode_desa.slice(0, 4)}`.execute(tx)
+  return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
 /** Nearly every child is born until then, counted from the expected day. */

@@ -8,10 +8,10 @@ const LAST = '2035-12'
 
 /**
  * Updates the days of the calendar's windows (table jendela_hari) to the rules in the program, as the owner. Past
- * days are not changed, because steps of cases refer to them.
+ * days are not changed, because steps of cases refer to them. `last`: the last month.
  */
-export async function loadCalendar(owner: pg.Client): Promise<void> {
-  const days = [...openDays()]
+export async function loadCalendar(owner: pg.Client, last = LAST): Promise<void> {
+  const days = [...openDays(last)]
   await owner.query('begin')
   await owner.query(
     `delete from jendela_hari where perpanjangan_id is null and hari > (jam() at time zone 'Asia/Jakarta')::date
@@ -33,8 +33,8 @@ function columns(days: readonly Day[]): string[][] {
   return [0, 1, 2].map((at) => days.map((day) => day[at] ?? ''))
 }
 
-function* openDays(): Generator<Day> {
-  for (let periode = FIRST; periode <= LAST; periode = addPeriode(periode, 1)) {
+function* openDays(last: string): Generator<Day> {
+  for (let periode = FIRST; periode <= last; periode = addPeriode(periode, 1)) {
     for (const { kegiatan, dari, sampai } of jendelaOf(periode))
       for (let hari = dateOf(dari); hari < dateOf(sampai); hari = addDays(hari, 1))
         yield [kegiatan, hari, periode]

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { runAct } from '../../src/audit/act.ts'
-import { stepsOn } from '../../src/perkara/steps.ts'
+import { isOn, stepsOn } from '../../src/perkara/steps.ts'
 import { getSubjectKey } from '../../src/keys/keys-store.ts'
 import { jendelaFor } from '../../src/periode/periode.ts'
 import { ALASAN } from '../../src/usulan/alasan.ts'
@@ -134,7 +134,8 @@ async function checkNegative(regency: Regency, kasus: OwnCaseRef, rows: readonly
   assert.ok(last?.alasan && ALASAN[last.alasan], 'negative: no reason of the catalogue')
   if (last.kata_enc) await checkWords(regency, kasus, last.urutan, last.kata_enc)
   else assert.ok(status === 'tidak_ditetapkan' && ALASAN[last.alasan]?.kata, 'negative: no words')
-  assert.equal(usulan.find('grantKeberatan', jalur, status).length, 1, 'negative: no way to contest')
+  const remedies = usulan.find('grantKeberatan', jalur, status).filter((step) => isOn(step, []))
+  assert.equal(remedies.length, 1, 'negative: no way to contest')
   const humans = new Set(rows.flatMap((row) => [row.petugas_id, row.petugas_kedua_id]))
   humans.delete(null)
   assert.ok(status === 'tidak_disepakati' || humans.size >= 2, 'negative: fewer than two humans')

@@ -4,6 +4,7 @@ import { recordLayanan, WHOLE_NATION } from '../../src/db/layanan.ts'
 import { uuidFrom } from '../../src/lib/uuid.ts'
 import { ACTS } from '../../src/main/acts.ts'
 import { isUuid, officeActsOf } from '../../src/office/office.ts'
+import { loadCalendar } from '../../src/periode/load-calendar.ts'
 import type { OfficeAct } from '../../src/perkara/act.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
@@ -20,6 +21,8 @@ const regency = await createRegency(testDb)
 const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
 
+// a month for each test leads past the end of the usual calendar
+await loadCalendar(testDb.owner, '2060-12')
 let months = 2026 * 12 + 10
 async function nextMonth() {
   const periode = `${Math.floor(months / 12)}-${String((months % 12) + 1).padStart(2, '0')}`

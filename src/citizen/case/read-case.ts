@@ -64,9 +64,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const sebagai = holder.sebagai === 'subjek' ? 'subjek' : 'pembuat'
   const isBrief = holder.pengusul === 'lain'
   const audience = audienceOf(perkara.jenis, holder)
-  const isForPerson = ['kelayakan', 'pbi', 'akses'].includes(jenis)
-    ? isPerson(jenis, holder)
-    : sebagai === 'pembuat' && !isBrief
+  const isForPerson = isOwnMatter(jenis, holder)
   const child = isForPerson ? await findChild(act, perkara, acts, sebagai) : null
   const rujukan = jenis === 'usulan' && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
@@ -88,6 +86,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const options = [...family, ...(rujukan ? [rujukan.perkara] : [])].flatMap((one) =>
     findOptions(act, one, actsOf(one, acts)).map((option) => ({ ...option, perkara_id: one.perkara_id })),
   )
+  const contestable = jenis === 'kelayakan' ? [] : await findContestable(act, perkara, bantuan)
   return {
     ...{ jenis, sebagai, isBrief, status: audience.status(shown.status), periode, created_at },
     ...dueOf(act, audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
@@ -104,23 +103,34 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     related: child && (await tellChild(act, child, steps)),
     forms: [
       ...formsOf(holder, perkara, options, contestUntil !== null && contestUntil >= dateOf(act.now)),
-      ...contestForm(
-        perkara.perkara_id,
-        jenis === 'kelayakan' ? [] : await findContestable(act, perkara, bantuan),
-      ),
+      ...contestForm(perkara.perkara_id, contestable),
     ],
     contestUntil,
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
     openings: (await readOpenings(act, perkara, holder)) ?? (isUntold(jenis, holder) ? 'nanti' : null),
     recorded: jenis === 'akses' && isForPerson ? await readRecorded(act, perkara) : null,
     hasSurat: await hasSurat(act, perkara, holder),
-    kantor: await findKantor(act, perkara.kode_kabkota),
-    kantorDesa: jenis === 'usulan' ? await findKantor(act, perkara.kode_kabkota, perkara.kode_desa) : null,
+    ...(await findOffices(act, perkara)),
     usulan: jenis === 'usulan' ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
     bantuan,
     perubahan: jenis === 'perubahan' ? await readCorrection(act, perkara, isBrief) : null,
     kelayakan: jenis === 'kelayakan' ? (perkara.rinci as Kelayakan) : null,
     sanggahan: jenis === 'sanggahan' && sebagai === 'subjek' ? (perkara.rinci as Sanggahan) : null,
+  }
+}
+
+function isOwnMatter(jenis: string, holder: Holder): boolean {
+  if (['kelayakan', 'pbi', 'akses'].includes(jenis)) return isPerson(jenis, holder)
+  return holder.sebagai !== 'subjek' && holder.pengusul !== 'lain'
+}
+
+async function findOffices(
+  act: Act,
+  { jenis, kode_kabkota, kode_desa }: Perkara,
+): Promise<Pick<OwnCase, 'kantor' | 'kantorDesa'>> {
+  return {
+    kantor: await findKantor(act, kode_kabkota),
+    kantorDesa: jenis === 'usulan' ? await findKantor(act, kode_kabkota, kode_desa) : null,
   }
 }
 
