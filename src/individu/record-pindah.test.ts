@@ -73,7 +73,7 @@ test('a family moves away by its letter, is counted nowhere here, and takes a sh
   await leave(ibu, true)
   await carryOut()
   assert.deepEqual(await statesOf([ibu, anak]), ['pindah', 'pindah'])
-  const elsewhere = "select from individu where kode_kabkota = '3471' union all select from pbi_tempat"
+  const elsewhere = "select 1 from individu where kode_kabkota = '3471' union all select 1 from pbi_tempat"
   assert.equal((await testDb.owner.query(elsewhere)).rowCount, 0)
   const { orang, keluarga, pembuka } = await sheetOf(ibu)
   assert.deepEqual(orang, [

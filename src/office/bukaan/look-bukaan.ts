@@ -75,18 +75,23 @@ async function lookAlarms(act: Act): Promise<Section> {
 
 /** Not examined first, then the newest. */
 async function findAlarms(act: Act): Promise<Alarm[]> {
-  const { rows } = await sql<Alarm>`
-    select b.bukaan_id, p.nama, b.peran, b.pukul, cardinality(b.orang) as orang, b.jumlah, b.sebab, c.hasil,
-      s.desa, s.berkasus
+  const { rows } = await sql<Omit<Alarm, 'desa' | 'berkasus'> & { ids: string[] }>`
+    select b.bukaan_id, p.nama, b.peran, b.pukul, cardinality(b.orang) as orang, b.jumlah, b.sebab, c.hasil, b.orang as ids
     from bukaan b join petugas p on p.petugas_id = b.petugas_id
-    cross join lateral (
-      select count(distinct i.kode_desa)::int as desa, count(*) filter (where exists (select from perkara k
-        where k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota and k.tenggat is not null))::int as berkasus
-      from individu i where i.individu_id = any (b.orang)) s
     left join bukaan_periksa c on c.bukaan_id = b.bukaan_id and c.kode_kabkota = b.kode_kabkota
     where b.penuh_pada is not null and b.petugas_id <> ${act.actor.petugas_id}
     order by c.hasil is not null, b.pukul desc, b.bukaan_id limit ${NEWEST}`.execute(act.tx)
-  return rows
+  // asked apart: on Citus these people may be on another machine than the alarm
+  const { rows: people } = await sql<{ individu_id: string; kode_desa: string; hasCase: boolean }>`
+    select i.individu_id, i.kode_desa, exists (select from perkara k
+      where k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota and k.tenggat is not null) as "hasCase"
+    from individu i where i.individu_id = any (${rows.flatMap((row) => row.ids)}::uuid[])`.execute(act.tx)
+  const byId = Map.groupBy(people, (one) => one.individu_id)
+  return rows.map(({ ids, ...alarm }) => {
+    const own = ids.flatMap((id) => byId.get(id) ?? [])
+    const desa = new Set(own.map((one) => one.kode_desa)).size
+    return { ...alarm, desa, berkasus: own.filter((one) => one.hasCase).length }
+  })
 }
 
 function tellAlarm(alarm: Alarm, by: string): Cell[] {
