@@ -214,7 +214,7 @@ test('Slamet reads why and appeals; the two who had no part in the refusal grant
   await nining.go('Keberatan', 'Slamet')
   await nining.tick(/^\s*Kabulkan/)
   await nining.send({ kata: 'Anda benar.' })
-  await reads(site, slamet, 'Status sekarang Memenuhi syarat', 'Dikabulkan', 'Usulan Anda berjalan lagi.')
+  await reads(site, slamet, 'Status sekarang Memenuhi syarat', 'Dikabulkan', 'usulan Anda dibuka lagi.')
   assert.doesNotMatch(await warga.read(), /Hasil kunjungan diperiksa Disahkan/, 'no verification is to come')
 })
 
