@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
-import type { CheckQuestion } from '../src/citizen/check/check.ts'
-import { findPostgres } from '../src/db/find-postgres.mjs'
+import type { CheckQuestion } from '../src/channels/citizen/check/check.ts'
+import { findPostgres } from '../src/platform/db/find-postgres.mjs'
 
 /** The same SQL statement without our program: the tool that ran it, and statements per second. */
 export interface Floor {

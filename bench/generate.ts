@@ -1,5 +1,5 @@
-import { generatePopulation } from '../src/simulasi/generate-populasi.ts'
-import { loadWilayah } from '../src/wilayah/wilayah.ts'
+import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
+import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import type { BenchRow } from './row.ts'
 
 const BUDGET = 20_000

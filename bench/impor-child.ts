@@ -1,12 +1,12 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { openDatabase } from '../src/db/pool.ts'
-import { createImporFiles } from '../src/impor/impor-files.ts'
-import { runImpor } from '../src/impor/run-impor.ts'
-import { openKeystore } from '../src/keys/keys.ts'
-import { readChunks } from '../src/lib/csv-file.ts'
-import { findActor } from '../src/petugas/petugas-store.ts'
-import { loadWilayah } from '../src/wilayah/wilayah.ts'
+import { openDatabase } from '../src/platform/db/pool.ts'
+import { createImporFiles } from '../src/intake/impor/store/impor-files.ts'
+import { runImpor } from '../src/intake/impor/run-impor.ts'
+import { openKeystore } from '../src/platform/keys/keys.ts'
+import { readChunks } from '../src/platform/lib/formats/csv-file.ts'
+import { findActor } from '../src/core/petugas/petugas-store.ts'
+import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 
 /** One import process of `bench impor`: reports when it is ready, and starts when its input ends. */
 const [dir = '', path = '', petugas_id = '', urls = ''] = process.argv.slice(2)

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { createRecoveryKey } from '../src/cadangan/recovery-key.ts'
-import { writeRecipient } from '../src/cadangan/run-cadangan.ts'
+import { createRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
+import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
 import { remove } from '../test/support/cluster.ts'
 import { findRelease, unpackVersion } from '../test/support/release.ts'
 import { type Busy, freshHome, type Outcome, type Prepare, PROPOSALS, underLoad } from './beban.ts'
@@ -43,7 +43,7 @@ export async function upgrade(jumlah = 2 * PROPOSALS): Promise<BenchRow[]> {
           join(broken, 'migrations', MIGRATION),
           readFileSync(join(next, 'migrations', MIGRATION)),
         )
-        rmSync(join(broken, 'src', 'http', 'health.ts'))
+        rmSync(join(broken, 'src', 'platform', 'http', 'health.ts'))
         const outcomes = [
           await take(busy, site, { link, to: next, nama: 'versi baru dipasang', isGood: true }),
           await take(busy, site, {

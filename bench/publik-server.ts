@@ -1,8 +1,8 @@
-import { openDatabase } from '../src/db/pool.ts'
-import type { RoleUrls } from '../src/db/prepare-database.ts'
-import { openKeystore } from '../src/keys/keys.ts'
+import { openDatabase } from '../src/platform/db/pool.ts'
+import type { RoleUrls } from '../src/platform/db/prepare-database.ts'
+import { openKeystore } from '../src/platform/keys/keys.ts'
 import { createSampleApp } from '../test/support/citizen-app.ts'
-import { recodeFoto } from '../src/usulan/recode-foto.ts'
+import { recodeFoto } from '../src/intake/usulan/recode-foto.ts'
 
 /** Number of photos waiting in a process while the pages are measured at the same time. */
 const FOTO_ANTRE = 4

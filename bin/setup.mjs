@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, uti
 import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { findPostgres, OLDEST } from '../src/db/find-postgres.mjs'
+import { findPostgres, OLDEST } from '../src/platform/db/find-postgres.mjs'
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 

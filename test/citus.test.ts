@@ -196,7 +196,8 @@ test('rows made by a function or read from other machines are written by insertR
 
 test('a case compares in each `when`: `case x when y` reaches the other machines without its x', () => {
   const found = program.filter(
-    ({ path, text }) => !path.startsWith('src/db/') && /\bcase (?!when\b)[\w.(){}$]+ when ['\d]/.test(text),
+    ({ path, text }) =>
+      !path.startsWith('src/platform/db/') && /\bcase (?!when\b)[\w.(){}$]+ when ['\d]/.test(text),
   )
   assertNone(
     found.map(({ path }) => path),
@@ -295,10 +296,12 @@ test('a write does not compute with time zones in `do update` or `returning`, an
 })
 
 test('settings of a transaction go through setLocal(): set_config() stays on the coordinator', () => {
-  const found = program.filter(({ path, text }) => path !== 'src/db/citus.ts' && text.includes('set_config('))
+  const found = program.filter(
+    ({ path, text }) => path !== 'src/platform/db/citus.ts' && text.includes('set_config('),
+  )
   assertNone(
     found.map(({ path }) => path),
-    'src/db/citus.ts',
+    'src/platform/db/citus.ts',
   )
 })
 

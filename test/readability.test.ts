@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { PROBLEMS } from '../src/lib/problem.ts'
-import { KABAR } from '../src/kabar/kabar.ts'
-import { ALASAN_SANGGAHAN } from '../src/sanggahan/alasan.ts'
-import { ALASAN } from '../src/usulan/alasan.ts'
-import { wordsIn } from '../src/web/words/words.ts'
+import { PROBLEMS } from '../src/platform/lib/problem.ts'
+import { KABAR } from '../src/core/kabar/kabar.ts'
+import { ALASAN_SANGGAHAN } from '../src/oversight/sanggahan/alasan.ts'
+import { ALASAN } from '../src/intake/usulan/alasan.ts'
+import { wordsIn } from '../src/platform/web/words/words.ts'
 
 /**
  * Words that offices use, and what people say. A new one enters here with its plain word.

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { readMigrations } from '../src/db/migrate.ts'
-import { ROLES } from '../src/db/roles.ts'
+import { readMigrations } from '../src/platform/db/migrate.ts'
+import { ROLES } from '../src/platform/db/roles.ts'
 import { root } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
 import { bannedIn, readGlossary } from './support/glossary.ts'
@@ -278,5 +278,7 @@ test('migrations: no SQL that opens the scope or waits for ever', () => {
       .map((pattern) => `${nama}: ${pattern.source}`)
   })
   assertNone(found, 'migrations')
-  assert.ok(readFileSync(join(root, 'src', 'db', 'migrate.ts'), 'utf8').includes(`lock_timeout = '4s'`))
+  assert.ok(
+    readFileSync(join(root, 'src', 'platform', 'db', 'migrate.ts'), 'utf8').includes(`lock_timeout = '4s'`),
+  )
 })

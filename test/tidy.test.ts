@@ -15,48 +15,19 @@ import {
   type SourceFile,
 } from './support/source.ts'
 
-// Each folder may import those of the rows above its own (docs/ARSITEKTUR.md). Siblings of a row do not know
-// each other.
-const ORDER = [
-  ['lib'],
-  ['db', 'web'],
-  ['http'],
-  ['keys'],
-  ['audit', 'cadangan'],
-  ['wilayah'],
-  ['linkage', 'penduduk'],
-  ['kepesertaan'],
-  ['petugas'],
-  ['periode'],
-  ['kabar'],
-  ['perkara'],
-  ['rujukan'],
-  ['usulan'],
-  ['impor', 'padan', 'kejadian'],
-  ['ganda'],
-  ['individu'],
-  ['program'],
-  ['kelompok'],
-  ['perubahan'],
-  ['verifikasi'],
-  ['kelayakan'],
-  ['pbi'],
-  ['pengesahan'],
-  ['penyerahan'],
-  ['penetapan'],
-  ['mitra'],
-  ['pembayaran'],
-  ['jawaban'],
-  ['pengaduan'],
-  ['sanggahan', 'pendamping'],
-  ['keberatan'],
-  ['office'],
-  ['citizen'],
-  ['open'],
-  ['simulasi'],
-  ['latihan'],
-  ['main'],
-]
+// A group imports only groups above it, and a folder only those to its left (docs/ARSITEKTUR.md).
+const GROUPS: Readonly<Record<string, string>> = {
+  platform: 'lib db web http keys audit cadangan',
+  core: 'wilayah penduduk kepesertaan petugas periode kabar perkara',
+  intake: 'rujukan usulan impor kejadian',
+  records: 'linkage padan ganda individu kelompok perubahan',
+  benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
+  oversight: 'pengaduan sanggahan keberatan',
+  channels: 'pendamping office citizen open',
+  demo: 'simulasi latihan',
+  main: 'main',
+}
+const ORDER = Object.values(GROUPS).flatMap((folders) => folders.split(' '))
 // Folders that are all HTTP and HTML.
 const EDGE = ['web', 'http', 'office', 'citizen', 'open', 'latihan', 'main']
 const DECLARATION =
@@ -79,12 +50,13 @@ function assertNone(found: readonly string[], why: string): void {
 }
 
 const NO_FILE: SourceFile = { path: '', text: '', code: '' }
-const rank = (folder: string) => ORDER.findIndex((row) => row.includes(folder))
+const rank = (folder: string) => ORDER.indexOf(folder)
 
 test('each folder imports only folders that come before it', () => {
   const broken = program.flatMap((file) => {
     const own = folderOf(file.path)
-    if (rank(own) < 0) return [`${file.path}: folder ${own} has no place in the order`]
+    const group = GROUPS[file.path.split('/')[1] ?? '']?.split(' ')
+    if (!group?.includes(own)) return [`${file.path}: folder ${own} has no place in this group`]
     return importsOf(file)
       .filter((path) => folderOf(path) !== own && !(rank(folderOf(path)) < rank(own)))
       .map((path) => `${file.path} imports ${path}`)
@@ -116,15 +88,15 @@ test('the simulation takes no act itself: it comes through the doors, like every
   const acts = pathsOf(/\bdefine(Office)?Act\(/)
   const stores = pathsOf(/(, '|insert into |update |delete from )(perkara|peristiwa|paraf)\b/)
   assert.ok(acts.length > 0 && reached.size > 0)
-  assert.ok(stores.includes('src/perkara/write-steps.ts'))
+  assert.ok(stores.includes('src/core/perkara/write-steps.ts'))
   assertNone(
     [...acts, ...stores].filter((path) => reached.has(path)),
-    'acts, and stores that write cases, which src/simulasi imports, itself or through others',
+    'acts, and stores that write cases, which src/demo/simulasi imports, itself or through others',
   )
 })
 
 /** The programmes are known before any function runs, so nobody can tell it the folder of an office's own ones. */
-const EARLY = 'src/program/program-folder.ts'
+const EARLY = 'src/benefits/program/program-folder.ts'
 
 test('lib knows neither database nor network, and the environment is read in main only', () => {
   const impure = /^(node:(net|https?|tls|dgram|child_process)|pg|kysely|fastify)/
@@ -146,7 +118,7 @@ test('lib knows neither database nor network, and the environment is read in mai
 
 test('files fit in the head, functions on a screen', (t) => {
   const long = program.map((file) => ({ path: file.path, lines: file.text.trimEnd().split('\n').length }))
-  const exempt = (path: string) => ['src/db/tables.ts', 'src/db/columns.ts'].includes(path)
+  const exempt = (path: string) => ['src/platform/db/tables.ts', 'src/platform/db/columns.ts'].includes(path)
   assertNone(
     long
       .filter(({ path, lines }) => lines > MAX_FILE && !exempt(path))
@@ -191,7 +163,10 @@ test('names are words of the glossary, not their synonyms', () => {
 
 test('an Indonesian word in the name of a function, type or constant stands in the glossary', () => {
   const catalogue = (name: string) =>
-    readFileSync(join(root, 'src', 'web', 'words', `${name}.json`), 'utf8').replace(/"[^"]*": /g, '')
+    readFileSync(join(root, 'src', 'platform', 'web', 'words', `${name}.json`), 'utf8').replace(
+      /"[^"]*": /g,
+      '',
+    )
   const wordsIn = (text: string) => new Set(text.toLowerCase().match(/[a-z]{3,}/g))
   const [indonesian, english] = [wordsIn(catalogue('id')), wordsIn(catalogue('en'))]
   // also words of every programmer
@@ -213,7 +188,7 @@ test('types are not silenced', () => {
   ] as const
   const comment = new RegExp(['@ts-', '(ignore|nocheck|expect-error)'].join(''))
   // the second says what must not compile
-  const exempt = ['test/tidy.test.ts', 'src/usulan/types.test.ts']
+  const exempt = ['test/tidy.test.ts', 'src/intake/usulan/types.test.ts']
   const others = sources.filter((file) => !exempt.includes(file.path))
   const found = others.flatMap((file) => [
     ...silenced.flatMap(([pattern, name]) => (pattern.test(file.code) ? `${file.path}: ${name}` : [])),
@@ -276,7 +251,11 @@ test('every dependency is wanted: few, exact, and with its reason', () => {
 })
 
 test('the checks of this file can fail', () => {
-  const odd: SourceFile = { path: 'src/lib/a.ts', text: "import { x } from '../main/cli.ts'", code: '' }
+  const odd: SourceFile = {
+    path: 'src/platform/lib/a.ts',
+    text: "import { x } from '../main/cli.ts'",
+    code: '',
+  }
   assert.deepEqual(importsOf(odd), ['src/main/cli.ts'])
   assert.equal(bannedIn('createProposalList', ['proposal']), 'proposal')
   assert.equal(bannedIn('proposals', ['proposal']), undefined)

@@ -2,12 +2,12 @@
 // programmes once. Started by alone-site.ts, which says when to work; nothing here runs by a timer.
 import { once } from 'node:events'
 import pg from 'pg'
-import { setClock } from '../../src/db/clock.ts'
-import { readConfig } from '../../src/main/config.ts'
-import { createJobs } from '../../src/main/job-list.ts'
-import { openSetara } from '../../src/main/setara.ts'
-import { readSettings } from '../../src/main/settings-file.ts'
-import { taskListOf } from '../../src/main/worker.ts'
+import { setClock } from '../../src/platform/db/clock.ts'
+import { readConfig } from '../../src/main/settings/config.ts'
+import { createJobs } from '../../src/main/assembly/job-list.ts'
+import { openSetara } from '../../src/main/assembly/setara.ts'
+import { readSettings } from '../../src/main/settings/settings-file.ts'
+import { taskListOf } from '../../src/main/worker/worker.ts'
 import { drainQueue } from '../support/queue.ts'
 
 export interface Order {

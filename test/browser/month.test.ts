@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { appendSignature } from '../../src/simulasi/append-signature.ts'
-import { certificateOf, EXAMPLE_ROOT, type Party, signBytes } from '../../src/simulasi/example-signer.ts'
+import { appendSignature } from '../../src/demo/simulasi/append-signature.ts'
+import { certificateOf, EXAMPLE_ROOT, type Party, signBytes } from '../../src/demo/simulasi/example-signer.ts'
 import { MONTH, openOffice } from './month-office.ts'
 
 // One month of Kabupaten Bogor on an empty register. Everybody works in the browser, the officers with the keyboard

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page, Response } from 'playwright-core'
-import type { Accessibility } from '../../src/citizen/help/help.ts'
+import type { Accessibility } from '../../src/channels/citizen/help/help.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
-import { OFFLINE } from '../../src/web/client/offline.ts'
-import { addressOf, BAHASA, type Bahasa } from '../../src/web/words/words.ts'
+import { OFFLINE } from '../../src/platform/web/client/offline.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../src/platform/web/words/words.ts'
 import { AXE, assertFit, assertHtmlFits, overflowPx } from '../support/axe.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { openChromium } from '../support/chromium.ts'
@@ -133,14 +133,14 @@ async function assertSizes(page: Page, name: string): Promise<void> {
 
 test('the accessibility statement lists the pages and rules that these tests check', () => {
   const kept: Accessibility = JSON.parse(
-    readFileSync(join(root, 'src', 'citizen', 'help', 'accessibility.json'), 'utf8'),
+    readFileSync(join(root, 'src', 'channels', 'citizen', 'help', 'accessibility.json'), 'utf8'),
   )
   const halaman = [...Object.keys(PAGE_STATES), ...Object.keys(SENT_PAGE_STATES)]
   const found = { tanggal: kept.tanggal, axe: AXE.versi, halaman, aturan: AXE.aturan, temuan: 0 }
   assert.deepEqual(
     kept,
     found,
-    `put this into src/citizen/help/accessibility.json:\n${JSON.stringify(found)}`,
+    `put this into src/channels/citizen/help/accessibility.json:\n${JSON.stringify(found)}`,
   )
 })
 

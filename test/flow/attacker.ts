@@ -1,4 +1,4 @@
-import type { Step } from '../../src/perkara/steps.ts'
+import type { Step } from '../../src/core/perkara/steps.ts'
 import { attemptStep, stepOf } from '../guards/guard.ts'
 import { readCase } from '../support/cases.ts'
 import { actor, type Regency } from '../support/regency.ts'

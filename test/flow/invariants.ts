@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { runAct } from '../../src/audit/act.ts'
-import { isOn, stepsOn } from '../../src/perkara/steps.ts'
-import { getSubjectKey } from '../../src/keys/keys-store.ts'
-import { jendelaFor } from '../../src/periode/periode.ts'
-import { ALASAN } from '../../src/usulan/alasan.ts'
-import { usulan } from '../../src/usulan/steps.ts'
+import { runAct } from '../../src/platform/audit/act.ts'
+import { isOn, stepsOn } from '../../src/core/perkara/steps.ts'
+import { getSubjectKey } from '../../src/platform/keys/keys-store.ts'
+import { jendelaFor } from '../../src/core/periode/periode.ts'
+import { ALASAN } from '../../src/intake/usulan/alasan.ts'
+import { usulan } from '../../src/intake/usulan/steps.ts'
 import { actor, type Regency } from '../support/regency.ts'
 
 /** A row of a case's history, as the database owner reads it. */

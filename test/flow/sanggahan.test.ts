@@ -2,13 +2,18 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { kelayakan } from '../../src/kelayakan/steps.ts'
-import { keberatan } from '../../src/keberatan/steps.ts'
-import { KEBERATAN_WORKDAYS } from '../../src/keberatan/contest-aid.ts'
-import { pengaduan } from '../../src/pengaduan/steps.ts'
-import { SERIES_DAYS, SERIES_COUNT, ANSWER_DAYS, SANGGAHAN_PER_PEMBUAT } from '../../src/sanggahan/limits.ts'
-import { perubahan } from '../../src/perubahan/steps.ts'
-import { sanggahan } from '../../src/sanggahan/steps.ts'
+import { kelayakan } from '../../src/benefits/kelayakan/steps.ts'
+import { keberatan } from '../../src/oversight/keberatan/steps.ts'
+import { KEBERATAN_WORKDAYS } from '../../src/oversight/keberatan/contest-aid.ts'
+import { pengaduan } from '../../src/oversight/pengaduan/steps.ts'
+import {
+  SERIES_DAYS,
+  SERIES_COUNT,
+  ANSWER_DAYS,
+  SANGGAHAN_PER_PEMBUAT,
+} from '../../src/oversight/sanggahan/limits.ts'
+import { perubahan } from '../../src/records/perubahan/steps.ts'
+import { sanggahan } from '../../src/oversight/sanggahan/steps.ts'
 import { root } from '../support/cluster.ts'
 import { renderKind } from './step-table.ts'
 

@@ -1,5 +1,5 @@
-import { say } from '../../src/office/words.ts'
-import type { Kind, Row } from '../../src/perkara/steps.ts'
+import { say } from '../../src/channels/office/frame/words.ts'
+import type { Kind, Row } from '../../src/core/perkara/steps.ts'
 
 /** The tables in docs/alur: every row of a kind's step table, and the deadline of each next step. */
 export function renderKind(kind: Kind): string {

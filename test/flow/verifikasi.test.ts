@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import type { ProblemCode } from '../../src/lib/problem.ts'
-import { acceptWithoutNik } from '../../src/padan/accept-without-nik.ts'
-import { mergeUsulan, requestCompletion } from '../../src/usulan/small-acts.ts'
-import { submitUsulan } from '../../src/usulan/submit-usulan.ts'
-import { missVisit } from '../../src/verifikasi/miss-visit.ts'
-import { recordVerifikasiLapangan } from '../../src/verifikasi/record-verifikasi-lapangan.ts'
-import type { Kunjungan } from '../../src/verifikasi/verifikasi.ts'
-import { confirmTidakLayak, verifyUsulan } from '../../src/verifikasi/verify-usulan.ts'
+import type { ProblemCode } from '../../src/platform/lib/problem.ts'
+import { acceptWithoutNik } from '../../src/records/padan/accept-without-nik.ts'
+import { mergeUsulan, requestCompletion } from '../../src/intake/usulan/small-acts.ts'
+import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'
+import { missVisit } from '../../src/benefits/verifikasi/miss-visit.ts'
+import { recordVerifikasiLapangan } from '../../src/benefits/verifikasi/record-verifikasi-lapangan.ts'
+import type { Kunjungan } from '../../src/benefits/verifikasi/verifikasi.ts'
+import { confirmTidakLayak, verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 import {
   actOn,
   createCase,

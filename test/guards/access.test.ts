@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
-import { uuidFrom } from '../../src/lib/uuid.ts'
-import { ACTS } from '../../src/main/acts.ts'
-import { createImporDeps } from '../../src/main/impor-deps.ts'
-import { continueImpor } from '../../src/impor/impor-jobs.ts'
-import { sealIndividu } from '../../src/penduduk/change-individu.ts'
-import type { AnyAct, CaseAct, OfficeAct } from '../../src/perkara/act.ts'
-import { getRow } from '../../src/perkara/perkara-store.ts'
-import { stepsOn } from '../../src/perkara/steps.ts'
-import { PERAN_PETUGAS, type PeranPetugas } from '../../src/petugas/petugas.ts'
-import { createPenugasan, createPetugas } from '../../src/petugas/petugas-store.ts'
-import { createToken } from '../../src/petugas/token-store.ts'
-import { addFoto, listFoto } from '../../src/usulan/foto-store.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { ACTS } from '../../src/main/assembly/acts.ts'
+import { createImporDeps } from '../../src/main/assembly/impor-deps.ts'
+import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
+import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
+import type { AnyAct, CaseAct, OfficeAct } from '../../src/core/perkara/act.ts'
+import { getRow } from '../../src/core/perkara/perkara-store.ts'
+import { stepsOn } from '../../src/core/perkara/steps.ts'
+import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
+import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-store.ts'
+import { createToken } from '../../src/core/petugas/token-store.ts'
+import { addFoto, listFoto } from '../../src/intake/usulan/foto-store.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createPasangan } from '../support/pasangan.ts'
@@ -55,7 +55,7 @@ const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
 const CITIZENS =
   /^\w+ \/($|sehat|metrics|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|surat|cek|desa|daftar|kunjungi|usul|sanggah|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
-/** For other systems, with keys of their own (src/mitra): officers' tokens open none of them. */
+/** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
 
 /** Which roles may use the other routes. Without `open`, as the acts of the route's noun say. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import type { Step } from '../../src/perkara/steps.ts'
+import type { Step } from '../../src/core/perkara/steps.ts'
 import { createCase, step, visit } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency, type OfficerName } from '../support/regency.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { eraseOldFoto } from '../../src/usulan/foto-store.ts'
+import { eraseOldFoto } from '../../src/intake/usulan/foto-store.ts'
 import { createCase, holderOf, step } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency } from '../support/regency.ts'

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { requireDuty } from '../../src/audit/act.ts'
-import { openDarurat } from '../../src/individu/open-darurat.ts'
-import { openPerson } from '../../src/individu/open-person.ts'
-import { sealIndividu } from '../../src/individu/seal-individu.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import { requireDuty } from '../../src/platform/audit/act.ts'
+import { openDarurat } from '../../src/records/individu/open-darurat.ts'
+import { openPerson } from '../../src/records/individu/open-person.ts'
+import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { sendOffice } from '../support/cases.ts'
-import { changeIndividu } from '../../src/penduduk/change-individu.ts'
+import { changeIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { createTestDatabase } from '../support/database.ts'
 import {
   act,

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { nameConstraint } from '../../src/db/constraint.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import { nameConstraint } from '../../src/platform/db/constraint.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createPengesahanTest, freeze } from '../support/pengesahan.ts'
 import { takeBare, WORDS } from '../support/cases.ts'
 import { confirm, createRecipients, examine, handLetter, propose } from '../support/kelayakan.ts'
 import { act, actor } from '../support/regency.ts'
-import { kelayakan } from '../../src/kelayakan/steps.ts'
+import { kelayakan } from '../../src/benefits/kelayakan/steps.ts'
 import {
   assertGuard,
   constraint,

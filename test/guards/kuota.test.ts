@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { decideMonth, playMonth, prepareMonth, send } from '../support/ministry.ts'
 import { actor, createRegency, createCitizen } from '../support/regency.ts'
-import { determineMonth } from '../../src/penetapan/determine-month.ts'
+import { determineMonth } from '../../src/benefits/penetapan/determine-month.ts'
 import {
   assertGuard,
   constraint,

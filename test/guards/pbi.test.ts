@@ -5,9 +5,9 @@ import { createTestDatabase } from '../support/database.ts'
 import { takeBare } from '../support/cases.ts'
 import { createAddition, createInsured, payFor, proposeEnd, reach } from '../support/pbi.ts'
 import { act, actor, createCitizen, createRegency } from '../support/regency.ts'
-import { requireDuty } from '../../src/audit/act.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
-import { pbi } from '../../src/pbi/steps.ts'
+import { requireDuty } from '../../src/platform/audit/act.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { pbi } from '../../src/benefits/pbi/steps.ts'
 import {
   assertGuard,
   constraint,

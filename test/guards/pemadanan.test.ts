@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { requireDuty } from '../../src/audit/act.ts'
-import type { Actor } from '../../src/db/transaction.ts'
+import { requireDuty } from '../../src/platform/audit/act.ts'
+import type { Actor } from '../../src/platform/db/transaction.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency, createCitizen, DESA, DESA_LAIN } from '../support/regency.ts'
 import {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { sealIndividu } from '../../src/penduduk/change-individu.ts'
+import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 import { assertGuard, constraint, DENIED, direct, unfit } from './guard.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { senderIndex } from '../../src/kabar/sms-target.ts'
+import { senderIndex } from '../../src/core/kabar/sms-target.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency } from '../support/regency.ts'
 import { assertGuard, DENIED, direct, policyPart, type Sql } from './guard.ts'

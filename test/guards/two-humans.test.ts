@@ -1,5 +1,5 @@
 import { after, test } from 'node:test'
-import type { Step } from '../../src/perkara/steps.ts'
+import type { Step } from '../../src/core/perkara/steps.ts'
 import { createCase, paraf, readCase, step, submitCase, verify as check, visit } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency, type OfficerName } from '../support/regency.ts'

@@ -1,10 +1,10 @@
-import type { ActDeps } from '../../src/audit/act.ts'
-import { createCaseDesk } from '../../src/citizen/case/case-desk.ts'
-import type { CaseDeps } from '../../src/citizen/case/case-routes.tsx'
-import { openTicket } from '../../src/citizen/case/holder.ts'
-import { TICKET_LIMITS, TicketLock, type TicketLimits } from '../../src/citizen/case/ticket-lock.ts'
+import type { ActDeps } from '../../src/platform/audit/act.ts'
+import { createCaseDesk } from '../../src/channels/citizen/case/case-desk.ts'
+import type { CaseDeps } from '../../src/channels/citizen/case/case-routes.tsx'
+import { openTicket } from '../../src/channels/citizen/case/holder.ts'
+import { TICKET_LIMITS, TicketLock, type TicketLimits } from '../../src/channels/citizen/case/ticket-lock.ts'
 import { createSharedCountsForTest } from './shared-counts.ts'
-import { CASE_ACTS } from '../../src/main/citizen.ts'
+import { CASE_ACTS } from '../../src/main/assembly/citizen.ts'
 
 /**
  * The dependencies of a case's pages, on a test's own database. The rate limits are high, because all test requests

@@ -1,7 +1,7 @@
 import { createKeystoreForTest } from './keystore.ts'
-import { normalizeNama } from '../../src/lib/name.ts'
-import { hashLahirNama } from '../../src/penduduk/birth-name-key.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import { normalizeNama } from '../../src/platform/lib/text/name.ts'
+import { hashLahirNama } from '../../src/core/penduduk/birth-name-key.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { TestDatabase } from './database.ts'
 
 // People whom the public check is asked about, for its tests and its benchmark.

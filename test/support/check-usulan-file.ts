@@ -3,9 +3,9 @@ import {
   checkRecords,
   type CheckSummary,
   summarize,
-} from '../../src/impor/check-usulan-file.ts'
-import type { Refusal } from '../../src/impor/refusal.ts'
-import { writeCodesCsv } from '../../src/impor/write-codes-csv.ts'
+} from '../../src/intake/impor/check/check-usulan-file.ts'
+import type { Refusal } from '../../src/intake/impor/read/refusal.ts'
+import { writeCodesCsv } from '../../src/intake/impor/check/write-codes-csv.ts'
 
 /**
  * Checks a file of proposals by the rules of KODE.md, without storing anything, and writes the result file. Memory:

@@ -1,4 +1,4 @@
-import { runCommandLine } from '../../src/main/run-command-line.ts'
+import { runCommandLine } from '../../src/main/commands/run-command-line.ts'
 import type { Asked, Ended } from './command.ts'
 
 // Runs one command after another, and sends back what each has printed.

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import type { ComponentChildren, VNode } from 'preact'
 import { jsxTemplate } from 'preact/jsx-runtime'
 import { render } from 'preact-render-to-string'
-import type { Attributes } from '../../src/web/components/attributes.ts'
+import type { Attributes } from '../../src/platform/web/components/attributes.ts'
 
 /** Options of one shipped example, read through the functions below. */
 export type Options = Readonly<Record<string, unknown>>

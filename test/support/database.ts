@@ -1,8 +1,8 @@
 import pg from 'pg'
-import { setClock } from '../../src/db/clock.ts'
-import { type Database, openDatabase } from '../../src/db/pool.ts'
-import { roleUrl, roleUrls } from '../../src/db/prepare-database.ts'
-import { type Role, readRolePasswords } from '../../src/db/roles.ts'
+import { setClock } from '../../src/platform/db/clock.ts'
+import { type Database, openDatabase } from '../../src/platform/db/pool.ts'
+import { roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
+import { type Role, readRolePasswords } from '../../src/platform/db/roles.ts'
 import { dropDatabase, onDatabase, openServer, type TestServer } from './server.ts'
 import { ensureTemplate } from './template.ts'
 
@@ -33,7 +33,7 @@ let template: Promise<string> | undefined
 async function clone(server: TestServer): Promise<TestDatabase> {
   template ??= ensureTemplate(server, async (owner) => {
     // imported here, because only the process that creates the template needs all kinds of case
-    const { loadReference } = await import('../../src/main/load-reference.ts')
+    const { loadReference } = await import('../../src/main/assembly/load-reference.ts')
     await loadReference(owner)
   })
   const from = await template

@@ -1,7 +1,7 @@
-import { recordPerkawinan, reportKelahiran } from '../../src/individu/family-events.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
-import { nomorSementara } from '../../src/penduduk/individu.ts'
-import { findFakta } from '../../src/penduduk/open-individu.ts'
+import { recordPerkawinan, reportKelahiran } from '../../src/records/individu/family-events.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { nomorSementara } from '../../src/core/penduduk/individu.ts'
+import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { sendOffice } from './cases.ts'
 import { act, createCitizen, type Regency } from './regency.ts'
 

@@ -1,4 +1,4 @@
-import type { ChoiceItem } from '../../src/web/components/choice/choice.tsx'
+import type { ChoiceItem } from '../../src/platform/web/components/choice/choice.tsx'
 import { attributes, base, content, type Options, record, string } from './conformance.tsx'
 
 /** The label, hint and error of an example, as our components take them. */

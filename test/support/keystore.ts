@@ -1,5 +1,5 @@
 import { createSecretKey, randomBytes } from 'node:crypto'
-import { assembleKeystore, type Keystore } from '../../src/keys/keys.ts'
+import { assembleKeystore, type Keystore } from '../../src/platform/keys/keys.ts'
 
 /** A keystore with random keys that are never stored. */
 export function createKeystoreForTest(): Keystore {

@@ -1,9 +1,9 @@
-import { uuidFrom } from '../../src/lib/uuid.ts'
-import { openBenih, promiseBenih } from '../../src/penetapan/benih.ts'
-import { determineMonth } from '../../src/penetapan/determine-month.ts'
-import { runLists } from '../../src/penetapan/penetapan-jobs.ts'
-import { recordKuota } from '../../src/penetapan/record-kuota.ts'
-import type { AnyAct } from '../../src/perkara/act.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { openBenih, promiseBenih } from '../../src/benefits/penetapan/benih.ts'
+import { determineMonth } from '../../src/benefits/penetapan/determine-month.ts'
+import { runLists } from '../../src/benefits/penetapan/penetapan-jobs.ts'
+import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
+import type { AnyAct } from '../../src/core/perkara/act.ts'
 import { act, actor, type OfficerName, type Regency } from './regency.ts'
 
 /** Runs an act that is not about a case, as an officer. The same fields give the same id. */

@@ -1,5 +1,5 @@
-import type { NewIndividu } from '../../src/penduduk/individu.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import type { NewIndividu } from '../../src/core/penduduk/individu.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 
 /** A person with this name, ready to be stored. `change` sets the values that matter for the test. */
 export function orang(nama_lengkap: string, change: Partial<NewIndividu> = {}): NewIndividu {

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { createKeystoreForTest } from './keystore.ts'
-import { sealRentan } from '../../src/penduduk/rentan.ts'
-import { insertRows } from '../../src/db/insert-rows.ts'
-import type { Tx } from '../../src/db/transaction.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import { sealRentan } from '../../src/core/penduduk/rentan.ts'
+import { insertRows } from '../../src/platform/db/insert-rows.ts'
+import type { Tx } from '../../src/platform/db/transaction.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { Desil, Hunian, OwnCaseRef, Condition, Previous, Orang, Populasi } from './month/facts.ts'
 
 /** The month of the populations below. */

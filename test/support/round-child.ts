@@ -1,9 +1,9 @@
-import { openDatabase } from '../../src/db/pool.ts'
-import { openKeystore } from '../../src/keys/keys.ts'
-import { uuid7 } from '../../src/lib/uuid.ts'
-import { createDukcapilClient } from '../../src/padan/dukcapil-client.ts'
-import { runPutaran } from '../../src/padan/run-round.ts'
-import { PADAN_VALIDITY } from '../../src/padan/tasks.ts'
+import { openDatabase } from '../../src/platform/db/pool.ts'
+import { openKeystore } from '../../src/platform/keys/keys.ts'
+import { uuid7 } from '../../src/platform/lib/uuid.ts'
+import { createDukcapilClient } from '../../src/records/padan/dukcapil-client.ts'
+import { runPutaran } from '../../src/records/padan/run-round.ts'
+import { PADAN_VALIDITY } from '../../src/records/padan/tasks.ts'
 
 /** Runs a round in its own process, for tests that kill it. Arguments: HOME PEKERJA_URL DUKCAPIL_URL KABKOTA. */
 const [home = '', setara_pekerja = '', url = '', kode_kabkota = ''] = process.argv.slice(2)

@@ -1,6 +1,6 @@
-import type { KodeAlasanSanggahan } from '../../src/sanggahan/alasan.ts'
-import { submitSanggahan } from '../../src/sanggahan/submit-sanggahan.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
+import type { KodeAlasanSanggahan } from '../../src/oversight/sanggahan/alasan.ts'
+import { submitSanggahan } from '../../src/oversight/sanggahan/submit-sanggahan.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { holderOf } from './cases.ts'
 import { act, createCitizen, DESA, type Regency, type Citizen } from './regency.ts'
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { startEmbedded } from '../../src/db/embedded.ts'
-import { withClient } from '../../src/db/prepare-database.ts'
+import { startEmbedded } from '../../src/platform/db/embedded.ts'
+import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { clusterHome } from './cluster.ts'
 
 /** The server for test databases: our own temporary one, or the Citus cluster of SETARA_CITUS_URL. */

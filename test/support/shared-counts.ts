@@ -1,4 +1,4 @@
-import { SharedCounts } from '../../src/http/shared-count.ts'
+import { SharedCounts } from '../../src/platform/http/shared-count.ts'
 
 /** Limits that are not exchanged with other processes. */
 export function createSharedCountsForTest(now?: () => number): SharedCounts {

@@ -1,6 +1,6 @@
 import type { AddressInfo } from 'node:net'
 import smpp, { type PDU, type Session } from 'smpp'
-import type { SmppOptions } from '../../src/citizen/sms/smpp-link.ts'
+import type { SmppOptions } from '../../src/channels/citizen/sms/smpp-link.ts'
 
 /** A message that the operator accepted. */
 export interface SentSms {

@@ -91,7 +91,7 @@ export function layerOf(path: string): string {
   )
 }
 
-/** The folder below src, or '' for files elsewhere. */
+/** The folder below a group of src (`main` is its own), or '' for files elsewhere. */
 export function folderOf(path: string): string {
-  return /^src\/([^/]+)\//.exec(path)?.[1] ?? ''
+  return path.startsWith('src/main/') ? 'main' : (/^src\/[^/]+\/([^/]+)\//.exec(path)?.[1] ?? '')
 }

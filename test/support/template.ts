@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type pg from 'pg'
-import { readMigrations } from '../../src/db/migrate.ts'
-import { prepareDatabase, withClient } from '../../src/db/prepare-database.ts'
+import { readMigrations } from '../../src/platform/db/migrate.ts'
+import { prepareDatabase, withClient } from '../../src/platform/db/prepare-database.ts'
 import { root } from './cluster.ts'
 import { createEmpty, dropDatabase, onDatabase, type TestServer, within } from './server.ts'
 
@@ -61,17 +61,17 @@ function isRunning(clone: string): boolean {
 function fingerprint(): string {
   const hash = createHash('sha256')
   for (const migration of migrations) hash.update(migration.sidik)
-  const stepTables = readdirSync(join(root, 'src')).map((folder) => `src/${folder}/steps.ts`)
+  const stepTables = globSync('src/*/*/steps.ts', { cwd: root }).toSorted()
   for (const file of [
     ...stepTables,
-    'src/main/kinds.ts',
+    'src/main/assembly/kinds.ts',
     'data/wilayah-riwayat.csv',
-    'src/wilayah/wilayah-store.ts',
-    'src/db/install-jobs.ts',
-    'src/periode/rezim.ts',
+    'src/core/wilayah/wilayah-store.ts',
+    'src/platform/db/install-jobs.ts',
+    'src/core/periode/rezim.ts',
     'package.json',
   ]) {
-    if (existsSync(join(root, file))) hash.update(readFileSync(join(root, file)))
+    hash.update(readFileSync(join(root, file)))
   }
   return hash.digest('hex').slice(0, 16)
 }

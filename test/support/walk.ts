@@ -1,7 +1,7 @@
-import type { Actor } from '../../src/db/transaction.ts'
-import { uuidFrom } from '../../src/lib/uuid.ts'
-import type { PeranPetugas } from '../../src/petugas/petugas.ts'
-import { type Kind, type Step, stepsOn } from '../../src/perkara/steps.ts'
+import type { Actor } from '../../src/platform/db/transaction.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import type { PeranPetugas } from '../../src/core/petugas/petugas.ts'
+import { type Kind, type Step, stepsOn } from '../../src/core/perkara/steps.ts'
 import { WORDS, takeBare } from './cases.ts'
 import { act, actor, type OfficerName, type Regency } from './regency.ts'
 

@@ -1,4 +1,4 @@
-import { zipForTest } from '../../src/lib/zip-for-test.ts'
+import { zipForTest } from '../../src/platform/lib/formats/zip-for-test.ts'
 
 interface TestSheet {
   nama: string

@@ -1,8 +1,8 @@
-import { openDatabase } from '../../src/db/pool.ts'
-import { openKeystore } from '../../src/keys/keys.ts'
-import { readConfig } from '../../src/main/config.ts'
-import { createLog } from '../../src/main/log.ts'
-import { startWorker } from '../../src/main/worker.ts'
+import { openDatabase } from '../../src/platform/db/pool.ts'
+import { openKeystore } from '../../src/platform/keys/keys.ts'
+import { readConfig } from '../../src/main/settings/config.ts'
+import { createLog } from '../../src/main/adapters/log.ts'
+import { startWorker } from '../../src/main/worker/worker.ts'
 
 /** Runs a worker in its own process, for tests that kill it: `node worker-child.ts HOME PETUGAS_URL PEKERJA_URL`. */
 const [home = '', setara_petugas = '', setara_pekerja = ''] = process.argv.slice(2)

@@ -4,8 +4,13 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createSampleApp } from '../support/citizen-app.ts'
-import { CALLED_PER_10000, GAP_MINUTES, MOST_A_DAY, MOST_OPEN } from '../../src/pendamping/pendamping.ts'
-import { revokePersetujuan } from '../../src/pendamping/revoke-persetujuan.ts'
+import {
+  CALLED_PER_10000,
+  GAP_MINUTES,
+  MOST_A_DAY,
+  MOST_OPEN,
+} from '../../src/channels/pendamping/pendamping.ts'
+import { revokePersetujuan } from '../../src/channels/pendamping/revoke-persetujuan.ts'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { root } from '../support/cluster.ts'

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { SharedCounts } from '../../src/http/shared-count.ts'
+import { SharedCounts } from '../../src/platform/http/shared-count.ts'
 import { createSharedCountsForTest } from '../support/shared-counts.ts'
-import { createCountExchange } from '../../src/http/shared-count-store.ts'
-import { CHECK_LIMITS, CheckLimits } from '../../src/citizen/check/check-limits.ts'
-import { phoneticTokens, sortedNama } from '../../src/lib/name.ts'
-import { Random } from '../../src/simulasi/random.ts'
+import { createCountExchange } from '../../src/platform/http/shared-count-store.ts'
+import { CHECK_LIMITS, CheckLimits } from '../../src/channels/citizen/check/check-limits.ts'
+import { phoneticTokens, sortedNama } from '../../src/platform/lib/text/name.ts'
+import { Random } from '../../src/demo/simulasi/random.ts'
 import { createTestDatabase } from '../support/database.ts'
 
 // security.md section 8 row 15, P11: somebody collects data of a village for a day, with a thousand networks and all

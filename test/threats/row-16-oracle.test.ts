@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { orang } from '../support/people.ts'
-import { createIndividuBulk } from '../../src/penduduk/individu-store.ts'
+import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
 

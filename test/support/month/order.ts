@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { MAX_WAIT } from '../../../src/program/facts-sql.ts'
-import { addPeriode, nextPeriode } from '../../../src/periode/periode.ts'
+import { MAX_WAIT } from '../../../src/benefits/program/facts-sql.ts'
+import { addPeriode, nextPeriode } from '../../../src/core/periode/periode.ts'
 import { compareText, type Desil, type Hunian, type Orang } from './facts.ts'
 
 /** The values that decide a family's rank, the most important first. */

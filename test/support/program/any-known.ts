@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { type Fact, FACTS, type Subject } from '../../../src/program/facts.ts'
-import type { Known, Row } from '../../../src/program/judge.ts'
+import { type Fact, FACTS, type Subject } from '../../../src/benefits/program/facts.ts'
+import type { Known, Row } from '../../../src/benefits/program/judge.ts'
 
 export const NUMBERS = [0, 1, 5, 6, 7, 21, 59, 60, 69, 70]
 export const CODES = ['PKH', 'PBI']

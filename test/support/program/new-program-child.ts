@@ -1,7 +1,7 @@
 // Plays a month with the programmes of its own folder and prints what came out. Started by test/flow/new-program.test.ts.
-import { lookPenetapan } from '../../../src/penetapan/look-penetapan.ts'
-import { runAngka } from '../../../src/open/angka/angka-jobs.ts'
-import { runPreview } from '../../../src/penetapan/preview-month.ts'
+import { lookPenetapan } from '../../../src/benefits/penetapan/look-penetapan.ts'
+import { runAngka } from '../../../src/channels/open/angka/angka-jobs.ts'
+import { runPreview } from '../../../src/benefits/penetapan/preview-month.ts'
 import { openCase } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
 import { createCase } from '../cases.ts'
@@ -10,7 +10,7 @@ import { createTestDatabase } from '../database.ts'
 import { decideMonth, prepareMonth, writeLists } from '../ministry.ts'
 import { createOfficeClient } from '../office-client.ts'
 import { act, actor, createCitizen, createRegency, listCitizen } from '../regency.ts'
-import { uuidFrom } from '../../../src/lib/uuid.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 
 const NOVEMBER = { periode: '2026-11', benih: 'padi menguning', dasar: 'Kepmensos 1/2026', kuota: 10 }
 /** Two can be served: the poorest gets a place, the other one none. The third family has no elder. */

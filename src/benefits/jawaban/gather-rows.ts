@@ -1,0 +1,243 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
+import { UuidMap } from '../../platform/lib/uuid-map.ts'
+import { DTKS } from '../penetapan/rule.ts'
+import type { Butir, Efek } from './efek.ts'
+import { type Found, findByCard, findByNik, findMembers } from './find-people.ts'
+import { findDesil, type Stored } from './find-stored.ts'
+import { isForFamily, type Jawaban } from './jawaban.ts'
+import type { Said } from './judge-unit.ts'
+import { PossibleMatches } from './possible-matches.ts'
+import type { Row } from './read-rows.ts'
+
+/** What the rows have said about a unit, as bits. `noted`: a row names it and is shown to the officers for another reason. */
+export const HEARD = { listed: 1, denied: 2, noted: 4, possible: 8 } as const
+
+/** A row with the people whom it means: one, or the family of its card. */
+export interface Matched {
+  row: Row
+  people: readonly Found[]
+}
+
+/**
+ * Reads an answer batch by batch and keeps what it says about each unit. A unit that the register knows the same way costs one
+ * number, so a list of a million fits in memory.
+ */
+export class Gathering {
+  readonly heard = new UuidMap()
+  /** The units whose rows may change something. */
+  readonly said = new Map<string, Said>()
+  /** Listed people who are not in the register yet, or have asked for it. */
+  readonly entering = new Map<string, Said>()
+  readonly possible = new PossibleMatches()
+  /** The villages in which a row matched somebody. */
+  readonly villages = new Set<string>()
+  readonly counts = { rows: 0, matched: 0, foreign: 0, outside: 0, rounded: 0 }
+  readonly #ranked = new UuidMap()
+  readonly #jawaban: Jawaban
+  readonly #stored: Stored
+  readonly #merged: ReadonlyMap<string, Found>
+  readonly #isFamily: boolean
+  #remarks: Butir[] = []
+
+  constructor(jawaban: Jawaban, stored: Stored, merged: ReadonlyMap<string, Found>) {
+    this.#jawaban = jawaban
+    this.#stored = stored
+    this.#merged = merged
+    this.#isFamily = isForFamily(jawaban.program)
+  }
+
+  /** Finds the people of these rows: by NIK, and where that finds nobody, the family by its card. */
+  async match(act: Act, rows: readonly Row[]): Promise<Matched[]> {
+    const { kode_kabkota } = this.#jawaban
+    const byNik = await findByNik(
+      act,
+      kode_kabkota,
+      rows.flatMap(({ nik }) => nik || []),
+    )
+    const strays = rows.filter(({ nik }) => !byNik.has(nik))
+    const byCard = await findByCard(
+      act,
+      kode_kabkota,
+      (this.#isFamily ? rows : strays).flatMap(({ no_kk }) => no_kk || []),
+    )
+    const familiesOf = (row: Row) => byCard.get(row.no_kk)?.map(({ keluarga_id }) => keluarga_id) ?? []
+    const members = await findMembers(act, { kode_kabkota, isFamily: true }, strays.flatMap(familiesOf))
+    return rows.map((row) => {
+      const records = byNik.get(row.nik)
+      // the ministry may still have somebody on the card of a family that they have left
+      if (this.#isFamily && row.mark !== 'kosong')
+        for (const unit of familiesOf(row)) this.#hear(unit, HEARD.possible)
+      const people = records
+        ? this.#chooseByName(row, records)
+        : this.#chooseByCard(
+            row,
+            familiesOf(row).map((id) => members.get(id) ?? []),
+          )
+      this.#count(row, records?.[0] ?? people[0])
+      return { row, people }
+    })
+  }
+
+  /** Takes in what these rows say. Returns the differences that need no later row. */
+  async add(act: Act, matched: readonly Matched[]): Promise<Butir[]> {
+    for (const { row, people } of matched) {
+      if (row.mark === 'tak_jelas') this.#note('tak_jelas', row, people.slice(0, 1))
+      else if (this.#isFamily || row.nik !== '' || row.baris === null)
+        for (const person of people) this.#take(row, person)
+    }
+    const changes = await this.#compareDesil(act, matched)
+    const remarks = this.#remarks
+    this.#remarks = []
+    return [...remarks, ...changes]
+  }
+
+  #chooseByName(row: Row, records: readonly Found[]): Found[] {
+    const now = (record: Found) => this.#merged.get(record.individu_id) ?? record
+    const name = row.nama_lengkap.toUpperCase()
+    const fits = ({ nama_lengkap: own }: Found) =>
+      name === '' || own === null || own.toUpperCase() === name || isLikeNama(own, name)
+    const people = [
+      ...new Map(
+        records
+          .filter(fits)
+          .map(now)
+          .map((one) => [one.individu_id, one]),
+      ).values(),
+    ]
+    if (row.mark === 'kosong') return people.length === 1 ? people : []
+    for (const record of records) this.#hear(this.#unitOf(record), HEARD.possible)
+    if (people.length === 1) return people
+    this.possible.add(row)
+    this.#note(
+      people.length === 0 ? 'nama_beda' : 'ganda',
+      row,
+      people.length === 0 ? records.map(now) : people,
+    )
+    return []
+  }
+
+  #chooseByCard(row: Row, all: readonly (readonly Found[])[]): readonly Found[] {
+    const families = all.filter((members) => members.length > 0)
+    const [family = []] = families
+    // a card says nothing about one person, but still whose decile it is
+    const isMeant = this.#isFamily ? row.nik === '' || row.mark === 'ikut' : row.nik === ''
+    if (row.mark === 'kosong') return families.length === 1 && row.nik === '' ? family : []
+    if (families.length > 1 && this.#isFamily)
+      this.#note(
+        'ganda',
+        row,
+        families.flatMap((members) => members.slice(0, 1)),
+      )
+    else if (families.length === 1 && isMeant && this.#isFamily)
+      return row.nik === '' && row.nama_lengkap === '' ? family : namedIn(family, row)
+    else if (row.mark !== 'tak_jelas') this.#remarks.push({ efek: 'tak_dikenal', baris: row.baris })
+    this.possible.add(row)
+    if (!this.#isFamily) for (const member of families.flat()) this.#hear(member.individu_id, HEARD.possible)
+    return families.length === 1 && isMeant ? family : []
+  }
+
+  #count(row: Row, found: Found | undefined): void {
+    const { kode_kabkota, kode_wilayah } = this.#jawaban
+    this.counts.rows += 1
+    if (found) {
+      this.counts.matched += 1
+      if (!found.kode_desa.startsWith(kode_wilayah)) this.counts.outside += 1
+      this.villages.add(found.kode_desa)
+      return
+    }
+    const place = /^\d{4}/.test(row.kode_desa) ? row.kode_desa : row.no_kk || row.nik
+    if (place !== '' && !place.startsWith(kode_kabkota)) this.counts.foreign += 1
+    if ((row.nik || row.no_kk).endsWith('0')) this.counts.rounded += 1
+  }
+
+  #take(row: Row, person: Found): void {
+    const { mark } = row
+    const unit = this.#unitOf(person)
+    if (mark === 'kosong' || mark === 'tak_jelas') return
+    if (mark === 'menunggu') return this.#hear(unit, HEARD.noted)
+    if (unit === null || (!person.isAlive && !this.#isFamily)) {
+      if (mark === 'ikut') this.#note('tak_ada_lagi', row, [person])
+      return
+    }
+    const { recipients, cases, entries } = this.#stored
+    const { individu_id, keluarga_id, kode_desa, terdaftar_sejak } = person
+    const said = (): Said => ({
+      mark,
+      baris: row.baris,
+      individu_id,
+      keluarga_id,
+      kode_desa,
+      terdaftar_sejak,
+      kata: row.kata,
+    })
+    const isListed = mark === 'ikut'
+    const wasListed = ((this.heard.get(unit) ?? 0) & HEARD.listed) !== 0
+    this.#hear(unit, isListed ? HEARD.listed : HEARD.denied)
+    // a family is there when any member is; one person with both answers is a task
+    if (!isListed && wasListed && this.#isFamily) return
+    const matters =
+      this.#jawaban.cakupan !== 'lengkap' || recipients.has(unit) !== isListed || cases.has(unit)
+    const before = this.said.get(unit)
+    if (!matters && this.#isFamily && isListed) this.said.delete(unit)
+    else if (matters && (!before || RANK[mark] > RANK[before.mark])) this.said.set(unit, said())
+    const isEntering = terdaftar_sejak === null || entries.has(individu_id)
+    if (isListed && isEntering && person.isAlive && this.#jawaban.program !== DTKS)
+      this.entering.set(individu_id, said())
+  }
+
+  async #compareDesil(act: Act, matched: readonly Matched[]): Promise<Butir[]> {
+    const told = matched.flatMap(({ row, people: [person] }) => {
+      const keluarga_id = person?.keluarga_id
+      if (row.desil === '' || !person || !keluarga_id || this.#ranked.has(keluarga_id)) return []
+      this.#ranked.set(keluarga_id, 1)
+      return [{ row, person, keluarga_id }]
+    })
+    const { kode_kabkota, tanggal, program } = this.#jawaban
+    const stored = await findDesil(
+      act,
+      kode_kabkota,
+      told.map(({ keluarga_id }) => keluarga_id),
+    )
+    return told.flatMap(({ row, person: { individu_id, kode_desa }, keluarga_id }): Butir[] => {
+      const who = { baris: row.baris, individu_id, keluarga_id, kode_desa }
+      const menjadi = /^(?:desil ?)?0?([1-9]|10)(?:[.,]0+)?$/i.exec(row.desil)?.[1]
+      const known = stored.get(keluarga_id)
+      if (menjadi === undefined) return [{ ...who, efek: 'desil_tak_jelas' }]
+      if (known?.desil === Number(menjadi)) return []
+      const isOlder = (known?.tanggal ?? '') > tanggal || hasLaterList(this.#stored, program, kode_desa)
+      return [{ ...who, efek: isOlder ? 'lama' : 'desil', semula: known?.desil?.toString() ?? null, menjadi }]
+    })
+  }
+
+  #note(efek: Efek, { baris }: Row, people: readonly Found[]): void {
+    if (people.length === 0) this.#remarks.push({ efek, baris })
+    for (const person of people) {
+      const { individu_id, keluarga_id, kode_desa } = person
+      this.#hear(this.#unitOf(person), HEARD.noted)
+      this.#remarks.push({ efek, baris, individu_id, keluarga_id, kode_desa })
+    }
+  }
+
+  #unitOf({ individu_id, keluarga_id }: Found): string | null {
+    return this.#isFamily ? keluarga_id : (this.#merged.get(individu_id)?.individu_id ?? individu_id)
+  }
+
+  #hear(unit: string | null, bit: number): void {
+    if (unit !== null) this.heard.set(unit, (this.heard.get(unit) ?? 0) | bit)
+  }
+}
+
+/** Of several rows about one unit, the one that counts. */
+const RANK: Readonly<Record<Said['mark'], number>> = { absen: 0, tidak: 1, ditolak: 2, ikut: 3 }
+
+/** The member whom a row with a card names; or else the head, who stands for the family. */
+function namedIn(family: readonly Found[], { nama_lengkap }: Row): Found[] {
+  const named = family.filter((member) => isLikeNama(member.nama_lengkap ?? '', nama_lengkap))
+  return named.length === 1 ? named : family.slice(0, 1)
+}
+
+/** Does a recorded whole list of a later day cover this village? */
+export function hasLaterList({ later }: Stored, program: string, kode_desa: string): boolean {
+  return later.some((list) => list.program === program && kode_desa.startsWith(list.kode_wilayah))
+}

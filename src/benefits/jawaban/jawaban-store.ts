@@ -1,0 +1,119 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { nextPeriode, startOfDate } from '../../core/periode/wib.ts'
+import type { Butir, Efek } from './efek.ts'
+import { type Jawaban, pageOfJawaban } from './jawaban.ts'
+
+export type JawabanKey = Pick<Jawaban, 'jawaban_id' | 'kode_kabkota'>
+
+/** Problem jawaban.tidak_ada. */
+export async function getJawaban(act: Act, jawaban_id: string): Promise<Jawaban> {
+  const { rows } =
+    await sql<Jawaban>`select * from jawaban_kementerian where jawaban_id = ${jawaban_id}`.execute(act.tx)
+  if (!rows[0]) throw new Problem('jawaban.tidak_ada')
+  return rows[0]
+}
+
+const LATEST = 60
+
+/** The latest answers in the officer's region, the newest first. */
+export async function listJawaban(act: Act): Promise<Jawaban[]> {
+  const { rows } = await sql<Jawaban>`
+    select * from jawaban_kementerian order by waktu desc, jawaban_id desc limit ${LATEST}`.execute(act.tx)
+  return rows
+}
+
+type OfMonth = Pick<Jawaban, 'jawaban_id' | 'program' | 'cakupan' | 'tanggal' | 'tahap'>
+
+/** The answers that were recorded in a month, and those that were compared in it and still wait. */
+export async function findJawabanMonth(
+  act: Act,
+  kode_kabkota: string,
+  periode: string,
+): Promise<(OfMonth & { href: string })[]> {
+  const { rows } = await sql<OfMonth>`
+    select jawaban_id, program, cakupan, tanggal, tahap from jawaban_kementerian
+    where kode_kabkota = ${kode_kabkota} and tahap in ('siap', 'dicatat', 'selesai')
+      and coalesce(dicatat_pada, waktu) >= ${startOfDate(`${periode}-01`)}
+      and coalesce(dicatat_pada, waktu) < ${startOfDate(`${nextPeriode(periode)}-01`)}
+    order by waktu, jawaban_id`.execute(act.tx)
+  return rows.map((row) => ({ ...row, href: pageOfJawaban(row) }))
+}
+
+/** The place up to which all recorded and withdrawn answers of a regency are carried out, and the last place that is taken. */
+export async function findUrutan(
+  act: Act,
+  kode_kabkota: string,
+): Promise<{ selesai: number; terakhir: number }> {
+  const { rows } = await sql<{ selesai: number; terakhir: number }>`
+    select coalesce(min(urutan) filter (where tahap in ('dicatat', 'ditarik')) - 1, max(urutan), 0) as selesai,
+      coalesce(max(urutan), 0) as terakhir
+    from jawaban_kementerian where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  return rows[0] ?? { selesai: 0, terakhir: 0 }
+}
+
+/** Stores differences under the numbers that follow `last`. */
+export async function insertButir(
+  act: Act,
+  { jawaban_id, kode_kabkota }: JawabanKey,
+  last: number,
+  list: readonly Butir[],
+): Promise<void> {
+  const keys = await openSubjectKeys(
+    act,
+    list.flatMap(({ kata, individu_id }) => (kata && individu_id ? individu_id : [])),
+  )
+  const rows = list.map((one, at) => {
+    const nomor = last + at + 1
+    const key = keys.get(one.individu_id ?? '')
+    return {
+      nomor,
+      jawaban_id,
+      efek: one.efek,
+      baris: one.baris,
+      individu_id: one.individu_id,
+      keluarga_id: one.keluarga_id,
+      unit_id: one.unit_id,
+      perkara_id: one.perkara_id,
+      semula: one.semula,
+      menjadi: one.menjadi,
+      kata_enc: key && one.kata ? act.keystore.encryptField(key, cellOf(jawaban_id, nomor), one.kata) : null,
+      kode_desa: one.kode_desa,
+      kode_kabkota,
+    }
+  })
+  await insertRows(act.tx, 'jawaban_butir', rows)
+}
+
+export type StoredButir = Required<Butir> & { nomor: number }
+
+/** The next differences after a number, of one effect or of all. */
+export async function readButir(
+  act: Act,
+  { jawaban_id, kode_kabkota, jumlah }: JawabanKey & Pick<Jawaban, 'jumlah'>,
+  { after, most, efek }: { after: number; most: number; efek?: Efek },
+): Promise<StoredButir[]> {
+  const { rows } = await sql<Omit<StoredButir, 'kata'> & { kata_enc: Buffer | null }>`
+    select nomor, efek, baris, individu_id, keluarga_id, unit_id, perkara_id, semula, menjadi, kata_enc, kode_desa
+    from jawaban_butir
+    where jawaban_id = ${jawaban_id} and kode_kabkota = ${kode_kabkota} and nomor > ${after}
+      and ${efek ? sql`efek = ${efek} and nomor <= ${jumlah}` : sql`nomor <= ${Math.min(jumlah, after + most)}`}
+    order by nomor limit ${most}`.execute(act.tx)
+  const keys = await openSubjectKeys(
+    act,
+    rows.flatMap(({ kata_enc, individu_id }) => (kata_enc && individu_id ? individu_id : [])),
+  )
+  return rows.map(({ kata_enc, ...row }) => {
+    const key = keys.get(row.individu_id ?? '')
+    const kata =
+      key && kata_enc ? act.keystore.decryptField(key, cellOf(jawaban_id, row.nomor), kata_enc) : null
+    return { ...row, kata }
+  })
+}
+
+function cellOf(jawaban_id: string, nomor: number) {
+  return { table: 'jawaban_butir', column: 'kata_enc', id: `${jawaban_id}/${nomor}` }
+}

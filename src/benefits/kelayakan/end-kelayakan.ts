@@ -1,0 +1,150 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { findPembawa } from '../../core/kabar/kabar.ts'
+import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { type Case, defineAct } from '../../core/perkara/act.ts'
+import { Catatan } from '../../core/perkara/fields.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
+import { Refusal } from '../verifikasi/verifikasi.ts'
+import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
+import { isAnswerTimeOver, type Kelayakan } from './details.ts'
+import { kelayakan } from './steps.ts'
+
+type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
+
+/**
+ * The second officer decides. Somebody can only be taken out when the time to answer has ended, however early they
+ * answered; a person's own wish needs a visit or a call instead. Problems: kelayakan.belum_waktunya,
+ * kelayakan.belum_dipastikan.
+ */
+export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
+  ke: {
+    disetujui: Refusal,
+    diperiksa: { bukti: Type.Optional(Catatan) },
+    layak: { bukti: Type.Optional(Catatan) },
+  },
+  blocked({ jalur, rinci }, act, ke) {
+    if (ke !== 'disetujui') return null
+    if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null
+    return isAnswerTimeOver(rinci, act) ? null : 'kelayakan.belum_waktunya'
+  },
+  async write(act, cases) {
+    await insertVerifikasi(act, kelayakan, 'penegasan', cases)
+    await insertConsent(
+      act,
+      cases.filter(({ input }) => input.ke === 'disetujui'),
+    )
+    await tellEnd(
+      act,
+      cases.filter(({ input }) => input.ke === 'layak'),
+    )
+  },
+})
+
+async function insertConsent(act: Act, cases: readonly (Ended & { input: { alasan?: string } })[]) {
+  const rows = cases.map(({ perkara: { perkara_id, urutan, jalur, kode_kabkota, rinci } }) => {
+    const isOwnWish = jalur === 'keinginan_sendiri'
+    return {
+      ...{ perkara_id, urutan: urutan + 1, jalur, kode_kabkota },
+      usul_urutan: isOwnWish ? null : rinci.usul_urutan,
+      hari_tahu: isOwnWish ? null : rinci.hari_tahu,
+      dipastikan_id: isOwnWish ? rinci.ditemui_id : null,
+    }
+  })
+  await insertRows(act.tx, 'kelayakan_setuju', rows)
+  for (const [alasan, same] of Map.groupBy(cases, ({ input }) => input.alasan))
+    await sql`update kelayakan set alasan = ${alasan}
+      where perkara_id = any (${same.map(({ perkara }) => perkara.perkara_id)}::uuid[])`.execute(act.tx)
+}
+
+/** In the person's favour one officer is enough, at any time before the aid ends. Own wishes can be taken back. */
+export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
+  ke: { layak: {} },
+  aside: true,
+  write: tellEnd,
+})
+
+/**
+ * Somebody was wrongly taken out: the next decision gives the place back, and the missed months are owed. Problem
+ * kelayakan.hak_kementerian where that decision is made elsewhere.
+ */
+export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
+  ke: { dipulihkan: {} },
+  blocked: ({ rinci: { program } }: Ended['perkara'], { luar }) =>
+    luar.includes('kementerian') && ['DTKS', ...NATIONAL_PROGRAMS].includes(program)
+      ? 'kelayakan.hak_kementerian'
+      : null,
+  write: oweMissed,
+})
+
+/** The same after a granted appeal. A ministry that decides elsewhere gives the place back by its own list. */
+export const grantKelayakan = defineAct(kelayakan, 'grantKeberatan', {
+  ke: { dipulihkan: {}, menunggu_daftar: {} },
+  through: 'keberatan/decideKeberatan',
+  write: (act, cases) =>
+    oweMissed(
+      act,
+      cases.filter(({ input }) => input.ke === 'dipulihkan'),
+    ),
+})
+
+/** The person stays, and is told so if they had been told that they may have to leave. */
+export async function tellEnd(act: Act, cases: readonly Ended[]): Promise<void> {
+  await closeKelayakan(act, cases)
+  const told = cases.flatMap(({ perkara }) => {
+    const { individu_id, rinci } = perkara
+    return individu_id !== null && rinci.usul_urutan !== null
+      ? [{ ...perkara, individu_id, kode: 'kelayakan.tetap' as const, pembawa: findPembawa(perkara) }]
+      : []
+  })
+  await insertKabar(act, told)
+}
+
+/** The case has ended, so another one about the same person and programme may begin. */
+export async function closeKelayakan(
+  act: Act,
+  cases: readonly { perkara: { perkara_id: string } }[],
+): Promise<void> {
+  if (cases.length === 0) return
+  await sql`update kelayakan set terbuka = false
+    where perkara_id = any (${cases.map(({ perkara }) => perkara.perkara_id)}::uuid[])`.execute(act.tx)
+}
+
+/**
+ * Notes from which month on the aid is owed: that of the decision that ended it. Who left the register also lost what
+ * the family received until then.
+ */
+async function oweMissed(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Promise<void> {
+  for (const { perkara } of cases) {
+    const { perkara_id, individu_id, urutan, kode_kabkota } = perkara
+    const { rows } = await sql<{ program: string; dari: string }>`
+      with akhir as (
+        select k.program, coalesce(t.periode, d.periode) as dari, (select max(b.periode) from penetapan_kabkota b
+          where b.kode_kabkota = k.kode_kabkota and b.periode < t.periode) as lalu
+        from kelayakan k
+        join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota and e.ke = 'dikecualikan'
+        left join penetapan t on t.penetapan_id = e.acuan
+        left join penetapan_daerah d on d.penetapan_id = e.acuan and d.kode_kabkota = e.kode_kabkota
+        where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota} and coalesce(t.periode, d.periode) is not null
+        order by e.urutan desc limit 1)
+      select program, dari from akhir
+      union
+      select k.program, to_char(min(e.hari), 'YYYY-MM') from kelayakan k
+      join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota
+      where k.perkara_id = ${perkara_id} and k.kode_kabkota = ${kode_kabkota} and e.peran = 'luar' and e.kelas = 'kementerian'
+        and e.ke in ('dikecualikan', 'dihentikan')
+      group by k.program
+      union
+      select l.program, a.dari from akhir a join penetapan_butir l on l.periode = a.lalu
+      where a.program = 'DTKS' and l.kode_kabkota = ${kode_kabkota} and l.nomor is not null
+        and l.keluarga_id = ${perkara.keluarga_id ?? individu_id}::uuid
+        and not exists (select from penetapan_butir n where n.kode_kabkota = ${kode_kabkota} and n.periode = a.dari
+          and n.program = l.program and n.keluarga_id = l.keluarga_id and n.nomor is not null)`.execute(
+      act.tx,
+    )
+    const owed = rows.map((row) => ({ ...row, perkara_id, urutan: urutan + 1, individu_id, kode_kabkota }))
+    await insertRows(act.tx, 'kelayakan_utang', owed, sql`do nothing`)
+  }
+}

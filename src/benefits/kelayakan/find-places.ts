@@ -1,0 +1,40 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findKeluarga } from '../../records/individu/enter-keluarga.ts'
+import type { Person } from '../../records/individu/open-person.ts'
+import { receivesSql } from '../../core/kepesertaan/receives.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { SERVED } from '../program/load-programs.ts'
+import { PROGRAM_KELAYAKAN } from './details.ts'
+
+const REGISTER = 'DTKS'
+const PERSONAL = SERVED.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
+
+/**
+ * What somebody can leave: the register (`DTKS`), and each programme in which they or their family have a place. A place that came
+ * along from another regency counts too.
+ */
+export async function findPlaces(act: Act, person: Person): Promise<string[]> {
+  const { records, kode_kabkota } = person
+  const keluarga_id = await findKeluarga(act, person)
+  const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
+  const { rows } = await sql<{ program: string }>`
+    select ${REGISTER}::text as program from individu
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and terdaftar_sejak is not null
+    union select program from (${receivesSql({ kode_kabkota, individuIds: records, keluargaIds })}) r
+    where status = 'ikut' and (coalesce(individu_id, penerima_id) = any (${records}::uuid[]) or program <> all (${PERSONAL}::text[]))
+    union select program from pindah_program
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and dipakai is null`.execute(
+    act.tx,
+  )
+  return PROGRAM_KELAYAKAN.filter((one) => rows.some(({ program }) => program === one))
+}
+
+/**
+ * Nobody reads that they may have to leave what they don't have. Problems: kelayakan.tidak_terdaftar,
+ * kelayakan.tidak_menerima.
+ */
+export async function requirePlace(act: Act, person: Person, program: string): Promise<void> {
+  if (!(await findPlaces(act, person)).includes(program))
+    throw new Problem(program === REGISTER ? 'kelayakan.tidak_terdaftar' : 'kelayakan.tidak_menerima')
+}

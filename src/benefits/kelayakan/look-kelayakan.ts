@@ -1,0 +1,148 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findRecord } from '../../records/individu/open-person.ts'
+import { lookUnknown } from '../../records/individu/look-unknown.ts'
+import { openIndividu } from '../../core/penduduk/open-individu.ts'
+import { type Catatan, findCatatan } from '../../core/perkara/catatan.ts'
+import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { readSteps } from '../../core/perkara/read-steps.ts'
+import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { nameOfProgram } from '../program/load-programs.ts'
+import { WORDS } from '../../intake/usulan/look-usulan.ts'
+import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
+import { visitToday } from '../verifikasi/verifikasi.ts'
+import { ANSWER_DAYS, type Kelayakan, type Komponen } from './details.ts'
+import { findPlaces } from './find-places.ts'
+import { lookRule } from './look-rule.ts'
+import { readPernyataan } from './pernyataan.ts'
+import { kelayakan } from './steps.ts'
+
+/** Roles that examine and decide. The village office sees whom it is about, and helps the person to answer. */
+const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_opd', 'pusdatin']
+
+/** What somebody may leave, by name. */
+export function nameOfTarget(program: string): string {
+  return program === 'DTKS' ? 'Pendataan di DTKS' : nameOfProgram(program)
+}
+const PARTS: Readonly<Record<Komponen, string>> = {
+  hamil: 'ibu hamil',
+  usia_dini: 'anak sampai 6 tahun',
+  sd: 'anak SD',
+  smp: 'anak SMP',
+  sma: 'anak SMA atau SMK',
+  disabilitas_berat: 'penyandang disabilitas berat',
+  lansia: 'lansia',
+}
+const SUMBER: Readonly<Record<Kelayakan['sumber_kelayakan'], string>> = {
+  sanggahan: 'Sanggahan yang terbukti',
+  lapangan: 'Temuan petugas di lapangan',
+  catatan_lain: 'Catatan lembaga lain',
+  aturan: 'Peringkat, aturan, atau kuota bulan ini',
+  sementara: 'Pendataannya hanya untuk sementara',
+  keinginan_sendiri: 'Keinginannya sendiri',
+  kementerian: 'Dihentikan dalam jawaban kementerian',
+}
+
+/** What an officer sees: whom and what it is about, when the person was told, and the findings. */
+export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
+  const rinci = perkara.rinci as Kelayakan
+  const { individu_id } = perkara
+  const person =
+    individu_id === null ? null : await openIndividu(act, individu_id, 'diperiksa', perkara.perkara_id)
+  const isReader = READERS.includes(act.actor.peran)
+  const rule =
+    isReader && individu_id !== null ? await lookRule(act, { ...perkara, individu_id }, rinci) : null
+  const about: Section = {
+    title: 'Yang diperiksa',
+    rows: [
+      ['Apakah masih layak untuk', nameOfTarget(rinci.program)],
+      // the village office does not read who is pregnant or disabled
+      ...(rinci.komponen !== null && isReader
+        ? [['Dihitung sebagai', `${PARTS[rinci.komponen]}; bagian lain tetap jalan`]]
+        : []),
+      ['Diperiksa karena', rule?.why ?? SUMBER[rinci.sumber_kelayakan]],
+      ['Bantuannya sekarang', await tellPlace(act, perkara, rinci)],
+      ...tellNotice(rinci),
+      ...(await tellOwed(act, { records: [individu_id], kode_kabkota: perkara.kode_kabkota })),
+    ],
+  }
+  const notes = isReader ? await findCatatan(act, kelayakan, perkara) : []
+  const said = isReader ? [...notes.map(tellCatatan), ...(await readAnswers(act, perkara))] : []
+  const wish = notes.find(({ jenis }) => jenis === 'pernyataan')
+  const unknown =
+    individu_id === null && wish && act.actor.peran === 'verifikator'
+      ? await lookUnknown(act, perkara, readPernyataan(wish.isi), 'diperiksa')
+      : null
+  return {
+    ...(person && { title: person.nama_lengkap }),
+    sections: [
+      about,
+      ...(rule?.sections ?? []),
+      ...(said.length > 0 ? [{ title: 'Yang disampaikan', rows: said }] : []),
+      ...(unknown ? [unknown.section] : []),
+      ...(isReader ? await lookVerifikasi(act, kelayakan, perkara) : []),
+    ],
+    ...(unknown && { choices: unknown.choices }),
+    words: WORDS,
+    values: act.actor.peran === 'petugas_lapangan' ? visitToday(act) : {},
+  }
+}
+
+/** Whether the person still has what they may leave. */
+async function tellPlace(act: Act, { individu_id, status }: Perkara, { program }: Kelayakan): Promise<Cell> {
+  if (status === 'dikecualikan' || status === 'dihentikan') return 'berakhir'
+  if (status === 'menunggu_daftar') return 'kembali bila kementerian mencantumkannya lagi'
+  if (status === 'dilanjutkan' || status === 'dibatalkan') return 'lihat halaman orangnya'
+  if (status === 'dipulihkan') return 'kembali dengan penetapan berikutnya'
+  if (individu_id === null) return 'jalan terus, bila ada'
+  const places = await findPlaces(act, await findRecord(act, individu_id))
+  if (places.includes(program)) return 'jalan terus'
+  return { text: 'Tidak ada yang bisa berakhir.', tag: 'tidak ada', tone: 'warn' }
+}
+
+/** What the person answered to the proposal that they leave. */
+async function readAnswers(act: Act, perkara: Perkara): Promise<Cell[][]> {
+  const steps = await readSteps(act, kelayakan, perkara)
+  return steps.flatMap(({ tindakan, waktu, kata }) =>
+    tindakan === 'answerKelayakan' && kata !== null
+      ? [[`Jawaban orangnya, ${formatTanggal(dateOf(waktu))}`, kata]]
+      : [],
+  )
+}
+
+function tellCatatan({ jenis, isi }: Catatan): Cell[] {
+  return [jenis === 'pernyataan' ? 'Permintaannya' : 'Keterangan tambahan', isi]
+}
+
+/** Whether the person knows of the proposal, and until when they may answer. */
+function tellNotice({ usul_urutan, hari_tahu, jawab_sampai }: Kelayakan): Cell[][] {
+  if (usul_urutan === null) return []
+  if (hari_tahu === null || jawab_sampai === null)
+    return [
+      [
+        'Suratnya',
+        { text: `Waktu menjawab ${ANSWER_DAYS} hari sejak sampai.`, tag: 'belum sampai', tone: 'warn' },
+      ],
+    ]
+  return [
+    ['Suratnya sampai', formatTanggal(hari_tahu)],
+    ['Boleh menjawab sampai', formatTanggal(jawab_sampai)],
+  ]
+}
+
+/** The months of aid that are owed to a person with these records. */
+export async function tellOwed(
+  { tx }: Pick<Act, 'tx'>,
+  { records, kode_kabkota }: { records: readonly (string | null)[]; kode_kabkota: string },
+): Promise<Cell[][]> {
+  const { rows } = await sql<{ program: string; dari: string; sampai: string | null }>`
+    select program, dari, sampai from kelayakan_utang
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
+  return rows.map(({ program, dari, sampai }) => {
+    const until = sampai === null ? 'penetapan berikutnya' : formatPeriode(sampai)
+    return [`Terutang: ${nameOfTarget(program)}`, `${formatPeriode(dari)} sampai ${until}`]
+  })
+}

@@ -1,0 +1,80 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { findRecord } from '../../records/individu/open-person.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { nextPeriode } from '../../core/periode/wib.ts'
+import type { Answer } from '../program/answer.ts'
+import { ANSWER_COLUMNS, askPrograms } from '../program/look-answers.ts'
+import type { Kelayakan } from './details.ts'
+
+const PURPOSE: Keperluan = 'diperiksa'
+
+/**
+ * What the programme's own rule says today about the person whom a case is about, with its facts. `why`: what made the month's decision
+ * ask, if it did. Whoever's facts are shown can read it.
+ */
+export async function lookRule(
+  act: Act,
+  { individu_id, keluarga_id, kode_kabkota, periode }: Perkara & { individu_id: string },
+  { program, sumber_kelayakan }: Pick<Kelayakan, 'program' | 'sumber_kelayakan'>,
+): Promise<{ why: string | null; sections: Section[] } | null> {
+  const person = await findRecord(act, individu_id)
+  const answers = await askPrograms(act, person, program)
+  const own = answers?.list.get(program)
+  if (!answers || !own) return null
+  const others = answers.people.filter((id) => !person.records.includes(id))
+  await recordAuditBulk(
+    act,
+    others.map((subject_id) => {
+      return { jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan: PURPOSE } }
+    }),
+  )
+  const place = { program, periode, kode_kabkota, families: [keluarga_id, ...person.records] }
+  return {
+    why: sumber_kelayakan === 'aturan' ? tellWhy(own.answer, await findPlace(act, place)) : null,
+    sections: [{ title: 'Menurut aturannya sekarang', columns: ANSWER_COLUMNS, rows: [own.line] }],
+  }
+}
+
+interface Place {
+  /** The place came along from another family, which had it the month before. */
+  isSplit: boolean
+  /** More people hold a place than the quota has. */
+  isOver: boolean
+}
+
+/** The newest month that had it examined. Searches by month and family, because this is the order of the key. */
+async function findPlace(
+  { tx }: Pick<Act, 'tx'>,
+  {
+    program,
+    periode,
+    kode_kabkota,
+    families,
+  }: { program: string; periode: string; kode_kabkota: string; families: readonly (string | null)[] },
+): Promise<Place | null> {
+  const { rows } = await sql<Place>`
+    select t.penerima > t.kuota as "isOver", b.sejak < b.periode and not exists (
+      select from penetapan_butir l where l.kode_kabkota = b.kode_kabkota and l.program = b.program
+        and l.keluarga_id = b.keluarga_id and l.periode = t.periode_lalu) as "isSplit"
+    from penetapan_butir b
+    join penetapan_program t on t.program = b.program and t.periode = b.periode and t.kode_kabkota = b.kode_kabkota
+    where b.kode_kabkota = ${kode_kabkota} and b.program = ${program} and t.periode < ${nextPeriode(periode)}
+      and b.keluarga_id = any (${families}::uuid[]) and b.alasan = 'program.ditinjau'
+    order by b.periode desc limit 1`.execute(tx)
+  return rows[0] ?? null
+}
+
+/** The rule first, because it says the most. Data that were corrected since then no longer say no. */
+function tellWhy(answer: Answer, place: Place | null): string {
+  if (answer.jawaban === 'tidak') return `Aturannya sekarang berkata tidak: ${answer.tidak.kata}`
+  if (answer.jawaban === 'ya' && answer.pertanyaan.length > 0) return answer.pertanyaan.join(' ')
+  if (place?.isSplit)
+    return 'Keluarganya berpisah dari keluarga yang menerima. Keduanya tetap menerima; yang baru belum pernah diperiksa.'
+  if (place?.isOver)
+    return 'Penerimanya lebih banyak daripada kuotanya. Aturannya sendiri tidak berkata tidak.'
+  return 'Datanya sudah berubah sejak penetapan. Aturannya sekarang tidak berkata tidak.'
+}

@@ -1,0 +1,170 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { retractKabar } from '../../core/kabar/retract-kabar.ts'
+import { findReceives } from '../../core/kepesertaan/receives.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import { Kata, KodeDesa, Uuid } from '../../core/perkara/fields.ts'
+import type { RecordingAct } from '../../core/perkara/pencatatan.ts'
+import { handTiket } from '../../core/perkara/tiket.ts'
+import { alasanKementerian } from '../../intake/usulan/alasan.ts'
+import { kelayakan } from './steps.ts'
+
+const THROUGH = 'jawaban/recordJawaban'
+
+/** Somebody whom the ministry's recorded answer no longer lists for a programme, or in the register (`DTKS`). */
+export interface Penghentian {
+  /** Who is told: for a family's programme, the member who receives. */
+  individu_id: string
+  keluarga_id: string | null
+  kode_desa: string
+  program: string
+  /** The ministry's own words; null: it gave no reason. */
+  kata: string | null
+}
+
+/** Opens a case for each, with a ticket and a letter, once for each record. It changes nobody's aid: the answer's facts do. */
+export async function openPenghentian(act: RecordingAct, list: readonly Penghentian[]): Promise<void> {
+  const inputs = list.map(({ kata, program, ...whose }) => {
+    const perkara_id = uuidFrom('penghentian', act.pencatatan.pencatatan_id, program, whose.individu_id)
+    const alasan = alasanKementerian(kata)
+    const step = {
+      perkara_id,
+      peristiwa_id: perkara_id,
+      ke: 'dihentikan' as const,
+      alasan,
+      program_dihentikan: program,
+    }
+    return kata?.trim() ? { ...whose, ...step, kata } : { ...whose, ...step }
+  })
+  await recordPenghentian.take(act, [...new Map(inputs.map((one) => [one.perkara_id, one])).values()])
+}
+
+export const recordPenghentian = defineAct(kelayakan, 'recordPenghentian', {
+  ke: { dihentikan: { alasan: Type.String({ maxLength: 100 }), kata: Type.Optional(Kata) } },
+  through: THROUGH,
+  fields: {
+    individu_id: Uuid,
+    keluarga_id: Type.Union([Uuid, Type.Null()]),
+    kode_desa: KodeDesa,
+    program_dihentikan: Type.String({ maxLength: 24 }),
+  },
+  begin: (act, { individu_id, keluarga_id, kode_desa }) => {
+    return {
+      jalur: 'lain',
+      individu_id,
+      keluarga_id,
+      kode_desa,
+      periode: periodeOf(act.now),
+      kanal: 'sistem',
+    }
+  },
+  async write(act, cases) {
+    const rows = cases.map(({ perkara, input: { program_dihentikan: program } }) => {
+      const { perkara_id, jalur, individu_id, kode_desa, kode_kabkota } = perkara
+      const source = { sumber_kelayakan: 'kementerian', terbuka: false }
+      return { perkara_id, jalur, individu_id, program, ...source, kode_desa, kode_kabkota }
+    })
+    await insertRows(act.tx, 'kelayakan', rows)
+    await handTiket(
+      act,
+      rows.map(({ perkara_id, kode_kabkota }) => {
+        return { perkara_id, kode_kabkota, kiriman_id: uuidFrom(perkara_id, 'subjek'), sebagai: 'subjek' }
+      }),
+    )
+  },
+})
+
+export const endPenghentian = defineAct(kelayakan, 'endPenghentian', {
+  ke: { dilanjutkan: {} },
+  through: THROUGH,
+})
+
+interface Stopped {
+  perkara_id: string
+  individu_id: string
+  keluarga_id: string | null
+  program: string
+  isListed: boolean
+}
+
+/** Ends the cases of those whom the ministry lists again. Call it when the facts of the act's record are written. */
+export async function resumePenghentian(act: RecordingAct, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql<Stopped>`
+    select p.perkara_id, p.individu_id, coalesce(a.keluarga_id, p.keluarga_id) as keluarga_id, k.program,
+      i.terdaftar_sejak is not null as "isListed"
+    from kelayakan k
+    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    where k.kode_kabkota = ${kode_kabkota} and p.status in ('dihentikan', 'menunggu_daftar')`.execute(act.tx)
+  if (rows.length === 0) return
+  const receiving = await findReceives(act, {
+    kode_kabkota,
+    individuIds: rows.map(({ individu_id }) => individu_id),
+    keluargaIds: rows.flatMap(({ keluarga_id }) => keluarga_id ?? []),
+  })
+  const places = new Set(
+    receiving.flatMap(({ status, program, individu_id, keluarga_id }) =>
+      status === 'ikut' ? `${program} ${individu_id ?? keluarga_id}` : [],
+    ),
+  )
+  const back = rows.filter(({ program, individu_id, keluarga_id, isListed }) =>
+    program === 'DTKS' ? isListed : [individu_id, keluarga_id].some((id) => places.has(`${program} ${id}`)),
+  )
+  await endPenghentian.take(
+    act,
+    [...new Set(back.map(({ perkara_id }) => perkara_id))].map((perkara_id) => {
+      return { perkara_id, peristiwa_id: stepId(act, 'endPenghentian', perkara_id), ke: 'dilanjutkan' }
+    }),
+  )
+}
+
+export const undoPenghentian = defineAct(kelayakan, 'undoPenghentian', {
+  ke: { dibatalkan: {}, dihentikan: {}, menunggu_daftar: {} },
+  through: THROUGH,
+})
+
+interface Touched {
+  perkara_id: string
+  individu_id: string
+  ke: 'dibatalkan' | 'dihentikan' | 'menunggu_daftar'
+}
+
+/**
+ * A record was wrong: the stops that it opened never happened, and those that it ended hold again. `act` carries the record of the
+ * taking back. Appeals go on.
+ */
+export async function takeBackPenghentian(act: RecordingAct, pencatatan_id: string): Promise<void> {
+  const { rows } = await sql<Touched>`
+    select p.perkara_id, p.individu_id,
+      case when f.pencatatan_id = ${pencatatan_id} or b.pencatatan_id is not null then 'dibatalkan' else e.dari end as ke
+    from kelayakan k
+    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    join peristiwa f on f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota and f.urutan = 1
+    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
+    left join pencatatan_batal b on b.pencatatan_id = f.pencatatan_id and b.kode_kabkota = f.kode_kabkota
+    where p.status in ('dihentikan', 'menunggu_daftar') and f.pencatatan_id = ${pencatatan_id}
+      or p.status = 'dilanjutkan' and e.pencatatan_id = ${pencatatan_id}`.execute(act.tx)
+  const [never, again] = [rows.filter(isVoid), rows.filter((row) => !isVoid(row))]
+  await retractKabar(act, never, ['kelayakan.dihentikan', 'kelayakan.dilanjutkan'])
+  await retractKabar(act, again, ['kelayakan.dilanjutkan'])
+  await undoPenghentian.take(
+    act,
+    rows.map(({ perkara_id, ke }) => ({
+      perkara_id,
+      ke,
+      peristiwa_id: stepId(act, 'undoPenghentian', perkara_id),
+    })),
+  )
+}
+
+function isVoid({ ke }: Touched): boolean {
+  return ke === 'dibatalkan'
+}
+
+function stepId({ pencatatan }: RecordingAct, tindakan: string, perkara_id: string): string {
+  return uuidFrom(tindakan, pencatatan.pencatatan_id, perkara_id)
+}

@@ -1,0 +1,26 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+
+/**
+ * Notices of these cases have reached their people, by a letter or on the case's page: notes the day, once, when it
+ * was the notice of the current proposal that aid or health insurance ends. The time to answer starts then.
+ */
+export async function recordDiberitahu(act: Act, perkara_ids: readonly string[]): Promise<void> {
+  const { rows } = await sql<{ perkara_id: string; urutan: number; ke: string; kode_kabkota: string }>`
+    select p.perkara_id, max(e.urutan) as urutan, p.status as ke, p.kode_kabkota
+    from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+      and e.ke = p.status and e.dari <> p.status
+    join kabar k on k.individu_id = p.individu_id and k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
+      and k.status = 'sampai' and k.created_at >= e.waktu
+    where p.perkara_id = any (${perkara_ids}::uuid[])
+      and (p.status, k.kode) in (('diusulkan_tidak_layak', 'kelayakan.diusulkan'), ('penghapusan_diusulkan', 'pbi.akan_berakhir'))
+    group by p.perkara_id, p.status, p.kode_kabkota`.execute(act.tx)
+  const { petugas_id } = act.actor
+  await insertRows(
+    act.tx,
+    'diberitahu',
+    rows.map((row) => ({ ...row, petugas_id })),
+    sql`do nothing`,
+  )
+}

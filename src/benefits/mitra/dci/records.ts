@@ -1,0 +1,236 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { CODE_WORDS } from '../../../core/penduduk/code-tables.ts'
+import { findReceives } from '../../../core/kepesertaan/receives.ts'
+import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { type KolomMitra, maySee, type Mitra } from '../mitra.ts'
+import { toPseudonym } from '../pseudonym.ts'
+import { recordSight } from '../record-sight.ts'
+import { type Found, monthlyOf } from './find-people.ts'
+
+/** A record of the standard: only what the partner may see. */
+export type DciRecord = Readonly<Record<string, unknown>>
+
+/** The identifier that only this partner knows. */
+export const PSEUDONYM = 'SETARA'
+
+interface Person {
+  individu_id: string
+  keluarga_id: string
+  hubungan_keluarga: number | null
+  kode_kabkota: string
+}
+
+interface Known {
+  act: Act
+  mitra: Mitra
+  facts: ReadonlyMap<string, IndividuVersi>
+  cards: ReadonlyMap<string, string>
+  ranks: ReadonlyMap<string, number>
+  aid: ReadonlyMap<string, readonly string[]>
+}
+
+/** Whom a message tells of. */
+interface Telling {
+  entity: 'Group' | 'Member'
+  found: readonly Found[]
+  /** People read one entry for each message, however often it is sent. */
+  pesan: string
+}
+
+/**
+ * The people or families as the standard has them, with the allowed facts, in the same order. Everybody who is shown gets an entry
+ * that they can read, one for each message. Who is protected is not in it.
+ */
+export async function tellPeople(
+  act: Act,
+  mitra: Mitra,
+  { entity, found, pesan }: Telling,
+): Promise<DciRecord[]> {
+  const isWhole = entity === 'Group' && maySee(mitra, { kolom: 'keluarga' })
+  const people = isWhole ? await findMembers(act, found) : found.map(alone)
+  await recordSight(act, mitra, people, pesan)
+  const ids = people.map(({ individu_id }) => individu_id)
+  const families = found.map(({ keluarga_id }) => keluarga_id)
+  const may = (kolom: KolomMitra) => maySee(mitra, { kolom })
+  const known: Known = {
+    ...{ act, mitra, facts: await findFaktaBulk(act, ids) },
+    cards: may('no_kk') ? await findNoKkBulk(act, ids) : new Map(),
+    ranks: may('desil') ? await findRanks(act, families) : new Map(),
+    aid: may('bantuan') ? await findAidOf(act, mitra, found) : new Map(),
+  }
+  if (entity === 'Member')
+    return found.map((one) => ({
+      ...tellMember(known, alone(one)),
+      ...tellSince(one),
+      ...tellAid(known, one),
+    }))
+  const familyOf = Map.groupBy(people, ({ keluarga_id }) => keluarga_id)
+  return found.map((one) => tellGroup(known, one, familyOf.get(one.keluarga_id) ?? [alone(one)], isWhole))
+}
+
+/**
+ * Who has no place any more: only the ids, because the partner has no reason to see more. They too can read that it was told
+ * something about them.
+ */
+export async function tellGone(
+  act: Act,
+  mitra: Mitra,
+  { entity, found, pesan }: Telling,
+): Promise<DciRecord[]> {
+  await recordSight(act, mitra, found.map(alone), pesan)
+  const { keystore } = act
+  return found.map(({ keluarga_id, individu_id }) =>
+    entity === 'Group'
+      ? {
+          '@type': entity,
+          group_identifier: [identifier(PSEUDONYM, toPseudonym(keystore, mitra, 'keluarga', keluarga_id))],
+        }
+      : {
+          '@type': entity,
+          member_identifier: [identifier(PSEUDONYM, toPseudonym(keystore, mitra, 'individu', individu_id))],
+        },
+  )
+}
+
+function alone({ individu_id, keluarga_id, kode_desa }: Found): Person {
+  return { individu_id, keluarga_id, hubungan_keluarga: null, kode_kabkota: kode_desa.slice(0, 4) }
+}
+
+/** Living members, the head first. Somebody without a known family is one alone. */
+async function findMembers({ tx }: Act, found: readonly Found[]): Promise<Person[]> {
+  const ids = found.map(({ keluarga_id }) => keluarga_id)
+  const { rows } = await sql<Person>`
+    select a.individu_id, a.keluarga_id, a.hubungan_keluarga, a.kode_kabkota from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
+      and i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'
+    order by a.keluarga_id, a.hubungan_keluarga, a.individu_id`.execute(tx)
+  const known = new Set(rows.map(({ keluarga_id }) => keluarga_id))
+  return [...rows, ...found.filter(({ keluarga_id }) => !known.has(keluarga_id)).map(alone)]
+}
+
+async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<string, number>> {
+  const { rows } = await sql<{ keluarga_id: string; desil: number | null }>`
+    select distinct on (keluarga_id) keluarga_id, desil from desil where keluarga_id = any (${ids}::uuid[])
+    order by keluarga_id, tanggal desc, versi desc`.execute(tx)
+  return new Map(rows.flatMap(({ keluarga_id, desil }) => (desil === null ? [] : [[keluarga_id, desil]])))
+}
+
+/** The partner's programmes that each family, or one of its members, receives. */
+async function findAidOf(act: Act, mitra: Mitra, found: readonly Found[]): Promise<Map<string, string[]>> {
+  const people = await findMembers(act, found)
+  const familyOf = new Map(people.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+  const all = await findReceives(act, {
+    kode_kabkota: [...new Set(people.map(({ kode_kabkota }) => kode_kabkota))],
+    individuIds: [...familyOf.keys()],
+    keluargaIds: found.map(({ keluarga_id }) => keluarga_id),
+  })
+  const monthly = monthlyOf(mitra.program)
+  const own = all.filter(({ status, program }) => status === 'ikut' && monthly.includes(program))
+  const byFamily = Map.groupBy(own, (one) => one.keluarga_id ?? familyOf.get(one.individu_id ?? '') ?? '')
+  return new Map([...byFamily].map(([id, rows]) => [id, [...new Set(rows.map(({ program }) => program))]]))
+}
+
+function tellGroup(known: Known, found: Found, members: readonly Person[], isWhole: boolean): DciRecord {
+  const { act, mitra, ranks, cards } = known
+  const { keluarga_id, individu_id, kode_desa } = found
+  const [first = alone(found)] = members
+  const rank = ranks.get(keluarga_id)
+  const no_kk = members.map((one) => cards.get(one.individu_id)).find((card) => card !== undefined)
+  const head = members.find((one) => one.hubungan_keluarga === HUBUNGAN.kepala_keluarga) ?? first
+  return {
+    '@type': 'Group',
+    group_identifier: [
+      identifier(PSEUDONYM, toPseudonym(act.keystore, mitra, 'keluarga', keluarga_id)),
+      ...(no_kk === undefined ? [] : [identifier('KK', no_kk)]),
+    ],
+    group_type: 'family',
+    ...(maySee(mitra, { kolom: 'kode_desa' }) && {
+      address: [{ '@type': 'Address', region_code: kode_desa }],
+    }),
+    ...(rank !== undefined && { poverty_score: rank, poverty_score_type: 'desil' }),
+    group_head_info: tellMember(known, isWhole ? head : { ...first, individu_id }),
+    ...(isWhole && { group_size: members.length, member_list: members.map((one) => tellMember(known, one)) }),
+    ...tellSince(found),
+    ...tellAid(known, found),
+  }
+}
+
+function tellSince({ sejak }: Found): DciRecord {
+  return { registration_date: `${monthOf(sejak)}-01T00:00:00+07:00` }
+}
+
+function tellAid({ aid }: Known, { keluarga_id }: Found): DciRecord {
+  const program = aid.get(keluarga_id) ?? []
+  return program.length === 0
+    ? {}
+    : { additional_attributes: program.map((value) => ({ key: 'program', value })) }
+}
+
+const MARITAL_WORDS = [undefined, 'single', 'married', 'divorced', 'widowed']
+
+function tellMember(known: Known, { individu_id }: Person): DciRecord {
+  const { act, mitra, cards } = known
+  const fakta = known.facts.get(individu_id)
+  const may = <T>(kolom: KolomMitra, value: T | null | undefined): T | undefined =>
+    value !== null && value !== undefined && maySee(mitra, { kolom }) ? value : undefined
+  const nik = may('nik', fakta?.nik)
+  const no_kk = cards.get(individu_id)
+  const own = [
+    identifier(PSEUDONYM, toPseudonym(act.keystore, mitra, 'individu', individu_id)),
+    ...(nik === undefined ? [] : [identifier('NIK', nik)]),
+    ...(no_kk === undefined ? [] : [identifier('KK', no_kk)]),
+  ]
+  const nama = may('nama_lengkap', fakta?.nama_lengkap)
+  const sex = may('jenis_kelamin', fakta?.jenis_kelamin)
+  const kode_desa = may('kode_desa', fakta?.kode_desa)
+  const alamat = may('alamat', fakta?.alamat)
+  const telepon = may('telepon', fakta?.telepon)
+  const disabilitas = may('disabilitas', fakta?.disabilitas)
+  return dropUnknown({
+    '@type': 'Member',
+    member_identifier: own,
+    demographic_info: dropUnknown({
+      '@type': 'SRPerson',
+      identifier: own,
+      // most people have one name, which is not a surname
+      name: nama === undefined ? undefined : { '@type': 'Name', surname: '', given_name: nama },
+      sex: sex === undefined ? undefined : { L: 'male', P: 'female' }[sex],
+      birth_date: may('tanggal_lahir', fakta && birthOf(fakta)),
+      address:
+        kode_desa === undefined && alamat === undefined
+          ? undefined
+          : [
+              dropUnknown({
+                '@type': 'Address',
+                address_line_1: alamat,
+                region_code: kode_desa,
+                country_code: 'ID',
+              }),
+            ],
+      phone_number: telepon === undefined ? undefined : [telepon],
+    }),
+    is_disabled: disabilitas === undefined ? undefined : disabilitas.length > 0,
+    marital_status: MARITAL_WORDS[may('status_kawin', fakta?.status_kawin) ?? 0],
+    education_level: CODE_WORDS.pendidikan[(may('pendidikan', fakta?.pendidikan) ?? 0) - 1],
+    occupation: CODE_WORDS.pekerjaan[(may('pekerjaan', fakta?.pekerjaan) ?? 0) - 1],
+  })
+}
+
+/** As exact as it is known: `1961` when only the year is. */
+function birthOf({ tanggal_lahir, presisi_tanggal }: IndividuVersi): string | null {
+  return presisi_tanggal === 'hari' ? tanggal_lahir : (tanggal_lahir?.slice(0, 4) ?? null)
+}
+
+function identifier(identifier_type: string, identifier_value: string): DciRecord {
+  return { '@type': 'Identifier', identifier_type, identifier_value }
+}
+
+function dropUnknown(record: DciRecord): DciRecord {
+  return Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined))
+}

@@ -1,0 +1,51 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+
+/** Who can be added (Permensos 21/2019): the seven sources. */
+export const SUMBER_PBI = [
+  'phk',
+  'bencana',
+  'pensiun',
+  'keluarga_pekerja_meninggal',
+  'bayi',
+  'tahanan',
+  'ppks',
+] as const
+/** Without newborns, who are insured by the birth itself. */
+export const SUMBER_USULAN = SUMBER_PBI.filter((one) => one !== 'bayi')
+export type SumberPbi = (typeof SUMBER_PBI)[number]
+
+/** Insurance that ended and is asked for again: because the person is poor, chronically ill, or in an emergency. */
+export const REAKTIVASI = ['miskin', 'kronis', 'darurat'] as const
+
+/** Fields that only these cases have. */
+export interface Pbi {
+  perubahan: 'tambah' | 'hapus' | 'reaktivasi'
+  sumber_pbi: SumberPbi | null
+  /** The same for the two halves of a replacement. */
+  pasangan_id: string | null
+  /** Whether the person asked for the end of the insurance themselves. */
+  isOwnWish: boolean
+  /** The day on which the notice about the end reached the person, YYYY-MM-DD; null: not yet. */
+  sampai_pada: string | null
+  /** The last day of a treatment under way, YYYY-MM-DD; null: none. */
+  dirawat_sampai: string | null
+  /** Two officers have recorded that BPJS has the case as it is now. */
+  isDelivered: boolean
+}
+
+/** Reads the PBI-specific fields for several cases at once. */
+export async function readPbi(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Pbi>> {
+  const { rows } = await sql<Pbi & { perkara_id: string }>`
+    select d.perkara_id, d.perubahan, d.sumber_pbi, d.pasangan_id,
+      d.keinginan_sendiri as "isOwnWish",
+      (select s.hari from diberitahu s where s.perkara_id = d.perkara_id and s.kode_kabkota = d.kode_kabkota
+        and s.urutan = 1) as sampai_pada,
+      (select max(w.sampai) from perawatan w where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota
+        and w.sampai >= (jam() at time zone 'Asia/Jakarta')::date) as dirawat_sampai,
+      exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+        and v.urutan = p.urutan and v.tindakan = 'deliverBpjs') as "isDelivered"
+    from pbi d join perkara p on p.perkara_id = d.perkara_id and p.kode_kabkota = d.kode_kabkota
+    where d.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
+  return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
+}

@@ -1,0 +1,74 @@
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { type Case, defineAct } from '../../core/perkara/act.ts'
+import { Catatan, Kata } from '../../core/perkara/fields.ts'
+import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
+import { AlasanPbi } from './alasan.ts'
+import { pbi } from './steps.ts'
+import { isOfOther } from './subject.ts'
+import { insureBeside, takePlaces } from './tempat.ts'
+
+/** Job: sends to BPJS what is decided. */
+export const BPJS_JOB = 'pbi.kirim'
+
+const Refusal = { alasan: AlasanPbi, bukti: Kata, kata: Kata }
+const Evidence = { bukti: Type.Optional(Catatan) }
+
+/** A verifikator checks who is to be added. A refusal is only proposed. */
+export const verifyPbi = defineAct(pbi, 'verifyPbi', {
+  ke: { diusulkan: Evidence, usul_ditolak: Refusal },
+  bulk: ['diusulkan'],
+  write: (act, cases) => insertVerifikasi(act, pbi, 'meja', cases),
+})
+
+/**
+ * One officer is enough to insure somebody again, on any day. It needs no free place: if every place is taken, the
+ * person is insured beside the quota. A refusal is only proposed.
+ */
+export const decideReaktivasi = defineAct(pbi, 'decideReaktivasi', {
+  ke: { didaftarkan_bpjs: Evidence, usul_ditolak: Refusal },
+  async write(act, cases) {
+    await insertVerifikasi(act, pbi, 'meja', cases)
+    await insureGranted(act, cases)
+  },
+})
+
+async function insureGranted(
+  act: Act,
+  cases: readonly { perkara: Case['perkara']; input: { ke: string } }[],
+): Promise<void> {
+  const granted = cases.filter(({ input }) => input.ke === 'didaftarkan_bpjs').map(({ perkara }) => perkara)
+  for (const [kode_kabkota, own] of Map.groupBy(granted, (one) => one.kode_kabkota))
+    await insureAgain(act, kode_kabkota, own)
+}
+
+async function insureAgain(act: Act, kode_kabkota: string, cases: readonly Case['perkara'][]): Promise<void> {
+  const people = cases.flatMap(({ perkara_id, individu_id }) =>
+    individu_id === null ? [] : [{ perkara_id, individu_id }],
+  )
+  const seated = await takePlaces(act, kode_kabkota, people)
+  const others = people.filter(({ individu_id }) => !seated.has(individu_id))
+  await insureBeside(act, kode_kabkota, 'di_luar', others)
+  await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}
+
+/** The second officer confirms a refusal, and only then is the person told; or the case is checked again. */
+export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
+  ke: { ditolak: Refusal, calon: Evidence, reaktivasi_diusulkan: Evidence },
+  write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),
+})
+
+/** An appeal was granted: the person is insured again at once, or added with the next letter. */
+export const grantPbi = defineAct(pbi, 'grantKeberatan', {
+  ke: { diusulkan: {}, didaftarkan_bpjs: {}, disahkan: {} },
+  through: 'keberatan/decideKeberatan',
+  write: insureGranted,
+})
+
+/** The maker takes the request back. */
+export const withdrawPbi = defineAct(pbi, 'withdrawPbi', {
+  ke: { ditarik: {} },
+  aside: true,
+  blocked: (perkara, act) => (isOfOther(perkara, act) ? 'perkara.tidak_ada' : null),
+})

@@ -1,0 +1,35 @@
+import { Type } from 'typebox'
+import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { FileField, KodeKabkota } from '../../core/perkara/fields.ts'
+import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
+import { wrongTable } from '../../core/perkara/read-table.ts'
+import { type AnswerRow, readBpjsAnswer } from './bpjs-file.ts'
+import { findWaiting, takeAnswers } from './record-jawaban.ts'
+
+const FIELD = 'berkas_jawaban_bpjs'
+
+/**
+ * Two officers record the file with which a BPJS that is not on this installation answered. It has the columns of `recordBerkasBpjs`.
+ * With one error nothing is stored; answers that are recorded already change nothing. Problem masukan.tidak_sah.
+ */
+export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs', {
+  pihak: 'bpjs',
+  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(`text/csv,${XLSX_TYPE}`) },
+  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer() }),
+  async check(act, input) {
+    await findWaiting(act, input.kode_kabkota, await readAnswers(act, input[FIELD]), FIELD)
+  },
+  async run(act, input) {
+    const rows = await readAnswers(act, input[FIELD])
+    const jawaban_dicatat = await takeAnswers(act, input.kode_kabkota, input.peristiwa_id, rows)
+    return { jawaban_dicatat, baris_dilewati: rows.length - jawaban_dicatat }
+  },
+})
+
+async function readAnswers(act: Act, berkas: string): Promise<AnswerRow[]> {
+  const bytes = await getFileStore(act).get(berkas)
+  const rows = bytes ? await readBpjsAnswer(bytes, FIELD) : []
+  if (rows.length === 0) throw wrongTable(FIELD, [[FIELD, 'galat.kolom_bpjs']])
+  return rows
+}

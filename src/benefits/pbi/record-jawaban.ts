@@ -1,0 +1,148 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, type ActDeps, requireTugas, runAct } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { type Case, defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
+import { Catatan, KodeKabkota } from '../../core/perkara/fields.ts'
+import { wrongTable } from '../../core/perkara/read-table.ts'
+import { ANSWER_FIELD, type AnswerRow, readBpjsAnswer } from './bpjs-file.ts'
+import { insertBpjsFile, openBpjsFile, sidikOf } from './bpjs-store.ts'
+import { isDelivered } from './deliver-bpjs.ts'
+import { pbi } from './steps.ts'
+import { noteInsured } from './note-insured.ts'
+import { confirmInsured, insureBeside, releasePlaces } from './tempat.ts'
+
+/** Job: takes the steps that an uploaded answer of BPJS calls for. */
+export const ANSWER_JOB = 'pbi.jawaban'
+const MOST_BYTES = 5_000_000
+
+/** BPJS has done what it was asked, or says why not. */
+export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
+  ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
+  async write(act, cases) {
+    for (const [kode_kabkota, own] of Map.groupBy(cases, ({ perkara }) => perkara.kode_kabkota)) {
+      const peopleOf = (ke: string) =>
+        own
+          .filter(({ input }) => input.ke === ke)
+          .flatMap(({ perkara }: Pick<Case, 'perkara'>) => perkara.individu_id ?? [])
+      const said = { kode_kabkota, tanggal: dateOf(act.now) }
+      const [ended, active] = [peopleOf('nonaktif'), peopleOf('aktif')]
+      await releasePlaces(act, kode_kabkota, ended)
+      // an addition under an unknown quota has no place yet
+      if (act.luar.includes('kementerian'))
+        await insureBeside(
+          act,
+          kode_kabkota,
+          'di_luar',
+          active.map((individu_id) => ({ individu_id, perkara_id: null })),
+        )
+      await confirmInsured(act, kode_kabkota, active, said.tanggal)
+      await noteInsured(act, { ...said, status: 'berhenti' }, ended)
+      await noteInsured(act, { ...said, status: 'ikut' }, active)
+    }
+  },
+})
+
+/**
+ * An officer uploads BPJS's answer: a CSV with the columns `acuan`, `nik`, `status` (AKTIF, NONAKTIF, GAGAL) and
+ * `keterangan`. With one error nothing is stored, and each error has its row and column. `sidik_bpjs`: the SHA-256 that BPJS
+ * gives with the file, if it does. Answers that are recorded already change nothing. Problem masukan.tidak_sah.
+ */
+export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
+  dengan: 'bpjs',
+  oleh: ['verifikator', 'kepala_opd', 'admin_kabkota'],
+  fields: {
+    kode_kabkota: KodeKabkota,
+    sidik_bpjs: Type.Optional(Type.String({ pattern: '^[0-9a-fA-F]{64}$' })),
+    jawaban_bpjs: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+  },
+  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer() }),
+  async run(act, { peristiwa_id: berkas_id, kode_kabkota, sidik_bpjs, jawaban_bpjs: isi }) {
+    requireTugas(act, kode_kabkota)
+    if (sidik_bpjs !== undefined && sidik_bpjs.toLowerCase() !== sidikOf(isi))
+      throw wrongTable(ANSWER_FIELD, [['sidik_bpjs', 'galat.sidik']])
+    const rows = await readBpjsAnswer(isi)
+    const waiting = await findWaiting(act, kode_kabkota, rows)
+    const hasil = { jawaban_dicatat: waiting.size, baris_dilewati: rows.length - waiting.size }
+    if (waiting.size === 0) return hasil
+    const file = { berkas_id, arah: 'jawaban', jumlah: rows.length, kode_kabkota } as const
+    if (await insertBpjsFile(act, { ...file, isi }))
+      await enqueue(act.tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id })
+    return hasil
+  },
+})
+
+interface Known {
+  perkara_id: string
+  status: string
+  urutan: number
+  nik_bi: Buffer | null
+  isDelivered: boolean
+}
+
+/** The cases that wait for these answers. Problem masukan.tidak_sah for a row about no case, or about another person. */
+export async function findWaiting(
+  act: Act,
+  kode_kabkota: string,
+  answers: readonly AnswerRow[],
+  field = ANSWER_FIELD,
+): Promise<ReadonlySet<string>> {
+  const { rows } = await sql<Known>`
+    select p.perkara_id, p.status, p.urutan, i.nik_bi, ${isDelivered} as "isDelivered" from perkara p
+    join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi'
+      and p.perkara_id = any (${answers.map((row) => row.perkara_id)}::uuid[])`.execute(act.tx)
+  const known = new Map(rows.map((row) => [row.perkara_id, row]))
+  const faults = answers.flatMap(({ at, perkara_id, nik }): [string, string][] => {
+    const one = known.get(perkara_id)
+    if (!one) return [[`${at}.acuan`, 'galat.acuan']]
+    const { nik_bi } = one
+    const isSame =
+      nik_bi === null || nik === '' || act.keystore.blindIndexes('nik', nik).some((bi) => bi.equals(nik_bi))
+    return isSame ? [] : [[`${at}.nik`, 'galat.nik_lain']]
+  })
+  if (faults.length > 0) throw wrongTable(field, faults)
+  const waiting = answers.filter(({ perkara_id, urutan }) => {
+    const one = known.get(perkara_id)
+    // the record of its delivery is one more step than the file knew
+    return one?.status === 'didaftarkan_bpjs' && one.urutan === urutan + Number(one.isDelivered)
+  })
+  return new Set(waiting.map((row) => row.perkara_id))
+}
+
+const Uploaded = Type.Object({ berkas_id: Type.String(), kode_kabkota: Type.String() })
+
+/** Job pbi.jawaban: records the answers of an uploaded file, for the cases that still wait for them. */
+export async function runAnswers(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (!Value.Check(Uploaded, isi)) throw new Error('an answer without its file')
+  const { berkas_id, kode_kabkota } = isi
+  await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+    const { isi: tabel } = await openBpjsFile(act, berkas_id)
+    await takeAnswers(act, kode_kabkota, berkas_id, await readBpjsAnswer(tabel))
+  })
+}
+
+/** Records the answers for the cases that still wait for them, and returns their number. `acuan`: the file or its record. */
+export async function takeAnswers(
+  act: Act,
+  kode_kabkota: string,
+  acuan: string,
+  rows: readonly AnswerRow[],
+): Promise<number> {
+  const waiting = await findWaiting(act, kode_kabkota, rows)
+  const inputs = rows.flatMap(({ perkara_id, ke, keterangan }) => {
+    const about = { perkara_id, peristiwa_id: uuidFrom(acuan, perkara_id), acuan }
+    if (!waiting.has(perkara_id)) return []
+    return [ke === 'perlu_perbaikan' ? { ...about, ke, kata: keterangan } : { ...about, ke }]
+  })
+  // removals first: their places become free for the others
+  await recordJawabanBpjs.take(
+    act,
+    inputs.toSorted((a, b) => Number(a.ke !== 'nonaktif') - Number(b.ke !== 'nonaktif')),
+  )
+  return inputs.length
+}

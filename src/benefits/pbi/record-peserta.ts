@@ -1,0 +1,64 @@
+import { Type } from 'typebox'
+import { requireTugas } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { KodeKabkota, Tanggal } from '../../core/perkara/fields.ts'
+import { readTable } from '../../core/perkara/read-table.ts'
+import { noteInsured } from './note-insured.ts'
+import { confirmInsured, findInsured, insureBeside, takePlaces } from './tempat.ts'
+
+const MOST_BYTES = 5_000_000
+
+/**
+ * BPJS's own list of whom the state insures in a regency: a CSV with the column `nik`. It fills the ledger when a
+ * regency begins, and adds who is missing later. It ends nobody's insurance. People who are not in the register are
+ * counted. Problem masukan.tidak_sah.
+ */
+export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
+  oleh: ['verifikator', 'kepala_opd'],
+  fields: {
+    kode_kabkota: KodeKabkota,
+    tanggal: Tanggal,
+    peserta_bpjs: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+  },
+  hands: Type.Object({
+    peserta_dicatat: Type.Integer(),
+    peserta_belum_tercatat: Type.Integer(),
+    baris_dilewati: Type.Integer(),
+  }),
+  async run(act, { kode_kabkota, tanggal, peserta_bpjs }) {
+    requireTugas(act, kode_kabkota)
+    const seen = new Set<string>()
+    const rows = await readTable(peserta_bpjs, {
+      field: 'peserta_bpjs',
+      columns: ['nik'],
+      missing: 'galat.kolom_nik',
+      check({ nik }, fault) {
+        if (!/^[0-9]{16}$/.test(nik)) fault('nik', 'galat.enam_belas')
+        else if (seen.has(nik)) fault('nik', 'galat.dua_kali')
+        seen.add(nik)
+      },
+    })
+    const owners = await findByNikBulk(
+      act,
+      rows.map(({ nik }) => nik),
+    )
+    const own = [...owners.values()].filter((one) => one.kode_kabkota === kode_kabkota)
+    const ids = [...new Set(own.map(({ individu_id }) => individu_id))]
+    const known = await findInsured(act, kode_kabkota, ids)
+    const fresh = ids.filter((id) => !known.has(id)).map((individu_id) => ({ individu_id, perkara_id: null }))
+    const seated = await takePlaces(act, kode_kabkota, fresh)
+    const others = fresh.filter(({ individu_id }) => !seated.has(individu_id))
+    await insureBeside(act, kode_kabkota, 'di_luar', others)
+    const insured = fresh.map(({ individu_id }) => individu_id)
+    await confirmInsured(act, kode_kabkota, insured, tanggal)
+    await noteInsured(act, { kode_kabkota, tanggal, status: 'ikut' }, insured)
+    const [peserta_dicatat, peserta_belum_tercatat] = [fresh.length, rows.length - own.length]
+    const baris_dilewati = own.length - fresh.length
+    const hasil = { peserta_dicatat, peserta_belum_tercatat, baris_dilewati }
+    const isi = { ...hasil, tanggal }
+    await recordAudit(act, { jenis: 'pbi.record_peserta', kode_kabkota, subject_id: null, isi })
+    return hasil
+  },
+})

@@ -1,0 +1,33 @@
+import { Type } from 'typebox'
+import { Problem } from '../../platform/lib/problem.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import { SUMBER_USULAN } from './details.ts'
+import { pbi } from './steps.ts'
+import { isDead } from '../../core/penduduk/record-kematian.ts'
+import { beginFor, handOwnTiket, Hands, insertPbi, requireNoOther, WHO } from './subject.ts'
+import { findInsured } from './tempat.ts'
+
+/**
+ * Proposes that the state pays somebody's health insurance. Problems: individu.tidak_ada; pbi.meninggal; pbi.sudah_peserta;
+ * pbi.sudah_ada when a case about this person is open.
+ */
+export const startPbi = defineAct(pbi, 'startPbi', {
+  ke: { calon: {} },
+  fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]) },
+  hands: Hands,
+  begin: (act, input) => beginFor(act, input, 'tambah'),
+  async check(act, { perkara }) {
+    const { individu_id, kode_kabkota } = perkara
+    await requireNoOther(act, perkara)
+    if (await isDead(act, individu_id)) throw new Problem('pbi.meninggal')
+    if ((await findInsured(act, kode_kabkota, [individu_id ?? ''])).size > 0)
+      throw new Problem('pbi.sudah_peserta')
+  },
+  async write(act, cases) {
+    const rows = cases.map(({ perkara, input: { sumber_pbi } }) => {
+      return { perkara, rinci: { perubahan: 'tambah' as const, sumber_pbi } }
+    })
+    await insertPbi(act, rows)
+  },
+  hand: handOwnTiket,
+})

@@ -1,0 +1,75 @@
+import { defineKind } from '../../core/perkara/steps.ts'
+import { readPbi, REAKTIVASI } from './details.ts'
+
+const SISTEM = { sistem: 'sistem' } as const
+const MAKER = { subjek: 'pengisi', operator_desa: 'pengisi' } as const
+const PROPOSER = { verifikator: 'penilai' } as const
+const HEAD = { kepala_opd: 'penegas' } as const
+/** Who has granted somebody's appeal may still sign for the list that this person is on, as with proposals. */
+const GRANTER = { kepala_opd: 'pemutus' } as const
+const REFUSED = { usul_ditolak: 'alasan+kata' } as const
+const ANSWERS = { aktif: '', nonaktif: '', perlu_perbaikan: '' } as const
+
+/**
+ * Health insurance paid by the state, PBI-JKN (keadaan.md section 13, docs/alur/pbi.md): somebody is added, removed, or
+ * insured again. Who may lose it stays insured until BPJS has confirmed the end.
+ */
+export const pbi = defineKind('pbi', {
+  jalur: ['tambah', 'hapus', ...REAKTIVASI],
+  subject: 'individu',
+  details: readPbi,
+  tempo: {
+    calon: 7,
+    reaktivasi_diusulkan: { darurat: '24h', kronis: 3, miskin: 10 },
+    usul_ditolak: { darurat: '24h', '': 3 },
+    penghapusan_diusulkan: 21,
+    diusulkan: 'close',
+    menunggu_pengesahan: 'close',
+    disahkan: 'month',
+    ditetapkan: 1,
+    didaftarkan_bpjs: 3,
+    perlu_perbaikan: 7,
+  },
+  kabar: { aktif: 'pbi.aktif', nonaktif: 'pbi.berakhir', ditolak: 'pbi.ditolak' },
+  // biome-ignore format: one row of the table, one line
+  table: [
+    { dari: ['belum_ada'], tindakan: 'startPbi', oleh: { ...MAKER, verifikator: 'pengisi' }, ke: { calon: '' }, jalur: ['tambah'] },
+    { dari: ['belum_ada'], tindakan: 'recordKelahiran', oleh: SISTEM, ke: { didaftarkan_bpjs: '' }, jalur: ['tambah'] },
+    { dari: ['didaftarkan_bpjs', 'aktif', 'perlu_perbaikan'], tindakan: 'undoKelahiran', oleh: SISTEM, ke: { ditarik: '', didaftarkan_bpjs: '' }, jalur: ['tambah'] },
+    { dari: ['belum_ada'], tindakan: 'proposePenghapusan', oleh: PROPOSER, ke: { penghapusan_diusulkan: 'alasan+kata' }, jalur: ['hapus'] },
+    { dari: ['belum_ada'], tindakan: 'startReaktivasi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { reaktivasi_diusulkan: '' }, jalur: REAKTIVASI },
+    { dari: ['belum_ada'], tindakan: 'requestReaktivasi', oleh: { pembuat: 'pengisi' }, ke: { reaktivasi_diusulkan: '' }, jalur: REAKTIVASI },
+    { dari: ['calon'], tindakan: 'verifyPbi', oleh: PROPOSER, ke: { diusulkan: '', ...REFUSED }, jalur: ['tambah'] },
+    { dari: ['reaktivasi_diusulkan'], tindakan: 'decideReaktivasi', oleh: { ...PROPOSER, kepala_opd: 'penilai' }, ke: { didaftarkan_bpjs: '', ...REFUSED }, jalur: REAKTIVASI },
+    { dari: ['usul_ditolak'], tindakan: 'confirmPenolakan', oleh: HEAD, ke: { ditolak: 'alasan+kata', calon: '' }, jalur: ['tambah'] },
+    { dari: ['usul_ditolak'], tindakan: 'confirmPenolakan', oleh: HEAD, ke: { ditolak: 'alasan+kata', reaktivasi_diusulkan: '' }, jalur: REAKTIVASI },
+    { dari: ['penghapusan_diusulkan'], tindakan: 'answerPbi', oleh: MAKER, ke: { penghapusan_diusulkan: 'kata' }, jalur: ['hapus'] },
+    { dari: ['penghapusan_diusulkan'], tindakan: 'confirmPenghapusan', oleh: HEAD, ke: { diusulkan: '', aktif: '' }, jalur: ['hapus'] },
+    { dari: ['diusulkan'], tindakan: 'freezeBatch', oleh: { ...HEAD, ...SISTEM }, ke: { menunggu_pengesahan: '' }, jalur: ['tambah', 'hapus'], jendela: 'pbi' },
+    { dari: ['menunggu_pengesahan'], tindakan: 'recordPengesahan', oleh: HEAD, ke: { disahkan: '' }, jalur: ['tambah', 'hapus'], jendela: 'pbi' },
+    { dari: ['menunggu_pengesahan'], tindakan: 'dissolveBatch', oleh: HEAD, ke: { diusulkan: '' }, jalur: ['tambah', 'hapus'] },
+    { dari: ['disahkan'], tindakan: 'recordPenyerahan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['tambah', 'hapus'] },
+    { dari: ['diusulkan'], tindakan: 'freezeBatch', oleh: GRANTER, ke: { menunggu_pengesahan: '' }, jalur: ['tambah', 'hapus'], jendela: 'pbi' },
+    { dari: ['menunggu_pengesahan'], tindakan: 'recordPengesahan', oleh: GRANTER, ke: { disahkan: '' }, jalur: ['tambah', 'hapus'], jendela: 'pbi' },
+    { dari: ['menunggu_pengesahan'], tindakan: 'dissolveBatch', oleh: GRANTER, ke: { diusulkan: '' }, jalur: ['tambah', 'hapus'] },
+    { dari: ['diusulkan', 'menunggu_pengesahan'], tindakan: 'rollOver', oleh: SISTEM, ke: { diusulkan: '' }, jalur: ['tambah', 'hapus'] },
+    { dari: ['disahkan'], tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { ditetapkan: '', ditolak: 'alasan' }, jalur: ['tambah'] },
+    { dari: ['disahkan'], tindakan: 'determine', oleh: { luar: 'kementerian' }, ke: { ditetapkan: '', aktif: '' }, jalur: ['hapus'] },
+    { dari: ['ditetapkan', 'didaftarkan_bpjs', 'ditolak'], tindakan: 'takeBackDecision', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['tambah'] },
+    { dari: ['ditetapkan', 'didaftarkan_bpjs', 'aktif'], tindakan: 'takeBackDecision', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['hapus'] },
+    { dari: ['disahkan'], tindakan: 'determine', oleh: { menteri: 'menteri' }, ke: { ditetapkan: '' }, jalur: ['tambah', 'hapus'] },
+    { dari: ['ditetapkan'], tindakan: 'sendBpjs', oleh: SISTEM, ke: { didaftarkan_bpjs: '' }, jalur: ['tambah', 'hapus'], dengan: 'bpjs' },
+    { dari: ['ditetapkan'], tindakan: 'listBpjs', oleh: SISTEM, ke: { didaftarkan_bpjs: '' }, jalur: ['tambah', 'hapus'], tanpa: 'bpjs' },
+    { dari: ['didaftarkan_bpjs'], tindakan: 'deliverBpjs', oleh: { luar: 'bpjs' }, ke: { didaftarkan_bpjs: '' } },
+    { dari: ['didaftarkan_bpjs'], tindakan: 'recordJawabanBpjs', oleh: SISTEM, ke: ANSWERS, dengan: 'bpjs' },
+    { dari: ['didaftarkan_bpjs'], tindakan: 'recordJawabanBpjs', oleh: { luar: 'bpjs' }, ke: ANSWERS },
+    { dari: ['perlu_perbaikan'], tindakan: 'repairPbi', oleh: { operator_desa: 'pengisi', verifikator: 'penilai' }, ke: { didaftarkan_bpjs: '' } },
+    { dari: ['penghapusan_diusulkan'], tindakan: 'stopPenghapusan', oleh: PROPOSER, ke: { aktif: '' }, jalur: ['hapus'] },
+    { dari: ['diusulkan', 'menunggu_pengesahan'], tindakan: 'stopPenghapusan', oleh: { ...PROPOSER, ...HEAD }, ke: { aktif: '' }, jalur: ['hapus'] },
+    { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { diusulkan: '' }, jalur: ['tambah'], kedua: { verifikator: 'penelaah' } },
+    { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { didaftarkan_bpjs: '' }, jalur: ['hapus', ...REAKTIVASI], kedua: { verifikator: 'penelaah' } },
+    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['tambah'] },
+    { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
+    { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
+  ],
+})

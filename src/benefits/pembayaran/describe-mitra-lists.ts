@@ -1,0 +1,68 @@
+import { type TProperties, Type } from 'typebox'
+import { PeriodeDaftar, Uuid } from '../../core/perkara/fields.ts'
+import { BENTUK } from './list-file.ts'
+
+const Wilayah = Type.String({ pattern: '^([0-9]{2}){0,3}$|^[0-9]{10}$' })
+const Which = Type.Enum(['semua', 'perubahan'])
+
+export const SINCE = { querystring: Type.Object({ sejak: Type.String({ format: 'date-time' }) }) }
+export const ASK = {
+  params: Type.Object({ bentuk: Type.Enum([...BENTUK]) }),
+  querystring: Type.Object({
+    ...{ program: Type.String(), periode: PeriodeDaftar },
+    ...{ wilayah: Type.Optional(Wilayah), isi_daftar: Type.Optional(Which) },
+  }),
+}
+export const ONE = { params: Type.Object({ berkas_id: Uuid }) }
+
+const Lists = Type.Object({
+  daftar: Type.Array(
+    Type.Object({
+      program: Type.String(),
+      periode: PeriodeDaftar,
+      wilayah: Type.String(),
+      ditulis: Type.String(),
+    }),
+  ),
+  sejak_berikutnya: Type.String({ format: 'date-time' }),
+})
+const Taken = Type.Object({
+  ...{ dicatat: Type.Integer(), sudah_tercatat: Type.Integer() },
+  tanpa_orang: Type.Array(Type.Integer()),
+})
+const FILE = { '*/*': {} }
+
+/** These routes as paths of an OpenAPI document. */
+export function describeMitraLists(): Record<string, object> {
+  const json = (schema: object) => ({ 'application/json': { schema } })
+  return {
+    '/mitra/penerima': { get: describe('daftar_baru', json(Lists), {}, SINCE.querystring.properties) },
+    '/mitra/penerima/daftar.{bentuk}': {
+      get: describe('daftar', FILE, ASK.params.properties, ASK.querystring.properties),
+    },
+    '/mitra/penerima/{berkas_id}/sidik': {
+      get: describe('sidik', { 'text/plain': {} }, ONE.params.properties, {}),
+    },
+    '/mitra/pembayaran': {
+      post: {
+        ...describe('pembayaran', json(Taken), {}, {}),
+        requestBody: { required: true, content: FILE },
+      },
+    },
+  }
+}
+
+function describe(name: string, content: object, path: TProperties, query: TProperties) {
+  const list = (where: string, schemas: TProperties) =>
+    Object.entries(schemas).map(([field, schema]) => ({
+      ...{ name: field, in: where, required: !Type.IsOptional(schema), schema },
+    }))
+  return {
+    ...{ operationId: `mitra_${name}`, tags: ['mitra'], security: [{ mitra: [] }] },
+    parameters: [...list('path', path), ...list('query', query)],
+    responses: {
+      200: { description: 'OK', content },
+      default: { $ref: '#/components/responses/masalah' },
+    },
+  }
+}

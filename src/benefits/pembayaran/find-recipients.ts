@@ -1,0 +1,110 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
+import type { PaymentRow } from './read-payments.ts'
+import { isAcuan, readAcuan } from './receivers.ts'
+
+/** Whom a row is about. A reference to a family names no person. */
+export interface Recipient {
+  individu_id: string | null
+  /** The families of the person, the latest first. */
+  families: readonly { keluarga_id: string; dari: string; sampai: string | null }[]
+  kode_kabkota: string
+  isSealed: boolean
+}
+
+/** Whose aid it is: one of them is null. */
+export interface Whose {
+  individu_id: string | null
+  keluarga_id: string | null
+}
+
+/** The family on that day: who has married since was paid for the family of then. */
+export function familyOn({ families }: Recipient, tanggal: string): string | null {
+  const then = families.find(({ dari, sampai }) => dari <= tanggal && (sampai === null || tanggal < sampai))
+  return (then ?? families[0])?.keluarga_id ?? null
+}
+
+/** The person, or their family; null when a programme for single people names a family. */
+export function whoseOf(
+  one: Recipient | undefined,
+  { program, tanggal }: PaymentRow,
+  personal: ReadonlySet<string>,
+): Whose | null {
+  if (!one) return null
+  const keluarga_id = familyOn(one, tanggal)
+  if (!personal.has(program) && keluarga_id !== null) return { individu_id: null, keluarga_id }
+  return one.individu_id === null ? null : { individu_id: one.individu_id, keluarga_id: null }
+}
+
+/** People by NIK, and people or families by their reference in one of our lists. */
+export async function findRecipients(
+  act: Act,
+  named: readonly string[],
+  mitra_id: string | null,
+): Promise<ReadonlyMap<string, Recipient>> {
+  const owners = await findByNikBulk(
+    act,
+    named.filter((one) => !isAcuan(one)),
+  )
+  const idsOf = new Map<string, readonly string[]>([
+    ...[...owners].map(([nik, { individu_id }]) => [nik, [individu_id]] as const),
+    ...[...(await readAcuan(act, named.filter(isAcuan), mitra_id))].map(
+      ([acuan, ids]) => [acuan, [ids.individu_id, ids.keluarga_id]] as const,
+    ),
+  ])
+  const ids = [...idsOf.values()].flat()
+  const { rows } = await sql<Recipient & { id: string }>`
+    select i.individu_id as id, i.individu_id, i.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
+      coalesce((select json_agg(json_build_object('keluarga_id', a.keluarga_id, 'dari', a.dari, 'sampai', a.sampai) order by a.dari desc)
+        from anggota_keluarga a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota), '[]') as families
+    from individu i where i.individu_id = any (${ids}::uuid[])
+    union all
+    select keluarga_id, null, kode_kabkota, false,
+      json_build_array(json_build_object('keluarga_id', keluarga_id, 'dari', '0001-01-01', 'sampai', null))
+    from keluarga where keluarga_id = any (${ids}::uuid[])`.execute(act.tx)
+  const known = new Map(rows.map(({ id, ...row }) => [id, row]))
+  return new Map(
+    [...idsOf].flatMap(([name, own]) => {
+      const one = own.map((id) => known.get(id)).find((row) => row !== undefined)
+      return one ? [[name, one] as const] : []
+    }),
+  )
+}
+
+interface Named {
+  row: Pick<PaymentRow, 'program'>
+  one: Recipient | undefined
+  whose: Whose | null
+}
+
+/** Who speaks for a programme. They know its recipients, and learn of nobody else who is registered. */
+const SPEAKERS: readonly string[] = ['mitra', 'pemilik_program']
+
+/**
+ * May the sender know whom a row is about? Officers of a region know everybody there. Another system and who answers for a programme
+ * name only people whom a month gave a place: neither can find out who is registered, or make anybody a recipient.
+ */
+export async function findServed(
+  { tx, actor }: Act,
+  rows: readonly Named[],
+): Promise<(one: Named) => boolean> {
+  if (!SPEAKERS.includes(actor.peran)) return () => true
+  const served = new Set<string>()
+  const known = rows.flatMap(({ row, one, whose }) => (one && whose ? [{ row, one }] : []))
+  for (const [kode_kabkota, own] of Map.groupBy(known, ({ one }) => one.kode_kabkota)) {
+    // the key begins with the family, or with the person when no family was known
+    const ids = own.flatMap(({ one }) => [
+      ...(one.individu_id === null ? [] : [one.individu_id]),
+      ...one.families.map(({ keluarga_id }) => keluarga_id),
+    ])
+    const programs = [...new Set(own.map(({ row }) => row.program))]
+    const { rows: lines } = await sql<{ program: string; individu_id: string; keluarga_id: string }>`
+      select distinct program, individu_id, keluarga_id from penetapan_butir
+      where kode_kabkota = ${kode_kabkota} and program = any (${programs}::text[])
+        and keluarga_id = any (${[...new Set(ids)]}::uuid[]) and nomor is not null`.execute(tx)
+    for (const { program, individu_id, keluarga_id } of lines)
+      for (const id of [individu_id, keluarga_id]) served.add(`${program} ${id}`)
+  }
+  return ({ row, whose }) => served.has(`${row.program} ${whose?.individu_id ?? whose?.keluarga_id}`)
+}

@@ -1,0 +1,29 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../records/individu/case-team.ts'
+import type { Person } from '../../records/individu/open-person.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { findFamily } from '../program/known.ts'
+import { nameOfProgram } from '../program/load-programs.ts'
+import { tellKeadaan } from './keadaan.ts'
+import { findPayments } from './payment-store.ts'
+
+const MOST = 12
+
+/** What programmes said about the aid of a person and their family, newest first. Neighbours in the village office don't read it. */
+export async function lookPayments(act: Act, person: Person): Promise<Section[]> {
+  if (NEIGHBOURS.includes(act.actor.peran)) return []
+  const { kode_kabkota, records } = person
+  const { keluarga_id } = await findFamily(act, person)
+  const found = await findPayments(act, { ids: [...records, keluarga_id], kode_kabkota }, '')
+  if (found.length === 0) return []
+  const rows = found
+    .slice(0, MOST)
+    .map(({ program, keadaan, periode, jumlah, lewat, tanggal }) => [
+      ...[nameOfProgram(program), tellKeadaan(keadaan), formatPeriode(periode)],
+      ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString('id')}`, lewat ?? '', tanggal],
+    ])
+  return [
+    { title: 'Kabar pembayaran', columns: ['Program', 'Keadaan', 'Untuk', 'Jumlah', 'Lewat', 'Pada'], rows },
+  ]
+}

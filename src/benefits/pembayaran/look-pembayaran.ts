@@ -1,0 +1,49 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { KEADAAN, type KodeKeadaan, tellKeadaan } from './keadaan.ts'
+import { COLUMNS } from './read-payments.ts'
+import { tellRows } from './record-pembayaran.ts'
+
+const MOST = 24
+
+interface SentFile {
+  waktu: Date
+  jumlah: number
+  dicatat: number
+  tanpa_orang: number[]
+}
+
+/** The files that programmes sent, with the rows that still wait for a person, and how a file is written. */
+export async function lookPembayaran(act: Act): Promise<Look> {
+  const { rows } = await sql<SentFile>`
+    select waktu, jumlah, dicatat, tanpa_orang from (
+      select distinct on (nama_berkas) * from pembayaran_berkas order by nama_berkas, waktu desc) f
+    order by waktu desc limit ${MOST}`.execute(act.tx)
+  const files: Section = {
+    title: rows.length > 0 ? 'Berkas yang sudah dibaca' : 'Belum ada berkas',
+    columns: ['Tanggal', 'Baris', 'Baru dicatat', 'Orangnya belum dikenal'],
+    rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
+      dateOf(waktu),
+      ...[jumlah, dicatat].map((count) => count.toLocaleString('id')),
+      tanpa_orang.length > 0 ? `baris ${tellRows(tanpa_orang)}` : 'tidak ada',
+    ]),
+  }
+  return { sections: [files, HOW] }
+}
+
+/** What each column holds, beside the form that asks for the file. */
+const HOW: Section = {
+  title: 'Isi berkasnya',
+  columns: ['Kolom', 'Isi'],
+  rows: [
+    [COLUMNS[0], 'NIK penerima, 16 angka; atau acuan dari Daftar penerima'],
+    [COLUMNS[1], 'Kode program, misalnya PKH atau BPNT'],
+    [COLUMNS[2], 'Bulan bantuannya, misalnya 2026-10'],
+    [COLUMNS[3], `Salah satu: ${(Object.keys(KEADAAN) as KodeKeadaan[]).map(tellKeadaan).join(', ')}`],
+    [COLUMNS[4], 'Hari kejadiannya, misalnya 2026-10-21'],
+    [COLUMNS[5], 'Rupiah; wajib untuk "dibayar"'],
+    [COLUMNS[6], 'bank, pos, desa, atau bpjs; boleh kosong'],
+  ],
+}

@@ -1,0 +1,48 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Cell, Look } from '../../core/perkara/look.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { nameOfProgram } from '../program/load-programs.ts'
+import type { TakenList } from './take-penerima.ts'
+
+export const PENERIMA = '/petugas/penerima'
+const MOST = 50
+
+interface TakenRow extends TakenList {
+  waktu: Date
+  nama: string | null
+  tempat: string | null
+  kode: string
+  jumlah: number | null
+  isOpen: boolean
+}
+
+/** Who took which list of recipients, newest first: an officer's own ones of the last day have a link. */
+export async function lookPenerima({ tx, actor }: Act): Promise<Look> {
+  const { rows } = await sql<TakenRow>`
+    select b.*, coalesce(g.nama, b.mitra) as nama, w.nama as tempat from (
+      select distinct on (berkas_id) berkas_id, kode, mitra, program, periode, wilayah, isi_daftar, bentuk, pengambil_id, jumlah, waktu,
+        encode(sidik, 'hex') as sidik, pengambil_id = ${actor.petugas_id} and waktu > jam() - interval '1 day' as "isOpen"
+      from penerima_berkas where dalam_program(program) order by berkas_id, kode_kabkota) b
+    left join petugas g on g.petugas_id = b.pengambil_id
+    left join wilayah w on w.kode = b.wilayah
+    order by b.waktu desc limit ${MOST}`.execute(tx)
+  const title = 'Daftar yang sudah diambil'
+  const columns = ['Daftar', 'Wilayah', 'Oleh', 'Pada', 'Baris', 'Sidik (SHA-256)']
+  return { sections: [{ title, columns, rows: rows.map(tellTaken) }] }
+}
+
+function tellTaken(row: TakenRow): Cell[] {
+  const { berkas_id, program, periode, isi_daftar, bentuk, nama, kode, sidik, isOpen } = row
+  const text = `${nameOfProgram(program)}, ${formatPeriode(periode)}${isi_daftar === 'semua' ? '' : ', perubahannya'}`
+  const path = `${PENERIMA}/${berkas_id}`
+  return [
+    isOpen ? { text: `Unduh ${text}`, href: `${path}/daftar.${bentuk}` } : text,
+    row.tempat ?? 'seluruhnya',
+    `${nama ?? 'petugas'} (${kode})`,
+    dateOf(row.waktu),
+    row.jumlah?.toLocaleString('id') ?? 'belum diunduh',
+    sidik !== null && isOpen ? { text: sidik, href: `${path}/sidik` } : (sidik ?? ''),
+  ]
+}

@@ -1,0 +1,145 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertReturning } from '../../platform/db/insert-rows.ts'
+import {
+  findKepesertaan,
+  type NewKepesertaan,
+  recordKepesertaanBulk,
+} from '../../core/kepesertaan/kepesertaan-store.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { familyOn, findRecipients, findServed, whoseOf } from './find-recipients.ts'
+import { KEADAAN } from './keadaan.ts'
+import type { PaymentRow } from './read-payments.ts'
+import { tellPayments } from './tell-payments.ts'
+
+/** What a programme said about somebody's aid. */
+export interface Payment extends Omit<PaymentRow, 'baris' | 'nik'> {
+  /** The person, or their family: one of them is null. */
+  individu_id: string | null
+  keluarga_id: string | null
+}
+
+/** The file that the rows come from. `personal`: programmes for single people. `mitra_id`: the system that sent it, if no officer did. */
+interface Source {
+  berkas_id: string
+  personal: ReadonlySet<string>
+  mitra_id: string | null
+}
+
+/**
+ * Stores rows of a programme's file, each once, and what they say about who takes part in the programme. `unknown`: rows about nobody
+ * whom the sender may know. A protected person is among them, so that no list can be used to find them; their row is stored all the same.
+ */
+export async function recordPayments(
+  act: Act,
+  rows: readonly PaymentRow[],
+  { berkas_id, personal, mitra_id }: Source,
+): Promise<{ dicatat: number; unknown: number[] }> {
+  const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
+  const named = rows.map((row) => {
+    const one = recipients.get(row.nik)
+    return { row, one, whose: whoseOf(one, row, personal) }
+  })
+  const isServed = await findServed(act, named)
+  const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
+  const unknown = about
+    .filter(({ one, whose }) => !whose || one?.isSealed !== false)
+    .map(({ row }) => row.baris)
+  const stored = about.flatMap(({ row: { nik: _nik, baris: _baris, ...said }, one, whose }) => {
+    if (!one || !whose) return []
+    const { program, periode, keadaan, tanggal, jumlah, lewat } = said
+    const content = [
+      whose.individu_id ?? whose.keluarga_id,
+      program,
+      periode,
+      keadaan,
+      tanggal,
+      jumlah,
+      lewat,
+    ]
+    const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
+    const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
+    return [{ row, one, keluarga_id: familyOn(one, tanggal) }]
+  })
+  // others first: whether a member of the family is protected changes no count
+  const found = stored.toSorted((a, b) => Number(a.one.isSealed) - Number(b.one.isSealed))
+  const written = await insertReturning<{ pembayaran_id: string }>(
+    act.tx,
+    'pembayaran',
+    found.map(({ row }) => ({ ...row, berkas_id })),
+    'pembayaran_id',
+    sql`do nothing`,
+  )
+  const isNew = new Set(written.map(({ pembayaran_id }) => pembayaran_id))
+  const fresh = found.filter(({ row }) => isNew.delete(row.pembayaran_id))
+  await noteServed(
+    act,
+    found.map(({ row }) => row),
+  )
+  await tellPayments(
+    act,
+    fresh.map(({ row, one: { individu_id, isSealed }, keluarga_id }) => {
+      const pemilik_id = row.individu_id ?? row.keluarga_id ?? ''
+      return { ...row, individu_id, keluarga_id, isSealed, pemilik_id }
+    }),
+  )
+  return { dicatat: fresh.filter(({ one }) => !one.isSealed).length, unknown }
+}
+
+type Found = Omit<Payment, 'jumlah' | 'lewat'> & { pembayaran_id: string; kode_kabkota: string }
+
+/** Who takes part in a programme, as far as this news says it and the register does not know it yet. */
+async function noteServed(act: Act, rows: readonly Found[]): Promise<void> {
+  const keyOf = (one: Pick<Found, 'program' | 'individu_id' | 'keluarga_id'>) =>
+    `${one.program} ${one.individu_id ?? one.keluarga_id}`
+  const telling = rows.filter(({ keadaan }) => KEADAAN[keadaan].isServed !== null)
+  const newest = new Map(
+    telling.toSorted((a, b) => (a.tanggal < b.tanggal ? -1 : 1)).map((row) => [keyOf(row), row]),
+  )
+  for (const [kode_kabkota, own] of Map.groupBy(newest.values(), (row) => row.kode_kabkota)) {
+    const individuIds = own.flatMap(({ individu_id }) => individu_id ?? [])
+    const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
+    const known = new Map(
+      (await findKepesertaan(act, { individuIds, keluargaIds, kode_kabkota })).map((fact) => [
+        keyOf(fact),
+        fact,
+      ]),
+    )
+    const facts = own.flatMap((row): NewKepesertaan[] => {
+      const status = KEADAAN[row.keadaan].isServed === true ? 'ikut' : 'berhenti'
+      const before = known.get(keyOf(row))
+      // who does not want the aid said so themselves
+      if (
+        before &&
+        (before.status === status || before.status === 'menolak' || before.tanggal_sumber > row.tanggal)
+      )
+        return []
+      const { program, individu_id, keluarga_id, tanggal } = row
+      const kepesertaan_id = uuidFrom(row.pembayaran_id, 'kepesertaan')
+      const said = {
+        program,
+        status,
+        individu_id,
+        keluarga_id,
+        sumber: 'program',
+        tanggal_sumber: tanggal,
+      } as const
+      return [{ ...said, kepesertaan_id, kode_kabkota }]
+    })
+    await recordKepesertaanBulk(act, facts)
+  }
+}
+
+/** What programmes said since a month about the aid of these people and families of one regency, newest first. */
+export async function findPayments(
+  { tx }: Pick<Act, 'tx'>,
+  { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
+  since: string,
+): Promise<Payment[]> {
+  const { rows } = await sql<Payment>`
+    select program, periode, keadaan, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
+    where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
+      and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
+    order by tanggal desc, waktu desc, pembayaran_id`.execute(tx)
+  return rows
+}

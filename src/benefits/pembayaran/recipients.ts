@@ -1,0 +1,262 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { openAmount } from '../penetapan/amounts.ts'
+import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
+import type { Program } from '../program/program.ts'
+import { readDecided } from '../program/published-store.ts'
+import type { Mark } from './mark.ts'
+import { findInhabitants, recordedSql } from './recorded-places.ts'
+
+/** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
+export interface ListAsk {
+  program: string
+  periode: string
+  /** 0, 2, 4, 6 or 10 digits. */
+  wilayah: string
+  isi_daftar: 'semua' | 'perubahan'
+}
+
+/** One line of a list: who receives, and what changed since the last month. */
+export interface Recipient {
+  acuan: string
+  perubahan: 'baru' | 'tetap' | 'berubah' | 'berakhir'
+  program: string
+  /** The month of the aid; of what has ended, the first one without it. */
+  periode: string
+  kode_desa: string
+  nik: string | null
+  no_kk: string | null
+  nama_lengkap: string
+  alamat: string | null
+  /** Rupiah, for the time that `per` names. */
+  jumlah: number | null
+  per: string
+}
+
+export type RunAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
+
+/** A regency that has this list, and the one before. */
+export interface Written {
+  kode_kabkota: string
+  periode_lalu: string | null
+  /** The ministry decides it elsewhere: the list is what was recorded. */
+  isRecorded?: true
+}
+
+/** The regencies of the region that have this list, in order. */
+export async function findWritten(act: Act, ask: ListAsk): Promise<Written[]> {
+  const { rows } = await sql<Written>`
+    select kode_kabkota, periode_lalu from penetapan_program
+    where program = ${ask.program} and periode = ${ask.periode}
+      and starts_with(kode_kabkota, ${ask.wilayah.slice(0, 4)}) order by kode_kabkota`.execute(act.tx)
+  return rows.length > 0 ? rows : findRecorded(act, ask)
+}
+
+async function findRecorded(
+  { tx, luar, now }: Act,
+  { program, periode, wilayah }: ListAsk,
+): Promise<Written[]> {
+  const isMonth = !isCorrection(periode) && periode <= periodeOf(now)
+  if (!luar.includes('kementerian') || !NATIONAL_PROGRAMS.includes(program) || !isMonth) return []
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select distinct kode_kabkota from kepesertaan
+    where program = ${program} and tanggal_sumber < ${`${nextPeriode(periode)}-01`}::date
+      and starts_with(kode_kabkota, ${wilayah.slice(0, 4)}) order by kode_kabkota`.execute(tx)
+  return rows.map(({ kode_kabkota }) => ({
+    kode_kabkota,
+    periode_lalu: previousPeriode(periode),
+    isRecorded: true,
+  }))
+}
+
+/** People who are read and opened at once, about so many. */
+const BATCH = 1000
+
+/**
+ * The list in batches, village by village; memory use does not grow with it. Within a village the rows stand in the order of their
+ * references, so that a list without them still says whose it was. Protected people are never in it.
+ */
+export async function* readRecipients(
+  run: RunAct,
+  ask: ListAsk,
+  written: readonly Written[],
+  mark: Mark,
+): AsyncGenerator<Recipient[]> {
+  for (const regency of written) {
+    const findProgram = async (periode: string) =>
+      (await run((act) => readDecided(act, { ...regency, periode }))).find(
+        (one) => one.program === ask.program,
+      )
+    const program = await findProgram(ask.periode)
+    if (!program) continue
+    const before = regency.periode_lalu === null ? undefined : await findProgram(regency.periode_lalu)
+    const isRepriced = before?.file.jumlah?.nilai !== program.file.jumlah?.nilai
+    const villages = await run((act) => countVillages(act, ask, regency))
+    for (const own of groupVillages(villages)) {
+      const wanted = { ask, regency, program, mark, isRepriced }
+      const rows = await run((act) => readVillages(act, wanted, own))
+      yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
+    }
+  }
+}
+
+const order = (a: string, b: string) => (a < b ? -1 : Number(a > b))
+
+interface Village {
+  kode_desa: string
+  jumlah: number
+}
+
+async function countVillages(
+  { tx }: Act,
+  ask: ListAsk,
+  { kode_kabkota, periode_lalu, isRecorded }: Written,
+): Promise<Village[]> {
+  const { program } = ask
+  const months = [ask.periode, periode_lalu ?? '']
+  const places = isRecorded
+    ? sql.join(
+        months.map((periode) => sql`(${recordedSql({ program, periode, kode_kabkota })})`),
+        sql` union all `,
+      )
+    : sql`select kode_desa from penetapan_butir
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and periode in (${sql.join(months)}) and nomor is not null`
+  const { rows } = await sql<Village>`
+    select kode_desa, count(*)::int as jumlah from (${places}) b where starts_with(kode_desa, ${ask.wilayah})
+    group by kode_desa order by kode_desa`.execute(tx)
+  return rows
+}
+
+function* groupVillages(villages: readonly Village[]): Generator<string[]> {
+  let own: string[] = []
+  let sum = 0
+  for (const { kode_desa, jumlah } of villages) {
+    own.push(kode_desa)
+    sum += jumlah
+    if (sum < BATCH) continue
+    yield own
+    own = []
+    sum = 0
+  }
+  if (own.length > 0) yield own
+}
+
+interface Line {
+  keluarga_id: string
+  individu_id: string
+  kode_desa: string
+  nilai_enc: Buffer | null
+  /** The same place in the month before; all null: there was none. */
+  individu_lalu: string | null
+  desa_lalu: string | null
+  nilai_lalu: Buffer | null
+  isEnded: boolean
+}
+
+interface Wanted {
+  ask: ListAsk
+  regency: Written
+  program: Program
+  mark: Mark
+  /** Everybody gets another amount than in the month before. */
+  isRepriced: boolean
+}
+
+async function readVillages(act: Act, wanted: Wanted, villages: readonly string[]): Promise<Recipient[]> {
+  const { ask, program, mark } = wanted
+  const lines = (await findLines(act, wanted, villages))
+    .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
+    .filter(({ perubahan }) => ask.isi_daftar === 'semua' || perubahan !== 'tetap')
+  const ids = lines.map(({ line }) => line.individu_id)
+  const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
+  const { file, komponen, isPersonal } = program
+  return lines.flatMap(({ line, perubahan }) => {
+    const { individu_id, keluarga_id, kode_desa, nilai_enc, isEnded } = line
+    const fakta = facts.get(individu_id)
+    if (!fakta) return []
+    const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (file.jumlah?.nilai ?? null)
+    return [
+      {
+        ...{
+          acuan: isPersonal ? mark.acuanOf('individu', individu_id) : mark.acuanOf('keluarga', keluarga_id),
+          perubahan,
+        },
+        ...{ program: program.program, periode: monthFor(ask, isEnded), kode_desa },
+        ...{ nik: fakta.nik, no_kk: cards.get(individu_id) ?? null },
+        ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
+        jumlah: isEnded ? null : full,
+        per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
+      },
+    ]
+  })
+}
+
+/** A correction takes no month away that was decided: who has died or moved since then still gets it. */
+function monthFor({ periode }: ListAsk, isEnded: boolean): string {
+  return isEnded && isCorrection(periode) ? nextPeriode(periode) : monthOf(periode)
+}
+
+/** The places of these villages this month, each with that of the month before; and those that ended since. */
+async function findLines(
+  { tx }: Act,
+  { ask, regency: { kode_kabkota, periode_lalu, isRecorded }, program }: Wanted,
+  villages: readonly string[],
+): Promise<Line[]> {
+  const whose = isRecorded && (await findInhabitants({ tx }, kode_kabkota, villages))
+  const linesOf = (periode: string | null, inside: RawBuilder<unknown>) => sql`
+    select b.keluarga_id, b.individu_id, b.kode_desa, b.kode_kabkota, n.nilai_enc from penetapan_butir b
+    left join penetapan_nilai n on n.kode_kabkota = b.kode_kabkota and n.program = b.program
+      and n.keluarga_id = b.keluarga_id and n.individu_id = b.individu_id and n.periode = b.periode
+    where b.kode_kabkota = ${kode_kabkota} and b.program = ${ask.program} and b.periode = ${periode ?? ''}
+      and b.nomor is not null ${inside}`
+  const placesOf = (periode: string | null, inside: RawBuilder<unknown>) =>
+    whose
+      ? sql`select * from (${recordedSql({ program: ask.program, periode: periode ?? '', kode_kabkota }, whose)}) b where true ${inside}`
+      : linesOf(periode, inside)
+  const here = sql`and b.kode_desa = any (${villages}::text[])`
+  const isSame = (one: string, other: string) =>
+    sql.raw(
+      `${one}.kode_kabkota = ${other}.kode_kabkota and ${one}.keluarga_id = ${other}.keluarga_id` +
+        (program.isPersonal ? ` and ${one}.individu_id = ${other}.individu_id` : ''),
+    )
+  const { rows } = await sql<Line>`
+    select p.* from (
+      select k.keluarga_id, k.individu_id, k.kode_desa, k.nilai_enc, l.individu_id as individu_lalu,
+        l.kode_desa as desa_lalu, l.nilai_enc as nilai_lalu, false as "isEnded", k.kode_kabkota
+      from (${placesOf(ask.periode, here)}) k left join (${placesOf(periode_lalu, sql``)}) l on ${isSame('l', 'k')}
+      union all
+      select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
+      from (${placesOf(periode_lalu, here)}) l
+      where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
+    join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'biasa'`.execute(tx)
+  return rows
+}
+
+function changeOf(act: Act, wanted: Wanted, line: Line): Recipient['perubahan'] {
+  const { individu_id, individu_lalu, kode_desa, desa_lalu, nilai_enc, nilai_lalu, isEnded } = line
+  if (isEnded) return 'berakhir'
+  if (individu_lalu === null) return 'baru'
+  if (individu_lalu !== individu_id || desa_lalu !== kode_desa) return 'berubah'
+  if (!nilai_enc || !nilai_lalu) return wanted.isRepriced ? 'berubah' : 'tetap'
+  const before = { ...wanted, ask: { ...wanted.ask, periode: wanted.regency.periode_lalu ?? '' } }
+  return openWorth(act, wanted, line, nilai_enc) === openWorth(act, before, line, nilai_lalu)
+    ? 'tetap'
+    : 'berubah'
+}
+
+function openWorth(
+  act: Act,
+  { ask, program }: Wanted,
+  { keluarga_id, individu_id }: Line,
+  nilai_enc: Buffer,
+): number {
+  return openAmount(
+    act,
+    { keluarga_id, individu_id, program: program.program, periode: ask.periode },
+    nilai_enc,
+  )
+}

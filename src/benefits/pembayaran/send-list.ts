@@ -1,0 +1,40 @@
+import { Readable } from 'node:stream'
+import type { FastifyReply } from 'fastify'
+import { Problem } from '../../platform/lib/problem.ts'
+import { type Column, TYPES, writeList } from './list-file.ts'
+import type { Mark } from './mark.ts'
+import { readRecipients, type RunAct, type Written } from './recipients.ts'
+import { noteSent, type TakenList } from './take-penerima.ts'
+
+/** How a list is read and for whom. */
+interface Sending {
+  run: RunAct
+  written: readonly Written[]
+  mark: Mark
+  columns: readonly Column[]
+}
+
+/** Sends a list while it is being read. */
+export function sendList(
+  reply: FastifyReply,
+  taken: Omit<TakenList, 'sidik'>,
+  sending: Sending,
+): FastifyReply {
+  const { run, written, mark, columns } = sending
+  const pieces = writeList({ ...taken, columns }, readRecipients(run, taken, written, mark), (sent) =>
+    run((act) => noteSent(act, taken.berkas_id, sent)),
+  )
+  reply.header('content-disposition', `attachment; filename="${nameOf(taken)}"`)
+  return reply.type(TYPES[taken.bentuk]).header('cache-control', 'no-store').send(Readable.from(pieces))
+}
+
+/** Sends the fingerprint of a list, as `sha256sum -c` reads it. Problem halaman.tidak_ada when the list was never sent whole. */
+export function sendSidik(reply: FastifyReply, taken: TakenList): FastifyReply {
+  if (taken.sidik === null) throw new Problem('halaman.tidak_ada')
+  reply.header('content-disposition', `attachment; filename="${nameOf(taken)}.sha256"`)
+  return reply.type('text/plain; charset=utf-8').send(`${taken.sidik}  ${nameOf(taken)}\n`)
+}
+
+function nameOf({ program, periode, wilayah, isi_daftar, bentuk }: Omit<TakenList, 'sidik'>): string {
+  return `${[program.toLowerCase(), periode, wilayah || 'semua', isi_daftar].join('-')}.${bentuk}`
+}

@@ -1,0 +1,91 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { hashKomponen, KOMPONEN } from '../kelayakan/details.ts'
+import { BLOCK, openBlocks, sealBlock } from '../../platform/keys/block.ts'
+import { uuidBytes, uuidFrom } from '../../platform/lib/uuid.ts'
+import { addPeriode } from '../../core/periode/periode.ts'
+import { priceAnswers } from '../program/answers-sql.ts'
+import { type Before, countedPlaces } from './candidates.ts'
+import type { Scope } from './facts.ts'
+import type { Listed } from './programs.ts'
+
+interface Counted {
+  keluarga_id: string
+  individu_id: string
+  tanda: number[]
+}
+
+/** A place whose worth is stored. */
+export type Valued = Pick<Counted, 'keluarga_id' | 'individu_id'> & { program: string; periode: string }
+
+/**
+ * Stores what each place is worth where that depends on the members: rupiah, sealed, because an amount may say who is pregnant or has
+ * a disability. The other programmes give everybody the amount of their file.
+ */
+export async function insertAmounts(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  scope: Scope,
+  own: Listed,
+  before: Before,
+) {
+  const { rule } = own
+  if (rule.komponen.length === 0) return
+  const { kode_kabkota, periode } = scope
+  const { rows } =
+    await sql<Counted>`${countedPlaces(scope, own, before, await findEnded(act, scope, rule.program))}`.execute(
+      act.tx,
+    )
+  const prices = priceAnswers(
+    rule,
+    rows.map(({ tanda }) => tanda),
+  )
+  const sealed = rows.map(({ keluarga_id, individu_id }, n) => {
+    const place = { keluarga_id, individu_id, program: rule.program, periode }
+    const rupiah = Buffer.alloc(6)
+    rupiah.writeUIntBE(prices[n] ?? 0, 0, 6)
+    const nilai_enc = sealBlock(act.keystore, PURPOSE, idOf(place), rupiah)
+    return { ...place, nilai_enc, kode_kabkota }
+  })
+  await insertRows(act.tx, 'penetapan_nilai', sealed)
+}
+
+/** A component that ended by a letter is not paid again while the facts that led to it are corrected: for a year. */
+const ENDED_MONTHS = 12
+
+/** Who no longer counts for a component, by its code: decided earlier, or by this month's letter. */
+async function findEnded(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  { kode_kabkota, periode, keluar }: Scope,
+  program: string,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const { rows } = await sql<{ individu_id: string; komponen_bi: Buffer }>`
+    select k.individu_id, k.komponen_bi from kelayakan k
+    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    where k.kode_kabkota = ${kode_kabkota} and k.program = ${program} and k.komponen_bi is not null
+      and p.periode >= ${addPeriode(periode, -ENDED_MONTHS)}
+      and (p.status = 'dikecualikan' or p.perkara_id = any (${keluar}::uuid[]))`.execute(act.tx)
+  const ended = rows.flatMap(({ individu_id, komponen_bi }) =>
+    KOMPONEN.filter((kode) => hashKomponen(act, individu_id, kode).equals(komponen_bi)).map((kode) => ({
+      kode,
+      individu_id,
+    })),
+  )
+  return new Map(
+    [...Map.groupBy(ended, ({ kode }) => kode)].map(([kode, own]) => [
+      kode,
+      own.map((one) => one.individu_id),
+    ]),
+  )
+}
+
+const PURPOSE = 'penetapan_nilai'
+
+function idOf({ keluarga_id, individu_id, program, periode }: Valued): Buffer {
+  return uuidBytes(uuidFrom(periode, program, keluarga_id, individu_id))
+}
+
+/** Rupiah of a place, as it was stored. */
+export function openAmount({ keystore }: Pick<Act, 'keystore'>, place: Valued, nilai_enc: Buffer): number {
+  return openBlocks(keystore, PURPOSE, Buffer.concat([idOf(place), nilai_enc])).readUIntBE(BLOCK, 6)
+}

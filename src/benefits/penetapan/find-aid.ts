@@ -1,0 +1,297 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findReceives, listsSql, type Receives } from '../../core/kepesertaan/receives.ts'
+import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
+import { findAdvice } from '../program/advice.ts'
+import { answerOf } from '../program/answer.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
+import type { Known, Row } from '../program/judge.ts'
+import { findFamily, findKnown, type KnownFamily } from '../program/known.ts'
+import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
+import type { Family } from '../program/members.ts'
+import type { Program } from '../program/program.ts'
+import { openAmount } from './amounts.ts'
+import { findAwaited, readRules } from './aid-rules.ts'
+import { DTKS, RECEIVES, TOLD } from './rule.ts'
+
+/** What one programme means for a family: whether it receives, how much, and the reason. */
+export interface Aid {
+  program: Program
+  isReceiving: boolean
+  /** Rupiah, for the time that the programme names. Null: none is told. */
+  jumlah: number | null
+  /** A code of findAlasan (src/benefits/program/alasan.ts). */
+  alasan: string
+  /** What would put them into the running: codes of findAlasan, whose texts say how. */
+  nasihat: readonly string[]
+  /** The own list that decided who gets it here; null: none did. */
+  decided: Decided | null
+  /** The people or the family whose aid this is; nobody who is protected from the reader. */
+  whose: readonly string[]
+}
+
+/** What a month decided about a programme in a regency. */
+export interface Decided {
+  program: string
+  periode: string
+  waktu: Date
+}
+
+/** The newest decided month, as it concerns one person and their family. */
+export interface FamilyAid {
+  periode: string
+  /** The ministry decides elsewhere: `periode` is this month, and its aid is what was recorded until now. */
+  isRecorded: boolean
+  list: readonly Aid[]
+  /** The family's rank and where it comes from. */
+  desil: { desil: number; sumber: string; tanggal: string } | null
+}
+
+interface Line {
+  program: string
+  keluarga_id: string
+  individu_id: string
+  periode: string
+  alasan: string
+  nilai_enc: Buffer | null
+}
+
+/**
+ * Every programme for this person and their family: by the lines of its newest list, by the ministry's recorded word, and where there
+ * is neither by the same rules. Null when the ministry decides here and no month since `since` was decided. Says nothing that would
+ * tell about a protected member.
+ */
+export async function findAid(
+  act: Pick<Act, 'tx' | 'keystore' | 'luar' | 'now'>,
+  person: { individu_id: string; records: readonly string[]; kode_kabkota: string },
+  since: string,
+): Promise<FamilyAid | null> {
+  const { kode_kabkota } = person
+  const isRecorded = act.luar.includes('kementerian')
+  const { rows: lists } = await sql<Decided>`
+    select program, periode, waktu from (${listsSql({ kode_kabkota })}) l where periode >= ${since}`.execute(
+    act.tx,
+  )
+  const periode = isRecorded ? periodeOf(act.now) : await findNewest(act, kode_kabkota, lists, since)
+  if (periode === undefined) return null
+  const family = await findFamily(act, person)
+  const known = await findKnown(act, family, periode)
+  if (!known) return null
+  const people = [...known.people.keys()]
+  const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
+  const isOpen = ![...known.people].some(([id, row]) => id !== own && row['dilindungi'] === true)
+  const lines = await findMonth(act, family, people, lists)
+  const individuIds = [...people, ...person.records]
+  const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
+  const awaited = await findAwaited(act, person)
+  const list = (await readRules(act, kode_kabkota, periode, lists))
+    .filter(({ program }) => program !== DTKS)
+    .map((program) => {
+      const asked = program.unit === 'pelajar' && isOpen ? people : [own]
+      const whose = program.isPersonal ? asked : [family.keluarga_id, own]
+      const decided = lists.find((one) => one.program === program.program) ?? null
+      const holders = [...whose, ...person.records]
+      const said = words.filter(
+        (word) =>
+          word.program === program.program && holders.includes(word.individu_id ?? word.keluarga_id ?? ''),
+      )
+      const isMinistrys = isRecorded && decided === null && NATIONAL_PROGRAMS.includes(program.program)
+      if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null)) {
+        const recorded = tellRecorded(program, said)
+        const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
+        return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
+      }
+      const mine = lines.filter(
+        (line) =>
+          line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
+      )
+      if (mine.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
+      const one = { known, asked, lines: mine, isOpen, isListed: decided !== null }
+      const told = tellProgram(act, program, one)
+      const nasihat = told.isReceiving ? [] : adviceFor(program, one)
+      return { ...told, nasihat, decided, whose }
+    })
+    .filter(({ alasan }) => alasan !== 'program.di_luar_wilayah')
+    .toSorted((a, b) => Number(b.isReceiving) - Number(a.isReceiving))
+  const ended = await findEnded(act, family, people, periode)
+  const told = { isReceiving: false, jumlah: null, alasan: 'program.berakhir', nasihat: [], decided: null }
+  const gone = ended.map((program) => ({ ...told, program, whose: [family.keluarga_id, own] }))
+  return { periode, isRecorded, list: [...list, ...gone], desil: rankOf(known) }
+}
+
+const AWAITED = {
+  isReceiving: false,
+  jumlah: null,
+  alasan: 'program.menunggu_daftar',
+  nasihat: [],
+  decided: null,
+}
+
+/** The newest list since a month. A month that decided only who is in the register is one too. */
+async function findNewest(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  lists: readonly Decided[],
+  since: string,
+): Promise<string | undefined> {
+  const { rows } = await sql<{ periode: string }>`
+    select periode from penetapan_kabkota
+    where kode_kabkota = ${kode_kabkota} and periode >= ${since} order by periode desc limit 1`.execute(tx)
+  return [...rows, ...lists]
+    .map(({ periode }) => periode)
+    .toSorted()
+    .at(-1)
+}
+
+/** Our rules don't say why a ministry that decides elsewhere gives nothing, so they are not asked. */
+function tellRecorded(program: Program, said: readonly Receives[]): Told {
+  // a place in health insurance that BPJS has not confirmed pays no doctor yet
+  if (said.some(({ status, tanggal_sumber }) => status === 'ikut' && tanggal_sumber !== null))
+    return {
+      program,
+      isReceiving: true,
+      jumlah: program.file.jumlah?.nilai ?? null,
+      alasan: 'program.tercatat',
+    }
+  const isStopped = said.some(({ status, pencatatan_id }) => status === 'berhenti' && pencatatan_id !== null)
+  const alasan = isStopped ? 'kementerian.dihentikan' : 'kementerian.tidak_tercantum'
+  return { program, isReceiving: false, jumlah: null, alasan }
+}
+
+/** Programmes that have ended in the last year while they received them: nothing else says why the aid has stopped. */
+async function findEnded(
+  { tx }: Pick<Act, 'tx'>,
+  { keluarga_id, kode_kabkota }: Family,
+  people: readonly string[],
+  periode: string,
+): Promise<Program[]> {
+  const month = monthOf(periode)
+  const ended = PROGRAMS.filter(({ program, berlaku: { sampai } }) => {
+    const isOver = sampai !== null && addPeriode(month, -12) <= sampai && sampai < month
+    return isOver && programsOf(month).every((one) => one.program !== program)
+  })
+  if (ended.length === 0) return []
+  const { rows } = await sql<{ program: string }>`
+    select program from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${[keluarga_id, ...people]}::uuid[])
+      and (periode, program) in (select * from unnest(${ended.map(({ berlaku }) => berlaku.sampai)}::text[],
+        ${ended.map(({ program }) => program)}::text[])
+        union all select max(periode), program from daftar_daerah where kode_kabkota = ${kode_kabkota} group by program)
+      and alasan = any (${RECEIVES}::text[])`.execute(tx)
+  return ended.filter(({ program }) => rows.some((row) => row.program === program))
+}
+
+async function findMonth(
+  { tx }: Pick<Act, 'tx'>,
+  { keluarga_id, kode_kabkota }: { keluarga_id: string; kode_kabkota: string },
+  people: readonly string[],
+  lists: readonly Decided[],
+): Promise<Line[]> {
+  const { rows } = await sql<Line>`
+    select b.program, b.keluarga_id, b.individu_id, b.periode, ${TOLD} as alasan, n.nilai_enc
+    from penetapan_butir b
+    left join penetapan_nilai n on n.kode_kabkota = b.kode_kabkota and n.program = b.program
+      and n.keluarga_id = b.keluarga_id and n.individu_id = b.individu_id and n.periode = b.periode
+    where b.kode_kabkota = ${kode_kabkota} and b.periode = any (${lists.map(({ periode }) => periode)}::text[])
+      and b.program = any (${lists.map(({ program }) => program)}::text[])
+      and b.keluarga_id = any (${[keluarga_id, ...people]}::uuid[])`.execute(tx)
+  return rows.filter((line) =>
+    lists.some(({ program, periode }) => program === line.program && periode === line.periode),
+  )
+}
+
+type Told = Omit<Aid, 'whose' | 'decided' | 'nasihat'>
+
+interface Asked {
+  known: KnownFamily
+  /** The people whom a personal programme is asked about. */
+  asked: readonly string[]
+  lines: readonly Line[]
+  /** No other member is protected. */
+  isOpen: boolean
+  /** This month decided who gets it here. */
+  isListed: boolean
+}
+
+function tellProgram(act: Pick<Act, 'keystore'>, program: Program, one: Asked): Told {
+  const places = one.lines.filter(({ alasan }) => RECEIVES.includes(alasan))
+  const [line] = places.length > 0 ? places : one.lines
+  if (line) {
+    const isReceiving = places.length > 0
+    return {
+      program,
+      isReceiving,
+      jumlah: isReceiving ? worthOf(act, program, places, one) : null,
+      alasan: line.alasan,
+    }
+  }
+  const people = peopleIn(one)
+  if (!one.isListed && (program.isPersonal ? people : [one.known.keluarga]).some((row) => gets(row, program)))
+    return {
+      program,
+      isReceiving: true,
+      jumlah: program.file.jumlah?.nilai ?? null,
+      alasan: 'program.tercatat',
+    }
+  return { program, isReceiving: false, jumlah: null, alasan: `program.${whyNot(program, one, people)}` }
+}
+
+function peopleIn({ asked, known }: Asked): Row[] {
+  return asked.map((id) => known.people.get(id)).filter((row) => row !== undefined)
+}
+
+/** The shortest advice for one of these people, or for the family. None where it could tell about a protected member. */
+function adviceFor(program: Program, one: Asked): string[] {
+  const { known, isOpen } = one
+  if (!isOpen) return []
+  const found = askedOf(program, known, peopleIn(one))
+    .map((about) => findAdvice(program, about, known.kode_desa))
+    .filter(({ length }) => length > 0)
+    .toSorted((a, b) => a.length - b.length)
+  return [...new Set(found[0]?.map(({ alasan }) => alasan))]
+}
+
+/** What the programme is asked about: each of these people, or the family. */
+function askedOf(program: Program, known: KnownFamily, people: readonly Row[]): Known[] {
+  return program.isPersonal ? people.map((individu) => ({ ...known, individu })) : [known]
+}
+
+/** Rupiah of these places together. */
+function worthOf(
+  act: Pick<Act, 'keystore'>,
+  { file, komponen }: Program,
+  places: readonly Line[],
+  { isOpen }: Asked,
+) {
+  if (komponen.length === 0) return file.jumlah?.nilai ?? null
+  if (!isOpen) return null
+  return places.reduce(
+    (sum, { nilai_enc, ...place }) => sum + (nilai_enc ? openAmount(act, place, nilai_enc) : 0),
+    0,
+  )
+}
+
+function gets(row: Row, { program }: Program): boolean {
+  const list = row['program']
+  return Array.isArray(list) && list.includes(program)
+}
+
+/** The best answer that the rules give to one of these people, or to the family. */
+function whyNot(program: Program, { known, isListed }: Asked, people: readonly Row[]): string {
+  const answers = askedOf(program, known, people).map((one) => answerOf(program, one, known.kode_desa))
+  if (answers.some(({ jawaban }) => jawaban === 'ya')) {
+    if (!isDecidedMonthly(program)) return 'bisa_diusulkan'
+    return isListed ? 'bulan_depan' : 'belum_diputuskan'
+  }
+  const waiting = answers.find((answer) => answer.jawaban === 'belum')
+  if (waiting) return waiting.menunggu
+  const refused = answers.find((answer) => answer.jawaban === 'tidak')
+  return refused?.tidak.alasan ?? 'belum_diputuskan'
+}
+
+function rankOf({ keluarga }: KnownFamily): FamilyAid['desil'] {
+  const { desil, desil_sumber: sumber, desil_tanggal: tanggal } = keluarga
+  return typeof desil === 'number' && typeof sumber === 'string' && typeof tanggal === 'string'
+    ? { desil, sumber, tanggal }
+    : null
+}

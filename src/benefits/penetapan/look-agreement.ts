@@ -1,0 +1,65 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
+import type { BlindAnswer } from './compare-answers.ts'
+
+/** Who interviewed sees their own interviews (row-level security); who oversees the visits sees those of their region. */
+export const AGREEMENT_READERS = ['perguruan_tinggi', 'kepala_opd', 'auditor', 'pusdatin'] as const
+
+interface Row {
+  perkara_id: string
+  waktu: Date
+  hasil: string
+  jawaban: Readonly<Record<string, BlindAnswer>>
+}
+
+/** The interviews that agreement is counted over: the last ones. */
+const MOST = 1000
+const SHOWN = 50
+
+/** How often interviews and visits had the same answer, by question, then interview by interview. */
+export async function lookAgreement({ tx }: Act): Promise<Section[]> {
+  const { rows } = await sql<Row>`
+    select perkara_id, waktu, hasil, jawaban from verifikasi
+    where jenis = 'mutu' and jawaban is not null order by waktu desc, perkara_id limit ${MOST}`.execute(tx)
+  const questions = KRITERIA_262.map((kode): Cell[] => {
+    const { both, same } = count(rows.flatMap(({ jawaban }) => jawaban[kode] ?? []))
+    return [
+      KRITERIA_WORDS[kode],
+      String(both),
+      both === 0 ? 'belum ada' : `${Math.round((same / both) * 100)}%`,
+    ]
+  })
+  const interviews = rows.slice(0, SHOWN).map(({ perkara_id, waktu, hasil, jawaban }): Cell[] => {
+    const { both, same } = count(Object.values(jawaban))
+    const other = KRITERIA_262.filter((kode) => jawaban[kode]?.sama === false)
+    return [
+      kodeOf(perkara_id),
+      dateOf(waktu),
+      hasil === 'lolos' ? 'sesuai' : 'dikunjungi lagi',
+      `${same} dari ${both}`,
+      other.map((kode) => KRITERIA_WORDS[kode]).join('\n'),
+    ]
+  })
+  return [
+    {
+      title: `Jawaban yang sama dengan kunjungan petugas: ${rows.length} wawancara`,
+      columns: ['Pertanyaan', 'Dibandingkan', 'Sama'],
+      rows: questions,
+    },
+    {
+      title: 'Wawancara terakhir',
+      columns: ['Kasus', 'Tanggal', 'Hasil', 'Sama', 'Berbeda'],
+      rows: interviews,
+    },
+  ]
+}
+
+function count(answers: readonly BlindAnswer[]): { both: number; same: number } {
+  const compared = answers.filter(({ sama }) => sama !== null)
+  return { both: compared.length, same: compared.filter(({ sama }) => sama).length }
+}

@@ -1,0 +1,200 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
+import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
+import type { OfficeSection } from '../../core/petugas/home.ts'
+import { findProgramsOf, isOfVillage, programsIn } from '../program/daerah.ts'
+import { nameOfProgram, programsOf } from '../program/load-programs.ts'
+import { PROGRAM_PAGE } from '../program/look-program.ts'
+import {
+  countWaiting,
+  type Daerah,
+  DAERAH_PAGE,
+  findDaerahMonth,
+  findNewest,
+  listDaerah,
+  listUndecided,
+} from './daerah-store.ts'
+import { CHANGES, GROUPS } from './look-pratinjau.ts'
+
+const MOST = 36
+
+/** Its entry on the home page. */
+export const DAERAH_SECTION: OfficeSection = {
+  path: DAERAH_PAGE,
+  isDerived: true,
+  nama: 'Program daerah',
+  keterangan: 'Kepala dinas mengusulkan daftar penerimanya tiap bulan, bupati atau wali kota menetapkannya.',
+  peran: ['kepala_opd', 'penandatangan', 'verifikator'],
+  count: countDaerahWork,
+}
+
+/** The regency's own programmes, the lists that wait for the regent with what they would change, and the decided ones. */
+export async function lookDaerah(act: Act): Promise<Look> {
+  const sections: Section[] = []
+  for (const kode_kabkota of regenciesOf(act)) {
+    const undecided = await listUndecided(act, kode_kabkota)
+    sections.push(await lookPrograms(act, kode_kabkota))
+    sections.push(...undecided.flatMap((list) => lookProposed(act, list)))
+    sections.push(...(await lookDecided(act, kode_kabkota)))
+  }
+  return { sections }
+}
+
+function regenciesOf({ actor }: Act): string[] {
+  return actor.tugas.filter((kode) => kode.length === 4)
+}
+
+function titleOf({ program, periode }: Daerah): string {
+  return `${nameOfProgram(program)}, ${formatPeriode(periode)}`
+}
+
+async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
+  const title = 'Program daerah ini'
+  const periode = periodeOf(act.now)
+  const own = await findProgramsOf(act, kode_kabkota)
+  const newest = await findNewest(act, kode_kabkota)
+  const waiting = await countWaiting(act, kode_kabkota)
+  const lists = await listDaerah(act, kode_kabkota)
+  const files = programsIn(kode_kabkota)
+    .toSorted((a, b) => Number(isOfVillage(a)) - Number(isOfVillage(b)))
+    .map(({ program }) => program)
+  const codes = [...new Set([...files, ...lists.map(({ program }) => program)])]
+  if (codes.length === 0)
+    return {
+      title,
+      rows: [['Belum ada', 'Satu program adalah satu berkas. Minta pengelola server memasangnya.']],
+    }
+  const stateOf = (program: string): Cell => {
+    if (!files.includes(program))
+      return { text: 'Minta pengelola server mengembalikannya. ', tag: 'berkasnya hilang', tone: 'bad' }
+    if (programsOf(periode).every((one) => one.program !== program)) return 'tidak berlaku bulan ini'
+    if (monthOf(newest.get(program) ?? '') === periode)
+      return { text: '', tag: 'sudah ditetapkan', tone: 'good' }
+    if (lists.some((one) => one.program === program && one.periode === periode))
+      return { text: '', tag: 'sudah diusulkan', tone: 'info' }
+    const href = `${DAERAH_PAGE}/proposeDaerah?kode_program=${program}`
+    return act.actor.peran === 'kepala_opd'
+      ? { text: 'Usulkan daftarnya', href }
+      : 'belum diusulkan kepala dinas'
+  }
+  return {
+    title,
+    columns: ['Program', 'Yang menetapkan', 'Usulan yang menunggu', formatPeriode(periode)],
+    rows: codes.map((program) => [
+      { text: nameOfProgram(program), href: `${PROGRAM_PAGE}/${program}` },
+      own.includes(program) ? 'Bupati atau wali kota' : 'Menteri, sampai daerah menetapkannya pertama kali',
+      (waiting.get(program) ?? 0).toLocaleString('id'),
+      stateOf(program),
+    ]),
+  }
+}
+
+function lookProposed(act: Act, list: Daerah): Section[] {
+  const { usul_daerah_id, sebab, komitmen, pratinjau } = list
+  const { peran } = act.actor
+  const link = (tindakan: string, text: string) => ({
+    text,
+    href: `${DAERAH_PAGE}/${tindakan}?usul_daerah_id=${usul_daerah_id}`,
+  })
+  const isRecorded = act.luar.includes('bupati')
+  const waits = isRecorded
+    ? 'Setelah keputusannya ditandatangani, verifikator mencatatnya.'
+    : 'Bupati atau wali kota menetapkannya.'
+  const own: Readonly<Record<string, Cell>> = {
+    penandatangan: link('decideDaerah', 'Tetapkan daftar ini'),
+    verifikator: isRecorded ? link('recordDaerah', 'Catat keputusannya') : waits,
+  }
+  const proposed: Section = {
+    title: `Menunggu keputusan: ${titleOf(list)}`,
+    rows: [
+      ['Berikutnya', own[peran] ?? waits],
+      ...(sebab === null ? [] : [['Yang keliru', sebab]]),
+      ['Sidik benih undian (SHA-256)', spaced(komitmen.toString('hex'))],
+      ...(pratinjau ? [] : [['Akibatnya', 'Sedang dihitung. Buka lagi halaman ini sebentar lagi.']]),
+    ],
+  }
+  if (!pratinjau) return [proposed]
+  const groups = ['jumlah', 'disabilitas', 'lansia', 'anak', 'hamil'] as const
+  const counted: Section = {
+    title: `Bila ditetapkan (dihitung ${formatTanggal(dateOf(new Date(pratinjau.waktu)))})`,
+    columns: ['Perubahan', 'Semua', ...Object.values(GROUPS)],
+    rows: Object.entries(CHANGES).map(([change, text]) => [
+      text,
+      ...groups.map((group) => (pratinjau.perubahan[change]?.[group] ?? 0).toLocaleString('id')),
+    ]),
+  }
+  return [
+    proposed,
+    peran === 'verifikator' ? counted : { ...counted, next: link('previewDaerah', 'Hitung lagi') },
+  ]
+}
+
+/** In groups of eight, so that it can be compared by eye and fits a telephone. */
+function spaced(hex: string): string {
+  return hex.replaceAll(/.{8}(?!$)/g, '$& ')
+}
+
+interface Written {
+  program: string
+  periode: string
+  penerima: number
+  /** Whether computing it again gave the same lines; null: this version can't repeat it. */
+  sama: boolean | null
+  isRepeated: boolean
+}
+
+async function lookDecided(act: Act, kode_kabkota: string): Promise<Section[]> {
+  const lists = (await listDaerah(act, kode_kabkota)).filter(({ penetapan_id }) => penetapan_id !== null)
+  if (lists.length === 0) return []
+  const { rows: written } = await sql<Written>`
+    select distinct on (d.program, d.periode) d.program, d.periode, p.penerima, u.akar = d.akar as sama,
+      u.waktu is not null as "isRepeated"
+    from daftar_daerah d
+    join penetapan_program p on p.program = d.program and p.periode = d.periode and p.kode_kabkota = d.kode_kabkota
+    left join penetapan_ulang u on u.periode = d.periode || ' ' || d.program and u.kode_kabkota = d.kode_kabkota
+    where d.kode_kabkota = ${kode_kabkota} order by d.program, d.periode, u.waktu desc`.execute(act.tx)
+  const rows = lists.slice(-MOST).map((list): Cell[] => {
+    const { program, periode, dasar, benih } = list
+    const row = written.find((one) => one.program === program && one.periode === periode)
+    const told = [titleOf(list), dasar ?? '', spaced(benih ?? '')]
+    if (!row) return [...told, { text: '', tag: 'sedang ditulis', tone: 'info' }, '']
+    const text = row.penerima.toLocaleString('id')
+    const href = `/petugas/penerima/takePenerima?program=${program}&periode=${periode}`
+    return [...told, act.actor.peran === 'kepala_opd' ? { text, href } : text, tellRepeated(act, list, row)]
+  })
+  const columns = ['Daftar', 'Keputusan', 'Benih undian', 'Penerima', 'Hitung ulang']
+  return [{ title: 'Daftar yang sudah ditetapkan', columns, rows: rows.toReversed() }]
+}
+
+function tellRepeated({ actor }: Act, { usul_daerah_id }: Daerah, { sama, isRepeated }: Written): Cell {
+  if (isRepeated && sama === null) return 'Datanya disimpan versi program yang lain.'
+  if (isRepeated) return { text: '', tag: sama ? 'sama persis' : 'berbeda', tone: sama ? 'good' : 'bad' }
+  const href = `${DAERAH_PAGE}/repeatDaerah?usul_daerah_id=${usul_daerah_id}`
+  return actor.peran === 'verifikator' ? '' : { text: 'Hitung ulang', href }
+}
+
+/** The lists that wait for the regent, and the one that a link has chosen. */
+export const chooseDaerah: FindChoices = async (act, chosen) => {
+  const lists: Daerah[] = []
+  for (const kode_kabkota of regenciesOf(act)) {
+    const linked = (await listDaerah(act, kode_kabkota)).filter((one) => one.usul_daerah_id === chosen)
+    lists.push(...(linked.length > 0 ? linked : await listUndecided(act, kode_kabkota)))
+  }
+  return lists.map((list) => ({ value: list.usul_daerah_id, text: titleOf(list) }))
+}
+
+/** How many lists wait for this officer: the head proposes, the regent decides, or a verifikator records that. */
+async function countDaerahWork(act: Act): Promise<number> {
+  const { peran } = act.actor
+  let count = 0
+  for (const kode_kabkota of regenciesOf(act).filter((kode) => programsIn(kode).length > 0)) {
+    if (peran === 'kepala_opd') {
+      const months = await findDaerahMonth(act, kode_kabkota, periodeOf(act.now))
+      count += months.filter(({ keadaan }) => keadaan === 'belum_diusulkan').length
+    } else if (peran === 'penandatangan' || act.luar.includes('bupati'))
+      count += (await listUndecided(act, kode_kabkota)).length
+  }
+  return count
+}

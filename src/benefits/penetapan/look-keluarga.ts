@@ -1,0 +1,28 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { lookKepesertaan } from '../../records/individu/look-kepesertaan.ts'
+import { MEMBER_COLUMNS, readMembers } from '../../records/individu/read-members.ts'
+import { findReceives } from '../../core/kepesertaan/receives.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+
+/** Roles that use this for a decision. */
+const READERS: readonly string[] = ['verifikator', 'kepala_opd']
+
+/** The people in the same household, and current aid. Opening their data is logged, and each member can see it. */
+export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[]> {
+  const { keluarga_id, individu_id, kode_kabkota } = perkara
+  if (!READERS.includes(act.actor.peran) || keluarga_id === null) return []
+  const rows = await readMembers(act, { ...perkara, keluarga_id }, dateOf(act.now))
+  const records = individu_id === null ? [] : [individu_id]
+  const recorded = { individuIds: records, keluargaIds: [keluarga_id], kode_kabkota }
+  const programs = (await findReceives(act, recorded)).flatMap(({ status, program }) =>
+    status === 'ikut' ? program : [],
+  )
+  const aid =
+    programs.length === 0 ? 'belum menerima bantuan' : `menerima ${[...new Set(programs)].join(', ')}`
+  return [
+    { title: `Keluarga: ${rows.length} orang, ${aid}`, columns: MEMBER_COLUMNS, rows },
+    ...(await lookKepesertaan(act, { records, keluarga_id, serumah: [], kode_kabkota })),
+  ]
+}

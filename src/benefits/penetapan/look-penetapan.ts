@@ -1,0 +1,215 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { findAlasan } from '../program/alasan.ts'
+import { BY_DECREE, nameOfProgram, SERVED } from '../program/load-programs.ts'
+import { isOpen } from '../../core/periode/periode.ts'
+import { dateOf, isCorrection, periodeOf } from '../../core/periode/wib.ts'
+import { lookPratinjau } from './look-pratinjau.ts'
+import { findOpenLists } from './penetapan-store.ts'
+import { lookRepeated } from './repeat-list.ts'
+
+const MOST = 100
+
+/** The progress of the lists for each decided month, the corrections, and the regencies whose list is missing. */
+export async function lookPenetapan(act: Act): Promise<Look> {
+  const decided = (await findOpenLists(act)).toReversed()
+  const months = decided.filter(({ periode }) => !isCorrection(periode))
+  const { rows: written } = await sql<{ periode: string; jumlah: number; baris: number }>`
+    select periode, count(*)::int as jumlah, sum(jumlah)::int as baris from penetapan_kabkota group by periode`.execute(
+    act.tx,
+  )
+  const waiting = decided
+    .flatMap(({ periode, kabkota }) => kabkota.map((kode) => ({ periode, kode })))
+    .slice(0, MOST)
+  const { rows: names } = await sql<{ kode: string; nama: string }>`
+    select kode, nama from wilayah where kode = any (${waiting.map((row) => row.kode)}::text[])`.execute(
+    act.tx,
+  )
+  const namaOf = new Map(names.map((row) => [row.kode, row.nama]))
+  return {
+    sections: [
+      ...(await lookNeeded(act)),
+      ...(await lookPratinjau(act)),
+      {
+        title: 'Bulan yang sudah ditetapkan',
+        columns: ['Bulan', 'Keputusan', 'Daftar kabupaten dan kota', 'Baris', 'Hitung ulang'],
+        rows: months.map(({ periode, dasar, kabkota }) => {
+          const { jumlah = 0, baris = 0 } = written.find((row) => row.periode === periode) ?? {}
+          return [
+            ...[formatPeriode(periode), dasar, progress(jumlah, kabkota.length), baris.toLocaleString('id')],
+            // the form itself offers only the months around today
+            { text: 'Hitung ulang', href: `/petugas/penetapan/repeatList?periode=${periode}` },
+          ]
+        }),
+      },
+      ...(await lookCorrections(act)),
+      ...(await lookCauses(act, decided[0]?.periode)),
+      ...(await lookRepeated(act)),
+      ...(waiting.length === 0
+        ? []
+        : [
+            {
+              title: 'Masih ditulis',
+              columns: ['Bulan', 'Kabupaten atau kota'],
+              rows: waiting.map(({ periode, kode }) => [formatPeriode(periode), namaOf.get(kode) ?? kode]),
+            },
+          ]),
+    ],
+  }
+}
+
+/** Which lists were replaced, why, and what came of it. Both stay: each is named by the beginning of its fingerprint. */
+async function lookCorrections({ tx }: Act): Promise<Section[]> {
+  const { rows } = await sql<{
+    periode: string
+    kode: string
+    nama: string
+    sebab: string
+    dasar: string
+    lama: string | null
+    baru: string | null
+  }>`
+    select t.periode, w.kode, w.nama, t.sebab, t.dasar, k.lama, k.baru
+    from penetapan t
+    join wilayah w on w.kode = t.kode_wilayah
+    left join (
+      select penetapan_id, kode_kabkota, left(encode(akar_lalu, 'hex'), 12) as lama, left(encode(akar, 'hex'), 12) as baru
+      from penetapan_kabkota) k on k.penetapan_id = t.penetapan_id and k.kode_kabkota = t.kode_wilayah
+    where t.kode_wilayah <> '' order by t.periode desc, w.nama limit ${MOST}`.execute(tx)
+  if (rows.length === 0) return []
+  return [
+    {
+      title: 'Perbaikan',
+      columns: ['Daftar', 'Kabupaten atau kota', 'Apa yang keliru', 'Keputusan', 'Mengganti', 'Hitung ulang'],
+      rows: rows.map(({ periode, kode, nama, sebab, dasar, lama, baru }) => [
+        ...[formatPeriode(periode), nama, sebab, dasar, lama ?? ''],
+        baru === null
+          ? { text: '', tag: 'sedang ditulis', tone: 'info' }
+          : { text: baru, href: `/petugas/penetapan/repeatList?periode=${periode}&kode_kabkota=${kode}` },
+      ]),
+    },
+  ]
+}
+
+/** What is different in the newest list, and why. Small numbers are closed. */
+async function lookCauses({ tx }: Act, periode = ''): Promise<Section[]> {
+  const { rows } = await sql<{ program: string; alasan: string; jumlah: number }>`
+    select program, alasan, sum(jumlah)::int as jumlah from penetapan_sebab
+    where periode = ${periode} group by program, alasan order by program, jumlah desc, alasan`.execute(tx)
+  if (rows.length === 0) return []
+  return [
+    {
+      title: `Yang berubah di ${formatPeriode(periode)}, dan sebabnya`,
+      columns: ['Program', 'Sebab, seperti dibaca orangnya', 'Berapa'],
+      rows: rows.map(({ program, alasan, jumlah }) => [
+        ...[nameOfProgram(program), findAlasan(alasan, program).kata],
+        jumlah < SMALLEST ? 'ditutup' : jumlah.toLocaleString('id'),
+      ]),
+    },
+  ]
+}
+
+/** 1 when this month's letters are in, and nobody has proposed its decision yet. */
+export async function countDueMonth({ tx, now }: Act): Promise<number> {
+  if (isOpen('pengesahan', now)) return 0
+  const periode = periodeOf(now)
+  const { rows } = await sql`
+    select periode from penetapan where periode >= ${periode}
+    union all select isi ->> 'periode' from usul_tindakan
+      where tindakan = 'determineMonth' and isi ->> 'periode' = ${periode} and diambil_pada is null
+    limit 1`.execute(tx)
+  return rows.length === 0 ? 1 : 0
+}
+
+/** What this month's decision still needs; nothing when it is complete or the month is decided. Pusdatin records it. */
+async function lookNeeded({ tx, now, actor }: Act): Promise<Section[]> {
+  const periode = periodeOf(now)
+  const { rows: decided } = await sql`select from penetapan where periode >= ${periode} limit 1`.execute(tx)
+  const { rows: quotas } = await sql`
+    select from kuota where program <> 'PBI' and periode <= ${periode} limit 1`.execute(tx)
+  const { rows: seeds } = await sql<{ isOpen: boolean }>`
+    select benih is not null as "isOpen" from benih where periode = ${periode} and tujuan = 'penetapan'`.execute(
+    tx,
+  )
+  const [seed] = seeds
+  const needed = [
+    ...(quotas.length > 0 ? [] : [['Kuota', 'Catat kuota', '/petugas/kuota/recordKuota']]),
+    ...(seed ? [] : [['Benih undian', 'Janjikan benih', '/petugas/benih/promiseBenih']]),
+    ...(seed?.isOpen ? [] : [['Benih undian', 'Buka benih', '/petugas/benih/openBenih']]),
+  ]
+  if (decided.length > 0 || needed.length === 0) return []
+  const rows = needed.map(([what = '', text = '', href = '']): Cell[] => [
+    what,
+    actor.peran === 'pusdatin' ? { text, href } : `${text}: Pusdatin`,
+  ])
+  return [{ title: `Yang masih kurang untuk menetapkan ${formatPeriode(periode)}`, rows }]
+}
+
+function progress(written: number, waiting: number): Cell {
+  const text = `${written} dari ${written + waiting}`
+  return waiting === 0
+    ? { text, tag: 'selesai', tone: 'good' }
+    : { text, tag: 'sedang ditulis', tone: 'info' }
+}
+
+/** The newest quotas first. */
+export async function lookKuota({ tx }: Act): Promise<Look> {
+  const { rows } = await sql<{
+    program: string
+    tempat: string
+    periode: string
+    jumlah: number
+    dasar: string
+  }>`
+    select k.program, w.nama as tempat, k.periode, k.jumlah, k.dasar
+    from kuota k join wilayah w on w.kode = k.kode_kabkota
+    order by k.periode desc, k.kode_kabkota, k.waktu desc limit ${MOST}`.execute(tx)
+  const { rows: places } = await sql<{ program: string; jumlah: number }>`
+    select program, count(distinct kode_kabkota)::int as jumlah from kuota group by program`.execute(tx)
+  return {
+    sections: [
+      {
+        title: 'Program yang membutuhkan kuota',
+        columns: ['Program', 'Kabupaten dan kota yang punya kuota'],
+        rows: BY_DECREE.map((program) => {
+          const { jumlah = 0 } = places.find((row) => row.program === program) ?? {}
+          const none = { text: '0 ', tag: 'penerimanya belum ditetapkan di sini', tone: 'warn' } as const
+          const own = SERVED.find((one) => one.program === program)?.file.kuota
+          const missing =
+            own?.tingkat === 'kabkota' && own.jumlah !== undefined
+              ? `menurut berkasnya: ${own.jumlah.toLocaleString('id')} tempat`
+              : none
+          return [nameOfProgram(program), jumlah === 0 ? missing : jumlah.toLocaleString('id')]
+        }),
+      },
+      {
+        title: 'Kuota terbaru',
+        columns: ['Program', 'Kabupaten atau kota', 'Mulai', 'Jumlah', 'Dasar'],
+        rows: rows.map(({ program, tempat, periode, jumlah, dasar }) => [
+          ...[nameOfProgram(program), tempat, formatPeriode(periode), jumlah.toLocaleString('id'), dasar],
+        ]),
+      },
+    ],
+  }
+}
+
+/** The committed seeds, and those that are already published. */
+export async function lookBenih({ tx }: Act): Promise<Look> {
+  const { rows } = await sql<{ periode: string; sidik: string; dijanjikan_pada: Date; benih: string | null }>`
+    select periode, encode(komitmen, 'hex') as sidik, dijanjikan_pada, benih from benih
+    where tujuan = 'penetapan' order by periode desc limit ${MOST}`.execute(tx)
+  return {
+    sections: [
+      {
+        title: 'Benih yang dijanjikan',
+        columns: ['Bulan', 'Dijanjikan', 'Sidik (SHA-256)', 'Benih'],
+        rows: rows.map(({ periode, dijanjikan_pada, sidik, benih }) => [
+          ...[formatPeriode(periode), dateOf(dijanjikan_pada), sidik, benih ?? 'belum dibuka'],
+        ]),
+      },
+    ],
+  }
+}

@@ -1,0 +1,160 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import { nameOfProgram, PROGRAMS } from '../program/load-programs.ts'
+
+export const CHANGES = {
+  masuk: 'masuk',
+  keluar: 'keluar',
+  tetap: 'tetap',
+  di_luar_kuota: 'di luar kuota',
+  menunggu: 'menunggu data',
+} as const
+type Change = keyof typeof CHANGES
+export const GROUPS = {
+  disabilitas: 'Penyandang disabilitas',
+  lansia: '70 tahun ke atas',
+  anak: 'Di bawah 6 tahun',
+  hamil: 'Hamil',
+} as const
+type Group = keyof typeof GROUPS
+
+type Row = Record<Group | 'jumlah', number> & { kode: string; program: string; perubahan: Change }
+interface Counted {
+  periode: string
+  awal: Date
+  kabkota: number
+}
+
+const MINUTE = new Intl.DateTimeFormat('id', {
+  ...{ timeZone: 'Asia/Jakarta', dateStyle: 'long', timeStyle: 'short' },
+})
+
+/** How many villages to show. */
+const MOST = 10
+
+/**
+ * The expected effect of the next decision or correction, from the last preview: in total, by vulnerable group, by region, and the
+ * villages with most changes.
+ */
+export async function lookPratinjau(act: Act): Promise<Section[]> {
+  const { rows: months } = await sql<Counted>`
+    select periode, min(waktu) as awal, count(distinct kode_kabkota)::int as kabkota from pratinjau p
+    where not exists (select from penetapan t where t.periode >= p.periode and t.kode_wilayah in ('', p.kode_kabkota))
+    group by periode order by max(waktu) desc, periode limit 1`.execute(act.tx)
+  const [month] = months
+  if (!month) return []
+  const { periode, awal, kabkota } = month
+  const { rows } = await sql<Row>`
+    select kode_kabkota as kode, program, perubahan, sum(jumlah)::int as jumlah, sum(disabilitas)::int as disabilitas,
+      sum(lansia)::int as lansia, sum(anak)::int as anak, sum(hamil)::int as hamil
+    from pratinjau where periode = ${periode} group by kode_kabkota, program, perubahan`.execute(act.tx)
+  const counted = new Set(rows.map((row) => row.program))
+  const programs = [...new Set(PROGRAMS.map(({ program }) => program))]
+    .filter((program) => counted.has(program))
+    .map((program) => ({ program, nama: nameOfProgram(program) }))
+  const when = `dihitung ${MINUTE.format(awal)} WIB, ${kabkota} kabupaten dan kota`
+  const all = programs.map(({ program, nama }) => [
+    nama,
+    ...keysOf(CHANGES).map((change) => tell(sum(rows, { program, perubahan: change }))),
+  ])
+  return [
+    {
+      title: `Bila ${formatPeriode(periode)} ditetapkan sekarang (${when})`,
+      columns: ['Program', ...Object.values(CHANGES)],
+      rows: all,
+    },
+    lookGroups(programs, rows),
+    ...(await lookRegions(act, programs, rows)),
+    await lookVillages(act, periode),
+  ]
+}
+
+type Programs = readonly { program: string; nama: string }[]
+/** People or families who enter and who leave, for each programme. */
+const MOVES = ['masuk', 'keluar'] as const
+
+function lookGroups(programs: Programs, rows: readonly Row[]): Section {
+  return {
+    title: 'Kelompok rentan yang masuk dan keluar',
+    columns: ['Program', '', ...Object.values(GROUPS)],
+    rows: programs.flatMap(({ program, nama }) =>
+      MOVES.map((perubahan) => [
+        ...[nama, perubahan],
+        ...keysOf(GROUPS).map((group) => tell(sum(rows, { program, perubahan }, group))),
+      ]),
+    ),
+  }
+}
+
+/**
+ * One table for each programme, by province, or by regency when there is only one province. Small numbers are hidden, and can't be
+ * calculated from the others and the sum.
+ */
+async function lookRegions({ tx }: Act, programs: Programs, rows: readonly Row[]): Promise<Section[]> {
+  const digits = new Set(rows.map(({ kode }) => kode.slice(0, 2))).size > 1 ? 2 : 4
+  const codes = [...new Set(rows.map(({ kode }) => kode.slice(0, digits)))].toSorted()
+  const { rows: names } = await sql<{ kode: string; nama: string }>`
+    select kode, nama from wilayah where kode = any (${codes}::text[])`.execute(tx)
+  return programs.map(({ program, nama }) => {
+    const columns = MOVES.map((perubahan) => {
+      const counts = codes.map((kode) =>
+        sum(
+          rows.filter((row) => row.kode.startsWith(kode)),
+          { program, perubahan },
+        ),
+      )
+      const list = [...counts, counts.reduce((all, one) => all + one, 0)]
+      const hidden = hideSmall(list)
+      return list.map((count, n) => tell(count, hidden[n]))
+    })
+    return {
+      title: `${nama}, menurut wilayah (angka 1 sampai 9 ditutup)`,
+      columns: ['Wilayah', ...MOVES],
+      rows: [...codes, ''].map((kode, n) => [
+        kode === '' ? 'Semua' : (names.find((row) => row.kode === kode)?.nama ?? kode),
+        ...columns.map((column) => column[n] ?? ''),
+      ]),
+    }
+  })
+}
+
+/** The villages and programmes with most changes. */
+async function lookVillages({ tx }: Act, periode: string): Promise<Section> {
+  const { rows } = await sql<{ nama: string; program: string } & Record<(typeof MOVES)[number], number>>`
+    select w.nama || ', ' || k.nama as nama, p.program,
+      coalesce(sum(p.jumlah) filter (where p.perubahan = 'masuk'), 0)::int as masuk,
+      coalesce(sum(p.jumlah) filter (where p.perubahan = 'keluar'), 0)::int as keluar
+    from pratinjau p join wilayah w on w.kode = p.kode_desa join wilayah k on k.kode = p.kode_kabkota
+    where p.periode = ${periode} and p.perubahan = any (${MOVES}::text[])
+    group by p.kode_desa, w.nama, k.nama, p.program
+    order by sum(p.jumlah) desc, p.kode_desa, p.program limit ${MOST}`.execute(tx)
+  return {
+    title: 'Desa yang paling berubah',
+    columns: ['Desa', 'Program', ...MOVES],
+    rows: rows.map((row) => [
+      ...[row.nama, nameOfProgram(row.program)],
+      ...MOVES.map((move) => tell(row[move])),
+    ]),
+  }
+}
+
+function sum(
+  rows: readonly Row[],
+  { program, perubahan }: Partial<Pick<Row, 'program' | 'perubahan'>>,
+  count: Group | 'jumlah' = 'jumlah',
+): number {
+  return rows
+    .filter((row) => (!program || row.program === program) && (!perubahan || row.perubahan === perubahan))
+    .reduce((all, row) => all + row[count], 0)
+}
+
+function tell(count: number, isHidden = count > 0 && count < SMALLEST): string {
+  return isHidden ? 'ditutup' : count.toLocaleString('id')
+}
+
+function keysOf<K extends string>(record: Readonly<Record<K, unknown>>): K[] {
+  return Object.keys(record) as K[]
+}

@@ -1,0 +1,186 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { sql } from 'kysely'
+import { KEYSTORE } from '../../../test/support/population.ts'
+import { askEach, openFamilies } from '../../../test/support/program/ask.ts'
+import { FAMILIES } from '../../../test/support/program/examples.ts'
+import { familyId, type MadeFamily, memberId, PERIODE } from '../../../test/support/program/families.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Tx } from '../../platform/db/transaction.ts'
+import { hashKomponen, type Komponen } from '../kelayakan/details.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import type { Answer } from '../program/answer.ts'
+import { factsIn } from '../program/facts-in.ts'
+import { isDecidedMonthly, programsOf } from '../program/load-programs.ts'
+import { insertAmounts, openAmount } from './amounts.ts'
+import { readFacts } from './facts.ts'
+import { insertDtks, insertProgram } from './lines.ts'
+import { insertReceived } from './program-facts.ts'
+import type { Listed } from './programs.ts'
+import { askedPrograms } from './recipients.ts'
+
+const { among, close } = await openFamilies()
+after(close)
+
+const RULES = programsOf(PERIODE)
+const DECIDED = RULES.filter(isDecidedMonthly)
+
+/** A programme with a place for everybody. */
+function listed(kode: string, change: Partial<Listed> = {}): Listed {
+  const rule = DECIDED.find(({ program }) => program === kode)
+  assert.ok(rule)
+  const asksRegister = factsIn(rule).some(({ name }) => name === 'terdaftar')
+  return { rule, kuota_id: null, kuota: 1000, isPerDesa: false, isFirst: false, asksRegister, ...change }
+}
+
+interface Line {
+  program: string
+  keluarga_id: string
+  individu_id: string
+  nomor: number | null
+  alasan: string
+  nilai_enc: Buffer | null
+}
+
+/** The month's lines. `isInOrder`: each programme knows who receives those before it this month. */
+async function decide(tx: Tx, programs: readonly Listed[], isInOrder: boolean): Promise<Line[]> {
+  const { rows: leaving } = await sql<{ perkara_id: string }>`select perkara_id from kelayakan`.execute(tx)
+  const keluar = leaving.map(({ perkara_id }) => perkara_id)
+  const scope = { kode_kabkota: '3201', periode: PERIODE, benih: 'padi', lalu: null, keluar }
+  const dtks = RULES.find(({ program }) => program === 'DTKS')
+  assert.ok(dtks)
+  const act = { tx, keystore: KEYSTORE }
+  await readFacts(act, scope, { dtks, programs })
+  // else the lists of others say who receives those
+  for (const asker of isInOrder ? [] : (['individu', 'keluarga'] as const))
+    for (const { rule } of programs)
+      if (programs.some((one) => askedPrograms(one.rule, asker).includes(rule.program)))
+        await insertReceived(tx, scope, asker, rule.program)
+  await insertDtks(act, scope)
+  for (const [n, one] of programs.entries()) {
+    const before = { into: 'penetapan_butir', decided: isInOrder ? programs.slice(0, n) : [] } as const
+    await insertProgram(act, scope, one, before)
+    await insertAmounts(act, scope, one, before)
+  }
+  const { rows } = await sql<Line>`
+    select b.program, b.keluarga_id, b.individu_id, b.nomor, b.alasan, n.nilai_enc from penetapan_butir b
+    left join penetapan_nilai n using (program, keluarga_id, individu_id, periode, kode_kabkota)`.execute(tx)
+  return rows
+}
+
+function worthOf({ nilai_enc, ...place }: Line): number {
+  const file = DECIDED.find(({ program }) => program === place.program)?.file
+  return nilai_enc
+    ? openAmount({ keystore: KEYSTORE }, { ...place, periode: PERIODE }, nilai_enc)
+    : (file?.jumlah?.nilai ?? 0)
+}
+
+test('the month gives every programme the answers and amounts that asking one by one gives', async () => {
+  const [each, lines] = await among(
+    FAMILIES,
+    async (tx) =>
+      [
+        await askEach(tx, FAMILIES),
+        await decide(
+          tx,
+          DECIDED.map(({ program }) => listed(program)),
+          false,
+        ),
+      ] as const,
+  )
+  const told = (answer: Answer) => {
+    if (answer.jawaban === 'belum') return [`program.${answer.menunggu}`]
+    return answer.jawaban === 'ya' ? [`program.masuk_kuota ${answer.jumlah?.dari}`] : []
+  }
+  const isPersonal = new Map(RULES.map((one) => [one.program, one.isPersonal]))
+  const expected = [...each].flatMap(([key, answer]) =>
+    DECIDED.some(({ program }) => key.startsWith(`${program} `))
+      ? told(answer).map((one) => `${key} ${one}`)
+      : [],
+  )
+  const found = lines
+    .filter(({ program }) => program !== 'DTKS')
+    .map((line) => {
+      const id = isPersonal.get(line.program) ? line.individu_id : line.keluarga_id
+      const worth = line.nomor === null ? '' : ` ${worthOf(line)}`
+      return `${line.program} ${id} ${line.alasan}${worth}`
+    })
+  assert.ok(found.length > 60)
+  assert.deepEqual(found.toSorted(), expected.toSorted())
+})
+
+const SOME: readonly MadeFamily[] = [
+  { nama: 'satu', desil: 1, anggota: [{ umur: 33, hamil: true }], harap: {} },
+  { nama: 'dua', desil: 2, anggota: [{ umur: 40 }], harap: {} },
+  { nama: 'tiga', desil: 3, desa: '3201011002', anggota: [{ umur: 40 }], harap: {} },
+  { nama: 'empat', desil: 6, ikut: 'PKH', anggota: [{ umur: 40 }, { umur: 13, sekolah: 'smp' }], harap: {} },
+]
+
+/** `PKH satu` → the reason and the number of the place. */
+async function linesOf(programs: readonly Listed[]): Promise<Record<string, string>> {
+  const lines = await among(SOME, (tx) => decide(tx, programs, true))
+  const nameOf = new Map(SOME.map(({ nama }) => [familyId(nama), nama]))
+  return Object.fromEntries(
+    lines
+      .filter(({ program }) => program !== 'DTKS')
+      .map(({ program, keluarga_id, alasan, nomor }) => [
+        `${program} ${nameOf.get(keluarga_id)}`,
+        `${alasan.replace('program.', '')} ${nomor ?? '-'}`,
+      ]),
+  )
+}
+
+test('a programme knows who receives the ones before it: this month, or by the lists of others', async () => {
+  const [pkh, pip, blt] = [listed('PKH'), listed('PIP'), listed('BLT_DESA')]
+  assert.deepEqual(await linesOf([pkh, blt, pip]), {
+    'PKH satu': 'masuk_kuota 1',
+    'BLT_DESA dua': 'masuk_kuota 1',
+    // PKH has ended for them, so this one may begin: nobody has seen their house yet
+    'BLT_DESA empat': 'menunggu_hunian -',
+  })
+  assert.deepEqual(await linesOf([pip]), { 'PIP empat': 'masuk_kuota 1' })
+})
+
+test('in the first month who receives by the lists of others keeps the place, also above the quota', async () => {
+  assert.deepEqual(await linesOf([listed('PKH', { isFirst: true, kuota: 1 })]), {
+    'PKH empat': 'ditinjau 1',
+    'PKH satu': 'di_luar_kuota -',
+  })
+})
+
+test('a quota of each village is filled in each village', async () => {
+  const own = listed('BPNT', { isPerDesa: true, kuota: 1 })
+  assert.deepEqual(await linesOf([own]), {
+    'BPNT satu': 'masuk_kuota 1',
+    'BPNT dua': 'di_luar_kuota -',
+    'BPNT tiga': 'masuk_kuota 1',
+  })
+})
+
+test('a component that ended by a letter is not paid again, and the family keeps the others', async () => {
+  const nama = 'dua komponen'
+  const family: MadeFamily = {
+    nama,
+    desil: 1,
+    anggota: [{ umur: 72 }, { umur: 9, sekolah: 'sd' }],
+    harap: {},
+  }
+  const worth = async (isEnded: boolean) => {
+    const lines = await among([family], async (tx) => {
+      if (isEnded) await endKomponen(tx, memberId(nama, 2), 'sd')
+      return decide(tx, [listed('PKH')], true)
+    })
+    return lines.filter(({ program }) => program === 'PKH').map(worthOf)
+  }
+  assert.deepEqual([await worth(false), await worth(true)], [[3_300_000], [2_400_000]])
+})
+
+async function endKomponen(tx: Tx, individu_id: string, komponen: Komponen): Promise<void> {
+  const perkara_id = uuidFrom('komponen', individu_id)
+  const own = { perkara_id, individu_id, jalur: 'lain', kode_desa: '3201011001', kode_kabkota: '3201' }
+  const row = { akar_id: perkara_id, urutan: 1, periode: '2026-10', kanal: 'loket', jenis: 'kelayakan' }
+  await insertRows(tx, 'perkara', [{ ...own, ...row, status: 'dikecualikan', tenggat: null }])
+  const komponen_bi = hashKomponen({ keystore: KEYSTORE }, individu_id, komponen)
+  const why = { program: 'PKH', sumber_kelayakan: 'lapangan', alasan: 'mampu', terbuka: false }
+  await insertRows(tx, 'kelayakan', [{ ...own, ...why, komponen_bi }])
+}

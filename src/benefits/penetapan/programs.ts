@@ -1,0 +1,98 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { monthOf } from '../../core/periode/wib.ts'
+import { findTakenOver } from '../program/daerah.ts'
+import { factsIn } from '../program/facts-in.ts'
+import { isDecidedMonthly, programsOf } from '../program/load-programs.ts'
+import type { Program } from '../program/program.ts'
+import { readDecided } from '../program/published-store.ts'
+import type { Scope } from './facts.ts'
+import { DTKS } from './rule.ts'
+
+/** A programme that a regency's month decides, with its places there. */
+export interface Listed {
+  rule: Program
+  /** The decree that gives the places; null: the programme's own file does. */
+  kuota_id: string | null
+  /** Places in the regency, or in each of its villages. */
+  kuota: number
+  isPerDesa: boolean
+  /** Nobody has decided it here before: who receives by other lists keeps the place. */
+  isFirst: boolean
+  /** Only for people of the register: who leaves it also leaves the programme. */
+  asksRegister: boolean
+}
+
+/** Places where there is no limit: more than there are people in a regency. */
+const NO_LIMIT = 1_000_000_000
+
+/** Everything that decides a regency's month. */
+export interface MonthRules {
+  /** The register itself. */
+  dtks: Program
+  programs: readonly Listed[]
+}
+
+/**
+ * The rules of a regency's month. A national programme needs a decree that says how many places the regency has; without one it is
+ * not decided there, and whoever gets it by other lists goes on getting it.
+ */
+export async function findRules({ tx }: Pick<Act, 'tx'>, scope: Scope): Promise<MonthRules> {
+  const rules = await readDecided({ tx }, scope)
+  const dtks = rules.find(({ program }) => program === DTKS)
+  if (!dtks) throw new Error(`no rule of the register is in force in ${scope.periode}`)
+  return { dtks, programs: await findListed({ tx }, scope, rules) }
+}
+
+/** Those of these programmes that a list decides: the regency's own list one, the ministry's all that the regency has not taken over. */
+export async function findListed(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, periode, lalu, daerah }: Pick<Scope, 'kode_kabkota' | 'periode' | 'lalu' | 'daerah'>,
+  rules: readonly Program[] = programsOf(monthOf(periode)),
+): Promise<Listed[]> {
+  const taken = await findTakenOver({ tx }, kode_kabkota)
+  const { rows: quotas } = await sql<{ program: string; kuota: number; kuota_id: string; periode: string }>`
+    select distinct on (program) program, jumlah as kuota, kuota_id, periode from kuota
+    where kode_kabkota = ${kode_kabkota} and periode <= ${periode}
+    order by program, periode desc, waktu desc, kuota_id`.execute(tx)
+  const { rows: before } = await sql<{ program: string }>`
+    select program from penetapan_program
+    where kode_kabkota = ${kode_kabkota} and periode = ${lalu ?? ''}`.execute(tx)
+  return rules
+    .filter(({ program }) => (daerah ? program === daerah : !taken.includes(program)))
+    .filter((rule) => isDecidedMonthly(rule) && isFor(rule, kode_kabkota))
+    .flatMap((rule) => {
+      const { tingkat, jumlah } = rule.file.kuota
+      // a regency changes its places by a newer file
+      const decree = quotas.find(
+        (row) => row.program === rule.program && (!daerah || row.periode >= rule.berlaku.dari),
+      )
+      const isFirst = before.every(({ program }) => program !== rule.program)
+      // a regency's list has no line of the register that would tell who has left it: they keep the place until it is examined
+      const asksRegister = !daerah && factsIn(rule).some(({ name }) => name === 'terdaftar')
+      const isPerDesa = tingkat === 'desa' && !decree
+      const own = { rule, isFirst, asksRegister, isPerDesa, kuota_id: decree?.kuota_id ?? null }
+      if (decree) return [{ ...own, kuota: decree.kuota }]
+      if (tingkat === 'tanpa') return [{ ...own, kuota: NO_LIMIT }]
+      return jumlah === undefined || tingkat === 'nasional' ? [] : [{ ...own, kuota: jumlah }]
+    })
+}
+
+/** The programmes whose lines belong to a list. Another list of the regency may have the same `periode`. */
+export function codesOf({ daerah }: Pick<Scope, 'daerah'>, programs: readonly Listed[]): string[] {
+  return daerah ? [daerah] : [DTKS, ...programs.map(({ rule }) => rule.program)]
+}
+
+/** As a condition on a column: this list decides about that programme, if anybody does. */
+export async function ofList(
+  act: Pick<Act, 'tx'>,
+  { kode_kabkota, daerah }: Pick<Scope, 'kode_kabkota' | 'daerah'>,
+  column: string,
+): Promise<RawBuilder<unknown>> {
+  if (daerah) return sql`${sql.ref(column)} = ${daerah}`
+  return sql`${sql.ref(column)} <> all (${await findTakenOver(act, kode_kabkota)}::text[])`
+}
+
+function isFor({ file }: Program, kode_kabkota: string): boolean {
+  return file.wilayah?.some((kode) => kode.startsWith(kode_kabkota) || kode_kabkota.startsWith(kode)) ?? true
+}

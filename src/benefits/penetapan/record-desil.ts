@@ -1,0 +1,78 @@
+import { Type } from 'typebox'
+import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
+import type { NewDesil } from '../../core/penduduk/keluarga.ts'
+import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { KodeKabkota, Tanggal } from '../../core/perkara/fields.ts'
+import { readTable } from '../../core/perkara/read-table.ts'
+
+const Nama = Type.String({ minLength: 1, maxLength: 40, pattern: '^\\S' })
+/** About 200,000 families; larger tables are sent as several files with the same version. */
+const MOST_BYTES = 5_000_000
+const BATCH = 5000
+
+/**
+ * Stores the desil of a regency's families from an external source: a CSV with the columns `no_kk` and `desil`, 1 to
+ * 10 or empty when the source has no rank for the family. With one error nothing is stored; each error has its row
+ * and column. Families that are not in the register are skipped and counted. An existing version is not changed.
+ * Problem masukan.tidak_sah.
+ */
+export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
+  oleh: ['admin_kabkota', 'pusdatin'],
+  fields: {
+    kode_kabkota: KodeKabkota,
+    sumber_desil: Nama,
+    versi: Nama,
+    tanggal: Tanggal,
+    tabel: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+  },
+  hands: Type.Object({ dicatat: Type.Integer(), dilewati: Type.Integer() }),
+  async run(act, { tabel, kode_kabkota, sumber_desil: sumber, versi, tanggal }) {
+    requireTugas(act, kode_kabkota)
+    const read = await readDesil(tabel)
+    let dicatat = 0
+    for (let at = 0; at < read.length; at += BATCH) {
+      const rows = await findFamilies(act, kode_kabkota, new Map(read.slice(at, at + BATCH)))
+      dicatat += await recordDesilBulk(
+        act,
+        rows.map((row) => ({ ...row, sumber, versi, tanggal })),
+      )
+    }
+    const hasil = { dicatat, dilewati: read.length - dicatat }
+    const isi = { ...hasil, sumber, tanggal, versi }
+    await recordAudit(act, { jenis: 'desil.record_desil', kode_kabkota, subject_id: null, isi })
+    return hasil
+  },
+})
+
+type Family = Pick<NewDesil, 'keluarga_id' | 'desil' | 'kode_kabkota'>
+
+async function findFamilies(
+  act: Act,
+  kode_kabkota: string,
+  desilOf: ReadonlyMap<string, number | null>,
+): Promise<Family[]> {
+  const found = await findKeluargaOfCards(act, [...desilOf.keys()])
+  return found
+    .filter((one) => one.kode_kabkota === kode_kabkota)
+    .map(({ no_kk, keluarga_id }) => ({ keluarga_id, desil: desilOf.get(no_kk) ?? null, kode_kabkota }))
+}
+
+/** The table as [no_kk, desil]. */
+async function readDesil(tabel: string): Promise<[string, number | null][]> {
+  const seen = new Set<string>()
+  const rows = await readTable(tabel, {
+    field: 'tabel',
+    columns: ['no_kk', 'desil'],
+    missing: 'galat.kolom_desil',
+    check({ no_kk, desil }, fault) {
+      if (!/^[0-9]{16}$/.test(no_kk)) fault('no_kk', 'galat.enam_belas')
+      else if (seen.has(no_kk)) fault('no_kk', 'galat.dua_kali')
+      if (!/^([1-9]|10)?$/.test(desil)) fault('desil', 'galat.desil')
+      seen.add(no_kk)
+    },
+  })
+  return rows.map(({ no_kk, desil }) => [no_kk, desil === '' ? null : Number(desil)])
+}

@@ -1,0 +1,78 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { arrayOf, uuidsIn } from '../../platform/db/insert-rows.ts'
+import type { FaktaOrang } from '../../platform/db/tables.ts'
+import { BLOCK } from '../../platform/keys/block.ts'
+import { monthOf } from '../../core/periode/periode.ts'
+import { openTold, type Told } from '../../core/penduduk/rentan.ts'
+import { isEdgeClass, levelOn } from '../program/school.ts'
+import { type Scope, within } from './facts.ts'
+
+/** What rules may ask and is stored encrypted. The same for many people. */
+type Ciri = Pick<
+  FaktaOrang,
+  'hamil' | 'disabilitas' | 'disabilitas_berat' | 'pekerjaan' | 'jenjang_sekolah' | 'kelas_ujung'
+>
+
+/** Bytes of what is read of each: an id with a sealed value, and the year of birth. */
+const [PERSON, YEAR] = [2 * BLOCK, 2]
+
+/**
+ * Opens what is stored encrypted and rules may ask: disability, pregnancy, occupation, school. Returns joins that give
+ * them as `r` to the people in `i`. It goes to the server as the number of each person's `Ciri`, which is a fraction of the facts
+ * themselves. Each row that is read has a village's people in one value.
+ */
+export async function openSealed(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  scope: Scope,
+): Promise<RawBuilder<unknown>> {
+  const { rows } = await sql<{ isi: Buffer; lahir: Buffer }>`
+    select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi,
+      string_agg(int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint), '') as lahir
+    from individu i where ${within(scope, 'i')} and i.rentan_enc is not null group by i.kode_desa`.execute(
+    act.tx,
+  )
+  const { all, numberOf } = numberCiri(scope)
+  const told = new Map<number, Told>()
+  const numbers: number[] = []
+  for (const { isi, lahir } of rows) {
+    const see = (at: number, one: Told) =>
+      numbers.push(numberOf(one, lahir.readInt16BE((at / PERSON) * YEAR)))
+    openTold(act.keystore, isi, see, told)
+  }
+  const ids = uuidsIn(
+    rows.map(({ isi }) => isi),
+    PERSON,
+  )
+  const column = <K extends keyof Ciri>(name: K) => all.map((one) => one[name])
+  return sql`
+    left join unnest(${ids}, ${arrayOf('integer', numbers)}) s (individu_id, ciri) on s.individu_id = i.individu_id
+    left join unnest(${all.map((_, n) => n)}::int[], ${column('hamil')}::boolean[], ${column('disabilitas')}::boolean[],
+      ${column('disabilitas_berat')}::boolean[], ${column('pekerjaan')}::smallint[], ${column('jenjang_sekolah')}::text[],
+      ${column('kelas_ujung')}::boolean[])
+      r (ciri, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung) on r.ciri = s.ciri`
+}
+
+/** Numbers what rules ask, worked out once for all who are alike: by what was told, and the year of birth (0: not known). */
+function numberCiri({ periode }: Scope) {
+  const awal = `${monthOf(periode)}-01`
+  const all: Ciri[] = []
+  const known = new Map<Told, Map<number, number>>()
+  const numberOf = (told: Told, born: number): number => {
+    const alike = known.get(told) ?? new Map<number, number>()
+    known.set(told, alike)
+    const umur = born === 0 ? null : Number(periode.slice(0, 4)) - born
+    const ciri = alike.get(born) ?? all.push(ciriOf(awal, told, umur)) - 1
+    alike.set(born, ciri)
+    return ciri
+  }
+  return { all, numberOf }
+}
+
+function ciriOf(awal: string, told: Told, umur: number | null): Ciri {
+  const { disabilitas, disabilitas_berat, hamil_sampai, pekerjaan } = told
+  return {
+    ...{ hamil: (hamil_sampai ?? '') >= awal, disabilitas, disabilitas_berat, pekerjaan },
+    ...{ jenjang_sekolah: levelOn(awal, { ...told, umur }), kelas_ujung: isEdgeClass(awal, told) },
+  }
+}

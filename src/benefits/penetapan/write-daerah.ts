@@ -1,0 +1,147 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { setLocal } from '../../platform/db/citus.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { canonicalJson } from '../../platform/lib/jcs.ts'
+import { monthOf } from '../../core/periode/wib.ts'
+import { lastMonthOf } from '../program/daerah.ts'
+import { insertAmounts } from './amounts.ts'
+import { hashOf, insertCounts, rootSql, villagesSql } from './close-list.ts'
+import { type Counts, type Daerah, findDaerah, findNewest } from './daerah-store.ts'
+import { determineKelayakanDaerah, determineUsulanDaerah } from './determine-daerah.ts'
+import { findLeaving, settleRestored } from './determine-kelayakan.ts'
+import { clearFacts, readFacts, replaceTable, type Scope } from './facts.ts'
+import { insertProgram } from './lines.ts'
+import { countChanges } from './preview-list.ts'
+import { findRules, type Listed, type MonthRules } from './programs.ts'
+import { REVIEW_JOB } from './refer-reviewed.ts'
+import { RULES, saveFacts } from './saved-facts.ts'
+import { tellLines } from './tell-lines.ts'
+import { FEW, lockRegency, MANY } from './write-list.ts'
+
+/** A list that the regent has decided. */
+export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
+
+/**
+ * Writes the list of one of a regency's own programmes, by the statements that write the ministry's month (write-list.ts): lines,
+ * results of the cases and notices, in one transaction (repeatable read). It changes nothing about the register. Does nothing when the
+ * list exists, or another one of the regency is being written.
+ */
+export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> {
+  const { penetapan_id, program, periode, kode_kabkota } = list
+  if (!(await lockRegency(act, kode_kabkota)) || (await findDaerah(act, list.usul_daerah_id))?.akar) return
+  const { scope, rules, own, leaving } = await readMonth(act, list, list.benih)
+  await setLocal(act.tx, { 'app.daerah': `${kode_kabkota} ${periode} ${program}` })
+  const fakta = await saveFacts(act, scope, rules)
+  const before = { into: 'penetapan_butir', decided: [] } as const
+  await insertProgram(act, scope, own, before)
+  await insertAmounts(act, scope, own, before)
+  await insertCounts(act.tx, scope, [own])
+  const { akar, manifes } = await nameList(act, scope, own, fakta)
+  const sampai = lastMonthOf(program, periode)
+  const row = {
+    program,
+    periode,
+    penetapan_id,
+    akar,
+    manifes,
+    periode_lalu: scope.lalu,
+    sampai,
+    kode_kabkota,
+  }
+  await insertRows(act.tx, 'daftar_daerah', [row])
+  await setLocal(act.tx, FEW)
+  const usulan = await determineUsulanDaerah(act, scope, own, penetapan_id)
+  await determineKelayakanDaerah(act, leaving, penetapan_id)
+  const told = new Set([...usulan, ...leaving].map(({ individu_id }) => individu_id))
+  const kabar = await tellLines(act, scope, [own], told)
+  await settleRestored(act, scope)
+  const review = { kode_kabkota, periode, daerah: program }
+  await enqueue(act.tx, { nama: REVIEW_JOB, isi: review, key: penetapan_id })
+  await clearFacts(act, scope)
+  const counts = { kabar, keluar: leaving.length, usulan: usulan.length }
+  const isi = { ...counts, akar: akar.toString('hex'), manifes, penetapan_id, periode, program }
+  await recordAudit(act, { jenis: 'daerah.write_list', kode_kabkota, subject_id: null, isi })
+}
+
+/** Counts what a proposed list would change, and keeps only the counts. Ties fall differently than in the decision, whose seed is secret. */
+export async function countDaerah(act: Act, list: Daerah): Promise<void> {
+  const { scope, own } = await readMonth(act, list, '')
+  await replaceTable(act, 'fakta_butir')
+  await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })
+  const byChange = Map.groupBy(await countChanges(act, scope), (row) => row.perubahan)
+  const perubahan = Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
+  await sql`delete from fakta_butir where kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
+  await clearFacts(act, scope)
+  await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb
+    where usul_daerah_id = ${list.usul_daerah_id} and kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
+}
+
+function sumOf(rows: readonly Counts[]): Counts {
+  const sum = (name: keyof Counts) => rows.reduce((all, row) => all + row[name], 0)
+  return {
+    jumlah: sum('jumlah'),
+    disabilitas: sum('disabilitas'),
+    lansia: sum('lansia'),
+    anak: sum('anak'),
+    hamil: sum('hamil'),
+  }
+}
+
+interface Month {
+  scope: Scope
+  rules: MonthRules
+  own: Listed
+  leaving: Awaited<ReturnType<typeof findLeaving>>
+}
+
+/** Reads the rule and the facts of a list. */
+async function readMonth(act: Act, list: Daerah, benih: string): Promise<Month> {
+  const { program: daerah, periode, kode_kabkota } = list
+  const lalu = await findPrevious(act, list)
+  const leaving = await findLeaving(act, { kode_kabkota, periode, lalu, daerah })
+  const keluar = leaving.map(({ perkara_id }) => perkara_id)
+  const scope = { kode_kabkota, periode, benih, lalu, keluar, daerah }
+  const rules = await findRules(act, scope)
+  const [own] = rules.programs
+  if (!own) throw new Error(`the file of ${daerah} is missing, or names no places`)
+  await setLocal(act.tx, MANY)
+  await readFacts(act, scope, rules)
+  return { scope, rules, own, leaving }
+}
+
+/** The list whose places go on. Nobody keeps a place over months in which the programme had ended. */
+async function findPrevious(act: Act, { program, periode, kode_kabkota }: Daerah): Promise<string | null> {
+  const newest = (await findNewest(act, kode_kabkota)).get(program)
+  if (newest === undefined) return null
+  const sampai = lastMonthOf(program, newest)
+  return sampai !== null && sampai < monthOf(periode) ? null : newest
+}
+
+/** The hash of the lines, and everything that they depend on. */
+async function nameList(
+  { tx }: Act,
+  scope: Scope,
+  { rule, kuota, kuota_id }: Listed,
+  fakta: string,
+): Promise<{ akar: Buffer; manifes: string }> {
+  const { kode_kabkota, periode, benih } = scope
+  const { program } = rule
+  const { rows } = await sql<{ akar: Buffer }>`
+    select ${rootSql} as akar from (${villagesSql(scope, 'penetapan_butir', [program])}) d`.execute(tx)
+  const { rows: before } = await sql<{ periode: string; akar: string }>`
+    select periode, encode(akar, 'hex') as akar from (
+      select periode, akar, 1 as urutan from daftar_daerah where kode_kabkota = ${kode_kabkota} and program = ${program}
+      union all select periode, akar, 2 from penetapan_kabkota where kode_kabkota = ${kode_kabkota}) d
+    where periode = ${scope.lalu ?? ''} order by urutan limit 1`.execute(tx)
+  const akar = rows[0]?.akar
+  if (!akar) throw new Error('a hash has a row')
+  const listed = [{ program, kuota, kuota_id, aturan: hashOf(rule) }]
+  const lalu = before[0] ?? null
+  return {
+    akar,
+    manifes: canonicalJson({ aturan: RULES, benih, fakta, kode_kabkota, lalu, periode, program: listed }),
+  }
+}

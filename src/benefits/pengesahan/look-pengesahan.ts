@@ -1,0 +1,134 @@
+import { X509Certificate } from 'node:crypto'
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { lookLeaving } from '../kelayakan/look-leaving.ts'
+import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
+import { isInOffice, KEGIATAN, type Penandatangan } from './pengesahan.ts'
+import { findHandOver } from './hand-over-state.ts'
+import { lookReady } from './look-ready.ts'
+import type { PengesahanRow } from './pengesahan-store.ts'
+import { findSentLetter } from './read-batch.ts'
+
+const MOST = 24
+
+/** The newest batches of the officer's regency. */
+async function findBatches(act: Act): Promise<PengesahanRow[]> {
+  const { rows } = await sql<PengesahanRow>`
+    select * from pengesahan order by created_at desc limit ${MOST}`.execute(act.tx)
+  return rows
+}
+
+const STATUS: Readonly<Record<PengesahanRow['status'], Cell>> = {
+  beku: { text: '', tag: 'menunggu surat', tone: 'warn' },
+  disahkan: { text: '', tag: 'disahkan', tone: 'good' },
+  dikirim: { text: '', tag: 'dikirim', tone: 'good' },
+  bubar: { text: '', tag: 'dibubarkan' },
+}
+
+/** Without the ministry only a recorded hand-over has sent a list, whatever its status says. */
+async function tellState(act: Act, batch: PengesahanRow): Promise<Cell> {
+  if (!act.luar.includes('kementerian') || batch.berkas === null) return STATUS[batch.status]
+  const { menunggu, diserahkan } = await findHandOver(act, batch)
+  if (menunggu > 0) return { text: '', tag: 'disahkan, belum diserahkan', tone: 'warn' }
+  return diserahkan > 0 ? { text: '', tag: 'diserahkan', tone: 'good' } : STATUS.disahkan
+}
+
+/** Each month's list with its check code and a link to its letter. */
+export async function lookPengesahan(act: Act): Promise<Look> {
+  // the signatory signs frozen lists, and opens nobody's data to count what another list would do
+  const isSignatory = act.actor.peran === 'penandatangan'
+  const batches = await findBatches(act)
+  const states: Cell[] = []
+  for (const batch of batches) states.push(await tellState(act, batch))
+  const rows = batches.map((row, n): Cell[] => {
+    const { pengesahan_id, periode, kegiatan, jumlah, kode_cek, nomor_surat } = row
+    const href = `/petugas/pengesahan/${pengesahan_id}/surat.pdf`
+    const letter = nomor_surat === null ? 'belum dicetak' : { text: nomor_surat, href }
+    const month = { text: formatPeriode(periode), href: `/petugas/pengesahan/${pengesahan_id}` }
+    return [month, KEGIATAN[kegiatan].nama, jumlah.toLocaleString('id'), kode_cek, letter, states[n] ?? '']
+  })
+  const columns = ['Bulan', 'Untuk', 'Jumlah', 'Kode cek', 'Surat', 'Keadaan']
+  return {
+    sections: [
+      { title: 'Daftar dan suratnya', columns, rows },
+      ...(await lookReady(act)),
+      ...(isSignatory ? [] : await lookLeaving(act)),
+    ],
+    values: { periode: periodeOf(act.now) },
+  }
+}
+
+/** Frozen lists whose signed letter nobody has uploaded yet. */
+async function findUnsigned(act: Act): Promise<PengesahanRow[]> {
+  const frozen = (await findBatches(act)).filter(({ status }) => status === 'beku')
+  const sent = await Promise.all(frozen.map((batch) => findSentLetter(act, batch)))
+  return frozen.filter((_, n) => sent[n] === null)
+}
+
+/**
+ * Lists that wait for their letter, and those that can be frozen now. Who signs also reads what is being prepared for the next window.
+ */
+export async function countLetters(act: Act): Promise<number> {
+  const isOnlyNow = act.actor.peran === 'kepala_opd'
+  return (await findUnsigned(act)).length + (await lookReady(act, { isOnlyNow })).length
+}
+
+/** Printed letters that are being signed. */
+export async function countPrinted(act: Act): Promise<number> {
+  return (await findUnsigned(act)).filter(({ nomor_surat }) => nomor_surat !== null).length
+}
+
+/** Lists without a recorded letter. */
+export async function choosePengesahan(act: Act): Promise<Choice[]> {
+  const open = (await findBatches(act)).filter(({ status }) => status === 'beku')
+  return open.map(({ pengesahan_id, periode, kegiatan, jumlah }) => ({
+    value: pengesahan_id,
+    text: `${formatPeriode(periode)}: ${KEGIATAN[kegiatan].nama}, ${jumlah.toLocaleString('id')} ${KEGIATAN[kegiatan].satuan}`,
+  }))
+}
+
+async function findSignatories(act: Act): Promise<Penandatangan[]> {
+  const { rows } = await sql<Penandatangan>`
+    select penandatangan_id, nama, jabatan, dasar, mulai, sampai, sertifikat, sidik_kunci from penandatangan
+    order by mulai desc, nama limit ${MOST}`.execute(act.tx)
+  return rows
+}
+
+const OFFICES: Readonly<Record<Penandatangan['jabatan'], string>> = {
+  kepala_daerah: 'Kepala daerah',
+  wakil: 'Wakil kepala daerah',
+  sekda_an: 'Sekretaris daerah, atas nama kepala daerah',
+}
+
+/** The signatories, with the end of their term. */
+export async function lookPenandatangan(act: Act): Promise<Look> {
+  const rows = (await findSignatories(act)).map(({ nama, jabatan, dasar, mulai, sampai, sertifikat }) => [
+    ...[nama, OFFICES[jabatan], mulai, sampai ?? 'seterusnya', dasar, tellCertificate(sertifikat, act.now)],
+  ])
+  const columns = ['Nama', 'Jabatan', 'Mulai', 'Tidak lagi sejak', 'Dasar', 'Sertifikat elektronik']
+  return { sections: [{ title: 'Penandatangan', columns, rows }] }
+}
+
+/**
+ * Shows the certificate's owner and validity, so that a wrong or expired one is noticed before the letter is signed.
+ */
+function tellCertificate(sertifikat: Buffer | null, now: Date): Cell {
+  if (sertifikat === null) return 'belum ada: tanda tangan basah saja'
+  const { subject, validToDate } = new X509Certificate(sertifikat)
+  const name = /^CN=(.+)$/m.exec(subject)?.[1] ?? subject
+  const last = formatTanggal(dateOf(validToDate))
+  if (validToDate < now) return { text: name, tag: `berakhir ${last}`, tone: 'bad' }
+  return `${name}, berlaku sampai ${last}`
+}
+
+/** The signatories in office today. */
+export async function choosePenandatangan(act: Act): Promise<Choice[]> {
+  const today = dateOf(act.now)
+  const inOffice = (await findSignatories(act)).filter((one) => isInOffice(one, today))
+  return inOffice.map(({ penandatangan_id, nama, jabatan }) => ({
+    value: penandatangan_id,
+    text: `${nama}, ${OFFICES[jabatan]}`,
+  }))
+}

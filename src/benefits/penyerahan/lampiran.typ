@@ -1,0 +1,27 @@
+// Lampiran surat pengesahan. All changing text comes in as data (src/benefits/penyerahan/write-files.ts), never as markup.
+#let isi = json(bytes(sys.inputs.isi))
+
+#set document(title: "Lampiran surat pengesahan", author: "Pemerintah " + isi.daerah, date: none)
+#set page(paper: "a4", flipped: true, margin: 1.8cm, footer: context align(right, text(size: 9pt)[
+  Memuat data pribadi. Halaman #counter(page).display() dari #counter(page).final().first()
+]))
+#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#show heading.where(level: 1): set text(size: 16pt)
+#show heading.where(level: 2): set text(size: 12pt)
+#set table(stroke: 0.5pt, inset: 5pt)
+#show table.cell.where(y: 0): set text(weight: "bold")
+
+= Lampiran surat pengesahan
+Pemerintah #isi.daerah. #isi.kegiatan.
+
+Lampiran ini memuat yang diserahkan kali ini. Jumlahnya bisa kurang dari jumlah di surat: yang sudah dibatalkan atau sudah diserahkan tidak ikut.
+
+#for group in isi.groups [
+  == #group.surat: #group.orang.len() nama
+  #table(
+    columns: (auto, 2fr, auto, 3fr, 1.5fr),
+    align: (right, left, left, left, left),
+    table.header([No.], [Nama], [NIK], [Alamat], [Yang diminta]),
+    ..group.orang.flatten(),
+  )
+]

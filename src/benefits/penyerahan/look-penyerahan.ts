@@ -1,0 +1,94 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
+import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
+import { findPenyerah, isPenyerah } from './assign-penyerahan.ts'
+import { countDue, findDelivered, findPrepared, ITEMS, type Penyerahan } from './penyerahan-store.ts'
+import { lookTemplat } from './templat.ts'
+
+export const PENYERAHAN = '/petugas/penyerahan'
+
+/** What waits for a hand-over, what is prepared and what was delivered. It shows numbers only. */
+export async function lookPenyerahan(act: Act): Promise<Look> {
+  const kode_kabkota = act.actor.kabkota.slice(0, 4)
+  const mayTake = await isPenyerah(act, kode_kabkota)
+  const named = await findPenyerah(act, kode_kabkota)
+  const due: Cell[][] = []
+  for (const kegiatan of KEGIATAN_PENGESAHAN) {
+    const jumlah = await countDue(act, kegiatan)
+    const prepare = {
+      text: 'Siapkan berkasnya',
+      href: `${PENYERAHAN}/preparePenyerahan?kegiatan=${kegiatan}`,
+    }
+    if (jumlah > 0)
+      due.push([
+        KEGIATAN[kegiatan].nama,
+        jumlah.toLocaleString('id'),
+        mayTake ? prepare : 'Menunggu disiapkan',
+      ])
+  }
+  const tell = ({ penyerahan_id, kegiatan, jumlah }: Penyerahan): Cell[] => [
+    { text: KEGIATAN[kegiatan].nama, href: `${PENYERAHAN}/${penyerahan_id}` },
+    jumlah.toLocaleString('id'),
+  ]
+  return {
+    sections: [
+      { title: 'Disahkan, berkasnya belum disiapkan', columns: ['Daftar', 'Kasus', 'Langkah'], rows: due },
+      {
+        title: 'Berkasnya siap: serahkan, lalu catat harinya',
+        columns: ['Daftar', 'Kasus', 'Disiapkan'],
+        rows: (await findPrepared(act)).map((one) => [...tell(one), dateOf(one.waktu)]),
+      },
+      ...(await lookTakenBack(act)),
+      {
+        title: 'Sudah diserahkan',
+        columns: ['Daftar', 'Kasus', 'Diserahkan', 'Tanda terima'],
+        rows: (await findDelivered(act)).map((one) => [...tell(one), one.tanggal ?? '', one.nomor ?? '']),
+      },
+      {
+        title: 'Yang boleh mengambil berkasnya',
+        rows: [['Selain kepala dinas', named?.text ?? 'Belum ada yang ditunjuk']],
+      },
+      ...(await lookTemplat(act, kode_kabkota)),
+    ],
+  }
+}
+
+/** The ministry does not learn by itself that somebody withdrew, or keeps their aid after all. */
+async function lookTakenBack(act: Act): Promise<Section[]> {
+  const left = Object.values(BATCH_KINDS).map(
+    ({ jenis, keluar }) => sql`p.jenis = ${jenis} and p.status = any (${keluar}::text[])`,
+  )
+  const { rows } = await sql<{ perkara_id: string; waktu: Date }>`
+    select distinct p.perkara_id, e.waktu from ${ITEMS}
+    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
+    where (${sql.join(left, sql` or `)}) and e.peran not in ('luar', 'sistem') and e.waktu > jam() - interval '60 days'
+    order by e.waktu desc, p.perkara_id`.execute(act.tx)
+  if (rows.length === 0) return []
+  const cases = rows.map(({ perkara_id, waktu }) => [
+    { text: kodeOf(perkara_id), href: `/petugas/kasus/${perkara_id}` },
+    dateOf(waktu),
+  ])
+  const title = 'Dibatalkan sesudah berkasnya disiapkan. Sudah terbawa? Beri tahu kementerian'
+  return [{ title, columns: ['Kasus', 'Dibatalkan'], rows: cases }]
+}
+
+/** Lists to prepare, for who may take them, and hand-overs whose delivery is not recorded. */
+export async function countPenyerahan(act: Act): Promise<number> {
+  let count = (await findPrepared(act)).length
+  if (!(await isPenyerah(act, act.actor.kabkota.slice(0, 4)))) return count
+  for (const kegiatan of KEGIATAN_PENGESAHAN) if ((await countDue(act, kegiatan)) > 0) count += 1
+  return count
+}
+
+/** The hand-overs whose delivery can be recorded. */
+export async function choosePenyerahan(act: Act): Promise<Choice[]> {
+  return (await findPrepared(act)).map(({ penyerahan_id, kegiatan, jumlah, waktu }) => ({
+    value: penyerahan_id,
+    text: `${KEGIATAN[kegiatan].nama}: ${jumlah.toLocaleString('id')} kasus, disiapkan ${formatTanggal(dateOf(waktu))}`,
+  }))
+}

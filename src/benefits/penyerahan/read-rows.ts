@@ -1,0 +1,132 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { isProtected } from '../../records/individu/case-team.ts'
+import { birthOf } from '../../core/penduduk/individu.ts'
+import { tellHubungan } from '../../core/penduduk/keluarga.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { findChosenPlaces } from '../../records/individu/chosen-place.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import type { Column } from './columns.ts'
+import { ITEMS, isIncluded, type Penyerahan } from './penyerahan-store.ts'
+import { type CaseItem, readFindings, readRequests } from './read-findings.ts'
+
+/** One person of a hand-over, as it leaves. Nothing in it tells whether they are protected. */
+export interface LeavingRow {
+  cells: Readonly<Partial<Record<Column, string>>>
+  photos: readonly LeavingFoto[]
+}
+
+export interface LeavingFoto {
+  foto_id: string
+  /** Its file in the hand-over. */
+  nama: string
+}
+
+interface Item extends CaseItem {
+  nomor: number
+  nomor_surat: string | null
+  hubungan_keluarga: number | null
+  isProtected: boolean
+  foto_ids: string[]
+}
+
+/** The person of case `p`, or somebody of their family, is sealed: the home must not be found by it. */
+const isHomeHidden = sql`exists (select from individu s
+  where s.kode_kabkota = p.kode_kabkota and s.protection_level = 'tersegel' and s.individu_id = p.individu_id)
+  or exists (select from anggota_keluarga o
+    join individu s on s.individu_id = o.individu_id and s.kode_kabkota = o.kode_kabkota
+    where o.keluarga_id = a.keluarga_id and o.kode_kabkota = p.kode_kabkota and o.sampai is null
+      and s.protection_level = 'tersegel')`
+
+async function findItems(act: Act, penyerahan: Penyerahan, nomor_keluarga: number | null): Promise<Item[]> {
+  const { rows } = await sql<Item>`
+    select p.perkara_id, p.individu_id, p.jenis, b.nomor, l.nomor_surat, a.hubungan_keluarga,
+      ${isProtected} as "isProtected", p.jalur <> 'khusus' and not (${isHomeHidden}) as "hasPlace",
+      array(select f.foto_id::text from foto f where f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota
+        and f.isi_enc is not null and not (${isHomeHidden}) order by f.urutan) as foto_ids
+    from ${ITEMS}
+    left join pengesahan l on l.pengesahan_id = b.pengesahan_id and l.kode_kabkota = b.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    where h.penyerahan_id = ${penyerahan.penyerahan_id} and h.kode_kabkota = ${penyerahan.kode_kabkota}
+      and (${nomor_keluarga}::int is null or b.nomor_keluarga = ${nomor_keluarga}) and ${isIncluded}
+    order by b.nomor`.execute(act.tx)
+  return rows
+}
+
+function photosOf({ nomor, foto_ids }: Item): LeavingFoto[] {
+  return foto_ids.map((foto_id, n) => ({ foto_id, nama: `${String(nomor).padStart(4, '0')}-${n + 1}.jpg` }))
+}
+
+/** The photos that leave with a hand-over. It opens nobody's data. */
+export async function listPhotos(act: Act, penyerahan: Penyerahan): Promise<LeavingFoto[]> {
+  return (await findItems(act, penyerahan, null)).flatMap(photosOf)
+}
+
+/**
+ * The people of a hand-over, or of one of its families. Each can read that their data were taken. Telephone numbers and officers' own
+ * words never leave: they may tell where somebody hides, and leaving them out for a few would mark these.
+ */
+export async function readRows(
+  act: Act,
+  wilayah: Pick<WilayahList, 'nama'>,
+  penyerahan: Penyerahan,
+  nomor_keluarga: number | null = null,
+): Promise<LeavingRow[]> {
+  const { kode_kabkota } = penyerahan
+  const items = await findItems(act, penyerahan, nomor_keluarga)
+  const ids = items.map(({ perkara_id }) => perkara_id)
+  const own = items.map(({ individu_id }) => individu_id)
+  const merged = await findAkarBulk(act, own)
+  const people = own.map((individu_id) => merged.get(individu_id) ?? individu_id)
+  const facts = await findFaktaBulk(act, people)
+  const cards = await findNoKkBulk(act, people)
+  const chosen = await findChosenPlaces(act, kode_kabkota, ids)
+  const requests = await readRequests(act, kode_kabkota, items)
+  const findings = await readFindings(act, kode_kabkota, items)
+  await noteTaken(act, kode_kabkota, items)
+  return items.flatMap((item, n) => {
+    const fakta = facts.get(people[n] ?? '')
+    const place = item.isProtected ? chosen.get(item.perkara_id) : fakta
+    // erased since
+    if (!fakta || !place) return []
+    const photos = photosOf(item)
+    const cells = {
+      nomor: String(item.nomor),
+      nomor_surat: item.nomor_surat ?? '',
+      nik: fakta.nik ?? '',
+      no_kk: cards.get(fakta.individu_id) ?? '',
+      nama_lengkap: fakta.nama_lengkap,
+      jenis_kelamin: fakta.jenis_kelamin ?? '',
+      tempat_lahir: fakta.tempat_lahir ?? '',
+      tanggal_lahir: birthOf(fakta) ?? '',
+      nama_ibu_kandung: fakta.nama_ibu_kandung ?? '',
+      hubungan_keluarga: item.hubungan_keluarga === null ? '' : tellHubungan(item.hubungan_keluarga),
+      alamat: place.alamat ?? '',
+      kode_desa: place.kode_desa,
+      desa: wilayah.nama(place.kode_desa),
+      kecamatan: wilayah.nama(place.kode_desa.slice(0, 6)),
+      ...requests.get(item.perkara_id),
+      ...findings.get(item.perkara_id),
+      foto: photos.map(({ nama }) => nama).join(' '),
+    }
+    return [{ cells, photos }]
+  })
+}
+
+async function noteTaken(act: Act, kode_kabkota: string, items: readonly Item[]): Promise<void> {
+  const isi = { keperluan: 'penyerahan' satisfies Keperluan }
+  await recordAuditBulk(
+    act,
+    items.map(({ individu_id: subject_id, perkara_id }) => ({
+      jenis: 'individu.open',
+      kode_kabkota,
+      subject_id,
+      perkara_id,
+      isi,
+    })),
+  )
+}

@@ -1,0 +1,138 @@
+import { readFileSync } from 'node:fs'
+import { buffer } from 'node:stream/consumers'
+import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
+import { scanType } from '../../platform/lib/formats/scan.ts'
+import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeZip } from '../../platform/lib/formats/zip-write.ts'
+import { KEGIATAN } from '../pengesahan/pengesahan.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { openFoto } from '../../intake/usulan/foto-store.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { COLUMN_NAMES } from './columns.ts'
+import { findLetters, type Penyerahan } from './penyerahan-store.ts'
+import { type LeavingRow, listPhotos, type LeavingFoto, readRows } from './read-rows.ts'
+import { findTemplat } from './templat.ts'
+
+const ANNEX = readFileSync(new URL('./lampiran.typ', import.meta.url), 'utf8')
+
+/** So many photos go into one archive, which then stays below 60 MB. */
+const PHOTOS_AT_ONCE = 150
+
+const TYPES: Readonly<Record<string, string>> = {
+  zip: 'application/zip',
+  pdf: 'application/pdf',
+  csv: 'text/csv; charset=utf-8',
+  xlsx: XLSX_TYPE,
+}
+
+/** The names of a hand-over's files. `berkas.zip` holds everything but the photos that did not fit. */
+export async function listFiles(act: Act, penyerahan: Penyerahan): Promise<string[]> {
+  const archives = Math.ceil((await listPhotos(act, penyerahan)).length / PHOTOS_AT_ONCE)
+  const more = Array.from({ length: Math.max(0, archives - 1) }, (_, n) => `foto-${n + 2}.zip`)
+  return ['berkas.zip', ...more, ...(await listTables(act, penyerahan))]
+}
+
+async function listTables(act: Act, { kode_kabkota, kegiatan }: Penyerahan): Promise<string[]> {
+  const templat = await findTemplat(act, kode_kabkota, kegiatan)
+  const own = ['lampiran.pdf', 'daftar.csv', 'daftar.xlsx']
+  return templat?.dipetakan ? [...own, 'templat.csv', 'templat.xlsx'] : own
+}
+
+interface Source {
+  act: Act
+  wilayah: Pick<WilayahList, 'nama'>
+  penyerahan: Penyerahan
+}
+
+/** One file of `listFiles`. The same data give the same bytes, so an officer can sign for them. Problem penyerahan.tidak_ada. */
+export async function writeFile(source: Source, nama: string): Promise<{ isi: Buffer; type: string }> {
+  const { act, wilayah, penyerahan } = source
+  if (!(await listFiles(act, penyerahan)).includes(nama)) throw new Problem('penyerahan.tidak_ada')
+  const type = TYPES[nama.split('.')[1] ?? ''] ?? 'application/octet-stream'
+  const part = /^foto-(\d+)\.zip$/.exec(nama)?.[1]
+  if (part !== undefined)
+    return { type, isi: await zip(await readPhotos(act, await listPhotos(act, penyerahan), Number(part))) }
+  const rows = await readRows(act, wilayah, penyerahan)
+  if (nama !== 'berkas.zip') return { type, isi: await writeTable(source, nama, rows) }
+  const files = await readLetters(act, penyerahan)
+  for (const name of await listTables(act, penyerahan))
+    files.push([name, await writeTable(source, name, rows)])
+  const photos = rows.flatMap((row) => row.photos)
+  return { type, isi: await zip([...files, ...(await readPhotos(act, photos, 1))]) }
+}
+
+type Packed = [name: string, bytes: Buffer]
+
+function zip(files: readonly Packed[]): Promise<Buffer> {
+  return buffer(writeZip(files.map(([name, bytes]) => ({ name, pieces: [bytes] }))))
+}
+
+async function readLetters(act: Act, penyerahan: Penyerahan): Promise<Packed[]> {
+  const files: Packed[] = []
+  for (const { berkas } of await findLetters(act, penyerahan)) {
+    const bytes = await getFileStore(act).get(berkas)
+    if (!bytes) throw new Error('a signed letter is missing from the file store: restore it')
+    files.push([`surat-${files.length + 1}.${scanType(bytes)?.split('/')[1] ?? 'pdf'}`, bytes])
+  }
+  return files
+}
+
+async function readPhotos(act: Act, photos: readonly LeavingFoto[], part: number): Promise<Packed[]> {
+  const files: Packed[] = []
+  for (const { foto_id, nama } of photos.slice((part - 1) * PHOTOS_AT_ONCE, part * PHOTOS_AT_ONCE))
+    files.push([`foto/${nama}`, await openFoto(act, foto_id, 'penyerahan')])
+  return files
+}
+
+async function writeTable(source: Source, nama: string, rows: readonly LeavingRow[]): Promise<Buffer> {
+  if (nama === 'lampiran.pdf') return printAnnex(source, rows)
+  const { kode_kabkota, kegiatan } = source.penyerahan
+  const templat = nama.startsWith('templat') ? await findTemplat(source.act, kode_kabkota, kegiatan) : null
+  const columns = templat?.kolom ?? COLUMN_NAMES.map((name) => ({ judul_kolom: name, isi_kolom: name }))
+  const table = [
+    columns.map(({ judul_kolom }) => judul_kolom),
+    ...rows.map(({ cells }) => columns.map(({ isi_kolom }) => (isi_kolom && cells[isi_kolom]) ?? '')),
+  ]
+  if (nama.endsWith('.csv')) return Buffer.from(table.map(csvLine).join(''))
+  return buffer(writeXlsx({ nama: 'Daftar', widths: columns.map(() => 20), rows: table }))
+}
+
+/** The font has Latin letters only, and a PDF for screen readers may hold no sign that it can't draw. */
+const printable = (text = '') =>
+  text
+    .normalize('NFC')
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/[^ -~¡-¬®-ſ‘’“”–]/gu, '?')
+
+async function printAnnex(
+  { act, wilayah, penyerahan }: Source,
+  rows: readonly LeavingRow[],
+): Promise<Buffer> {
+  const letters = await findLetters(act, penyerahan)
+  const groups = [...Map.groupBy(rows, ({ cells }) => cells.nomor_surat ?? '')].map(([nomor, own]) => {
+    const letter = letters.find(({ nomor_surat }) => nomor_surat === nomor)
+    return {
+      surat: letter
+        ? printable(`Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`)
+        : 'Surat terdahulu',
+      orang: own.map(({ cells }) =>
+        [
+          cells.nomor,
+          cells.nama_lengkap,
+          cells.nik || 'belum ada',
+          [cells.alamat, cells.desa, cells.kecamatan].filter(Boolean).join(', '),
+          [cells.diminta, cells.program].filter(Boolean).join(': '),
+        ].map((text) => printable(text)),
+      ),
+    }
+  })
+  const isi = {
+    daerah: wilayah.nama(penyerahan.kode_kabkota),
+    kegiatan: KEGIATAN[penyerahan.kegiatan].nama,
+    groups,
+  }
+  return renderPdf(ANNEX, { isi: JSON.stringify(isi) }, penyerahan.waktu)
+}

@@ -1,0 +1,153 @@
+import { type RawBuilder, sql } from 'kysely'
+import { receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
+import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
+import { monthOf, nextPeriode } from '../../core/periode/wib.ts'
+import type { Member } from './members.ts'
+
+/** The longest wait that counts, in months. */
+export const MAX_WAIT = 12
+
+/**
+ * The one derivation of FACTS from the register, as parts of a `with`: `orang` has a row for each of these people, `keluarga` one for
+ * each family with a living member. SQL asks it about thousands (answers-sql.ts), and one family is read from it (known.ts). The names of
+ * its columns are the names of the facts; NULL: not known.
+ */
+export function factsSql(members: readonly Member[], periode: string): RawBuilder<unknown> {
+  return sql`${peopleSql(members)}, ${aidSql(members, periode)}, ${orangSql(periode)}, ${keluargaSql(periode)}`
+}
+
+function orangSql(periode: string): RawBuilder<unknown> {
+  return sql`orang as materialized (
+      select s.individu_id, s.keluarga_id, s.kode_kabkota, i.kode_desa, i.protection_level = 'tersegel' as dilindungi,
+        i.sumber, i.tanggal_sumber, s.disabilitas, s.disabilitas_berat, s.hamil, s.pekerjaan, s.jenjang_sekolah, s.kelas_ujung,
+        ${agesSql(periode)},
+        c.hidup, c.terdaftar_sejak, c.terdaftar_sejak is not null as pernah_terdaftar,
+        u.individu_id is not null as usulan_lolos, w.individu_id is not null as ingin_keluar,
+        c.hidup and w.individu_id is null and (c.terdaftar_sejak is not null or u.individu_id is not null) as terdaftar,
+        case when c.ber_nik then true end as nik_sah, a.hubungan_keluarga = 1 as kepala_keluarga,
+        coalesce(b.ikut, '{}') as program, coalesce(b.menolak, '{}') as menolak
+      from siapa s
+      join individu i on i.individu_id = s.individu_id and i.kode_kabkota = s.kode_kabkota
+      join (
+        select k.individu_id, min(i.terdaftar_sejak) as terdaftar_sejak, bool_and(i.status_hidup = 'hidup') as hidup,
+          bool_or(i.nik_bi is not null and i.status_padan <> all (${ANSWERS_WITHOUT_NIK}::text[])) as ber_nik
+        from catatan k join individu i on i.individu_id = k.catatan_id and i.kode_kabkota = k.kode_kabkota
+        group by k.individu_id) c on c.individu_id = s.individu_id
+      left join (
+        select distinct k.individu_id
+        from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
+        where p.jenis = 'usulan' and p.status = 'lolos' and p.periode <= ${periode}) u on u.individu_id = s.individu_id
+      left join (
+        select distinct k.individu_id
+        from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
+        join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
+        where p.jenis = 'kelayakan' and p.jalur = 'keinginan_sendiri' and p.status = 'disahkan' and l.program = 'DTKS') w
+        on w.individu_id = s.individu_id
+      left join anggota_keluarga a on a.individu_id = s.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+      left join (
+        select individu_id, array_agg(program) filter (where status = 'ikut') as ikut,
+          array_agg(program) filter (where status = 'menolak') as menolak
+        from bantuan_orang group by individu_id) b on b.individu_id = s.individu_id)`
+}
+
+function keluargaSql(periode: string): RawBuilder<unknown> {
+  const awal = sql`${`${periode}-01`}::date`
+  const akhir = sql`${`${nextPeriode(periode)}-01`}::date`
+  return sql`keluarga as materialized (
+      select f.*, d.desil, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
+        h.tanpa_tempat_tinggal, h.kepala_tidak_bekerja, h.khawatir_makan, h.pangan_lebih_separuh, h.tanpa_belanja_pakaian,
+        h.lantai_tanah, h.dinding_bambu, h.tanpa_jamban, h.listrik_450, h.sumber as hunian_sumber,
+        h.tanggal_sumber as hunian_tanggal,
+        case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262::int end as kriteria_262,
+        coalesce(b.ikut, '{}') as program, coalesce(b.menolak, '{}') as menolak
+      from (
+        select keluarga_id, kode_kabkota, min(kode_desa) as kode_desa, count(*)::int as jumlah_anggota,
+          bool_or(terdaftar) as terdaftar, bool_or(nik_sah) filter (where terdaftar) as nik_sah,
+          coalesce(least(${MAX_WAIT}::int, max((extract(year from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)) * 12
+            + extract(month from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)))::int)), 0) as bulan_menunggu
+        from orang where hidup group by keluarga_id, kode_kabkota) f
+      left join (
+        select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.sumber, d.tanggal
+        from (select distinct keluarga_id, kode_kabkota from siapa) s
+        join desil d on d.keluarga_id = s.keluarga_id and d.kode_kabkota = s.kode_kabkota
+        where d.tanggal < ${akhir}
+        order by d.keluarga_id, d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C") d
+        on d.keluarga_id = f.keluarga_id
+      left join (
+        select distinct on (h.keluarga_id) h.*
+        from (select distinct keluarga_id, kode_kabkota from siapa) s
+        join hunian h on h.keluarga_id = s.keluarga_id and h.kode_kabkota = s.kode_kabkota
+        order by h.keluarga_id, h.versi desc) h on h.keluarga_id = f.keluarga_id
+      left join (
+        select keluarga_id, array_agg(distinct program) filter (where status = 'ikut') as ikut,
+          array_agg(distinct program) filter (where status = 'menolak') as menolak
+        from (
+          select keluarga_id, program, status from bantuan_keluarga
+          union all
+          select s.keluarga_id, b.program, b.status from bantuan_orang b join siapa s on s.individu_id = b.individu_id
+          where b.status = 'ikut') b
+        group by keluarga_id) b on b.keluarga_id = f.keluarga_id)`
+}
+
+/** A date that is known only by its month or year: the last and the first day that it can mean. */
+const lastBirth = sql`case when i.presisi_tanggal = 'hari' then i.tanggal_lahir
+  when i.presisi_tanggal = 'bulan' then (date_trunc('month', i.tanggal_lahir) + interval '1 month - 1 day')::date
+  else (date_trunc('year', i.tanggal_lahir) + interval '1 year - 1 day')::date end`
+const firstBirth = sql`case when i.presisi_tanggal = 'hari' then i.tanggal_lahir
+  when i.presisi_tanggal = 'bulan' then date_trunc('month', i.tanggal_lahir)::date else date_trunc('year', i.tanggal_lahir)::date end`
+
+/** Nobody is older. */
+const OLDEST = 130
+
+/** Two columns about the person `i`: `umur` and `umur_tertua`, in full years on the first of the month. */
+export function agesSql(periode: string): RawBuilder<unknown> {
+  const [year = '', month = ''] = monthOf(periode).split('-')
+  // who was born on one of these days or later is younger; seven times as fast as age()
+  const days = Array.from({ length: OLDEST }, (_, n) => `${Number(year) - OLDEST + n}-${month}-02`)
+  const years = (born: RawBuilder<unknown>) => sql`${OLDEST}::int - width_bucket(${born}, ${days}::date[])`
+  return sql`${years(lastBirth)} as umur, ${years(firstBirth)} as umur_tertua`
+}
+
+/** The people with what was opened for this transaction, and each of their records. */
+function peopleSql(members: readonly Member[]): RawBuilder<unknown> {
+  const column = <K extends keyof Member>(name: K) => members.map((one) => one[name])
+  const records = members.flatMap(({ individu_id, records: all, kode_kabkota }) =>
+    all.map((record) => ({ individu_id, record, kode_kabkota })),
+  )
+  return sql`siapa as materialized (
+      select * from unnest(${column('individu_id')}::uuid[], ${column('keluarga_id')}::uuid[],
+        ${column('kode_kabkota')}::text[], ${column('disabilitas')}::boolean[], ${column('disabilitas_berat')}::boolean[],
+        ${column('hamil')}::boolean[], ${column('pekerjaan')}::int[], ${column('jenjang_sekolah')}::text[], ${column('kelas_ujung')}::boolean[])
+        as s (individu_id, keluarga_id, kode_kabkota, disabilitas, disabilitas_berat, hamil, pekerjaan, jenjang_sekolah, kelas_ujung)),
+    catatan as materialized (
+      select * from unnest(${records.map((one) => one.individu_id)}::uuid[], ${records.map((one) => one.record)}::uuid[],
+        ${records.map((one) => one.kode_kabkota)}::text[]) as c (individu_id, catatan_id, kode_kabkota))`
+}
+
+/** Who gets what (`receivesSql`), who said that they don't want it, and who was taken out. */
+function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown> {
+  const asked = {
+    kode_kabkota: [...new Set(members.map(({ kode_kabkota }) => kode_kabkota))],
+    periode,
+    individuIds: members.flatMap(({ records }) => records),
+    keluargaIds: [...new Set(members.map(({ keluarga_id }) => keluarga_id))],
+  }
+  return sql`bantuan as materialized (
+      select individu_id, keluarga_id, program, status from (${receivesSql(asked)}) r where status = 'ikut'
+      union all
+      select individu_id, keluarga_id, program, status from (${refusesSql(asked)}) r),
+    bantuan_orang as materialized (
+      select k.individu_id, b.program, b.status from catatan k join bantuan b on b.individu_id = k.catatan_id),
+    bantuan_keluarga as materialized (
+      select keluarga_id, program, status from bantuan where keluarga_id is not null
+      union all
+      select s.keluarga_id, l.program, 'menolak'
+      from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
+      join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
+      join siapa s on s.individu_id = k.individu_id
+      where p.jenis = 'kelayakan' and p.status = 'dikecualikan' and l.program <> 'DTKS'
+        and not exists (
+          select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
+          where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program
+            and q.status in ('lolos', 'ditetapkan', 'lolos_daerah', 'ditetapkan_daerah') and q.created_at > p.created_at))`
+}

@@ -1,0 +1,146 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../records/individu/case-team.ts'
+import type { Person } from '../../records/individu/open-person.ts'
+import { tellSource } from '../../records/individu/tell-facts.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
+import { type Change, findAdvice } from './advice.ts'
+import { findAlasan } from './alasan.ts'
+import { type Answer, answerOf } from './answer.ts'
+import { WAITING } from './facts.ts'
+import type { Reason, Row } from './judge.ts'
+import { findFamily, findKnown, type KnownFamily } from './known.ts'
+import { PROGRAM_PAGE, rupiah } from './look-program.ts'
+import type { Program } from './program.ts'
+import { readPrograms } from './published-store.ts'
+import { sayReason } from './say-rule.ts'
+
+/** How many facts are named for one answer. */
+const MOST_REASONS = 4
+
+/** What the programmes say about a person and their family today. */
+export interface Answers {
+  /** By the code of the programme, with its line for officers. */
+  list: ReadonlyMap<string, { answer: Answer; line: readonly Cell[] }>
+  /** Everybody whose data were asked. */
+  people: readonly string[]
+}
+export const ANSWER_COLUMNS = ['Program', 'Jawaban', 'Artinya', 'Menurut data'] as const
+
+/**
+ * Asks every programme, or the `only` one, about somebody who lives; null for others. Writes no audit entry: who shows the answers
+ * does.
+ */
+export async function askPrograms(act: Act, person: Person, only?: string): Promise<Answers | null> {
+  if (person.status_hidup !== 'hidup') return null
+  const periode = periodeOf(act.now)
+  const programs = (await readPrograms(act, periode)).filter(({ program }) => program === (only ?? program))
+  if (programs.length === 0) return null
+  const known = await findKnown(act, await findFamily(act, person), periode)
+  const individu = known?.people.get(person.individu_id)
+  if (!known || !individu) return null
+  const list = programs.map((program) => {
+    const about = program.isPersonal ? { ...known, individu } : known
+    const answer = answerOf(program, about, known.kode_desa)
+    const advice = findAdvice(program, about, known.kode_desa)
+    const line = tellAnswer(program, { answer, advice }, known, person.individu_id)
+    return [program.program, { answer, line }] as const
+  })
+  return { list: new Map(list), people: [...known.people.keys()] }
+}
+
+/**
+ * What each programme says about a person and their family today: why, by which facts, and what is missing. Neighbours in the village
+ * office read neither dwelling nor aid, so they don't read this. The members are opened with the person's page, which logs it.
+ */
+export async function lookAnswers(act: Act, person: Person): Promise<Section[]> {
+  const answers = NEIGHBOURS.includes(act.actor.peran) ? null : await askPrograms(act, person)
+  if (!answers) return []
+  const rows = [...answers.list.values()].map(({ line }) => line)
+  return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows }]
+}
+
+function tellAnswer(
+  program: Program,
+  { answer, advice }: { answer: Answer; advice: readonly Change[] },
+  known: KnownFamily,
+  individu_id: string,
+): Cell[] {
+  const name = { text: program.nama, href: `${PROGRAM_PAGE}/${program.program}` }
+  const isOpen = ![...known.people].some(([id, row]) => id !== individu_id && row['dilindungi'] === true)
+  const reasons = isOpen ? tellReasons(answer.because) : 'Ada anggota yang datanya dilindungi.'
+  const receives = hasProgram(
+    program.isPersonal ? known.people.get(individu_id) : known.keluarga,
+    program.program,
+  )
+  const now = receives ? 'Sekarang menerima. ' : ''
+  switch (answer.jawaban) {
+    case 'ya': {
+      const isLimited = program.file.kuota.tingkat !== 'tanpa'
+      const amount = isOpen ? tellAmount(program, answer) : ''
+      const meaning = [
+        now || (isLimited ? 'Memenuhi syarat; tempatnya menurut kuota dan urutan.' : 'Memenuhi syarat.'),
+        amount,
+        ...answer.pertanyaan,
+        tellDouble(program, known),
+      ]
+      return [
+        name,
+        { text: '', tag: 'memenuhi syarat', tone: 'good' },
+        meaning.filter(Boolean).join(' '),
+        reasons,
+      ]
+    }
+    case 'tidak': {
+      const { kata, ubah } = answer.tidak
+      const told = isOpen && advice.length > 0 ? tellAdvice(advice) : ubah
+      return [name, { text: '', tag: 'tidak', tone: 'info' }, `${now}${kata} ${told}`, reasons]
+    }
+    case 'belum': {
+      const { langkah } = WAITING[answer.menunggu]
+      return [
+        name,
+        { text: '', tag: 'menunggu data', tone: 'warn' },
+        `${now}Bukan penolakan. ${langkah}`,
+        reasons,
+      ]
+    }
+  }
+}
+
+function tellAdvice(advice: readonly Change[]): string {
+  return [...new Set(advice.map(({ alasan }) => findAlasan(alasan).ubah))].join(' ')
+}
+
+function hasProgram(row: Row | undefined, program: string): boolean {
+  const list = row?.['program']
+  return Array.isArray(list) && list.includes(program)
+}
+
+/** Other aid that may be had together with this one, but not unseen. */
+function tellDouble({ file }: Program, { keluarga }: KnownFamily): string {
+  const double = (file.bersama?.periksa ?? []).filter((kode) => hasProgram(keluarga, kode))
+  return double.length === 0 ? '' : `Sudah menerima ${double.join(' dan ')}: periksa dulu bantuan gandanya.`
+}
+
+function tellAmount({ file }: Program, { jumlah }: Extract<Answer, { jawaban: 'ya' }>): string {
+  if (!jumlah) return ''
+  const { dari, sampai } = jumlah
+  const range = dari === sampai ? rupiah(dari) : `${rupiah(dari)} sampai ${rupiah(sampai)}`
+  return `${range} per ${file.jumlah?.per ?? 'tahun'}.`
+}
+
+function tellReasons(because: readonly Reason[]): string {
+  const told = [...new Set(because.map((reason) => `${sayReason(reason)}${sourceOf(reason)}`))]
+  const shown = told.slice(0, MOST_REASONS).join('; ')
+  return shown.charAt(0).toUpperCase() + shown.slice(1) + (told.length > MOST_REASONS ? '; dan lainnya' : '')
+}
+
+/** Who said it and when it was true, for what comes from outside or was seen. */
+function sourceOf({ ref: { subject, name }, row }: Reason): string {
+  const from = name === 'desil' ? 'desil' : subject === 'hunian' ? 'hunian' : ''
+  const [sumber, tanggal] = [row[`${from}_sumber`], row[`${from}_tanggal`]]
+  if (typeof sumber !== 'string' || typeof tanggal !== 'string') return ''
+  return ` (${tellSource(sumber)}, ${formatTanggal(tanggal)})`
+}

@@ -1,0 +1,79 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { isCorrection, monthOf } from '../../core/periode/wib.ts'
+import { kabkotaOf } from './daerah.ts'
+import { programsOf, SERVED } from './load-programs.ts'
+import { withNumbers } from './numbers.ts'
+import type { Program } from './program.ts'
+
+/** A number that the minister or a regent published, and since when it counts. */
+export interface Published {
+  program: string
+  nama: string
+  nilai: number
+  /** The first day of its first month. */
+  mulai: string
+  dasar: string
+  /** It replaces a wrong one by which the month had been decided. */
+  isRepair: boolean
+}
+
+/** The programmes of a month, with every number that was published for it. */
+export function readPrograms(act: Pick<Act, 'tx'>, periode: string): Promise<Program[]> {
+  return readUntil(act, periode, sql`'infinity'`)
+}
+
+/**
+ * The programmes by which a regency's list is written: of a month, or of a correction of it. What was published after the decision does
+ * not change them, so a list stays as it was when the month's numbers are corrected.
+ */
+export function readDecided(
+  act: Pick<Act, 'tx'>,
+  { periode, kode_kabkota }: { periode: string; kode_kabkota: string },
+): Promise<Program[]> {
+  const decided = sql`(select waktu from penetapan
+    where periode = ${periode} and kode_wilayah = ${isCorrection(periode) ? kode_kabkota : ''})`
+  return readUntil(act, monthOf(periode), sql`coalesce(${decided}, 'infinity')`, periode)
+}
+
+const OWNED = SERVED.filter((one) => kabkotaOf(one) !== null)
+/** Row `a` of angka_daerah is about a programme of the regency that published it. */
+const OF_ITS_REGENCY = sql`a.kode_kabkota = any (${OWNED.map((one) => kabkotaOf(one))}::text[])
+  and a.kode_kabkota || a.program = any (${OWNED.map((one) => `${kabkotaOf(one)}${one.program}`)}::text[])`
+
+/** `list`: a regent who has decided this list knew the numbers of that moment. */
+async function readUntil(
+  { tx }: Pick<Act, 'tx'>,
+  periode: string,
+  until: RawBuilder<unknown>,
+  list = '',
+): Promise<Program[]> {
+  const { rows } = await sql<Pick<Published, 'program' | 'nama' | 'nilai' | 'mulai'>>`
+    select distinct on (program, nama) program, nama, nilai, mulai from (
+      select program, nama, nilai, mulai, waktu from program_nilai where waktu <= ${until}
+      union all
+      select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
+      left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
+      where ${OF_ITS_REGENCY} and a.waktu <= coalesce(t.waktu, ${until}::timestamptz)) n
+    where mulai <= ${`${periode}-01`}::date
+    order by program, nama, mulai desc, waktu desc`.execute(tx)
+  return programsOf(periode).map((one) => {
+    // a newer file says everything anew
+    const own = rows.filter(
+      ({ program, mulai }) => program === one.program && mulai >= `${one.berlaku.dari}-01`,
+    )
+    return own.length > 0
+      ? withNumbers(one, Object.fromEntries(own.map(({ nama, nilai }) => [nama, nilai])))
+      : one
+  })
+}
+
+/** Everything that was published about a programme, newest first. */
+export async function findPublished(act: Pick<Act, 'tx'>, program: string): Promise<Published[]> {
+  const { rows } = await sql<Published>`
+    select program, nama, nilai, mulai, dasar, "isRepair" from (
+      select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair", waktu from program_nilai
+      union all select program, nama, nilai, mulai, dasar, false, waktu from angka_daerah a where ${OF_ITS_REGENCY}) n
+    where program = ${program} order by mulai desc, waktu desc, nama`.execute(act.tx)
+  return rows
+}

@@ -1,0 +1,82 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { formatShortTanggal } from '../../core/periode/calendar.ts'
+import type { Cell, LookLines } from '../../core/perkara/look.ts'
+import { readLines, TAGS } from './line-orang.ts'
+
+interface Row {
+  perkara_id: string
+  program: string | null
+  anggota: number
+  kriteria: number | null
+  tanpa_rumah: boolean
+  hasil: string | null
+  tanggal: string | null
+  oleh: string | null
+  ada_kembaran: boolean
+}
+
+/** Who is proposed, for what, what the visit found, and what needs a look: enough to choose a case from the list. */
+export const lineUsulan: LookLines = async (act, perkara_ids) => {
+  const people = await readLines(act, perkara_ids, 'daftar_usulan')
+  if (people.lines.size === 0) return people
+  const lines = (await readRows(act, [...people.lines.keys()])).flatMap((row) => {
+    const line = people.lines.get(row.perkara_id)
+    if (!line) return []
+    const note = [line.note, tellFamily(row)].filter(Boolean).join(', ')
+    // the column of the criteria says it already
+    const own = line.cells.flat().filter((cell) => cell !== TAGS.tanpa_rumah)
+    const marks = [...own, ...(row.ada_kembaran ? [TWIN] : [])]
+    const cells = [[row.program ?? 'DTKS'], tellVisit(row), [tellCriteria(row)], marks]
+    return [[row.perkara_id, { title: line.title, note, cells }] as const]
+  })
+  return { columns: ['Diusulkan', 'Kunjungan', 'Kriteria', ...people.columns], lines: new Map(lines) }
+}
+
+const TWIN: Cell = { text: '', tag: 'mungkin sudah ada', tone: 'warn' }
+
+async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
+  const { rows } = await sql<Row>`
+    select p.perkara_id, u.program,
+      (select count(*)::int from anggota_keluarga a
+        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null) as anggota,
+      h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
+      v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,
+      exists (select from pasangan t where p.individu_id in (t.individu_id, t.individu_id_lain)
+        and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu'))
+      or exists (select from perkara q join usulan w on w.perkara_id = q.perkara_id and w.kode_kabkota = q.kode_kabkota
+        where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and q.tenggat is not null
+          and w.jenis_usulan = u.jenis_usulan and (q.jalur = 'khusus') = (p.jalur = 'khusus')
+          and (q.created_at, q.perkara_id) < (p.created_at, p.perkara_id)) as ada_kembaran
+    from perkara p
+    join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    left join hunian h on h.keluarga_id = p.keluarga_id and h.kode_kabkota = p.kode_kabkota
+      and h.versi = (select max(n.versi) from hunian n
+        where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota)
+    left join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.jenis = 'lapangan'
+      and v.waktu = (select max(n.waktu) from verifikasi n
+        where n.perkara_id = p.perkara_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'lapangan')
+    left join petugas g on g.petugas_id = v.petugas_id
+    where p.perkara_id = any (${perkara_ids}::uuid[])`.execute(act.tx)
+  return rows
+}
+
+function tellFamily({ anggota }: Row): string {
+  if (anggota === 0) return ''
+  return anggota === 1 ? 'sendirian' : `${anggota} orang`
+}
+
+function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
+  if (hasil === null) return ['belum']
+  const isMet = hasil === 'ditemui'
+  const tag = { text: '', tag: isMet ? 'ditemui' : 'tidak ditemukan', tone: isMet ? 'good' : 'warn' } as const
+  // the visitor's first name: the page of the case has the whole one
+  const [nama = ''] = (oleh ?? '').split(' ')
+  return [[tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', '), tag]
+}
+
+function tellCriteria({ tanpa_rumah, kriteria }: Row): string {
+  if (tanpa_rumah) return 'tanpa rumah'
+  return kriteria === null ? 'belum' : `${kriteria} dari ${KRITERIA_262.length}`
+}

@@ -1,0 +1,33 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
+import { findVisitVillages } from './visit-villages.ts'
+
+/** The villages with their assigned field officer and the number of waiting visits. */
+export async function lookKunjungan(act: Act): Promise<Look> {
+  const rows = (await findVisitVillages(act)).map(({ nama, kecamatan, jumlah, pengunjung }): Cell[] => [
+    `${nama}, ${kecamatan}`,
+    jumlah.toLocaleString('id'),
+    pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
+  ])
+  return { sections: [{ title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }] }
+}
+
+/** The current field officers in the officer's regencies. */
+export async function choosePengunjung({ tx, actor, now }: Act): Promise<Choice[]> {
+  const { rows } = await sql<Choice>`
+    select distinct g.petugas_id as value, g.nama as text from penugasan t join petugas g on g.petugas_id = t.petugas_id
+    where t.peran = 'petugas_lapangan' and left(t.kode_wilayah, 4) = any (${actor.kabkota.split(',')}::text[])
+      and t.mulai <= ${dateOf(now)} and (t.sampai is null or t.sampai > ${dateOf(now)})
+    order by text, value`.execute(tx)
+  return rows
+}
+
+/** Villages with waiting visits. */
+export async function chooseVisitVillages(act: Act): Promise<Choice[]> {
+  return (await findVisitVillages(act)).map(({ kode_desa, nama, kecamatan, jumlah, pengunjung }) => ({
+    value: kode_desa,
+    text: `${nama}, ${kecamatan}: ${jumlah} menunggu${pengunjung === null ? '' : `, sekarang ${pengunjung}`}`,
+  }))
+}

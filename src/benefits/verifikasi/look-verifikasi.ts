@@ -1,0 +1,82 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { lookHunian } from '../../records/individu/look-hunian.ts'
+import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
+import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import type { Kind } from '../../core/perkara/steps.ts'
+import { subjectOf } from '../../core/perkara/write-steps.ts'
+import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { findDissent } from './dissent.ts'
+import type { Kunjungan } from './verifikasi.ts'
+
+const JENIS: Readonly<Record<string, string>> = {
+  lapangan: 'Kunjungan',
+  meja: 'Verifikasi',
+  penegasan: 'Penegasan kedua',
+  mutu: 'Pemeriksaan mutu',
+}
+const TONES: Readonly<Record<string, Tone>> = {
+  ditemui: 'good',
+  layak: 'good',
+  lolos: 'good',
+  tidak_ditemukan: 'warn',
+  usul_tidak_layak: 'bad',
+  tidak_layak: 'bad',
+}
+const WAYS: Readonly<Record<Kunjungan['cara'], string>> = {
+  kunjungan: 'Datang ke rumah',
+  telepon: 'Menelepon',
+  tetangga: 'Bertanya kepada tetangga',
+}
+
+interface Row {
+  verifikasi_id: string
+  jenis: string
+  hasil: string
+  kunjungan: readonly Kunjungan[]
+  oleh: string | null
+  bukti_enc: Buffer | null
+  titik_enc: Buffer | null
+}
+
+/** The officers' findings on a case, newest first, then the latest answers about the criteria. */
+export async function lookVerifikasi(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara: PerkaraRow,
+): Promise<Section[]> {
+  if (!DECIDERS.includes(act.actor.peran)) return []
+  const { perkara_id, kode_kabkota } = perkara
+  const { rows } = await sql<Row>`
+    select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc
+    from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
+    where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} order by v.waktu desc`.execute(
+    act.tx,
+  )
+  const subject = subjectOf(kind, perkara)
+  const key = (await openSubjectKeys(act, [subject])).get(subject)
+  const looks = rows.map(({ verifikasi_id, jenis, hasil, kunjungan, oleh, ...sealed }) => {
+    const [bukti, titik] = (['bukti_enc', 'titik_enc'] as const).map((column) => {
+      const text = sealed[column]
+      return key && text
+        ? act.keystore.decryptField(key, { table: 'verifikasi', column, id: verifikasi_id }, text)
+        : ''
+    })
+    const visits = kunjungan.map(({ tanggal, cara }) => [WAYS[cara], tanggal])
+    const said: Cell[][] = [
+      ['Hasil', { text: '', tag: hasil.replaceAll('_', ' '), tone: TONES[hasil] ?? 'info' }],
+      ...(oleh ? [['Oleh', oleh]] : []),
+      ...visits,
+      ...(bukti ? [['Bukti', bukti]] : []),
+      ...(titik ? [['Di sekitar', { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
+    ]
+    return { title: JENIS[jenis] ?? jenis, rows: said }
+  })
+  const beda = (await findDissent(act, [perkara])).get(perkara_id) ?? []
+  const meeting = {
+    title: 'Tidak setuju dengan musyawarah',
+    rows: beda.map((one) => [one.siapa, one.pendapat]),
+  }
+  return [...looks, ...(beda.length > 0 ? [meeting] : []), ...(await lookHunian(act, perkara))]
+}

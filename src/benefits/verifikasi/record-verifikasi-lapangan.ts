@@ -1,0 +1,99 @@
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import type { Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { recordHunian262 } from '../../core/penduduk/record-hunian.ts'
+import { type Case, defineAct } from '../../core/perkara/act.ts'
+import { Catatan } from '../../core/perkara/fields.ts'
+import { usulan } from '../../intake/usulan/steps.ts'
+import { isSearchedEnough, KunjunganList, requirePast } from './verifikasi.ts'
+import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
+
+/** Where a visit was: latitude and longitude to three decimals, which is about 100 m. */
+const Titik = Type.String({ pattern: '^-?[0-9]{1,2}\\.[0-9]{3}, ?[0-9]{2,3}\\.[0-9]{3}$' })
+
+const Jawaban = Type.Optional(Type.Boolean())
+/**
+ * The first question (no place to live) and the eight others of Kepmensos 262/HUK/2022. A missing answer means that
+ * it was not asked or not seen.
+ */
+export const Kriteria = Type.Object({
+  tanpa_tempat_tinggal: Jawaban,
+  kepala_tidak_bekerja: Jawaban,
+  khawatir_makan: Jawaban,
+  pangan_lebih_separuh: Jawaban,
+  tanpa_belanja_pakaian: Jawaban,
+  lantai_tanah: Jawaban,
+  dinding_bambu: Jawaban,
+  tanpa_jamban: Jawaban,
+  listrik_450: Jawaban,
+})
+
+/**
+ * Records a field officer's visit, with earlier visits and attempts: the answers of Kepmensos 262, or other evidence
+ * (a homeless person has no floor to look at), or that the person was not found. The answers become the newest
+ * version of the family's dwelling. Problems: masukan.tidak_sah (a date in the future), usulan.bukti_kurang,
+ * usulan.kunjungan_kurang (not found after too few attempts: missVisit records each attempt until then).
+ */
+export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapangan', {
+  ke: { terverifikasi_lapangan: {} },
+  fields: {
+    hasil: Type.Enum(['ditemui', 'tidak_ditemukan']),
+    kunjungan: KunjunganList,
+    kriteria: Type.Optional(Kriteria),
+    bukti: Type.Optional(Catatan),
+    titik: Type.Optional(Titik),
+  },
+  async check(act, { perkara, input: { hasil, kunjungan, kriteria, bukti } }) {
+    requirePast(act, kunjungan)
+    if (!isAnswered(kriteria) && !bukti?.trim()) throw new Problem('usulan.bukti_kurang', { isian: 'bukti' })
+    if (hasil === 'tidak_ditemukan' && !isSearchedEnough([...(await findVisits(act, perkara)), ...kunjungan]))
+      throw new Problem('usulan.kunjungan_kurang', { isian: 'kunjungan' })
+  },
+  async write(act, cases) {
+    const hunian = await recordHunian(act, cases)
+    const seen = cases.map((one) => ({
+      ...{ ...one, hasil: one.input.hasil, kunjungan: one.input.kunjungan },
+      // nobody on the special path is to be found by a place
+      titik: one.perkara.jalur === 'khusus' ? null : (one.input.titik ?? null),
+      hunian_id: hunian.get(one.perkara.keluarga_id ?? '') ?? null,
+    }))
+    await insertVerifikasi(act, usulan, 'lapangan', seen)
+  },
+})
+
+type Visit = Case & { input: { kunjungan: readonly { tanggal: string }[]; kriteria?: Answers } }
+type Answers = { [K in keyof Kriteria262]?: boolean }
+
+function isAnswered(kriteria: Answers | undefined): boolean {
+  return Object.keys(kriteria ?? {}).length > 0
+}
+
+/**
+ * Writes a new version of each family's dwelling and returns its id by family. For two visits to one family in one
+ * call, the last one counts.
+ */
+function recordHunian(act: Act, cases: readonly Visit[]): Promise<ReadonlyMap<string, string>> {
+  const seen = new Map(
+    cases.flatMap(({ perkara: { keluarga_id, kode_kabkota }, input: { kriteria, kunjungan } }) => {
+      if (keluarga_id === null || !isAnswered(kriteria)) return []
+      const tanggal_sumber = kunjungan.reduce((last, { tanggal }) => (tanggal > last ? tanggal : last), '')
+      const row = {
+        ...NOT_SEEN,
+        ...kriteria,
+        keluarga_id,
+        kode_kabkota,
+        sumber: 'verifikasi',
+        tanggal_sumber,
+      }
+      return [[keluarga_id, row]]
+    }),
+  )
+  return recordHunian262(act, [...seen.values()])
+}
+
+const NOT_SEEN: Kriteria262 = {
+  ...{ tanpa_tempat_tinggal: null, kepala_tidak_bekerja: null, khawatir_makan: null },
+  ...{ pangan_lebih_separuh: null, tanpa_belanja_pakaian: null, lantai_tanah: null },
+  ...{ dinding_bambu: null, tanpa_jamban: null, listrik_450: null },
+}

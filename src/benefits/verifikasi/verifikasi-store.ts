@@ -1,0 +1,79 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import type { Kind } from '../../core/perkara/steps.ts'
+import { subjectOf } from '../../core/perkara/write-steps.ts'
+import type { Kunjungan } from './verifikasi.ts'
+
+/** An officer's findings on a case, stored with the step that they belong to. */
+export interface NewVerifikasi {
+  perkara: Pick<Perkara, 'perkara_id' | 'individu_id' | 'kode_kabkota'>
+  input: { peristiwa_id: string; ke: string; bukti?: string }
+  /** The result, when the status after the step does not show it. */
+  hasil?: string
+  kunjungan?: readonly Kunjungan[]
+  /** Where it was, to about 100 m: "-6.482, 106.831". */
+  titik?: string | null
+  hunian_id?: string | null
+  /** Of a blind interview. */
+  jawaban?: object | null
+}
+
+/** Stores officers' findings; the evidence is encrypted with the case's key. */
+export async function insertVerifikasi(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  jenis: 'lapangan' | 'meja' | 'penegasan' | 'mutu',
+  list: readonly NewVerifikasi[],
+): Promise<void> {
+  await openSubjectKeys(
+    act,
+    list.flatMap(({ perkara, input, titik }) =>
+      input.bukti?.trim() || titik ? [subjectOf(kind, perkara)] : [],
+    ),
+  )
+  const rows = list.map(
+    ({ perkara, input, hasil, kunjungan = [], titik, hunian_id = null, jawaban = null }) => {
+      const { peristiwa_id: verifikasi_id, ke, bukti } = input
+      const { perkara_id, kode_kabkota } = perkara
+      const seal = (column: string, text: string | null | undefined) => {
+        const cell = { table: 'verifikasi', column, id: verifikasi_id }
+        return text?.trim()
+          ? act.keystore.encryptField(openedSubjectKey(act, subjectOf(kind, perkara)), cell, text)
+          : null
+      }
+      const { petugas_id } = act.actor
+      return {
+        ...{
+          verifikasi_id,
+          perkara_id,
+          jenis,
+          petugas_id,
+          hasil: hasil ?? ke,
+          kunjungan,
+          hunian_id,
+          jawaban,
+          bukti_enc: seal('bukti_enc', bukti),
+          titik_enc: seal('titik_enc', titik),
+        },
+        kode_kabkota,
+      }
+    },
+  )
+  await insertRows(act.tx, 'verifikasi', rows)
+}
+
+/** All visits and attempts that field officers recorded on a case. */
+export async function findVisits(
+  act: Act,
+  { perkara_id, kode_kabkota }: Pick<Perkara, 'perkara_id' | 'kode_kabkota'>,
+): Promise<Kunjungan[]> {
+  const { rows } = await sql<{ kunjungan: Kunjungan[] }>`
+    select kunjungan from verifikasi
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis = 'lapangan'`.execute(
+    act.tx,
+  )
+  return rows.flatMap((row) => row.kunjungan)
+}

@@ -1,0 +1,39 @@
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { Kata, Tanggal } from '../../core/perkara/fields.ts'
+import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../intake/usulan/alasan.ts'
+
+/** A visit, or an attempt by phone or through a neighbour. `tanggal` is YYYY-MM-DD. */
+export interface Kunjungan {
+  tanggal: string
+  cara: 'kunjungan' | 'telepon' | 'tetangga'
+}
+
+export const KunjunganList = Type.Array(
+  Type.Object({ tanggal: Tanggal, cara: Type.Enum(['kunjungan', 'telepon', 'tetangga']) }),
+  { minItems: 1, maxItems: 12 },
+)
+
+/** Problem masukan.tidak_sah for a visit with a date in the future. */
+export function requirePast({ now }: Pick<Act, 'now'>, visits: readonly Kunjungan[]): void {
+  if (visits.some(({ tanggal }) => tanggal > dateOf(now)))
+    throw new Problem('masukan.tidak_sah', { isian: 'kunjungan' })
+}
+
+/** `tidak_ditemukan` needs at least two visits on different days and one attempt by phone or through a neighbour. */
+export function isSearchedEnough(visits: readonly Kunjungan[]): boolean {
+  const days = new Set(visits.filter((row) => row.cara === 'kunjungan').map((row) => row.tanggal))
+  return days.size >= 2 && visits.some((row) => row.cara !== 'kunjungan')
+}
+
+export const Alasan = Type.Enum(Object.keys(ALASAN_TIDAK_LAYAK) as AlasanTidakLayak[])
+
+/** A refusal: its reason code, the evidence, and a text for the person. */
+export const Refusal = { alasan: Alasan, bukti: Kata, kata: Kata }
+
+/** Initial values for a field officer, who fills in the form during the visit. */
+export function visitToday({ now }: Pick<Act, 'now'>) {
+  return { 'kunjungan.0.tanggal': dateOf(now), 'kunjungan.0.cara': 'kunjungan' }
+}

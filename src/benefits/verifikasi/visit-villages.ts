@@ -1,0 +1,45 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { usulan } from '../../intake/usulan/steps.ts'
+
+/** A village in which people wait for a visit, or which has an assigned field officer. */
+export interface VisitVillage {
+  kode_desa: string
+  nama: string
+  kecamatan: string
+  jumlah: number
+  /** The assigned field officer. */
+  pengunjung_id: string | null
+  pengunjung: string | null
+}
+
+/** Statuses in which a visit is the next step: `<status> <branch>`. */
+const WAITING = [
+  ...new Set(
+    usulan.steps
+      .filter(({ tindakan }) => tindakan === 'recordVerifikasiLapangan')
+      .map(({ dari, jalur }) => `${dari} ${jalur}`),
+  ),
+]
+const STATUSES = [...new Set(WAITING.map((one) => one.split(' ')[0]))]
+
+/** The villages in the officer's regencies, those with the most visits first. */
+export async function findVisitVillages({ tx, actor }: Act): Promise<VisitVillage[]> {
+  const { rows } = await sql<VisitVillage>`
+    with menunggu as (
+      select kode_desa, count(*)::int as jumlah from perkara
+      where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) and jenis = 'usulan' and tenggat is not null
+        and status = any (${STATUSES}::text[]) and status || ' ' || jalur = any (${WAITING}::text[])
+      group by kode_desa),
+    dibagi as (
+      select distinct on (kode_desa) kode_desa, pengunjung_id from pembagian_kunjungan
+      where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) order by kode_desa, waktu desc, pembagian_id desc)
+    select coalesce(m.kode_desa, d.kode_desa) as kode_desa, w.nama, k.nama as kecamatan,
+      coalesce(m.jumlah, 0) as jumlah, d.pengunjung_id, g.nama as pengunjung
+    from menunggu m full join dibagi d on d.kode_desa = m.kode_desa
+    join wilayah w on w.kode = coalesce(m.kode_desa, d.kode_desa)
+    join wilayah k on k.kode = left(w.kode, 6)
+    left join petugas g on g.petugas_id = d.pengunjung_id
+    order by jumlah desc, kode_desa`.execute(tx)
+  return rows
+}

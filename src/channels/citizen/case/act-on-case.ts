@@ -1,0 +1,120 @@
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import { recordCatatan } from '../../../core/perkara/catatan.ts'
+import { getPerkara } from '../../../core/perkara/perkara-store.ts'
+import { readForm } from '../../../core/perkara/read-input.ts'
+import { issuePin } from '../../../core/perkara/tiket.ts'
+import type { Holder } from './holder.ts'
+import { NEIGHBOUR_ACTS } from './audience.ts'
+import { WORDS } from './own-case.ts'
+
+/** A form of the case page, as the browser sent it. */
+export interface SentForm {
+  /** Created with the page: makes a repeated submit idempotent. */
+  id: string
+  tindakan: string
+  /** The case itself, or its appeal. */
+  perkara_id: string
+  ke: string
+  /** The fields as they were typed, each with the prefix `isi.`. */
+  body: Readonly<Record<string, unknown>>
+}
+
+/**
+ * Performs an act for the holder of a ticket, in a session limited to this case. Returns a new PIN when the act
+ * changed it. Problems: perkara.langkah_salah, masukan.tidak_sah, and those of the act.
+ */
+export async function actOnCase(
+  act: Act,
+  holder: Holder,
+  acts: readonly CaseAct[],
+  sent: SentForm,
+): Promise<{ pin?: string }> {
+  const { perkara, of } = await getPerkara(act, acts, holder.akar_id)
+  const isOpen = perkara.tenggat !== null || holder.pengusul === 'lain'
+  switch (sent.tindakan) {
+    case 'changePin': {
+      const typed = sent.body['isi.pin']
+      const pin = typeof typed === 'string' ? typed.replace(/[\s-]/g, '') : ''
+      return { pin: (await issuePin(act, of.kind, perkara, { tiket: holder.tiket, pin })).pin }
+    }
+    case 'addBukti':
+    case 'sayUnfinished': {
+      const jenis = sent.tindakan === 'addBukti' ? 'bukti' : 'belum_selesai'
+      if (isOpen !== (jenis === 'bukti')) throw new Problem('perkara.langkah_salah')
+      const { isi = '' } = typedOf(WORDS, sent)
+      await recordCatatan(act, of.kind, [{ catatan_id: sent.id, perkara, jenis, isi }])
+      return {}
+    }
+    case 'submitKeberatan':
+    case 'contestAid': {
+      const fields = { program: Type.Optional(Type.String()), ...WORDS }
+      const { isi = '', program } = typedOf(sent.tindakan === 'contestAid' ? fields : WORDS, sent)
+      if (sent.tindakan === 'contestAid' && (!program || isi.trim() === ''))
+        throw new Problem('masukan.tidak_sah', { isian: program ? 'isi' : 'program' })
+      const ids = {
+        perkara_id: uuidFrom(sent.id, 'keberatan'),
+        peristiwa_id: sent.id,
+        akar_id: holder.akar_id,
+      }
+      await submitKeberatan.take(act, [
+        { ...ids, ke: 'diajukan', kanal: 'web', isi, ...(program && { program }) },
+      ])
+      return {}
+    }
+    case 'startPbi':
+    case 'startReaktivasi':
+      await askAgain(act, holder, acts, sent)
+      return {}
+    default:
+      await takeStep(act, holder, acts, sent)
+      return {}
+  }
+}
+
+/** Begins a new case that the same ticket opens. */
+async function askAgain(
+  act: Act,
+  { akar_id }: Holder,
+  acts: readonly CaseAct[],
+  sent: SentForm,
+): Promise<void> {
+  const declared = acts.find(({ tindakan }) => tindakan === sent.tindakan)
+  if (!declared) throw new Problem('perkara.langkah_salah', { tindakan: sent.tindakan })
+  const typed = readForm(declared.fields, sent.body, 'isi.')
+  const begun = { ...typed, perkara_id: uuidFrom(sent.id, 'lagi'), peristiwa_id: sent.id, akar_id }
+  const [verdict] = await declared.call(act, { perkara: [begun] })
+  if (verdict?.masalah) throw verdict.masalah
+}
+
+/** Takes a step of the step table. The kernel checks whether this holder may take it. */
+async function takeStep(
+  act: Act,
+  { pengusul }: Holder,
+  acts: readonly CaseAct[],
+  sent: SentForm,
+): Promise<void> {
+  const declared = acts.find(({ tindakan }) => tindakan === sent.tindakan)
+  if (!declared || (pengusul === 'lain' && !NEIGHBOUR_ACTS.includes(sent.tindakan)))
+    throw new Problem('perkara.langkah_salah', { tindakan: sent.tindakan })
+  const { perkara_id, id: peristiwa_id, ke } = sent
+  const typed = typedOf({ ...declared.fields, ...declared.ke[ke] }, sent)
+  const [verdict] = await declared.call(act, { perkara: [{ perkara_id, peristiwa_id, ke, ...typed }] })
+  if (verdict?.masalah) throw verdict.masalah
+}
+
+/** The typed fields of a form. Throws masukan.tidak_sah when the form has a single field and it is empty. */
+function typedOf(
+  fields: Parameters<typeof readForm>[0],
+  { body }: SentForm,
+): Readonly<Record<string, string>> {
+  const typed = readForm(fields, body, 'isi.') as Readonly<Record<string, string>>
+  const [only, ...others] = Object.keys(fields)
+  if (only !== undefined && others.length === 0 && !typed[only])
+    throw new Problem('masukan.tidak_sah', { isian: only })
+  return typed
+}

@@ -1,0 +1,149 @@
+import { type TSchema, Type } from 'typebox'
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { Input } from '../../../platform/web/components/input/input.tsx'
+import { Radios } from '../../../platform/web/components/radios/radios.tsx'
+import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
+import type { PageContext } from '../../../platform/web/page.tsx'
+import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { Voice } from '../help/voice.tsx'
+import { wordsOfAct } from './act-words.ts'
+import type { HolderForm } from './own-case.ts'
+import { sayProgram } from './program-name.ts'
+import { readOutActs } from './read-out-case.ts'
+import { TicketOpenings } from './ticket-section.tsx'
+import type { TicketUse } from './ticket-use.ts'
+
+/** The result of a form of this page: done, or what to correct, with what was typed. */
+export interface FormOutcome {
+  tindakan: string
+  isDone: boolean
+  /** The fields as they were typed, each with the prefix `isi.`. */
+  typed: Readonly<Record<string, unknown>>
+}
+
+interface ActionsProps {
+  context: PageContext
+  forms: readonly HolderForm[]
+  /** Ticket and PIN, encrypted. */
+  session: string
+  /** Creates an id for each form. */
+  newId(): string
+  outcome?: FormOutcome | undefined
+  ticket?: TicketUse | undefined
+}
+
+/**
+ * What the reader can do in their case. Each act is a form that opens without a script and asks only for what it
+ * needs.
+ */
+export function ActionsSection(props: ActionsProps) {
+  const { tindakan: words } = wordsIn(props.context.bahasa).kasus
+  const acts = props.forms.map(({ tindakan }) => tindakan)
+  return (
+    <section>
+      <h2 class="govuk-heading-m">{words.judul}</h2>
+      <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
+      {props.forms.map((form) => (
+        <ActionForm {...props} form={form} />
+      ))}
+    </section>
+  )
+}
+
+/** Forms that are open from the start, because somebody is waiting for this answer. */
+const URGENT = ['completeUsulan', 'answerSanggahan', 'answerKelayakan']
+
+function ActionForm(props: ActionsProps & { form: HolderForm }) {
+  const { context, form, session, outcome } = props
+  const { tindakan, perkara_id, ke, fields } = form
+  const words = wordsOfAct(context.bahasa, tindakan)
+  const isWrong = outcome?.tindakan === tindakan && !outcome.isDone
+  const ticket = tindakan === 'changePin' ? props.ticket : undefined
+  return (
+    <details class="tindakan" open={isWrong || URGENT.includes(tindakan) || ticket?.isHanded === true}>
+      <summary>{words.judul}</summary>
+      <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')}>
+        {ticket?.isHanded && <p class="govuk-body">{wordsIn(context.bahasa).kasus.pinLain}</p>}
+        {ticket && <TicketOpenings context={context} ticket={ticket} />}
+        <p class="govuk-body">{words.petunjuk}</p>
+        <input type="hidden" name="sesi" value={session} />
+        <input type="hidden" name="id" value={props.newId()} />
+        <input type="hidden" name="tindakan" value={tindakan} />
+        <input type="hidden" name="perkara_id" value={perkara_id} />
+        <input type="hidden" name="ke" value={ke ?? ''} />
+        {Object.entries(fields).map(([name, schema]) => (
+          <ActionField {...{ context, form, name, schema }} outcome={isWrong ? outcome : undefined} />
+        ))}
+        <Button classes="tombol-kedua">{words.tombol}</Button>
+      </form>
+    </details>
+  )
+}
+
+interface FieldProps {
+  context: PageContext
+  form: HolderForm
+  name: string
+  schema: TSchema
+  /** Set when the form was sent and has errors. */
+  outcome: FormOutcome | undefined
+}
+
+/** The anchor that the error summary links to for a form. */
+export function anchorOfForm({ tindakan, fields }: Pick<HolderForm, 'tindakan' | 'fields'>): string {
+  return `isi-${tindakan}-${Object.keys(fields)[0] ?? ''}`
+}
+
+function ActionField({ context, form, name, schema, outcome }: FieldProps) {
+  const { umum, kasus } = wordsIn(context.bahasa)
+  const words = wordsOfAct(context.bahasa, form.tindakan)
+  const labels: Readonly<Record<string, string>> = kasus.perkara.isian
+  const isOnly = Object.keys(form.fields).length === 1
+  const label = isOnly ? words.label : (labels[name] ?? name)
+  const typed = outcome?.typed[`isi.${name}`]
+  const field = {
+    ...{ id: `isi-${form.tindakan}-${name}`, name: `isi.${name}`, label: { children: label } },
+    value: typeof typed === 'string' && name !== 'pin' ? typed : undefined,
+    error: outcome && isOnly ? { text: words.galat, prefix: umum.galat } : undefined,
+  }
+  if (Type.IsEnum(schema)) return <ChoiceField {...{ context, schema, field }} />
+  const { maxLength, format, pattern }: Readonly<Record<string, unknown>> = { ...schema }
+  if (Number(maxLength) > LINE) return <Textarea {...field} />
+  const isDigits = format === undefined && String(pattern).includes('[0-9]')
+  return (
+    <Input
+      {...field}
+      attributes={format === 'date' ? { type: 'date' } : undefined}
+      inputmode={isDigits ? 'numeric' : undefined}
+      autocomplete="off"
+      classes={isDigits ? 'govuk-input--width-10' : undefined}
+    />
+  )
+}
+
+/** Longer fields get a box with several lines. */
+const LINE = 1_000
+
+function ChoiceField({
+  context,
+  schema,
+  field: { id, name, label, value },
+}: {
+  context: PageContext
+  schema: { enum: readonly unknown[] }
+  field: { id: string; name: string; label: { children: string }; value: string | undefined }
+}) {
+  const words: Readonly<Record<string, string>> = wordsIn(context.bahasa).kasus.perkara.pilihan
+  return (
+    <Radios
+      idPrefix={id}
+      name={name}
+      fieldset={{ legend: { text: label.children, classes: 'govuk-fieldset__legend--s' } }}
+      items={schema.enum.map(String).map((one) => ({
+        value: one,
+        text: words[one] ?? sayProgram(context.bahasa, one),
+        isChecked: one === value,
+      }))}
+    />
+  )
+}

@@ -1,0 +1,73 @@
+import { type ActDeps, type Act, runAct } from '../../../platform/audit/act.ts'
+import { reachKabar } from '../../../core/kabar/kabar-store.ts'
+import { recordDiberitahu } from '../../../benefits/kelayakan/record-told.ts'
+import type { Surat } from '../../../records/individu/surat-terdaftar.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { revokePersetujuan } from '../../pendamping/revoke-persetujuan.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import { getRow } from '../../../core/perkara/perkara-store.ts'
+import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
+import { actOnCase, type SentForm } from './act-on-case.ts'
+import { isPerson } from './audience.ts'
+import { dropPromises } from './drop-promises.ts'
+import { type Holder, holderActor } from './holder.ts'
+import { giveOwnSurat } from './own-surat.ts'
+import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
+import type { OwnCase } from './own-case.ts'
+import { readOwnCase } from './read-case.ts'
+import { readTicketUse } from './ticket-use.ts'
+
+/**
+ * What the pages do with a case that was opened with a ticket. Each method is one transaction in the holder's own
+ * session.
+ */
+export interface CaseDesk {
+  /** `isOpening`: ticket and PIN were just typed; the holder reads later when that was. */
+  read(holder: Holder, isOpening?: boolean): Promise<OwnCase>
+  /** Returns a new PIN when the act changed it. */
+  act(holder: Holder, sent: SentForm): Promise<{ pin?: string }>
+  /** 'cukup': the case already has the maximum number of photos. */
+  addFoto(holder: Holder, foto: NewFoto): Promise<'ada' | 'cukup'>
+  /** Problem foto.tidak_ada. */
+  readFoto(holder: Holder, foto_id: string): Promise<Buffer>
+  /** The letter that says that the person is in the register. `isNew`: another one, which replaces it. */
+  giveSurat(holder: Holder, isNew: boolean): Promise<Surat>
+  /** Withdraws the consent given to the companion and returns a new PIN. Null when the case has no companion. */
+  revoke(holder: Holder): Promise<Receipt | null>
+}
+
+/** `acts` are the acts of all kinds of case. */
+export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDesk {
+  const run = <T>(holder: Holder, fn: (act: Act) => Promise<T>) => runAct(deps, holderActor(holder), fn)
+  return {
+    read: (holder, isOpening = false) =>
+      run(holder, async (act) => {
+        // the page says the same as the notices, so they are marked as received
+        const perkara = await getRow(act, holder.akar_id)
+        if (isPerson(perkara.jenis, holder)) {
+          await reachKabar(act, [perkara])
+          await recordDiberitahu(act, [perkara.perkara_id])
+        }
+        const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
+        return { ...own, ticket: await readTicketUse(act, holder, isOpening) }
+      }),
+    act: (holder, sent) => run(holder, (act) => actOnCase(act, holder, acts, sent)),
+    addFoto: (holder, foto) =>
+      run(holder, async (act) => {
+        const perkara = await getRow(act, holder.akar_id)
+        // somebody who proposed another person must not learn that the case has ended
+        const tenggat = holder.pengusul === 'lain' ? act.now : perkara.tenggat
+        return addFoto(act, { ...perkara, tenggat }, foto)
+      }),
+    readFoto: (holder, foto_id) => run(holder, (act) => readFoto(act, holder.akar_id, foto_id)),
+    giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
+    revoke: (holder) =>
+      run(holder, (act) => revokePersetujuan(act, { perkara_id: holder.akar_id, lewat: 'tiket' })).catch(
+        (error: unknown) => {
+          if (error instanceof Problem && error.code === 'persetujuan.tidak_ada') return null
+          throw error
+        },
+      ),
+  }
+}

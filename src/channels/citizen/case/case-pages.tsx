@@ -1,0 +1,261 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
+import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
+import {
+  BannerHeading,
+  NotificationBanner,
+} from '../../../platform/web/components/notification-banner/notification-banner.tsx'
+import type { FotoGalat } from '../../../intake/usulan/foto.ts'
+import { formatTanggalOf } from '../../../platform/web/words/format.ts'
+import { addressOf, fill, type Words, wordsIn } from '../../../platform/web/words/words.ts'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
+import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
+import { Voice } from '../help/voice.tsx'
+import { wordsOfAct } from './act-words.ts'
+import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
+import { AidSection } from './aid-section.tsx'
+import { PendampingSection } from './companion-section.tsx'
+import type { OwnCase } from './own-case.ts'
+import { OpeningsSection } from './openings-section.tsx'
+import { OutsideCase } from './outside-case.tsx'
+import { FotoSection } from './photo-section.tsx'
+import { readOutTicket } from './read-out-case.ts'
+import { ReasonSection } from './reason-section.tsx'
+import { RecordedSection } from './recorded-section.tsx'
+import { RujukanSection } from './referral-sheet.tsx'
+import { RelatedSection, StatusSection } from './status-section.tsx'
+import { titleOf, wordsOfStatus } from './status-words.ts'
+import { tellStep } from './step-words.ts'
+import { stepsAhead } from './steps-ahead.ts'
+import { SuratSection } from './surat-pages.tsx'
+import { SubjectSection } from './subject-section.tsx'
+
+export interface TicketFault {
+  tiket?: boolean
+  pin?: boolean
+  /** The format is valid, but they open nothing. The page does not say which of the two is wrong. */
+  isUnknown?: boolean
+  /** The page was open for too long. */
+  isOver?: boolean
+}
+
+interface FormProps {
+  context: PageContext
+  /** Title of the page, and text of its button. */
+  kata: Pick<Words['kasus'], 'judul' | 'tombol'>
+  path: string
+  tiket?: string
+  fault?: TicketFault
+}
+
+/** Ticket and PIN. The PIN is never shown again. */
+export function TicketPage({ context, kata, path, tiket, fault = {} }: FormProps) {
+  const { umum, kasus, pendamping } = wordsIn(context.bahasa)
+  const list = [
+    ...(fault.isOver ? [{ text: kasus.tindakan.habis, href: '#tiket' }] : []),
+    ...(fault.isUnknown ? [{ text: kasus.tidakCocok, href: '#tiket' }] : []),
+    ...(fault.tiket ? [{ text: kasus.tiketGalat, href: '#tiket' }] : []),
+    ...(fault.pin ? [{ text: kasus.pinGalat, href: '#pin' }] : []),
+  ]
+  return (
+    <Page
+      context={context}
+      judul={kata.judul}
+      hasError={list.length > 0}
+      kembali={addressOf(context.bahasa, '/')}
+    >
+      {list.length > 0 && (
+        <ErrorSummary
+          title={fault.isUnknown ? kasus.tidakCocok : umum.galatJudul}
+          description={fault.isUnknown && `${kasus.tidakCocokKata} ${kasus.tidakCocokLangkah}`}
+          list={list}
+        />
+      )}
+      <h1 class="govuk-heading-l">{kata.judul}</h1>
+      <p class="govuk-body">{kasus.pembuka}</p>
+      <Voice context={context} read={readOutTicket} />
+      <form method="post" action={addressOf(context.bahasa, path)} novalidate>
+        <TiketPin context={context} tiket={tiket} galat={fault} />
+        <Button>{kata.tombol}</Button>
+      </form>
+      {path === '/kasus' && <LostWays context={context} />}
+      {path === '/kasus' && (
+        <p class="govuk-body">
+          <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, '/kasus/cabut')}>
+            {pendamping.cabut.judul}
+          </a>
+        </p>
+      )}
+    </Page>
+  )
+}
+
+/** How to get a new ticket or PIN. It is the same for everybody, whether they have a case or not. */
+function LostWays({ context }: { context: PageContext }) {
+  const { lupa } = wordsIn(context.bahasa).kasus
+  const nomor = context.service?.nomorSms ?? ''
+  return (
+    <details class="tindakan">
+      <summary>{lupa.judul}</summary>
+      <div class="tindakan__isi">
+        <p class="govuk-body">{lupa.kata}</p>
+        <ul class="govuk-list govuk-list--bullet">
+          {nomor !== '' && <li>{fill(lupa.sms, { nomor })}</li>}
+          <li>{lupa.desa}</li>
+          <li>{lupa.orang}</li>
+        </ul>
+      </div>
+    </details>
+  )
+}
+
+interface CaseProps {
+  context: PageContext
+  own: OwnCase
+  /** Ticket and PIN, encrypted, for the forms of the page. */
+  session: string
+  newId(): string
+  outcome?: Outcome
+}
+
+/** The result of a form of this page. */
+export interface Outcome {
+  form?: FormOutcome
+  foto?: FotoGalat | 'ada'
+}
+
+/** The form has errors to correct. */
+export function isWrong({ form, foto }: Outcome): boolean {
+  return form?.isDone === false || (foto !== undefined && foto !== 'ada')
+}
+
+/**
+ * The reader's own case, of any kind: its status, the next step and its due date, the reasons, and what the reader
+ * can do.
+ */
+export function CasePage({ context, own, session, newId, outcome = {} }: CaseProps) {
+  const { kasus: kata, bantuan } = wordsIn(context.bahasa)
+  const { form, foto } = outcome
+  const title = titleOf(context.bahasa, own)
+  const shared = { context, session }
+  return (
+    <Page context={{ ...context, path: '/kasus' }} judul={title} hasError={isWrong(outcome)} isSave>
+      {form && <FormBanner context={context} form={form} own={own} />}
+      {foto && <FotoBanner context={context} foto={foto} />}
+      <h1 class="govuk-heading-l">{title}</h1>
+      <State context={context} own={own} />
+      {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
+      <ReasonSection context={context} own={own} />
+      {own.hasSurat && <SuratSection {...shared} />}
+      {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
+      {own.related && <RelatedSection context={context} related={own.related} />}
+      {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
+      {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
+      <ActionsSection {...{ ...shared, newId }} forms={own.forms} outcome={form} ticket={own.ticket} />
+      <History context={context} own={own} />
+      {own.usulan && (
+        <FotoSection
+          {...shared}
+          fotoList={own.usulan.fotoList}
+          isOpen={own.forms.some(({ tindakan }) => tindakan === 'addBukti')}
+          galat={foto === 'ada' ? undefined : foto}
+        />
+      )}
+      {own.openings && <OpeningsSection context={context} openings={own.openings} />}
+      <KantorDesaSection context={context} kantor={own.kantorDesa} />
+      {own.kantor && (
+        <section>
+          <h2 class="govuk-heading-m">{bantuan.kantorTanya}</h2>
+          <KantorContact context={context} kantor={own.kantor} />
+        </section>
+      )}
+      <InsetText>{kata.tutup}</InsetText>
+    </Page>
+  )
+}
+
+function canContestAid({ forms }: OwnCase): boolean {
+  return forms.some(({ tindakan }) => tindakan === 'contestAid')
+}
+
+/** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */
+function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
+  if (own.outside) return <OutsideCase context={context} outside={own.outside} />
+  if (own.sanggahan) return <SubjectSection context={context} own={own} />
+  if (own.jenis !== 'akses') return <StatusSection context={context} own={own} />
+  return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>
+}
+
+/** A success message, or a link to the field to correct. */
+function FormBanner({ context, form, own }: { context: PageContext; form: FormOutcome; own: OwnCase }) {
+  const { kasus, umum } = wordsIn(context.bahasa)
+  const words = wordsOfAct(context.bahasa, form.tindakan)
+  const shown = own.forms.find(({ tindakan }) => tindakan === form.tindakan)
+  if (!form.isDone)
+    return (
+      <ErrorSummary
+        title={umum.galatJudul}
+        list={[{ text: words.galat, href: shown ? `#${anchorOfForm(shown)}` : '#isi' }]}
+      />
+    )
+  return (
+    <NotificationBanner title={kasus.tindakan.selesai} titleLevel={2} isSuccess role="alert">
+      <BannerHeading>{words.selesai}</BannerHeading>
+    </NotificationBanner>
+  )
+}
+
+function FotoBanner({ context, foto }: { context: PageContext; foto: FotoGalat | 'ada' }) {
+  const { kasus, umum } = wordsIn(context.bahasa)
+  if (foto !== 'ada')
+    return <ErrorSummary title={umum.galatJudul} list={[{ text: kasus.foto.galat[foto], href: '#foto' }]} />
+  return (
+    <NotificationBanner title={kasus.tindakan.selesai} titleLevel={2} isSuccess role="alert">
+      <BannerHeading>{kasus.foto.selesai}</BannerHeading>
+    </NotificationBanner>
+  )
+}
+
+/** What was done and written, oldest first; while the case is open, where it stands and what is still to come. */
+function History({ context, own }: { context: PageContext; own: OwnCase }) {
+  const { kasus: kata, bulan } = wordsIn(context.bahasa)
+  const said: Readonly<Record<string, string>> = kata.tindakan.catatan
+  const rows = [
+    ...own.steps.map((step) => ({ waktu: step.waktu, text: tellStep(context.bahasa, step) })),
+    ...own.notes.map(({ jenis, waktu }) => ({ waktu, text: said[jenis] ?? bulan.langkahKata.lain })),
+  ]
+  const ahead = stepsAhead(own)
+  return (
+    <section>
+      <h2 class="govuk-heading-m">{ahead.length > 0 ? kata.jalan : kata.riwayat}</h2>
+      <ol class="jejak">
+        {rows
+          .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+          .map(({ waktu, text }) => (
+            <li>
+              {text} <small>{formatTanggalOf(context.bahasa, waktu)}</small>
+            </li>
+          ))}
+        {own.due !== null && !own.sanggahan && (
+          <li class="jejak__kini">
+            <strong>{wordsOfStatus(context.bahasa, own).nama}</strong>{' '}
+            <small>
+              {kata.perkara.tenggat} {formatTanggalOf(context.bahasa, own.due)}
+            </small>
+          </li>
+        )}
+        {ahead.map(({ tindakan, until }) => (
+          <li class="jejak__nanti">
+            {bulan.langkahKata[tindakan]}{' '}
+            {until && (
+              <small>
+                {kata.perkara.rencana} {formatTanggalOf(context.bahasa, until)}
+              </small>
+            )}
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}

@@ -1,0 +1,252 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Static } from 'typebox'
+import {
+  htmlAnswer,
+  imageAnswer,
+  pdfAnswer,
+  redirectAnswer,
+  sendAnswer,
+} from '../../../platform/http/answer.ts'
+import { networkOf } from '../../../platform/http/rate-limit.ts'
+import { equalAnswer } from '../../../platform/http/equal-answer.ts'
+import { acceptsGzip } from '../../../platform/http/headers.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { drawQr, linkOf, printSurat } from '../../../records/individu/print-surat-terdaftar.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { RevokePage, RevokedPage } from '../../pendamping/receipt-pages.tsx'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import type { CaseDesk } from './case-desk.ts'
+import { ActionBody, FotoBody, readTicketPin, SessionBody, SuratBody, TicketBody } from './case-fields.ts'
+import { CasePage, isWrong, type Outcome, type TicketFault, TicketPage } from './case-pages.tsx'
+import { CaseSession, type TicketPin } from './case-session.ts'
+import type { Holder } from './holder.ts'
+import type { OwnCase } from './own-case.ts'
+import { addFotoRoute } from './photo-route.ts'
+import type { FotoForm } from './read-photo.ts'
+import { readFoto } from '../../../intake/usulan/read-foto.ts'
+import { hasSheet, RujukanPage } from './referral-sheet.tsx'
+import { SuratPage } from './surat-pages.tsx'
+import type { TicketLock } from './ticket-lock.ts'
+
+export interface CaseDeps {
+  lock: TicketLock
+  desk: CaseDesk
+  keystore: Keystore
+  /** The address of this site, printed as QR code. */
+  alamat: string
+  now(): Date
+}
+
+/**
+ * GET and POST /kasus in each language: the case behind a ticket and PIN, of any kind, and what the reader can do
+ * there.
+ */
+export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
+  const pages = new CasePages(deps)
+  for (const bahasa of BAHASA) {
+    const path = addressOf(bahasa, '/kasus')
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get(path, async (request, reply) => sendForm(request, reply))
+    routes.post(path, { schema: { body: TicketBody } }, (request, reply) =>
+      pages.open(request, reply, request.body),
+    )
+    // a GET for the page of a sent form, for example after a reload
+    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat'])
+      routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
+    routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
+      pages.act(request, reply, request.body),
+    )
+    routes.post(`${path}/foto/lihat`, { schema: { body: FotoBody } }, (request, reply) =>
+      pages.readFoto(request, reply, request.body),
+    )
+    addFotoRoute(app, `${path}/foto`, (request, reply, form) => pages.addFoto(request, reply, form))
+    routes.post(`${path}/pendamping`, { schema: { body: SessionBody } }, (request, reply) =>
+      pages.revoke(request, reply, request.body.sesi),
+    )
+    routes.get(`${path}/cabut`, async (request, reply) => sendRevokeForm(request, reply))
+    routes.post(`${path}/cabut`, { schema: { body: TicketBody } }, (request, reply) =>
+      pages.revokeByTicket(request, reply, request.body),
+    )
+    routes.post(`${path}/surat`, { schema: { body: SuratBody } }, (request, reply) =>
+      pages.showSurat(request, reply, request.body),
+    )
+    routes.post(`${path}/rujukan`, { schema: { body: SessionBody } }, (request, reply) =>
+      pages.showRujukan(request, reply, request.body.sesi),
+    )
+  }
+}
+
+interface Opened {
+  ticket: TicketPin
+  holder: Holder
+}
+
+class CasePages {
+  readonly #deps: CaseDeps
+  readonly #session: CaseSession
+
+  constructor(deps: CaseDeps) {
+    this.#deps = deps
+    this.#session = new CaseSession(deps.keystore, deps.now)
+  }
+
+  async open(request: FastifyRequest, reply: FastifyReply, body: { tiket: string; pin: string }) {
+    const ticket = readTicketPin(body)
+    if ('fault' in ticket) return sendForm(request, reply, body.tiket, ticket.fault)
+    const holder = await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin)
+    if (holder === null) return sendForm(request, reply, body.tiket, { isUnknown: true })
+    return this.#send(request, reply, ticket, await this.#deps.desk.read(holder, true))
+  }
+
+  async act(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    body: { sesi: string; id: string; tindakan: string; perkara_id: string; ke: string },
+  ) {
+    const opened = await this.#open(request, reply, body.sesi)
+    if (opened === null) return reply
+    const done = await this.#perform(opened.holder, body)
+    if (done === 'shown') return this.#show(request, reply, opened)
+    const ticket = { ...opened.ticket, ...(done?.pin !== undefined && { pin: done.pin }) }
+    const form = { tindakan: body.tindakan, isDone: done !== null, typed: body }
+    return this.#show(request, reply, { ...opened, ticket }, { form })
+  }
+
+  async addFoto(request: FastifyRequest, reply: FastifyReply, form: FotoForm | null) {
+    // check the session first: without a case, no image is decoded
+    const opened = await this.#open(request, reply, form?.sesi ?? '')
+    if (opened === null || form === null) return reply
+    const read = await readFoto(form.foto)
+    const foto = 'galat' in read ? read.galat : await this.#deps.desk.addFoto(opened.holder, read)
+    return this.#show(request, reply, opened, { foto })
+  }
+
+  async readFoto(request: FastifyRequest, reply: FastifyReply, body: { sesi: string; foto_id: string }) {
+    const opened = await this.#open(request, reply, body.sesi)
+    if (opened === null) return reply
+    return sendAnswer(reply, imageAnswer(await this.#deps.desk.readFoto(opened.holder, body.foto_id)))
+  }
+
+  /** Withdraws the consent given to the companion, and shows the new PIN. */
+  async revoke(request: FastifyRequest, reply: FastifyReply, sesi: string) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const receipt = await this.#deps.desk.revoke(opened.holder)
+    if (receipt === null) return this.#show(request, reply, opened)
+    const page = <RevokedPage context={pageContext(request)} receipt={receipt} />
+    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  }
+
+  /** The same with ticket and PIN alone, for people who only have the companion's receipt. */
+  async revokeByTicket(request: FastifyRequest, reply: FastifyReply, body: { tiket: string; pin: string }) {
+    const ticket = readTicketPin(body)
+    const holder =
+      'fault' in ticket ? null : await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin)
+    const receipt = holder && (await this.#deps.desk.revoke(holder))
+    if (receipt === null) return sendRevokeForm(request, reply, body.tiket)
+    const page = <RevokedPage context={pageContext(request)} receipt={receipt} />
+    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  }
+
+  /** The sheet for the civil registry, or the case itself when no help to get a NIK is in progress. */
+  async showRujukan(request: FastifyRequest, reply: FastifyReply, sesi: string) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const own = await this.#deps.desk.read(opened.holder)
+    if (!hasSheet(own.usulan?.rujukan ?? null)) return this.#send(request, reply, opened.ticket, own)
+    const page = <RujukanPage context={pageContext(request)} tiket={opened.ticket.tiket} />
+    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  }
+
+  /** The letter that says that the person is in the register, as a page or to print. */
+  async showSurat(request: FastifyRequest, reply: FastifyReply, { sesi, cara }: Static<typeof SuratBody>) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    if (cara === 'kembali') return this.#show(request, reply, opened)
+    const surat = await this.#deps.desk.giveSurat(opened.holder, cara === 'baru')
+    if (cara === 'pdf')
+      return sendAnswer(reply, pdfAnswer(await printSurat(surat, this.#deps), 'surat-terdaftar'))
+    const letter = { surat, link: linkOf(surat, this.#deps), qr: await drawQr(surat, this.#deps) }
+    const shown = { ...letter, session: this.#session.seal(opened.ticket) }
+    return sendAnswer(reply, htmlAnswer(renderPage(<SuratPage context={pageContext(request)} {...shown} />)))
+  }
+
+  /** Opens the case of a page's session, once per request. Null when the reader has to enter the ticket again. */
+  async #open(request: FastifyRequest, reply: FastifyReply, sealed: string): Promise<Opened | null> {
+    const ticket = this.#session.open(sealed)
+    const holder = ticket && (await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin))
+    if (ticket && holder) return { ticket, holder }
+    sendForm(request, reply, ticket?.tiket ?? '', ticket ? { isUnknown: true } : { isOver: true })
+    return null
+  }
+
+  /** Null: the typed fields have errors. `shown`: there is already an appeal, and the page shows it. */
+  async #perform(
+    holder: Holder,
+    { id, tindakan, perkara_id, ke, ...typed }: Parameters<CasePages['act']>[2],
+  ): Promise<{ pin?: string } | null | 'shown'> {
+    try {
+      return await this.#deps.desk.act(holder, { id, tindakan, perkara_id, ke, body: typed })
+    } catch (error) {
+      if (error instanceof Problem && error.code === 'masukan.tidak_sah') return null
+      if (error instanceof Problem && error.code === 'keberatan.sudah_ada') return 'shown'
+      throw error
+    }
+  }
+
+  async #show(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    { ticket, holder }: Opened,
+    outcome: Outcome = {},
+  ) {
+    return this.#send(request, reply, ticket, await this.#deps.desk.read(holder), outcome)
+  }
+
+  #send(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    ticket: TicketPin,
+    own: OwnCase,
+    outcome: Outcome = {},
+  ) {
+    const context = pageContext(request)
+    const props = { own, session: this.#session.seal(ticket), newId: () => uuid7(this.#deps.now()) }
+    // the response size is computed from the page without companion, photos and random values
+    const usulan = own.usulan && { ...own.usulan, pendamping: null, fotoList: [] }
+    const bare = { own: { ...own, usulan }, session: '', newId: () => '' }
+    const [page = '', less = ''] = [props, bare].map((one) =>
+      renderPage(<CasePage {...{ context, outcome, ...one }} />),
+    )
+    const status = isWrong(outcome) ? 422 : 200
+    return sendAnswer(reply, equalAnswer(page, less, { status, isGzip: acceptsGzip(request) }))
+  }
+}
+
+function sendForm(request: FastifyRequest, reply: FastifyReply, tiket?: string, fault?: TicketFault) {
+  const context = { ...pageContext(request), path: '/kasus' }
+  const page = (
+    <TicketPage
+      context={context}
+      kata={wordsIn(context.bahasa).kasus}
+      path="/kasus"
+      {...(tiket !== undefined && { tiket })}
+      {...(fault !== undefined && { fault })}
+    />
+  )
+  return sendAnswer(reply, htmlAnswer(renderPage(page), fault ? 422 : 200))
+}
+
+/** `tiket` is set when the ticket and PIN opened nothing, or when the case has no companion. */
+function sendRevokeForm(request: FastifyRequest, reply: FastifyReply, tiket?: string) {
+  const context = { ...pageContext(request), path: '/kasus/cabut' }
+  const props = tiket === undefined ? {} : { tiket, tidakCocok: true }
+  return sendAnswer(
+    reply,
+    htmlAnswer(renderPage(<RevokePage context={context} {...props} />), tiket === undefined ? 200 : 422),
+  )
+}

@@ -1,0 +1,48 @@
+import type { Keystore } from '../../../platform/keys/keys.ts'
+
+/** A ticket and PIN that opened a case. The forms of its page send them along. */
+export interface TicketPin {
+  tiket: string
+  pin: string
+}
+
+/** Long enough to write an answer without hurry (WCAG 2.2.1 names twenty hours). */
+const LASTS_MS = 20 * 3_600_000
+const CELL = { table: 'kasus', column: 'sesi', id: '' }
+
+/**
+ * Encrypts ticket and PIN into the page itself. There is no cookie and nothing on the server, so closing the page
+ * ends the session. After a change of PIN, an old session opens nothing.
+ */
+export class CaseSession {
+  readonly #keystore: Keystore
+  readonly #now: () => Date
+
+  constructor(keystore: Keystore, now: () => Date) {
+    this.#keystore = keystore
+    this.#now = now
+  }
+
+  seal({ tiket, pin }: TicketPin): string {
+    const text = JSON.stringify([tiket, pin, this.#now().getTime() + LASTS_MS])
+    return this.#keystore.encryptField(this.#key(), CELL, text).toString('base64url')
+  }
+
+  /** Decrypts a session; null when we did not create it, or when it is older than twenty hours. */
+  open(sealed: string): TicketPin | null {
+    try {
+      const text = this.#keystore.decryptField(this.#key(), CELL, Buffer.from(sealed, 'base64url'))
+      const read: unknown = JSON.parse(text)
+      if (!Array.isArray(read)) return null
+      const [tiket = '', pin = '', ends] = read.map(String)
+      return Number(ends) > this.#now().getTime() ? { tiket, pin } : null
+    } catch {
+      // not created by us, or damaged on the way: the page asks for ticket and PIN again
+      return null
+    }
+  }
+
+  #key() {
+    return this.#keystore.sharedKey('kasus', 'sesi')
+  }
+}

@@ -1,0 +1,200 @@
+import { type TProperties, Type } from 'typebox'
+import type { Kelayakan } from '../../../benefits/kelayakan/details.ts'
+import { Kata } from '../../../core/perkara/fields.ts'
+import type { Option } from '../../../core/perkara/options.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
+import { REAKTIVASI, SUMBER_USULAN } from '../../../benefits/pbi/details.ts'
+import type { JenisCatatan } from '../../../core/perkara/catatan.ts'
+import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import type { Aid, FamilyAid } from '../../../benefits/penetapan/find-aid.ts'
+import type { KolomPerubahan } from '../../../records/perubahan/kolom.ts'
+import type { Kantor } from '../../../core/petugas/kantor-store.ts'
+import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
+import type { Alasan } from '../../../intake/usulan/alasan.ts'
+import type { Foto } from '../../../intake/usulan/foto-store.ts'
+import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
+import type { Holder } from './holder.ts'
+import type { Opening } from './read-openings.ts'
+import type { TicketUse } from './ticket-use.ts'
+import type { Recorded } from './recorded-section.tsx'
+
+/** A case as the holder of its ticket may see it, of any kind. */
+export interface OwnCase {
+  jenis: string
+  sebagai: 'pembuat' | 'subjek'
+  /**
+   * For somebody who proposed another person: they see that the proposal came in and is being checked, but not the
+   * result.
+   */
+  isBrief: boolean
+  status: string
+  periode: string
+  created_at: Date
+  /** When the next step is due. Null when nobody has to act, or when the holder may not know it. */
+  due: Date | null
+  /** Until when all steps have ended, for a holder who may not know which is the next. */
+  end?: Date | null
+  isLate: boolean
+  steps: readonly {
+    tindakan: string
+    waktu: Date
+    /** For the step of a party that is not on this installation. */
+    dokumen?: Pick<Pencatatan, 'pihak' | 'nomor' | 'tanggal'> | undefined
+  }[]
+  /** The parties that are not on this installation: nobody here knows when they act. */
+  luar?: readonly string[]
+  notes: readonly { jenis: JenisCatatan; waktu: Date }[]
+  /** A ministry that is not on the installation has the last word: on this appeal, or on one against this decision. */
+  isMinistrys?: boolean
+  /** The reason for a refusal. */
+  reason: (Alasan & { kode: string }) | null
+  /** What an officer wrote for this person with the last step: the reason, or what is missing. */
+  words: string | null
+  /** The newest appeal against a decision of this case, or the complaint that an objection was changed into. */
+  related: Related | null
+  forms: readonly HolderForm[]
+  usulan: UsulanPart | null
+  /** The last day on which the decision of the case can be contested, YYYY-MM-DD; null: there is none to contest. */
+  contestUntil: string | null
+  /** What the newest monthly decision gives the person and the family. */
+  bantuan: AidPart | null
+  /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */
+  openings: readonly Opening[] | 'nanti' | null
+  /** On a ticket that an officer gave to somebody for their own data. */
+  recorded?: Recorded | null
+  /** What a correction asks for, and what the register says since it was settled. */
+  perubahan: CorrectionPart | null
+  /** The case is open in a region that is not served: its name, and what the office has answered. */
+  outside?: { daerah: string; jawaban: string | null }
+  /** Who else may know the PIN, and when the ticket was used. */
+  ticket?: TicketUse
+  /** They can get the letter that says that they are in the register. */
+  hasSurat: boolean
+  /** How to reach the social office of the case. */
+  kantor: Kantor | null
+  /** The office of the village that a proposal named. Other cases may be in a village that the reader does not know. */
+  kantorDesa: Kantor | null
+  /** Only set for the person objected to. */
+  sanggahan: Pick<Sanggahan, 'alasan_sanggahan' | 'jawab_sampai'> | null
+  /** What somebody may lose, and the last day for their answer. */
+  kelayakan: Pick<Kelayakan, 'program' | 'komponen' | 'jawab_sampai'> | null
+}
+
+/** A case that is shown on the page of another case. */
+export interface Related
+  extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {}
+
+/** Fields that only a correction has, in the words of whoever asked for it. */
+export interface CorrectionPart {
+  kolom: KolomPerubahan
+  benar: string
+  /** Null until it is settled, and for somebody who asked for another person. */
+  hasil: string | null
+}
+
+/** The aid, with what each programme said about the money, newest first. */
+export interface AidPart extends FamilyAid {
+  /** The nearest day on which the time to contest one of these decisions ends, YYYY-MM-DD. */
+  contestUntil: string
+  list: readonly (Aid & { payments: readonly Payment[] })[]
+}
+
+/** Fields that only a proposal has. */
+export interface UsulanPart {
+  jenis_usulan: 'masuk_dtks' | 'bansos'
+  /** The programme that was asked for by name. */
+  program: string | null
+  /** The regency decides about that programme itself. */
+  isDaerah?: boolean
+  rujukan: RujukanPart | null
+  pendamping: PendampingOfCase | null
+  fotoList: readonly Foto[]
+}
+
+/** Help to get a NIK. */
+export interface RujukanPart {
+  status: string
+  /** What is missing, in the words of the civil registry's officer. */
+  kurang: string | null
+}
+
+/** Who assists in a case, and with which consent. */
+export interface PendampingOfCase {
+  nama: string
+  lembaga: string
+  /** When the consent was given. */
+  waktu: Date
+  /** The day after the last valid day, YYYY-MM-DD. */
+  sampai: string
+  keperluan: readonly string[]
+  cara: 'tanda_tangan' | 'cap_jempol' | 'rekaman_suara' | 'video_isyarat' | 'dua_saksi'
+}
+
+/**
+ * Something that the holder can do now: an act of the step table, or another one. Its texts are in the catalogue
+ * under its name.
+ */
+export interface HolderForm {
+  tindakan: string
+  perkara_id: string
+  /** The status after the act. */
+  ke?: string
+  fields: TProperties
+}
+
+/** Statuses before the regent signs the letter. */
+export const BEFORE_LETTER: readonly string[] = ['layak', 'menunggu_pengesahan']
+
+export const PIN = { pin: Type.String({ pattern: '^[0-9]{6}$' }) }
+export const WORDS = { isi: Kata }
+
+/** What the person can ask for on the page of an ended case about their health insurance. */
+const ASK_AGAIN: Readonly<Record<string, readonly (readonly [string, TProperties])[]>> = {
+  nonaktif: [['startReaktivasi', { keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata }]],
+  ditarik: [['startPbi', { sumber_pbi: Type.Enum([...SUMBER_USULAN]) }]],
+}
+
+/** The form to contest that the month did not give some of these programmes. */
+export function contestForm(perkara_id: string, programs: readonly string[]): HolderForm[] {
+  if (programs.length === 0) return []
+  return [{ tindakan: 'contestAid', perkara_id, fields: { program: Type.Enum([...programs]), ...WORDS } }]
+}
+
+/** What the holder can do now. `options` are the possible steps of the case and its appeal, from the step tables. */
+export function formsOf(
+  { sebagai, pengusul }: Pick<Holder, 'sebagai' | 'pengusul'>,
+  root: Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'status' | 'tenggat'>,
+  options: readonly (Option & { perkara_id: string })[],
+  mayContest: boolean,
+): HolderForm[] {
+  const isBrief = pengusul === 'lain'
+  const steps = options
+    .filter(({ problem, isParaf }) => problem === null && !isParaf)
+    .filter(({ act }) => !isBrief || NEIGHBOUR_ACTS.includes(act.tindakan))
+    .map(({ act: { tindakan, fields, ke }, step, perkara_id }) => ({
+      ...{ tindakan, perkara_id, ke: step.ke },
+      fields: { ...fields, ...ke[step.ke] },
+    }))
+  const isOpen = root.tenggat !== null
+  // who was objected to, and who asked in somebody's name, can only take the steps of the table
+  const isMaker = ['kelayakan', 'pbi'].includes(root.jenis)
+    ? isPerson(root.jenis, { sebagai, pengusul })
+    : sebagai !== 'subjek' && root.jenis !== 'sanggahan'
+  const isAlone = options.every(({ perkara_id }) => perkara_id === root.perkara_id)
+  const beside = [
+    ...(isMaker && (isOpen || isBrief) ? [['addBukti', WORDS] as const] : []),
+    ...(isMaker && !isBrief && mayContest ? [['submitKeberatan', WORDS] as const] : []),
+    ...(root.jenis === 'pbi' && isMaker && isAlone ? (ASK_AGAIN[root.status] ?? []) : []),
+    ...(isMaker && !isBrief && !isOpen ? [['sayUnfinished', WORDS] as const] : []),
+    ['changePin', PIN] as const,
+  ]
+  const forms = [
+    ...steps,
+    ...beside.map(([tindakan, fields]) => ({ tindakan, perkara_id: root.perkara_id, fields })),
+  ]
+  return forms.toSorted((a, b) => Number(ENDS.test(a.tindakan)) - Number(ENDS.test(b.tindakan)))
+}
+
+/** Acts that stop something stand last, where nobody presses them by mistake. */
+const ENDS = /^(withdraw|stop|closeRujukan)/

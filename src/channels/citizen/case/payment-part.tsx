@@ -1,0 +1,73 @@
+import { Type } from 'typebox'
+import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
+import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
+import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { anchorOfForm } from './action-pages.tsx'
+
+const MOST_EARLIER = 6
+
+/** Where the money of one programme is, who has to do something now, and what the person can do. */
+export function PaymentPart(props: {
+  bahasa: Bahasa
+  payments: readonly Payment[]
+  isMoney: boolean
+  /** The page has the form for an appeal about this aid. Without it, who disagrees can complain. */
+  canContest: boolean
+}) {
+  const { bahasa, payments, isMoney, canContest } = props
+  const { pembayaran: kata } = wordsIn(bahasa).kasus
+  const [newest, ...earlier] = payments
+  if (!newest) return isMoney ? <p class="govuk-body">{kata.belum}</p> : null
+  const { next, contest: own } = KEADAAN[newest.keadaan]
+  const contest = own === 'keberatan' && !canContest ? 'pengaduan' : own
+  const words = kata.keadaan[newest.keadaan]
+  return (
+    <>
+      <p class="govuk-body">
+        <strong>{words.nama}</strong> {sayPayment(bahasa, newest)}
+      </p>
+      <p class="govuk-body">
+        {next && kata.giliran[next]} {words.langkah}{' '}
+        {contest && (
+          <a class="govuk-link" href={contest === 'keberatan' ? CONTEST : addressOf(bahasa, PAGES[contest])}>
+            {kata.gugat[contest]}
+          </a>
+        )}
+      </p>
+      {earlier.length > 0 && (
+        <details class="tindakan">
+          <summary>{kata.lalu}</summary>
+          <ul class="govuk-list govuk-list--bullet tindakan__isi">
+            {earlier.slice(0, MOST_EARLIER).map((one) => (
+              <li>
+                {kata.keadaan[one.keadaan].nama} {sayPayment(bahasa, one)}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  )
+}
+
+/** The form for an appeal about aid. */
+export const CONTEST = `#${anchorOfForm({ tindakan: 'contestAid', fields: { program: Type.String() } })}`
+
+/** The form for a correction. */
+export const CORRECT = '/usul?untuk=diri&minta=perubahan'
+
+const PAGES = { perubahan: CORRECT, pengaduan: '/aduan' } as const
+
+/** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
+function sayPayment(bahasa: Bahasa, { jumlah, periode, lewat, tanggal }: Payment): string {
+  const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
+  const values = {
+    ...{ bulan: formatPeriode(bahasa, periode), tanggal: formatTanggal(bahasa, tanggal) },
+    jumlah: `Rp${(jumlah ?? 0).toLocaleString('id')}`,
+  }
+  const way = lewat && fill(kata.lewat, { lewat: bantuan.lewat[lewat] })
+  const said = jumlah === null ? [kata.bulan, way, kata.kabar] : [kata.untuk, way, '{tanggal}']
+  const text = fill(said.filter(Boolean).join(', '), values)
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+}

@@ -1,0 +1,69 @@
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import type { PageContext } from '../../../platform/web/page.tsx'
+import { formatTanggal } from '../../../platform/web/words/format.ts'
+import { fill, wordsIn } from '../../../platform/web/words/words.ts'
+import type { OwnCase } from './own-case.ts'
+import { sayAlasan } from './reason-words.ts'
+
+/**
+ * The reason in the language of the page, from its code, and the officer's own text for this person, in Indonesian.
+ * On an Indonesian page the officer's text replaces the standard text. A refusal also says how to appeal.
+ */
+export function ReasonSection({ context, own }: { context: PageContext; own: OwnCase }) {
+  const { kasus: kata } = wordsIn(context.bahasa)
+  const words = own.reason && sayAlasan(context.bahasa, own.reason)
+  const officer = own.status === 'perlu_dilengkapi' ? null : own.words
+  if (!words && officer === null) return null
+  // the text is the ministry's own, and no officer's explanation
+  const isQuoted = own.reason?.kode === 'kementerian.beralasan'
+  return (
+    <>
+      <section>
+        <h2 class="govuk-heading-m">{kata.alasan}</h2>
+        {words && (officer === null || isQuoted || context.bahasa !== 'id') && (
+          <p class="govuk-body" lang={words.lang}>
+            {words.kata}
+          </p>
+        )}
+        {officer !== null && (
+          <p class="govuk-body">
+            {!isQuoted && <strong>{kata.perkara.penjelasan}:</strong>} <span lang="id">{officer}</span>
+          </p>
+        )}
+        {own.reason && words && (
+          <SummaryList
+            rows={[
+              { key: kata.ubah, value: <span lang={words.lang}>{words.ubah}</span> },
+              { key: kata.dasar, value: <span lang="id">{own.reason.dasar}</span> },
+            ]}
+          />
+        )}
+      </section>
+      {own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan') && (
+        <KeberatanSection context={context} own={own} />
+      )}
+    </>
+  )
+}
+
+/** Which of the ways to appeal says who decides. */
+const WHO_DECIDES = 2
+
+function KeberatanSection({ context, own }: { context: PageContext; own: OwnCase }) {
+  const { kasus: kata } = wordsIn(context.bahasa)
+  const until = own.contestUntil ?? ''
+  const ways = own.isMinistrys
+    ? kata.keberatanCara.with(WHO_DECIDES, kata.perkara.kementerian.diajukan)
+    : kata.keberatanCara
+  return (
+    <section class="kartu">
+      <h2 class="govuk-heading-m">{kata.keberatan}</h2>
+      <p class="govuk-body">{fill(kata.keberatanKata, { tanggal: formatTanggal(context.bahasa, until) })}</p>
+      <ol class="govuk-list langkah">
+        {ways.map((one) => (
+          <li>{one}</li>
+        ))}
+      </ol>
+    </section>
+  )
+}

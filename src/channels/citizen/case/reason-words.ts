@@ -1,0 +1,24 @@
+import type { KodeAlasanSanggahan } from '../../../oversight/sanggahan/alasan.ts'
+import type { Alasan } from '../../../intake/usulan/alasan.ts'
+import { type Bahasa, findText, textOf } from '../../../platform/web/words/words.ts'
+
+/** The reason, and what would change the decision. */
+export interface ReasonWords {
+  kata: string
+  ubah: string
+  /** Set when it is not in the language of the page. */
+  lang?: 'id'
+}
+type Said = Pick<Alasan, 'kata' | 'ubah'> & { kode: string }
+
+/** The text of a decision's reason in a language. Only a local programme's own reasons stay in Indonesian. */
+export function sayAlasan(bahasa: Bahasa, { kode, kata, ubah }: Said): ReasonWords {
+  const translated = findText(bahasa, `alasan.${kode}.kata`)
+  if (translated === undefined) return { kata, ubah, lang: 'id' }
+  return { kata: translated, ubah: findText(bahasa, `alasan.${kode}.ubah`) ?? ubah }
+}
+
+/** The reason of an objection, as the person objected to sees it. */
+export function sayAlasanSanggahan(bahasa: Bahasa, kode: KodeAlasanSanggahan): string {
+  return textOf(bahasa, `alasan_sanggahan.${kode}`)
+}

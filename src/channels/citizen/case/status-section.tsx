@@ -1,0 +1,162 @@
+import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { Tag } from '../../../platform/web/components/tag/tag.tsx'
+import type { PageContext } from '../../../platform/web/page.tsx'
+import { formatTanggalOf, formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { sayProgram } from './program-name.ts'
+import { BEFORE_LETTER, type CorrectionPart, type OwnCase, type Related } from './own-case.ts'
+import { titleOf, toneOf, wordsOfStatus } from './status-words.ts'
+
+/** The status of the case, the next step with its due date, and what the reader has to do. */
+export function StatusSection({ context, own }: { context: PageContext; own: OwnCase }) {
+  const { bahasa } = context
+  const { kasus: kata } = wordsIn(bahasa)
+  const status = wordsOfStatus(bahasa, own)
+  const { usulan } = own
+  const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
+  const rujukan = documents[usulan?.rujukan?.status ?? '']
+  return (
+    <>
+      <SummaryList
+        rows={[
+          { key: kata.status, value: <Tag classes={toneOf(own.status)}>{status.nama}</Tag> },
+          ...(usulan
+            ? [
+                {
+                  key: kata.jenis,
+                  value: usulan.program
+                    ? sayProgram(bahasa, usulan.program)
+                    : kata.jenisKata[usulan.jenis_usulan],
+                },
+                { key: kata.periode, value: formatPeriode(bahasa, own.periode) },
+              ]
+            : [{ key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) }]),
+          ...(own.perubahan ? tellCorrection(bahasa, own.perubahan) : []),
+          ...(own.kelayakan
+            ? [
+                {
+                  key: kata.perkara.kelayakanTentang,
+                  value: sayTarget(bahasa, own.kelayakan),
+                },
+              ]
+            : []),
+          ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
+        ]}
+      />
+      <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
+      <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
+      <Due
+        context={context}
+        own={own}
+        label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
+      />
+      {own.end && (
+        <p class="govuk-body">
+          {kata.perkara.selesai}: <strong>{formatTanggalOf(bahasa, own.end)}</strong>.
+        </p>
+      )}
+      {own.kelayakan && <AnswerTime context={context} own={own} />}
+      {own.status === 'perlu_dilengkapi' && own.words !== null && (
+        <InsetText>
+          <strong>{kata.diminta}:</strong> <span lang="id">{own.words}</span>
+        </InsetText>
+      )}
+    </>
+  )
+}
+
+/** What somebody may lose: a programme, or one part of it. */
+function sayTarget(bahasa: Bahasa, { program, komponen }: NonNullable<OwnCase['kelayakan']>): string {
+  const { kelayakanProgram, kelayakanKomponen } = wordsIn(bahasa).kasus.perkara
+  const name = program === 'DTKS' ? kelayakanProgram.DTKS : sayProgram(bahasa, program)
+  return [name, ...(komponen ? [kelayakanKomponen[komponen]] : [])].join(': ')
+}
+
+/** What was asked to be corrected, and what is on record now. */
+function tellCorrection(bahasa: Bahasa, { kolom, benar, hasil }: CorrectionPart) {
+  const { kasus, usul } = wordsIn(bahasa)
+  const { perkara: kata } = kasus
+  const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
+  return [
+    { key: kata.perubahanKeliru, value: usul.pertanyaan.keliru.pilihan[kolom].teks },
+    { key: kata.perubahanBenar, value: right || kata.perubahanKosong },
+    ...(hasil === null ? [] : [{ key: kata.perubahanHasil, value: <strong lang="id">{hasil}</strong> }]),
+  ]
+}
+
+/** The aid goes on until the end, and the reader may answer until this day. */
+function AnswerTime({ context, own }: { context: PageContext; own: OwnCase }) {
+  const { perkara } = wordsIn(context.bahasa).kasus
+  const until = own.kelayakan?.jawab_sampai ?? null
+  if (own.forms.every(({ tindakan }) => tindakan !== 'answerKelayakan')) return null
+  return (
+    <>
+      <p class="govuk-body-l">{perkara.kelayakanJalan}</p>
+      {until !== null && (
+        <p class="govuk-body">
+          {perkara.kelayakanJawab} <strong>{formatTanggal(context.bahasa, until)}</strong>.{' '}
+          {perkara.kelayakanCara}
+        </p>
+      )}
+    </>
+  )
+}
+
+function sayNext(bahasa: Bahasa, own: OwnCase): string {
+  const { masukDtks } = wordsIn(bahasa).kasus
+  if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
+  // while an appeal is in progress, the next step is the answer to it
+  const waits =
+    own.related && (own.related.due !== null || own.related.status === 'diteruskan') ? own.related : own
+  return wordsOfStatus(bahasa, waits).berikutnya
+}
+
+/** The due date of the next step. When it is late, the page says so, and whom to ask. */
+function Due(props: {
+  context: PageContext
+  own: Pick<OwnCase, 'due' | 'isLate'>
+  label?: string | undefined
+}) {
+  const { context, own, label } = props
+  const { perkara } = wordsIn(context.bahasa).kasus
+  if (own.due === null) return null
+  return (
+    <p class="govuk-body">
+      {label ?? perkara.tenggat}: <strong>{formatTanggalOf(context.bahasa, own.due)}</strong>.{' '}
+      {own.isLate && perkara.terlambat}
+    </p>
+  )
+}
+
+/** An appeal on the page of its case: its status, and when it will be decided. */
+export function RelatedSection({ context, related }: { context: PageContext; related: Related }) {
+  const { perkara } = wordsIn(context.bahasa).kasus
+  const status = wordsOfStatus(context.bahasa, related)
+  const title =
+    related.jenis === 'keberatan'
+      ? perkara.keberatanJudul
+      : titleOf(context.bahasa, { jenis: related.jenis, sebagai: 'pembuat' })
+  return (
+    <section class="kartu">
+      <h2 class="govuk-heading-m">{title}</h2>
+      <SummaryList
+        rows={[
+          {
+            key: wordsIn(context.bahasa).kasus.status,
+            value: <Tag classes={toneOf(related.status)}>{status.nama}</Tag>,
+          },
+          { key: perkara.keberatanDikirim, value: formatTanggalOf(context.bahasa, related.created_at) },
+        ]}
+      />
+      <p class="govuk-body">{status.berikutnya}</p>
+      <Due context={context} own={related} />
+      {related.words !== null && (
+        <p class="govuk-body">
+          <strong>{related.isMinistrys ? perkara.jawabanKementerian : perkara.penjelasan}:</strong>{' '}
+          <span lang="id">{related.words}</span>
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,19 @@
+import { formatTanggal } from '../../../platform/web/words/format.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import type { OwnCase } from './own-case.ts'
+
+/** In these steps an outside party only receives something: the office did them. */
+const DELIVERIES: readonly string[] = ['recordPenyerahan', 'deliverBpjs', 'forwardKeberatan']
+
+/** A step in the history of a case. The step of an outside party names the party and its document. */
+export function tellStep(bahasa: Bahasa, { tindakan, dokumen }: OwnCase['steps'][number]): string {
+  const { bulan, kasus } = wordsIn(bahasa)
+  const langkah = findText(bahasa, `bulan.langkahKata.${tindakan}`) ?? bulan.langkahKata.lain
+  if (!dokumen) return langkah
+  return fill(DELIVERIES.includes(tindakan) ? kasus.dokumen.diserahkan : kasus.dokumen.kata, {
+    langkah,
+    pihak: kasus.dokumen.pihak[dokumen.pihak],
+    nomor: dokumen.nomor,
+    tanggal: formatTanggal(bahasa, dokumen.tanggal),
+  })
+}

@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict'
+import { createPublicKey, verify } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/case-web.ts'
+import { createCase, type TestCase } from '../../../../test/support/cases.ts'
+import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { act, createRegency, listCitizen } from '../../../../test/support/regency.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const app = createSampleApp({
+  cases: caseWeb(regency.setara),
+  publik: testDb.db.publik,
+  setara: regency.setara,
+})
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+const list = ({ warga }: TestCase) => listCitizen(regency, warga.individu_id, '2026-09')
+const textOf = (html: string) =>
+  html
+    .replace(/<(head|footer|header)[^]*?<\/\1>/g, '')
+    .replaceAll(/<[^>]+>/g, ' ')
+    .replaceAll(/\s+/g, ' ')
+
+/** Presses a button of the letter's page. */
+async function press(kasus: TestCase, cara: string) {
+  const { body } = await openCase(app, kasus)
+  const sesi = /name="sesi" value="([^"]+)"/.exec(body)?.[1] ?? ''
+  return app.inject({ method: 'POST', url: '/kasus/surat', payload: { sesi, cara } })
+}
+
+async function linkOf(kasus: TestCase, cara = 'lihat'): Promise<string> {
+  const answer = await press(kasus, cara)
+  assert.equal(answer.statusCode, 200)
+  const found = /href="https:\/\/setara\.example\.go\.id(\/surat\?[^"]+)"/.exec(answer.body)?.[1] ?? ''
+  return found.replaceAll('&amp;', '&')
+}
+const scan = async (link: string) => textOf((await app.inject(link)).body)
+const countChecks = async () => (await testDb.owner.query('select * from surat_periksa')).rows.length
+
+test('who is in the register gets a letter; who scans it reads only that it is valid, since when, initials and year', async () => {
+  const kasus = await createCase(regency, 'Siti Sariyem', 'layak', 'langsung')
+  assert.doesNotMatch((await openCase(app, kasus)).body, /Surat keterangan terdaftar/)
+  assert.equal((await press(kasus, 'lihat')).statusCode, 409)
+  await list(kasus)
+  assert.match((await openCase(app, kasus)).body, /Surat keterangan terdaftar/)
+  const page = await press(kasus, 'lihat')
+  assert.match(
+    textOf(page.body),
+    /Siti Sariyem Lahir 17 Agustus 1961 Terdaftar sejak September 2026 Diterbitkan 10 November 2026 Berlaku sampai 7 Februari 2027/,
+  )
+  assert.match(textOf(page.body), /Belum ada yang memeriksa/)
+  assert.match(page.body, /<\/section><div class="tak-cetak">/, 'printed, it is the letter alone')
+  const link = await linkOf(kasus)
+  const said = await scan(link)
+  assert.match(said, /Surat ini berlaku Diterbitkan 10 November 2026 Huruf awal nama SS Tahun lahir 1961/)
+  assert.doesNotMatch(said, /Siti|Sariyem|September|Bogor|17/)
+  assert.equal(await linkOf(kasus), link, 'the same letter, however often it is opened')
+  assert.match(
+    textOf((await press(kasus, 'lihat')).body),
+    /10 November 2026 pukul 09.00 WIB/,
+    'the holder sees when it was checked',
+  )
+  const pdf = await press(kasus, 'pdf')
+  assert.deepEqual([pdf.statusCode, pdf.rawPayload.subarray(0, 5).toString()], [200, '%PDF-'])
+})
+
+test('a letter that was replaced and one of somebody sealed since read the same; neither tells initials', async () => {
+  const [made, yohana] = [
+    await createCase(regency, 'Pak Made', 'layak', 'langsung'),
+    await createCase(regency, 'Mama Yohana', 'layak', 'langsung'),
+  ]
+  await list(made)
+  await list(yohana)
+  const [old, sealed] = [await linkOf(made), await linkOf(yohana)]
+  await testDb.setJam('2026-11-10T09:01:00+07:00')
+  assert.match(await scan(await linkOf(made, 'baru')), /Surat ini berlaku/)
+  await act(regency, 'budi', (a) =>
+    sealIndividu(a, {
+      individu_id: yohana.warga.individu_id,
+      sumber: 'petugas',
+      tanggal_sumber: '2026-11-10',
+    }),
+  )
+  const said = await scan(old)
+  assert.match(said, /tidak berlaku lagi/)
+  assert.doesNotMatch(said, /PM|1961/)
+  assert.equal(await scan(sealed), said)
+  assert.equal((await press(yohana, 'lihat')).statusCode, 409, 'and there is no new one')
+})
+
+test('the last valid day is the ninetieth', async () => {
+  const kasus = await createCase(regency, 'Oma Ruth', 'layak', 'langsung')
+  await list(kasus)
+  const link = await linkOf(kasus)
+  await testDb.setJam('2027-02-07T23:59:00+07:00')
+  assert.match(await scan(link), /Surat ini berlaku/)
+  await testDb.setJam('2027-02-08T00:01:00+07:00')
+  assert.match(await scan(link), /tidak berlaku lagi|sudah habis/)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+})
+
+test('a changed letter is no letter, and the database is not even asked; the published key finds the same', async () => {
+  const kasus = await createCase(regency, 'Bu Ningsih', 'layak', 'langsung')
+  await list(kasus)
+  const link = await linkOf(kasus)
+  const before = await countChecks()
+  assert.match(await scan(link.replace('.BN.', '.BX.')), /bukan dari surat kami/)
+  assert.match(await scan('/surat?isi=x&tanda=y'), /bukan dari surat kami/)
+  assert.equal(await countChecks(), before)
+  const query = new URL(link, 'http://localhost').searchParams
+  const key = createPublicKey((await app.inject('/surat/kunci.pem')).body)
+  const holds = (text: string) =>
+    verify(null, Buffer.from(text), key, Buffer.from(query.get('tanda') ?? '', 'base64url'))
+  const text = query.get('isi') ?? ''
+  assert.deepEqual([holds(text), holds(text.replace('1961', '1962'))], [true, false])
+})
+
+test('who typed a neighbour’s name into a form learns nothing before an officer knows who asks', async () => {
+  const kasus = await createCase(regency, 'Pak Karto', 'diajukan', 'langsung')
+  await list(kasus)
+  assert.doesNotMatch((await openCase(app, kasus)).body, /Surat keterangan terdaftar/)
+  assert.equal((await press(kasus, 'lihat')).statusCode, 409)
+})

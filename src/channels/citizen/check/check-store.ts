@@ -1,0 +1,81 @@
+import type pg from 'pg'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
+import type { CheckQuestion } from './check.ts'
+
+const IN_FLIGHT = 2
+const MOST_AT_ONCE = 64
+
+interface Waiting {
+  tanya: CheckQuestion
+  isFirstName: boolean
+  resolve: (terdaftar: boolean) => void
+  reject: (error: unknown) => void
+}
+
+/**
+ * Is a person with this village, name and birth date in the register? The name may be spelled in another way that
+ * sounds the same; CheckLimits counts all these spellings as one name. The role of this connection can read
+ * no table; it calls a function of the owner (migration 0007). For sealed people, dead people and those not in the
+ * register, the function returns false by the same code path.
+ *
+ * Questions that arrive while a query is running are sent together in the next one, because the round trip costs
+ * several times more than the lookup. All questions of a query are answered at the same time, whatever the answers
+ * are.
+ */
+export class StatusCheck {
+  readonly #pool: pg.Pool
+  readonly #keystore: Keystore
+  #waiting: Waiting[] = []
+  #inFlight = 0
+
+  constructor(pool: pg.Pool, keystore: Keystore) {
+    this.#pool = pool
+    this.#keystore = keystore
+  }
+
+  /** With `isFirstName`, the typed name may be only the first word of the person's name. */
+  ask(tanya: CheckQuestion, isFirstName = false): Promise<boolean> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ tanya, isFirstName, resolve, reject })
+      this.#send()
+    })
+  }
+
+  #send(): void {
+    if (this.#waiting.length === 0 || this.#inFlight === IN_FLIGHT) return
+    const batch = this.#waiting.splice(0, MOST_AT_ONCE)
+    this.#inFlight += 1
+    void this.#answer(batch).finally(() => {
+      this.#inFlight -= 1
+      this.#send()
+    })
+  }
+
+  async #answer(batch: readonly Waiting[]): Promise<void> {
+    try {
+      const terdaftar = await this.#look(batch)
+      for (const [at, { resolve }] of batch.entries()) resolve(terdaftar[at] === true)
+    } catch (error) {
+      for (const { reject } of batch) reject(error)
+    }
+  }
+
+  async #look(list: readonly Waiting[]): Promise<boolean[]> {
+    const { rows } = await this.#pool.query<{ terdaftar: boolean[] }>({
+      name: 'cek_status',
+      text: `select array_agg(cek_status(t.kode_desa, t.nama_norm, t.tanggal_lahir, t.bunyi, t.depan) order by t.n)
+          as terdaftar
+        from unnest($1::text[], $2::text[], $3::date[], $4::bytea[], $5::boolean[]) with ordinality
+          as t (kode_desa, nama_norm, tanggal_lahir, bunyi, depan, n)`,
+      values: [
+        list.map(({ tanya }) => tanya.kode_desa),
+        list.map(({ tanya }) => tanya.nama_norm),
+        list.map(({ tanya }) => tanya.tanggal_lahir),
+        list.map(({ tanya }) => hashLahirNama(this.#keystore, { ...tanya, presisi_tanggal: 'hari' })),
+        list.map(({ isFirstName }) => isFirstName),
+      ],
+    })
+    return rows[0]?.terdaftar ?? []
+  }
+}

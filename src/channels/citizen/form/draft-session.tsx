@@ -1,0 +1,300 @@
+import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { readCode } from '../../../platform/lib/crockford.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { addressOf, bahasaOf } from '../../../platform/web/words/words.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import type { TypedSearch } from '../place/choose-place.tsx'
+import { type FormDeps, hasSms, LIMITS } from './form-deps.ts'
+import {
+  type FormContext,
+  PAGE,
+  ResumePage,
+  StartPage,
+  ReviewPage,
+  QuestionPage,
+  SavePage,
+  ClosedPage,
+} from './question-pages.tsx'
+import type { Draft } from './draft-store.ts'
+import { wordsOfQuestion } from './question-words.ts'
+import { readFormCookie, setFormCookie } from './cookie.ts'
+import {
+  besideOf,
+  isReachable,
+  type Answers,
+  type GivenAnswer,
+  type Question,
+  previousOf,
+  readPage,
+  stepOf,
+  typedOn,
+  walkQuestions,
+} from './journey.ts'
+import type { ReadOut } from '../help/voice.tsx'
+import { readOut } from './read-out.ts'
+import { sayAnswer } from './say-answer.ts'
+import { PlaceQuestion } from './place-question.tsx'
+import { ReceiptPage } from './receipt-pages.tsx'
+
+const HOUR_MS = 3_600_000
+
+/** What each URL of a form does, in all languages. */
+export class FormPages {
+  readonly #deps: FormDeps
+  readonly #mulai: RateLimit
+  readonly #coba: RateLimit
+  readonly #tempat: PlaceQuestion
+
+  constructor(deps: FormDeps) {
+    const batas = deps.batas ?? LIMITS
+    this.#deps = deps
+    const { kind } = deps.form.spec
+    const { startsAnHour, triesAnHour } = batas
+    this.#mulai = deps.sharedCounts.createLimit(`${kind}.mulai`, { most: startsAnHour, window_ms: HOUR_MS })
+    this.#coba = deps.sharedCounts.createLimit(`${kind}.lanjut`, { most: triesAnHour, window_ms: HOUR_MS })
+    this.#tempat = new PlaceQuestion(deps.tempat, deps.sayWilayah)
+  }
+
+  async showStart(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer) {
+    const hasDraft = (await this.#find(request)) !== null
+    return sendPage(
+      reply,
+      200,
+      <StartPage
+        {...this.#context(request)}
+        hasIsian={hasDraft}
+        asked={this.#firstPage()}
+        typed={typed}
+        read={this.#readOut(request, this.#firstPage())}
+      />,
+    )
+  }
+
+  /** `typed`: answers to the questions on the start page. Without them, their own page asks. */
+  async start(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer) {
+    takeOrRefuse(this.#mulai, request.ip)
+    const { form, now } = this.#deps
+    const kode = await form.start()
+    setFormCookie(request, reply, form.spec.kind, kode)
+    const asked = this.#firstPage()
+    const read = readPage(asked, typed, dateOf(now()))
+    const draft = 'galat' in read && Object.keys(typed).length > 0 ? await form.find(kode) : null
+    if (draft && 'galat' in read && asked[0])
+      return this.#sendTanya(request, reply, { pertanyaan: asked[0], draft, typed, galat: read.galat })
+    const answers = 'jawaban' in read ? await form.answer(kode, read.jawaban) : {}
+    const { berikut } = walkQuestions(form.spec.questions, answers ?? {})
+    return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
+  }
+
+  #firstPage(): readonly Question[] {
+    const [first, ...others] = walkQuestions(this.#deps.form.spec.questions, {}).jalan
+    return first?.isAtStart ? besideOf({ jalan: [first, ...others], berikut: first }, first.nama) : []
+  }
+
+  async showResume(request: FastifyRequest, reply: FastifyReply) {
+    return sendPage(reply, 200, <ResumePage {...this.#context(request)} />)
+  }
+
+  async resume(request: FastifyRequest, reply: FastifyReply, typed: string) {
+    takeOrRefuse(this.#coba, request.ip)
+    const { form } = this.#deps
+    const kode = readCode(typed)
+    if (kode === null || (await form.find(kode)) === null)
+      return sendPage(reply, 422, <ResumePage {...this.#context(request)} typed={typed} hasError />)
+    setFormCookie(request, reply, form.spec.kind, kode)
+    return this.#go(request, reply, '/periksa')
+  }
+
+  async showSave(request: FastifyRequest, reply: FastifyReply) {
+    const kode = readFormCookie(request, this.#deps.form.spec.kind)
+    if (kode === null || (await this.#find(request)) === null) return this.#lost(request, reply)
+    return sendPage(reply, 200, <SavePage {...this.#context(request)} kode={kode} />)
+  }
+
+  async leave(request: FastifyRequest, reply: FastifyReply) {
+    setFormCookie(request, reply, this.#deps.form.spec.kind, null)
+    return sendPage(reply, 200, <ClosedPage {...this.#context(request)} isLost={false} />)
+  }
+
+  async ask(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    nama: string,
+    query: { wilayah?: string; di?: string; ganti?: string },
+  ) {
+    const pertanyaan = this.#pertanyaan(nama)
+    const draft = await this.#find(request)
+    if (!draft) return this.#lost(request, reply)
+    const elsewhere = this.#elsewhere(draft, nama)
+    if (elsewhere) return this.#go(request, reply, elsewhere)
+    const typed = typedOn(this.#page(draft, nama), draft.answers)
+    if (nama !== 'tempat') return this.#sendTanya(request, reply, { pertanyaan, draft, typed })
+    const asked = this.#tempat.ask(
+      this.#context(request, draft.answers),
+      this.#back(draft, nama),
+      query,
+      typed,
+    )
+    if ('page' in asked) return sendPage(reply, asked.status, asked.page)
+    return this.#sendTanya(request, reply, { pertanyaan, draft, typed: asked.typed })
+  }
+
+  async searchDesa(request: FastifyRequest, reply: FastifyReply, typed: TypedSearch) {
+    const draft = await this.#find(request)
+    if (!draft) return this.#lost(request, reply)
+    const context = this.#context(request, draft.answers)
+    const { status, page } = this.#tempat.search(context, this.#back(draft, 'tempat'), typed)
+    return sendPage(reply, status, page)
+  }
+
+  async answer(request: FastifyRequest, reply: FastifyReply, nama: string, typed: GivenAnswer) {
+    const pertanyaan = this.#pertanyaan(nama)
+    const { form, now } = this.#deps
+    const kode = readFormCookie(request, form.spec.kind)
+    const draft = await this.#find(request)
+    if (!draft || kode === null) return this.#lost(request, reply)
+    const elsewhere = this.#elsewhere(draft, nama)
+    if (elsewhere) return this.#go(request, reply, elsewhere)
+    // a form that was filled in for one question only, for example while offline, answers only this one
+    const sent = this.#page(draft, nama).filter(
+      (one) => one.nama === nama || typed[PAGE]?.split(',').includes(one.nama),
+    )
+    const read = readPage(sent, typed, dateOf(now()))
+    if ('galat' in read)
+      return this.#sendTanya(request, reply, { pertanyaan, draft, typed, galat: read.galat })
+    const jawaban = await form.answer(kode, read.jawaban)
+    if (jawaban === null) return this.#lost(request, reply)
+    const { berikut } = walkQuestions(form.spec.questions, jawaban)
+    return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
+  }
+
+  async showCheck(request: FastifyRequest, reply: FastifyReply) {
+    const draft = await this.#find(request)
+    if (!draft) return this.#lost(request, reply)
+    if (draft.receipt) return this.#go(request, reply, '/tanda-terima')
+    const { jalan, berikut } = walkQuestions(this.#deps.form.spec.questions, draft.answers)
+    if (berikut) return this.#go(request, reply, `/${berikut.nama}`)
+    const context = this.#context(request, draft.answers)
+    const rows = jalan.map((pertanyaan) => ({
+      nama: pertanyaan.nama,
+      value: sayAnswer({
+        bahasa: context.context.bahasa,
+        tanya: wordsOfQuestion(context.kata, pertanyaan.nama),
+        pertanyaan,
+        jawaban: draft.answers[pertanyaan.nama] ?? {},
+        sayDesa: (kode) => this.#tempat.say(kode),
+      }),
+    }))
+    return sendPage(reply, 200, <ReviewPage {...context} rows={rows} />)
+  }
+
+  async send(request: FastifyRequest, reply: FastifyReply) {
+    const kode = readFormCookie(request, this.#deps.form.spec.kind)
+    if (kode === null) return this.#lost(request, reply)
+    const receipt = await this.#deps.form.send(kode)
+    return this.#go(request, reply, receipt ? '/tanda-terima' : '/periksa')
+  }
+
+  async showReceipt(request: FastifyRequest, reply: FastifyReply) {
+    const draft = await this.#find(request)
+    if (!draft) return this.#lost(request, reply)
+    if (!draft.receipt) return this.#go(request, reply, '/periksa')
+    const { tiket, pin } = draft.receipt
+    const kode_desa = draft.answers['tempat']?.['kode_desa'] ?? ''
+    const kantor = (await this.#deps.findKantorDesa?.(kode_desa)) ?? null
+    const page = (
+      <ReceiptPage {...this.#context(request, draft.answers)} {...{ tiket, pin: pin ?? '', kantor }} />
+    )
+    return sendPage(reply, 200, page)
+  }
+
+  #sendTanya(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    props: {
+      pertanyaan: Question
+      draft: Draft
+      typed: GivenAnswer
+      galat?: Readonly<Record<string, string>>
+    },
+  ) {
+    const { draft, typed, galat } = props
+    const [pertanyaan = props.pertanyaan, ...beside] = this.#page(draft, props.pertanyaan.nama)
+    const context = this.#context(request, draft.answers)
+    const step = stepOf(walkQuestions(this.#deps.form.spec.questions, draft.answers), pertanyaan.nama)
+    const page = (
+      <QuestionPage
+        {...context}
+        {...{ pertanyaan, beside, typed, step }}
+        {...(galat && { galat })}
+        kembali={this.#back(draft, pertanyaan.nama)}
+        read={this.#readOut(request, [pertanyaan, ...beside], draft.answers)}
+      >
+        {pertanyaan.nama === 'tempat' && this.#tempat.chosen(context, typed)}
+      </QuestionPage>
+    )
+    return sendPage(reply, galat ? 422 : 200, page)
+  }
+
+  #readOut(request: FastifyRequest, page: readonly Question[], answers: Answers = {}): ReadOut {
+    return (bahasa) => {
+      const words = this.#deps.wordsIn(bahasa, answers, hasSms(request))
+      return page.flatMap(({ nama, kendali }) => readOut(wordsOfQuestion(words, nama), kendali))
+    }
+  }
+
+  #page(draft: Draft, nama: string): readonly Question[] {
+    return besideOf(walkQuestions(this.#deps.form.spec.questions, draft.answers), nama)
+  }
+
+  /**
+   * Where the reader has to go first: to the receipt, or to the first unanswered question. Null when this page may be
+   * shown.
+   */
+  #elsewhere(draft: Draft, nama: string): string | null {
+    if (draft.receipt) return '/tanda-terima'
+    const journey = walkQuestions(this.#deps.form.spec.questions, draft.answers)
+    return isReachable(journey, nama) ? null : `/${journey.berikut?.nama ?? 'periksa'}`
+  }
+
+  #back(draft: Draft, nama: string): string {
+    const { form, dasar } = this.#deps
+    const before = previousOf(walkQuestions(form.spec.questions, draft.answers), nama)
+    return before ? `${dasar}/${before.nama}` : dasar
+  }
+
+  #pertanyaan(nama: string): Question {
+    const found = this.#deps.form.spec.questions.find((pertanyaan) => pertanyaan.nama === nama)
+    if (!found) throw new Problem('halaman.tidak_ada')
+    return found
+  }
+
+  async #find(request: FastifyRequest): Promise<Draft | null> {
+    const kode = readFormCookie(request, this.#deps.form.spec.kind)
+    return kode === null ? null : this.#deps.form.find(kode)
+  }
+
+  #lost(request: FastifyRequest, reply: FastifyReply) {
+    return sendPage(reply, 404, <ClosedPage {...this.#context(request)} isLost />)
+  }
+
+  #go(request: FastifyRequest, reply: FastifyReply, path: string) {
+    const bahasa = bahasaOf(request.url)
+    return sendAnswer(reply, redirectAnswer(addressOf(bahasa, this.#deps.dasar + path)))
+  }
+
+  #context(request: FastifyRequest, answers: Answers = {}): FormContext {
+    const context = pageContext(request)
+    const kata = this.#deps.wordsIn(context.bahasa, answers, hasSms(request))
+    return { context, kata, dasar: this.#deps.dasar }
+  }
+}
+
+function sendPage(reply: FastifyReply, status: number, page: VNode): FastifyReply {
+  return sendAnswer(reply, htmlAnswer(renderPage(page), status))
+}

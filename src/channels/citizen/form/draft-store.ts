@@ -1,0 +1,126 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import type { Receipt } from '../../../core/perkara/tiket.ts'
+import type { Answers } from './journey.ts'
+
+export type FormKind = 'usul' | 'sanggah' | 'aduan' | 'berhenti'
+
+/** A form that is being filled in. It is not a case yet: only its maker can read it. */
+export interface Draft {
+  /** Becomes the id of the case. */
+  id: string
+  /** The resume code that opens the form. */
+  code: string
+  /** Increases with each answer, so that two open pages can't overwrite each other's answers. */
+  version: number
+  answers: Answers
+  /** The receipt; null until the form is sent. */
+  receipt: Receipt | null
+}
+
+interface Row {
+  isian_id: string
+  kode_bi: Buffer
+  versi: number
+  isi_enc: Buffer
+  tanda_terima_enc: Buffer | null
+}
+
+/** Creates a form with the resume code `code`. Returns false when there is one already. */
+export async function createDraft(act: Act, kind: FormKind, code: string): Promise<boolean> {
+  const [kode_bi] = await enter(act, [code])
+  const isian_id = uuid7(act.now)
+  const isi_enc = sealJson(act.keystore, code, isian_id, 'isi_enc', {})
+  return (
+    (await insertRows(act.tx, 'isian', [{ kode_bi, isian_id, jenis: kind, isi_enc }], sql`do nothing`)) === 1
+  )
+}
+
+/** The forms with these codes, in any order. */
+export async function findDrafts(act: Act, kind: FormKind, codes: readonly string[]): Promise<Draft[]> {
+  const hashes = await enter(act, codes)
+  const codeOf = new Map(hashes.map((hash, at) => [hash.toString('hex'), codes[at] ?? '']))
+  const { rows } = await sql<Row>`select isian_id, kode_bi, versi, isi_enc, tanda_terima_enc from isian
+    where kode_bi = any(${hashes}::bytea[]) and jenis = ${kind}`.execute(act.tx)
+  return rows.map(({ isian_id: id, kode_bi, versi: version, isi_enc, tanda_terima_enc }) => {
+    const code = codeOf.get(kode_bi.toString('hex')) ?? ''
+    const answers: Answers = openJson(act.keystore, code, id, 'isi_enc', isi_enc)
+    const receipt: Receipt | null =
+      tanda_terima_enc && openJson(act.keystore, code, id, 'tanda_terima_enc', tanda_terima_enc)
+    return { id, code, version, answers, receipt }
+  })
+}
+
+/** Saves the answers given so far. Returns false when another page saved first. */
+export async function saveAnswers(act: Act, draft: Draft, answers: Answers): Promise<boolean> {
+  const isi_enc = sealJson(act.keystore, draft.code, draft.id, 'isi_enc', answers)
+  const { numAffectedRows } = await sql`
+    update isian set isi_enc = ${isi_enc}, versi = versi + 1, disentuh = jam()
+    where kode_bi = ${hashOf(act, draft.code)} and versi = ${draft.version}`.execute(act.tx)
+  return numAffectedRows === 1n
+}
+
+/**
+ * Called when forms have become cases: deletes the answers and keeps the receipts for a day, in case the response was
+ * lost. Returns false when one of the forms was changed after it was read.
+ */
+export async function saveReceipts(
+  act: Act,
+  list: readonly (Draft & { receipt: Receipt })[],
+): Promise<boolean> {
+  const column = <T>(pick: (draft: (typeof list)[number]) => T) => list.map(pick)
+  const seal = ({ code, id }: Draft, name: string, value: unknown) =>
+    sealJson(act.keystore, code, id, name, value)
+  const { numAffectedRows } = await sql`
+    update isian i set tanda_terima_enc = t.tanda_terima_enc, isi_enc = t.isi_enc, versi = i.versi + 1, dikirim = jam(),
+      disentuh = jam()
+    from unnest(${column(({ code }) => hashOf(act, code))}::bytea[], ${column(({ version }) => version)}::int[],
+      ${column((draft) => seal(draft, 'tanda_terima_enc', draft.receipt))}::bytea[],
+      ${column((draft) => seal(draft, 'isi_enc', keptOf(draft)))}::bytea[]) as t (kode_bi, versi, tanda_terima_enc, isi_enc)
+    where i.kode_bi = t.kode_bi and i.versi = t.versi`.execute(act.tx)
+  return Number(numAffectedRows ?? 0n) === list.length
+}
+
+/** Keeps what the receipt needs of a sent form: for whom it was, what it asked for, and the village. */
+function keptOf({ answers: { untuk, minta, tempat } }: Draft): Answers {
+  const { kode_desa = '' } = tempat ?? {}
+  return { ...(untuk && { untuk }), ...(minta && { minta }), tempat: { kode_desa } }
+}
+
+/**
+ * Deletes forms that nobody changed for 180 days, and receipts older than a day. Returns how many rows were deleted.
+ */
+export async function deleteOldDrafts(act: Act): Promise<number> {
+  const { numAffectedRows } = await sql`delete from isian`.execute(act.tx)
+  return Number(numAffectedRows ?? 0n)
+}
+
+/** Limits this transaction to the forms with these codes (row-level security). */
+async function enter(act: Act, codes: readonly string[]): Promise<Buffer[]> {
+  const hashes = codes.map((code) => hashOf(act, code))
+  const scope = hashes.map((hash) => hash.toString('hex')).join()
+  await setLocal(act.tx, { 'app.isian': scope })
+  return hashes
+}
+
+function hashOf({ keystore }: Act, code: string): Buffer {
+  return keystore.blindIndex('isian', code)
+}
+
+function sealJson(keystore: Keystore, code: string, id: string, column: string, value: unknown): Buffer {
+  return keystore.encryptField(
+    keystore.sharedKey('isian', code),
+    { table: 'isian', column, id },
+    JSON.stringify(value),
+  )
+}
+
+function openJson(keystore: Keystore, code: string, id: string, column: string, sealed: Buffer) {
+  return JSON.parse(
+    keystore.decryptField(keystore.sharedKey('isian', code), { table: 'isian', column, id }, sealed),
+  )
+}

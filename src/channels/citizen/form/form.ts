@@ -1,0 +1,148 @@
+import { isServed } from '../../../platform/db/layanan.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { createCode } from '../../../platform/lib/crockford.ts'
+import type { Receipt } from '../../../core/perkara/tiket.ts'
+import {
+  createDraft,
+  type Draft,
+  findDrafts,
+  type FormKind,
+  saveAnswers,
+  saveReceipts,
+} from './draft-store.ts'
+import { BatchSender } from './batch-sender.ts'
+import { appliedOf, type Answers, type Question, walkQuestions } from './journey.ts'
+
+/** A complete form that will become a case. `perkara_id` stays the same when the form is sent again. */
+export interface FilledForm {
+  perkara_id: string
+  answers: Answers
+}
+
+/** Defines one kind of form: its questions, and what happens with the answers. */
+export interface FormSpec {
+  kind: FormKind
+  questions: readonly Question[]
+  /** The village whose people the transaction may read and write. */
+  desaOf(answers: Answers): string
+  /** Maximum number of forms in one transaction. */
+  atOnce: number
+  /** Turns forms into cases, with their applicable answers, in the same transaction that stores the receipts. */
+  send(act: Act, list: readonly FilledForm[]): Promise<readonly Receipt[]>
+}
+
+/** The life of a form: created, saved with each answer, sent once. */
+export class Form {
+  readonly spec: FormSpec
+  readonly #deps: ActDeps
+  readonly #sender: BatchSender<string, { receipt: Receipt | null }>
+
+  constructor(deps: ActDeps, spec: FormSpec) {
+    this.#deps = deps
+    this.spec = spec
+    this.#sender = new BatchSender(spec.atOnce, (list) => this.#sendAll(list))
+  }
+
+  /** Creates a form and returns its resume code. The form is committed when the promise resolves. */
+  async start(): Promise<string> {
+    const code = createCode()
+    if (await runAct(this.#deps, NOWHERE, (act) => createDraft(act, this.spec.kind, code))) return code
+    throw new Error('a new code that was used before')
+  }
+
+  /** The form with this code. Null when the code is unknown, or the form was deleted after 180 days. */
+  async find(code: string): Promise<Draft | null> {
+    const [found] = await runAct(this.#deps, NOWHERE, (act) => findDrafts(act, this.spec.kind, [code]))
+    return found ?? null
+  }
+
+  /** Saves the answers of a page. Returns all answers, or null when the form is gone or was already sent. */
+  answer(code: string, given: Answers): Promise<Answers | null> {
+    return runAct(this.#deps, NOWHERE, async (act) => {
+      const [draft] = await findDrafts(act, this.spec.kind, [code])
+      if (!draft || draft.receipt) return null
+      const answers = { ...draft.answers, ...given }
+      if (!(await saveAnswers(act, draft, answers))) throw new DraftMoved()
+      return answers
+    })
+  }
+
+  /**
+   * Fills and sends a form that has a single page. The page chose the code, so that pressing its button twice gives one
+   * case.
+   */
+  async sendWhole(code: string, answers: Answers): Promise<Receipt | null> {
+    await runAct(this.#deps, NOWHERE, async (act) => {
+      await createDraft(act, this.spec.kind, code)
+      const [draft] = await findDrafts(act, this.spec.kind, [code])
+      if (draft?.receipt === null) await saveAnswers(act, draft, answers)
+    })
+    return this.send(code)
+  }
+
+  /**
+   * Sends the form. The receipt is returned after the commit. Idempotent: sending again gives the same case and the
+   * same receipt. Null when an answer is missing, or the form is gone.
+   */
+  async send(code: string): Promise<Receipt | null> {
+    return (await this.#sender.send(code)).receipt
+  }
+
+  async #sendAll(codes: readonly string[]): Promise<{ receipt: Receipt | null }[]> {
+    const known = await runAct(this.#deps, NOWHERE, (act) =>
+      findDrafts(act, this.spec.kind, [...new Set(codes)]),
+    )
+    const sent = await this.#sendDue(known.filter(({ receipt }) => receipt === null))
+    const all = new Map([...known, ...sent].map((draft) => [draft.code, draft.receipt]))
+    return codes.map((code) => ({ receipt: all.get(code) ?? null }))
+  }
+
+  /**
+   * The session's scope depends on the villages in the forms, so they are read once before it; inside the transaction
+   * they are read again.
+   */
+  async #sendDue(known: readonly Draft[]): Promise<Draft[]> {
+    if (known.length === 0) return []
+    const { kind, questions, desaOf, send } = this.spec
+    const villages = known.map(({ answers }) => desaOf(answers))
+    return runAct(this.#deps, makerOf(known, villages), async (act) => {
+      const codes = known.map(({ code }) => code)
+      const drafts = await findDrafts(act, kind, codes)
+      const due = drafts.flatMap((draft) => {
+        const journey = walkQuestions(questions, draft.answers)
+        if (draft.receipt || journey.berikut || !villages.includes(desaOf(draft.answers))) return []
+        // one that is not served would undo the others of its batch
+        if (!isServed(act.layanan, desaOf(draft.answers))) return []
+        return [{ draft, filled: { perkara_id: draft.id, answers: appliedOf(journey, draft.answers) } }]
+      })
+      const receipts = await send(
+        act,
+        due.map(({ filled }) => filled),
+      )
+      const receiptOf = new Map(receipts.map((receipt) => [receipt.perkara_id, receipt]))
+      const sent = due.flatMap(({ draft }) => {
+        const receipt = receiptOf.get(draft.id)
+        return receipt ? [{ ...draft, receipt }] : []
+      })
+      if (sent.length > 0 && !(await saveReceipts(act, sent))) throw new DraftMoved()
+      return [...drafts, ...sent]
+    })
+  }
+}
+
+/**
+ * Another page saved an answer in the meantime. The code is that of a serialization failure, so that runAct retries
+ * the transaction.
+ */
+class DraftMoved extends Error {
+  readonly code = '40001'
+}
+
+/** A citizen's session: not an officer. Without a village it can see no people. */
+export const NOWHERE: Actor = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
+
+function makerOf(drafts: readonly Draft[], villages: readonly string[]): Actor {
+  const kabkota = [...new Set(villages.map((kode_desa) => kode_desa.slice(0, 4)))].join()
+  return { ...NOWHERE, kabkota, perkara: drafts.map(({ id }) => id) }
+}

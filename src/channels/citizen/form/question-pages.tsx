@@ -1,0 +1,275 @@
+import type { ComponentChildren } from 'preact'
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
+import { Input } from '../../../platform/web/components/input/input.tsx'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { type ReadOut, Voice } from '../help/voice.tsx'
+import { ServedNote } from '../place/outside-pages.tsx'
+import { anchorOf, ControlField } from './controls.tsx'
+import { type FormWords, wordsOfQuestion } from './question-words.ts'
+import type { GivenAnswer, Question } from './journey.ts'
+
+/** What each page of a form knows: its texts, and its base URL. */
+export interface FormContext {
+  context: PageContext
+  kata: FormWords
+  /** `/usul` */
+  dasar: string
+}
+
+/** The field that names the questions that stand beside the first one of a page. */
+export const PAGE = 'juga'
+
+interface StartProps extends FormContext {
+  hasIsian: boolean
+  /** The first questions, if they can be answered here. */
+  asked: readonly Question[]
+  /** What the link to this page has chosen already. */
+  typed: GivenAnswer
+  read: ReadOut
+}
+
+/** Start page: what the form is for, what the reader needs, and that they may stop at any time. */
+export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }: StartProps) {
+  const { usul, umum } = wordsIn(context.bahasa)
+  const to = (path: string) => addressOf(context.bahasa, dasar + path)
+  const wish = asked.map(({ nama }) => wordsOfQuestion(kata, nama).pilihan?.[typed[nama] ?? '']).at(-1)
+  const judul = wish?.teks ?? kata.judul
+  return (
+    <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body-l">{wish?.petunjuk ?? kata.pembuka}</p>
+      <ServedNote context={context} />
+      <h2 class="govuk-heading-m">{usul.perlu}</h2>
+      <ul class="govuk-list govuk-list--bullet">
+        {kata.perluDaftar.map((satu) => (
+          <li>{satu}</li>
+        ))}
+      </ul>
+      <p class="govuk-body">
+        <strong>{umum.gratis}</strong>
+      </p>
+      <Voice context={context} read={read} />
+      <form method="post" action={to('/mulai')}>
+        {asked.map((pertanyaan) => (
+          <Fields {...{ context, kata, pertanyaan, typed }} galat={{}} />
+        ))}
+        <Button isStartButton>{usul.mulai}</Button>
+      </form>
+      <p class="govuk-body">
+        <a class="govuk-link tautan-besar" href={to(hasIsian ? '/periksa' : '/lanjut')}>
+          {usul.lanjutkan}
+        </a>
+      </p>
+    </Page>
+  )
+}
+
+export interface QuestionProps extends FormContext {
+  pertanyaan: Question
+  /** Other questions on the same page. */
+  beside: readonly Question[]
+  typed: GivenAnswer
+  /** Where the reader is on the way to the end, as far as it is known. */
+  step: { ke: number; semua: number }
+  galat?: Readonly<Record<string, string>>
+  kembali: string
+  read: ReadOut
+  /** Shown before the fields, inside the form. */
+  children?: ComponentChildren
+}
+
+/** A question, or a few short ones together. Typed text stays, even when it has errors. */
+export function QuestionPage(props: QuestionProps) {
+  const { context, kata, dasar, pertanyaan, beside, typed, galat = {} } = props
+  const { umum, usul } = wordsIn(context.bahasa)
+  const tanya = wordsOfQuestion(kata, pertanyaan.nama)
+  const step = { ke: String(props.step.ke), semua: String(props.step.semua) }
+  const isHeading = pertanyaan.kendali.length === 1
+  const list = Object.entries(galat).map(([isian, key]) => {
+    const text = kata.galat[key] ?? key
+    // on a page with several choices, the same few words would stand for each of them
+    const asked = [pertanyaan, ...beside].find((one) => one.kendali.some((field) => field.isian === isian))
+    const isVague = key === 'pilih' && beside.length > 0 && asked !== undefined
+    return {
+      text: isVague ? `${wordsOfQuestion(kata, asked.nama).singkat}: ${text}` : text,
+      href: anchorOf(isian),
+    }
+  })
+  const path = `${dasar}/${pertanyaan.nama}`
+  return (
+    <Page
+      context={{ ...context, path }}
+      judul={tanya.judul}
+      hasError={list.length > 0}
+      kembali={addressOf(context.bahasa, props.kembali)}
+    >
+      {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
+      <p class="govuk-body">{fill(usul.langkahKe, step)}</p>
+      <Voice context={context} read={props.read} />
+      {!isHeading && <h1 class="govuk-heading-l">{tanya.judul}</h1>}
+      {!isHeading && tanya.petunjuk && <p class="govuk-body">{tanya.petunjuk}</p>}
+      <form method="post" action={addressOf(context.bahasa, path)} novalidate data-antre="ya">
+        {props.children}
+        {pertanyaan.kendali.map((kendali) => (
+          <ControlField
+            {...{ kata, tanya, kendali, galat, isHeading, typed }}
+            isAlone={isHeading}
+            bahasa={context.bahasa}
+          />
+        ))}
+        {beside.map((one) => (
+          <>
+            <input type="hidden" name={PAGE} value={one.nama} />
+            <Fields {...{ context, kata, typed, galat }} pertanyaan={one} />
+          </>
+        ))}
+        <Button>{umum.lanjut}</Button>
+      </form>
+      <SaveLink context={context} kata={kata} dasar={dasar} />
+    </Page>
+  )
+}
+
+/** A question that is not the heading of its page. */
+function Fields(
+  props: Pick<QuestionProps, 'context' | 'kata' | 'pertanyaan' | 'typed'> & {
+    galat: Readonly<Record<string, string>>
+  },
+) {
+  const { context, kata, pertanyaan, typed, galat } = props
+  const tanya = wordsOfQuestion(kata, pertanyaan.nama)
+  const isAlone = pertanyaan.kendali.length === 1
+  return (
+    <>
+      {!isAlone && <h2 class="govuk-heading-m">{tanya.judul}</h2>}
+      {!isAlone && tanya.petunjuk && <p class="govuk-body">{tanya.petunjuk}</p>}
+      {pertanyaan.kendali.map((kendali) => (
+        <ControlField
+          {...{ kata, tanya, kendali, galat, typed, isAlone }}
+          isHeading={false}
+          bahasa={context.bahasa}
+        />
+      ))}
+    </>
+  )
+}
+
+function SaveLink({ context, dasar }: FormContext) {
+  return (
+    <p class="govuk-body">
+      <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `${dasar}/simpan`)}>
+        {wordsIn(context.bahasa).usul.simpan}
+      </a>
+    </p>
+  )
+}
+
+/** All answers, each with a link to change it, before the form is sent. */
+export function ReviewPage(props: FormContext & { rows: readonly { nama: string; value: string }[] }) {
+  const { context, kata, dasar, rows } = props
+  const { usul, umum } = wordsIn(context.bahasa)
+  const last = rows.at(-1)?.nama ?? ''
+  return (
+    <Page
+      context={{ ...context, path: `${dasar}/periksa` }}
+      judul={usul.periksaJudul}
+      kembali={addressOf(context.bahasa, `${dasar}/${last}`)}
+    >
+      <h1 class="govuk-heading-l">{usul.periksaJudul}</h1>
+      <p class="govuk-body">{usul.periksaKata}</p>
+      <SummaryList
+        rows={rows.map(({ nama, value }) => ({
+          key: wordsOfQuestion(kata, nama).singkat,
+          value: value === '' ? usul.tidakDiisi : value,
+          actions: [
+            {
+              href: addressOf(context.bahasa, `${dasar}/${nama}`),
+              text: umum.ubah,
+              hiddenText: wordsOfQuestion(kata, nama).singkat.toLowerCase(),
+            },
+          ],
+        }))}
+      />
+      <p class="govuk-body">{kata.kirimKata}</p>
+      <form method="post" action={addressOf(context.bahasa, `${dasar}/kirim`)}>
+        <Button>{kata.kirim}</Button>
+      </form>
+      <SaveLink {...props} />
+    </Page>
+  )
+}
+
+/** Shows the resume code, and a button that removes the form from a borrowed telephone. */
+export function SavePage({ context, dasar, kode }: FormContext & { kode: string }) {
+  const { usul } = wordsIn(context.bahasa)
+  const to = (path: string) => addressOf(context.bahasa, dasar + path)
+  return (
+    <Page context={{ ...context, path: `${dasar}/simpan` }} judul={usul.simpanJudul} kembali={to('/periksa')}>
+      <h1 class="govuk-heading-l">{usul.simpanJudul}</h1>
+      <p class="govuk-body">{usul.simpanKata}</p>
+      <SummaryList rows={[{ key: usul.kode, value: <LargeCode kode={kode} /> }]} />
+      <p class="govuk-body">{usul.simpanLama}</p>
+      <Button href={to('/periksa')}>{usul.kembaliKeIsian}</Button>
+      <form method="post" action={to('/keluar')}>
+        <Button classes="tombol-kedua">{usul.keluar}</Button>
+      </form>
+    </Page>
+  )
+}
+
+/** A code in groups of four, to read out or write down. */
+export function LargeCode({ kode }: { kode: string }) {
+  return <strong class="kode">{kode.replace(/(.{4})(?=.)/g, '$1-')}</strong>
+}
+
+/** Asks for the resume code. */
+export function ResumePage(props: FormContext & { typed?: string; hasError?: boolean }) {
+  const { context, dasar, typed, hasError = false } = props
+  const { usul, umum } = wordsIn(context.bahasa)
+  return (
+    <Page
+      context={{ ...context, path: `${dasar}/lanjut` }}
+      judul={usul.lanjutkanJudul}
+      hasError={hasError}
+      kembali={addressOf(context.bahasa, dasar)}
+    >
+      {hasError && <ErrorSummary title={umum.galatJudul} list={[{ text: usul.kodeGalat, href: '#kode' }]} />}
+      <h1 class="govuk-heading-l">{usul.lanjutkanJudul}</h1>
+      <p class="govuk-body">{usul.lanjutkanKata}</p>
+      <form method="post" action={addressOf(context.bahasa, `${dasar}/lanjut`)} novalidate>
+        <Input
+          name="kode"
+          label={{ children: usul.kode, classes: 'govuk-label--m' }}
+          hint={{ text: usul.kodePetunjuk }}
+          value={typed}
+          autocomplete="off"
+          spellcheck={false}
+          error={hasError ? { text: usul.kodeGalat, prefix: umum.galat } : undefined}
+        />
+        <Button>{umum.lanjut}</Button>
+      </form>
+    </Page>
+  )
+}
+
+/** This browser has no form: it was removed from this telephone, or never started. */
+export function ClosedPage(props: FormContext & { isLost: boolean }) {
+  const { context, dasar, isLost } = props
+  const { usul } = wordsIn(context.bahasa)
+  const judul = isLost ? usul.hilangJudul : usul.keluarJudul
+  return (
+    <Page context={{ ...context, path: dasar }} judul={judul}>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body">{isLost ? usul.hilangKata : usul.keluarKata}</p>
+      <Button href={addressOf(context.bahasa, `${dasar}/lanjut`)}>{usul.lanjutkanJudul}</Button>
+      <p class="govuk-body">
+        <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, dasar)}>
+          {props.kata.judul}
+        </a>
+      </p>
+    </Page>
+  )
+}

@@ -1,0 +1,60 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { Page } from '../../../platform/web/page.tsx'
+import type { Kantor } from '../../../core/petugas/kantor-store.ts'
+import { KantorDesaSection } from '../help/kantor-pages.tsx'
+import { SmsWay } from '../front/front-pages.tsx'
+import { type FormContext, LargeCode } from './question-pages.tsx'
+
+export interface ReceiptProps extends FormContext {
+  tiket: string
+  pin: string
+  /** The office of the village that the form named. */
+  kantor: Kantor | null
+}
+
+/** The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. */
+export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor }: ReceiptProps) {
+  const { usul, umum } = wordsIn(context.bahasa)
+  const sms = `sms:?body=${encodeURIComponent(fill(usul.terimaSmsIsi, { tiket, pin }))}`
+  return (
+    <Page context={{ ...context, path: `${dasar}/tanda-terima` }} judul={kata.terimaJudul}>
+      <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
+      <p class="govuk-body">{kata.terimaKata}</p>
+      <SummaryList
+        rows={[
+          { key: usul.terimaTiket, value: <LargeCode kode={tiket} /> },
+          { key: usul.terimaPin, value: <strong class="kode">{pin}</strong> },
+        ]}
+      />
+      <WarningText prefix={umum.penting}>{usul.terimaJaga}</WarningText>
+      <p class="govuk-body">{usul.terimaCetak}</p>
+      <p class="govuk-body tak-cetak">
+        <a class="govuk-link tautan-besar" href={sms}>
+          {usul.terimaSms}
+        </a>
+      </p>
+      <SmsWay context={context} />
+      <h2 class="govuk-heading-m">{usul.terimaLangkahJudul}</h2>
+      <ol class="govuk-list langkah">
+        {kata.terimaLangkah.map((langkah) => (
+          <li>{langkah}</li>
+        ))}
+      </ol>
+      <KantorDesaSection context={context} kantor={kantor} />
+      <div class="tak-cetak">
+        <form method="post" action={addressOf(context.bahasa, '/kasus')}>
+          <input type="hidden" name="tiket" value={tiket} />
+          <input type="hidden" name="pin" value={pin} />
+          <Button>{kata.terimaLihat}</Button>
+        </form>
+        <p class="govuk-body">{usul.terimaPonsel}</p>
+        <form method="post" action={addressOf(context.bahasa, `${dasar}/keluar`)}>
+          <Button classes="tombol-kedua">{usul.keluar}</Button>
+        </form>
+      </div>
+    </Page>
+  )
+}

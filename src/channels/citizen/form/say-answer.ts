@@ -1,0 +1,59 @@
+import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import type { QuestionWords } from './question-words.ts'
+import type { GivenAnswer, FieldControl, Question } from './journey.ts'
+
+interface SayInput {
+  bahasa: Bahasa
+  tanya: QuestionWords
+  pertanyaan: Question
+  jawaban: GivenAnswer
+  sayDesa(kode: string): string
+}
+
+/** An answer as text, for the list of answers; '' when it is empty. */
+export function sayAnswer(input: SayInput): string {
+  const { pertanyaan, jawaban, sayDesa } = input
+  const desa = jawaban['kode_desa'] ? [sayDesa(jawaban['kode_desa'])] : []
+  // two texts beside each other say nothing without their labels
+  const hasLabels = pertanyaan.kendali.filter((one) => one.kendali === 'teks' && !one.angka).length > 1
+  const parts = pertanyaan.kendali.map((kendali) => {
+    const said = sayControl(input, kendali)
+    const label = hasLabels && said ? input.tanya.isian?.[kendali.isian]?.label : undefined
+    return label === undefined ? said : `${label.replace(/([^?])$/, '$1:')} ${said}`
+  })
+  return [...desa, ...parts].filter(Boolean).join('. ').replaceAll('.. ', '. ')
+}
+
+function sayControl({ bahasa, tanya, jawaban }: SayInput, kendali: FieldControl): string {
+  const value = jawaban[kendali.isian] ?? ''
+  switch (kendali.kendali) {
+    case 'pilih':
+    case 'centang':
+      return value
+        .split(',')
+        .map((satu) => tanya.pilihan?.[satu]?.teks ?? '')
+        .filter(Boolean)
+        .join('; ')
+    case 'tanggal':
+      return sayTanggal(bahasa, jawaban)
+    case 'teks':
+      return sayNumber(bahasa, kendali.isian, value)
+    case 'panjang':
+      return value
+  }
+}
+
+/** A number that says nothing alone. */
+function sayNumber(bahasa: Bahasa, isian: string, value: string): string {
+  const { kiraUmur, hamilBulan } = wordsIn(bahasa).usul
+  if (value === '') return ''
+  if (isian === 'umur') return fill(kiraUmur, { umur: value })
+  return isian === 'hamil_bulan' ? fill(hamilBulan, { bulan: value }) : value
+}
+
+function sayTanggal(bahasa: Bahasa, { hari = '', bulan = '', tahun = '' }: GivenAnswer): string {
+  const month = `${tahun}-${bulan.padStart(2, '0')}`
+  if (hari) return formatTanggal(bahasa, `${month}-${hari.padStart(2, '0')}`)
+  return bulan ? formatPeriode(bahasa, month) : tahun
+}

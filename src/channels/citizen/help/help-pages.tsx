@@ -1,0 +1,165 @@
+import type { CalendarRow } from '../../../core/periode/calendar.ts'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { formatAngka, formatTanggal } from '../../../platform/web/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { LinkList } from '../../../platform/web/link-list.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { type Accessibility, TOPICS, type Topic } from './help.ts'
+import { ScheduleSection } from '../front/schedule-pages.tsx'
+import { nameAudio, type Versi } from './audio.ts'
+
+/** All help topics as links on one page. */
+export function HelpPage({ context }: { context: PageContext }) {
+  const { bantuan } = wordsIn(context.bahasa)
+  const links = [
+    ...TOPICS.map((topik) => ({ path: topik, ...bantuan.topik[topik] })),
+    { path: 'jadwal', ...bantuan.jadwal },
+    { path: 'kantor', ...bantuan.kantor },
+    { path: 'aksesibilitas', ...bantuan.aksesibilitas },
+  ]
+  return (
+    <Page context={context} judul={bantuan.judul} kembali={addressOf(context.bahasa, '/')}>
+      <h1 class="govuk-heading-l">{bantuan.judul}</h1>
+      <p class="govuk-body-l">{bantuan.pembuka}</p>
+      <ul class="pilihan">
+        {links.map(({ path, judul, ringkas }) => (
+          <li>
+            <a class="pilihan__tautan" href={addressOf(context.bahasa, `/bantuan/${path}`)}>
+              {judul}
+            </a>
+            <p class="govuk-body">{ringkas}</p>
+          </li>
+        ))}
+      </ul>
+      <p class="govuk-body">{bantuan.tanya}</p>
+    </Page>
+  )
+}
+
+interface TopicProps {
+  context: PageContext
+  topik: Topic
+}
+
+/** One topic, with sections and short lines. */
+export function TopicPage({ context, topik }: TopicProps) {
+  const { bantuan } = wordsIn(context.bahasa)
+  const { judul, bagian } = bantuan.topik[topik]
+  return (
+    <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body">
+        <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `/bantuan/mudah/${topik}`)}>
+          {bantuan.mudah}
+        </a>
+      </p>
+      <AudioFigure {...{ context, topik }} versi="lengkap" />
+      {bagian.map((satu) => (
+        <section>
+          <h2 class="govuk-heading-m">{satu.judul}</h2>
+          {satu.isi.map((kalimat) => (
+            <p class="govuk-body">{kalimat}</p>
+          ))}
+        </section>
+      ))}
+      <p class="govuk-body">{bantuan.tanya}</p>
+      <LinkList context={context} links={[['/bantuan/kantor', bantuan.kantor.judul]]} />
+    </Page>
+  )
+}
+
+/** The page read by a computer voice; loaded only when it is played. */
+function AudioFigure({ context, topik, versi }: TopicProps & { versi: Versi }) {
+  const { dengar, dengarKata } = wordsIn(context.bahasa).bantuan
+  return (
+    <figure class="gambar">
+      <figcaption class="govuk-body">
+        <strong>{dengar}</strong> {dengarKata}
+      </figcaption>
+      <audio
+        controls
+        preload="none"
+        src={`/suara/${nameAudio(context.bahasa, topik, versi)}`}
+        aria-label={dengar}
+      />
+    </figure>
+  )
+}
+
+/** The easy-to-read version: one idea per line, in large type, with a number beside it. */
+export function EasyReadPage({ context, topik }: TopicProps) {
+  const { bantuan } = wordsIn(context.bahasa)
+  const { judul, mudah } = bantuan.topik[topik]
+  return (
+    <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <h1 class="govuk-heading-xl">{judul}</h1>
+      <AudioFigure {...{ context, topik }} versi="mudah" />
+      <ol class="mudah">
+        {mudah.map((kalimat) => (
+          <li>{kalimat}</li>
+        ))}
+      </ol>
+      <p class="govuk-body">
+        <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `/bantuan/${topik}`)}>
+          {bantuan.lengkap}
+        </a>
+      </p>
+    </Page>
+  )
+}
+
+/** The month's calendar for the whole nation. */
+export function SchedulePage({
+  context,
+  jendela,
+}: {
+  context: PageContext
+  jendela: readonly CalendarRow[]
+}) {
+  const { bantuan } = wordsIn(context.bahasa)
+  return (
+    <Page context={context} judul={bantuan.jadwal.judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <h1 class="govuk-heading-l">{bantuan.jadwal.judul}</h1>
+      <p class="govuk-body">{bantuan.jadwalKata}</p>
+      <ScheduleSection context={context} jendela={jendela} />
+    </Page>
+  )
+}
+
+/** The accessibility statement, made from the test results, including the failures. */
+export function AccessibilityPage({ context, hasil }: { context: PageContext; hasil: Accessibility }) {
+  const { aksesibilitas: kata } = wordsIn(context.bahasa).bantuan
+  const angka = (value: number) => formatAngka(context.bahasa, value)
+  return (
+    <Page context={context} judul={kata.judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <h1 class="govuk-heading-l">{kata.judul}</h1>
+      <h2 class="govuk-heading-m">{kata.teruji}</h2>
+      <p class="govuk-body">
+        {fill(kata.terujiKata, { halaman: angka(hasil.halaman.length), aturan: angka(hasil.aturan) })}
+      </p>
+      <SummaryList
+        rows={[
+          { key: kata.temuan, value: angka(hasil.temuan) },
+          { key: kata.tanggal, value: formatTanggal(context.bahasa, hasil.tanggal) },
+          { key: 'axe-core', value: hasil.axe },
+        ]}
+      />
+      <h2 class="govuk-heading-m">{kata.manual}</h2>
+      <Daftar list={kata.manualDaftar} />
+      <h2 class="govuk-heading-m">{kata.kurang}</h2>
+      <Daftar list={kata.kurangDaftar} />
+      <h2 class="govuk-heading-m">{kata.keluhan}</h2>
+      <p class="govuk-body">{kata.keluhanKata}</p>
+    </Page>
+  )
+}
+
+function Daftar({ list }: { list: readonly string[] }) {
+  return (
+    <ul class="govuk-list govuk-list--bullet">
+      {list.map((satu) => (
+        <li>{satu}</li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,40 @@
+import { wordsIn } from '../../../platform/web/words/words.ts'
+import { readOutActs, readOutTicket } from '../case/read-out-case.ts'
+import { readOutCheck } from '../check/read-out-check.ts'
+import { PENGADUAN_FORM } from '../complain/questions.ts'
+import type { Question } from '../form/journey.ts'
+import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
+import { readOut } from '../form/read-out.ts'
+import { sayLeave } from '../leave/leave-routes.ts'
+import { LEAVE_FORM } from '../leave/questions.ts'
+import { SANGGAHAN_FORM } from '../object/questions.ts'
+import { readOutPlace } from '../place/read-out-place.ts'
+import { USUL } from '../propose/questions.ts'
+import { sayWishes } from '../propose/say-usul.ts'
+import { readOutVisit } from '../visit/read-out-visit.ts'
+import type { AudioLanguage } from './audio.ts'
+
+const LEVELS = [1, 2, 3, 4] as const
+
+/** Every sentence that a question to citizens can have, each once. */
+export function listSentences(bahasa: AudioLanguage): string[] {
+  const { sanggah, aduan, usul, cek, kasus } = wordsIn(bahasa)
+  const forms: readonly [readonly Question[], Pick<FormWords, 'pertanyaan'>][] = [
+    [USUL, sayWishes(bahasa)],
+    [SANGGAHAN_FORM, sanggah],
+    [PENGADUAN_FORM, aduan],
+    [LEAVE_FORM, sayLeave(bahasa)],
+  ]
+  const asked = forms.flatMap(([questions, words]) =>
+    questions.flatMap(({ nama, kendali }) => readOut(wordsOfQuestion(words, nama), kendali)),
+  )
+  const titles = [usul.diri, usul.keluarga, usul.lain].flatMap(({ judul }) => Object.values<string>(judul))
+  const check = [
+    cek.judul,
+    cek.pembuka,
+    ...LEVELS.flatMap((one) => readOutPlace(bahasa, one, true)),
+    ...readOutCheck(bahasa),
+  ]
+  const own = [...readOutTicket(bahasa), ...readOutActs(bahasa, Object.keys(kasus.tindakan.aksi))]
+  return [...new Set([...asked, ...titles, usul.koreksi.benar, ...readOutVisit(bahasa), ...check, ...own])]
+}

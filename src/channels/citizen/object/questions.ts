@@ -1,0 +1,104 @@
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
+import type { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
+import { lahirOf, readLahir, readNama, readPicked, readPhone, readTyped } from '../form/read-fields.ts'
+import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
+
+const MAX_STORY = 2_000
+const always = () => true
+
+/**
+ * The objection, on three pages: why, against whom, what was seen and who objects. The objector's name stays
+ * encrypted.
+ */
+export const SANGGAHAN_FORM: readonly Question[] = [
+  {
+    nama: 'alasan',
+    kendali: [{ kendali: 'pilih', isian: 'alasan', pilihan: KODE_SANGGAHAN }],
+    isAsked: always,
+    read: (typed) => readPicked(typed, 'alasan', KODE_SANGGAHAN),
+  },
+  {
+    nama: 'tempat',
+    kendali: [{ kendali: 'teks', isian: 'alamat' }],
+    isAsked: always,
+    read: readPlace,
+  },
+  {
+    nama: 'nama',
+    isBeside: true,
+    kendali: [{ kendali: 'teks', isian: 'nama_lengkap', autocomplete: 'off' }],
+    isAsked: always,
+    read: (typed) => readNama(typed, 'nama_lengkap'),
+  },
+  {
+    nama: 'lahir',
+    isBeside: true,
+    kendali: [{ kendali: 'tanggal', isian: 'hari', bagian: ['hari', 'bulan', 'tahun'] }],
+    isAsked: always,
+    read: readLahirIfKnown,
+  },
+  {
+    nama: 'cerita',
+    kendali: [{ kendali: 'panjang', isian: 'cerita' }],
+    isAsked: always,
+    read: (typed) => readTyped(typed, 'cerita', MAX_STORY),
+  },
+  {
+    nama: 'pelapor',
+    isBeside: true,
+    kendali: [
+      { kendali: 'teks', isian: 'nama_pelapor', autocomplete: 'name' },
+      { kendali: 'teks', isian: 'telepon', angka: true, autocomplete: 'tel' },
+    ],
+    isAsked: always,
+    read: readReporter,
+  },
+]
+
+function readPlace(typed: GivenAnswer): Reading {
+  const kode_desa = typed['kode_desa'] ?? ''
+  if (!/^\d{10}$/.test(kode_desa)) return { galat: { kode_desa: 'desa' } }
+  const alamat = readTyped(typed, 'alamat', 200)
+  return 'galat' in alamat ? alamat : { jawaban: { kode_desa, ...alamat.jawaban } }
+}
+
+/** A neighbour rarely knows the birth day: a year, or nothing, is a valid answer. */
+function readLahirIfKnown(typed: GivenAnswer, today: string): Reading {
+  const isEmpty = ['hari', 'bulan', 'tahun'].every((part) => (typed[part] ?? '').trim() === '')
+  return isEmpty ? { jawaban: { hari: '', bulan: '', tahun: '' } } : readLahir(typed, today)
+}
+
+function readReporter(typed: GivenAnswer): Reading {
+  const nama = readNama(typed, 'nama_pelapor')
+  const telepon = readPhone(typed, 'telepon')
+  const galat = { ...('galat' in nama && nama.galat), ...('galat' in telepon && telepon.galat) }
+  if (Object.keys(galat).length > 0) return { galat }
+  return {
+    jawaban: { ...('jawaban' in nama && nama.jawaban), ...('jawaban' in telepon && telepon.jawaban) },
+  }
+}
+
+type NewSanggahan = Parameters<typeof submitSanggahan.take>[1][number]
+
+/** Turns the applicable answers of a complete form into an objection. `today` is YYYY-MM-DD in WIB. */
+export function sanggahanOf(perkara_id: string, jawaban: Answers, today: string): NewSanggahan {
+  const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] ?? ''
+  const alasan_sanggahan = KODE_SANGGAHAN.find((kode) => kode === said('alasan'))
+  if (!alasan_sanggahan) throw new RangeError('an answer of the form is missing')
+  const lahir = jawaban['lahir'] ?? {}
+  return {
+    ...{ perkara_id, peristiwa_id: uuidFrom(perkara_id, 'submitSanggahan'), ke: 'diajukan', kanal: 'web' },
+    alasan_sanggahan,
+    sasaran: {
+      nama_lengkap: said('nama', 'nama_lengkap'),
+      tanggal_lahir: lahir['hari'] ? lahirOf(lahir, today).tanggal_lahir : null,
+      kode_desa: said('tempat', 'kode_desa'),
+    },
+    pembuat: {
+      nama_lengkap: said('pelapor', 'nama_pelapor'),
+      telepon: said('pelapor', 'telepon') || null,
+    },
+    cerita: [said('tempat', 'alamat'), lahir['tahun'] ?? '', said('cerita')].filter(Boolean).join('\n'),
+  }
+}

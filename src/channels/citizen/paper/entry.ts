@@ -1,0 +1,171 @@
+import { isWellFormed, readDigits } from '../../../platform/lib/nik.ts'
+import { RANAH } from '../../../core/penduduk/disabilitas.ts'
+import { NOT_ASKED } from '../../../core/penduduk/individu.ts'
+import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { wordsIn } from '../../../platform/web/words/words.ts'
+import { readCheck } from '../check/check.ts'
+import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
+import type { Koreksi } from '../../../records/perubahan/submit-perubahan.ts'
+import type { Declared } from '../propose/declare-usulan.ts'
+import { tellHealth } from '../propose/read-answers.ts'
+import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
+import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { WAYS, FOR_WHOM } from '../propose/questions.ts'
+
+/** The fields of the page in the order of the paper; a tick is 'ya'. */
+export const SHEET_FIELDS = [
+  'nomor',
+  'untuk',
+  'kode_desa',
+  'alamat',
+  'nama_lengkap',
+  'hari',
+  'bulan',
+  'tahun',
+  'lahir_tidak_tahu',
+  'nik',
+  'tanpa_nik',
+  'nama_ibu_kandung',
+  ...KRITERIA_262,
+  ...RANAH,
+  'hamil_bulan',
+  ...WAYS,
+  'telepon',
+  'keliru',
+  'salah',
+  'benar',
+  'setuju',
+] as const
+export type TypedSheet = Readonly<Record<(typeof SHEET_FIELDS)[number], string>>
+
+export type EntryFaults = Partial<
+  Record<keyof ReturnType<typeof wordsIn>['formulir']['entri']['galat'], true>
+>
+
+export interface EntryContext {
+  /** YYYY-MM-DD in WIB. */
+  today: string
+  /** An existing village in this officer's region. */
+  isDesa(kode: string): boolean
+}
+
+/**
+ * Parses what was typed: returns the declaration, and the correction when the sheet asks for one and for nothing else; or the
+ * fields with errors.
+ */
+export function readEntry(
+  isian: TypedSheet,
+  tahu: EntryContext,
+): { pernyataan: Declared; koreksi: Koreksi | null } | { galat: EntryFaults } {
+  const nomor = readNomorFormulir(isian.nomor)
+  const kode_desa = readDigits(isian.kode_desa.trim())
+  const lahir = readTypedBirth(isian, tahu.today)
+  const nik = isian.tanpa_nik === YA && isian.nik.trim() === '' ? null : readDigits(isian.nik.trim())
+  const telepon = isian.telepon.trim() === '' ? null : readPhoneNumber(isian.telepon)
+  const untuk = FOR_WHOM.find((kode) => kode === isian.untuk)
+  const keliru = KOLOM_PERUBAHAN.find((kode) => kode === isian.keliru)
+  const galat: EntryFaults = {
+    ...(nomor === null && { nomor: true }),
+    ...(untuk === undefined && { untuk: true }),
+    ...(!tahu.isDesa(kode_desa) && { desa: true }),
+    ...(!isNama(isian.nama_lengkap, tahu.today) && { nama: true }),
+    ...(lahir === null && { lahir: true }),
+    ...(nik !== null && !isWellFormed(nik) && { nik: true }),
+    ...(!/^[1-9]?$/.test(isian.hamil_bulan.trim()) && { hamil: true }),
+    ...(telepon === null && isian.telepon.trim() !== '' && { telepon: true }),
+    ...(keliru === undefined && (isian.benar + isian.salah).trim() !== '' && { keliru: true }),
+    ...(isian.setuju !== YA && { setuju: true }),
+  }
+  if (nomor === null || lahir === null || untuk === undefined || Object.keys(galat).length > 0)
+    return { galat }
+  const cara = WAYS.filter((kode) => isian[kode] === YA)
+  const ranah = RANAH.filter((kode) => isian[kode] === YA)
+  const pernyataan: Declared = {
+    perkara_id: caseOfFormulir(nomor),
+    kanal: 'kertas',
+    kode_desa,
+    nama_lengkap: isian.nama_lengkap.trim(),
+    ...lahir,
+    nik,
+    nama_ibu_kandung: isian.nama_ibu_kandung.trim() || null,
+    alamat: isian.alamat.trim() || null,
+    telepon,
+    // only the neighbour may say it, as on the site
+    ...(untuk === 'lain' ? {} : tellHealth(ranah, isian.hamil_bulan.trim() || null, tahu.today)),
+    kriteria: kriteriaOf(isian),
+    // a person who needs another way to be visited must not appear in lists that others read
+    jalur: cara.length > 0 ? 'khusus' : 'langsung',
+    pesan: writeMessage(untuk, cara),
+    isi: JSON.stringify({ formulir: 'kertas', versi: 1, jawaban: filledOf(isian) }),
+  }
+  return { pernyataan, koreksi: keliru ? { ...koreksiOf(keliru, isian, pernyataan), pengusul: untuk } : null }
+}
+
+/** What the sheet asks to have corrected. Without a line for it, what is right stands in the box of this fact. */
+function koreksiOf(
+  kolom: KolomPerubahan,
+  isian: TypedSheet,
+  { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal, ...known }: Declared,
+): Koreksi {
+  const { nik, nama_ibu_kandung, alamat, telepon } = known
+  const own: Partial<Record<KolomPerubahan, string | null>> = {
+    ...{ nama_lengkap, tanggal_lahir, nik, nama_ibu_kandung, alamat, telepon },
+  }
+  return {
+    ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti: '' },
+    benar: isian.benar.trim() || (own[kolom] ?? ''),
+    fakta: {
+      ...{ ...NOT_ASKED, jenis_kelamin: null, nama_lengkap, tanggal_lahir, presisi_tanggal },
+      ...{ nik, nama_ibu_kandung, alamat, telepon, kode_desa },
+    },
+  }
+}
+
+/** The fields that are not empty. */
+function filledOf(isian: TypedSheet): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(isian).filter(([, value]) => value.trim() !== ''))
+}
+
+export const YA = 'ya'
+
+/** Only the form number was sent: a scanner ends its input with Enter, which submits the page. */
+export function isScanned(isian: TypedSheet): boolean {
+  const others = SHEET_FIELDS.filter((name) => name !== 'nomor' && name !== 'kode_desa')
+  return readNomorFormulir(isian.nomor) !== null && others.every((name) => isian[name] === '')
+}
+
+function isNama(nama_lengkap: string, today: string): boolean {
+  return 'tanya' in readCheck({ kode_desa: '', nama_lengkap, hari: '1', bulan: '1', tahun: '1990' }, today)
+}
+
+type Lahir = Pick<Declared, 'tanggal_lahir' | 'presisi_tanggal'>
+
+/** A whole date, only the year, or no date when the paper says that it is unknown. Null when the input is invalid. */
+export function readTypedBirth(
+  { hari, bulan, tahun, lahir_tidak_tahu }: Pick<TypedSheet, 'hari' | 'bulan' | 'tahun' | 'lahir_tidak_tahu'>,
+  today: string,
+): Lahir | null {
+  const parts = [hari, bulan, tahun].map((part) => part.trim())
+  if (parts.every((part) => part === ''))
+    return lahir_tidak_tahu === YA ? { tanggal_lahir: null, presisi_tanggal: 'hari' } : null
+  const isYear = parts[0] === '' && parts[1] === ''
+  const typed = isYear ? { hari: '1', bulan: '1', tahun } : { hari, bulan, tahun }
+  const read = readCheck({ kode_desa: '', nama_lengkap: 'a', ...typed }, today)
+  if ('galat' in read) return null
+  return { tanggal_lahir: read.tanya.tanggal_lahir, presisi_tanggal: isYear ? 'tahun' : 'hari' }
+}
+
+/** Null when no box was ticked. */
+function kriteriaOf(isian: TypedSheet): Kriteria262 | null {
+  const ticked = KRITERIA_262.filter((kode) => isian[kode] === YA)
+  return ticked.length > 0 ? tickedKriteria(ticked) : null
+}
+
+/** What the verifikator should know besides the data, in the words of the paper. */
+function writeMessage(untuk: (typeof FOR_WHOM)[number], cara: readonly (typeof WAYS)[number][]): string {
+  const { formulir } = wordsIn('id')
+  const words = [`${formulir.untuk} ${formulir.untukKata[untuk]}.`]
+  if (cara.length > 0)
+    words.push(`${formulir.caraLain}: ${cara.map((kode) => formulir.caraLainKata[kode]).join('; ')}.`)
+  return words.join(' ')
+}

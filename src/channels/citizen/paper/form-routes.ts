@@ -1,0 +1,40 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import type { SharedCounts } from '../../../platform/http/shared-count.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import type { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { isOutside } from '../place/outside-pages.tsx'
+import { renderFormulir } from './print-form.ts'
+
+const Query = Type.Object({
+  desa: Type.Optional(Type.String({ maxLength: 20 })),
+  besar: Type.Optional(Type.String({ maxLength: 4 })),
+})
+const FORMS_PER_HOUR = 60
+
+/** GET /formulir.pdf in each language: an empty form with its own new number on each download. */
+export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCounts: SharedCounts): void {
+  const batas = sharedCounts.createLimit('formulir', { most: FORMS_PER_HOUR, window_ms: 3_600_000 })
+  for (const bahasa of BAHASA)
+    app
+      .withTypeProvider<TypeBoxTypeProvider>()
+      .get(addressOf(bahasa, '/formulir.pdf'), { schema: { querystring: Query } }, async (request, reply) => {
+        takeOrRefuse(batas, request.ip)
+        const { desa: typed, besar } = request.query
+        const only = typed === undefined ? null : desa.findOnly(typed)
+        if (typed !== undefined && only === null) throw new Problem('masukan.tidak_sah', { isian: 'desa' })
+        if (only && isOutside(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
+        const { nomorSms = '' } = pageContext(request).service ?? {}
+        const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms }
+        const pdf = await renderFormulir(form)
+        return reply
+          .type('application/pdf')
+          .header('cache-control', 'no-store')
+          .header('content-disposition', 'inline; filename="formulir-usulan.pdf"')
+          .send(pdf)
+      })
+}

@@ -1,0 +1,48 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { akses } from '../../../records/individu/akses.ts'
+import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
+import { readTiket } from '../../../platform/lib/crockford.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { pbi } from '../../../benefits/pbi/steps.ts'
+import { getRow } from '../../../core/perkara/perkara-store.ts'
+import { issuePin, type Receipt } from '../../../core/perkara/tiket.ts'
+import { perubahan } from '../../../records/perubahan/steps.ts'
+import { usulan } from '../../../intake/usulan/steps.ts'
+
+/** Kinds of case whose tickets belong to the person. */
+const KINDS = [usulan, kelayakan, pbi, perubahan, akses]
+const NOBODY = '00000000-0000-0000-0000-000000000000'
+
+/**
+ * Creates a new PIN for a person at the counter who shows their ticket: the old PIN is lost, or the proposal came
+ * from a file import and has none. Problems: masukan.tidak_sah; perkara.tidak_ada for a ticket whose case this
+ * officer may not see.
+ */
+export const givePin = defineOfficeAct('tiket', 'givePin', {
+  oleh: ['operator_desa', 'verifikator'],
+  fields: { tiket: Type.String({ maxLength: 40 }) },
+  hands: Type.Object({ tiket: Type.String(), pin: Type.String() }),
+  run: async (act, input) => {
+    const typed = readTiket(input.tiket)
+    if (typed === null) throw new Problem('masukan.tidak_sah', {}, undefined, { tiket: 'galat.pattern' })
+    const { rows } = await sql<{ perkara_id: string }>`
+      select perkara_id from tiket where tiket = ${typed}`.execute(act.tx)
+    const { tiket, pin } = await renewPin(act, rows[0]?.perkara_id ?? NOBODY, { tiket: typed })
+    return { tiket, pin }
+  },
+})
+
+/** A new PIN for a ticket of this case; by default that of its maker. Problem perkara.tidak_ada. */
+export async function renewPin(
+  act: Act,
+  perkara_id: string,
+  chosen: { tiket?: string } = {},
+): Promise<Receipt & { pin: string }> {
+  const perkara = await getRow(act, perkara_id)
+  const kind = KINDS.find(({ jenis }) => jenis === perkara.jenis)
+  if (!kind) throw new Problem('perkara.tidak_ada')
+  return issuePin(act, kind, perkara, chosen)
+}

@@ -1,0 +1,26 @@
+import { readDigits } from '../../../platform/lib/nik.ts'
+import type { Identity } from '../../../core/perkara/look.ts'
+import { readTypedBirth, type TypedSheet } from '../paper/entry.ts'
+import { identityOf } from './read-answers.ts'
+import { readStatement } from './read-statement.ts'
+
+/**
+ * Who the person is, as a form says, to be compared with the registers. `isi` is the text of the catatan, `today` the
+ * day on which it was sent (YYYY-MM-DD in WIB). Null when it is no form.
+ */
+export function declaredIn(isi: string, today: string): Identity | null {
+  const read = readStatement(isi)
+  if (read === null) return null
+  return 'usul' in read ? identityOf(read.usul, today) : onPaper(read.kertas, today)
+}
+
+function onPaper(sheet: Partial<TypedSheet>, today: string): Identity {
+  const { nama_lengkap = '', nik = '', nama_ibu_kandung = '' } = sheet
+  const { hari = '', bulan = '', tahun = '', lahir_tidak_tahu = '' } = sheet
+  const lahir = readTypedBirth({ hari, bulan, tahun, lahir_tidak_tahu }, today)
+  return {
+    ...{ nama_lengkap, nik: readDigits(nik.trim()) || null, nama_ibu_kandung: nama_ibu_kandung || null },
+    ...(lahir ?? { tanggal_lahir: null, presisi_tanggal: 'hari' as const }),
+    ...{ jenis_kelamin: null, no_kk: null },
+  }
+}

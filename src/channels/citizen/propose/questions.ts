@@ -1,0 +1,264 @@
+import { RANAH } from '../../../core/penduduk/disabilitas.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { BUKTI } from '../../../intake/rujukan/bukti.ts'
+import { findSensitive } from '../../../platform/lib/text/sensitive-text.ts'
+import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
+import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
+import { isDecidedMonthly, programsOf, SERVED } from '../../../benefits/program/load-programs.ts'
+import type { Program } from '../../../benefits/program/program.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import {
+  readTicks,
+  readSixteen,
+  readLahir,
+  readMonth,
+  readNama,
+  readPicked,
+  readPhone,
+  readTyped,
+} from '../form/read-fields.ts'
+import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
+import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
+
+export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
+/** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
+export const NAMED_PROGRAMS: readonly string[] = SERVED.filter(
+  (one) => isDecidedMonthly(one) && one.berlaku.sampai === null && one.file.wilayah === undefined,
+).map(({ program }) => program)
+const WISHES: readonly string[] = ['masuk_dtks', ...NAMED_PROGRAMS, 'daerah', 'jaminan', 'perubahan']
+/** Ways to visit or contact the person, the same on the web and on paper. */
+export const WAYS = ['kunjungan', 'isyarat', 'lembaga', 'tulisan'] as const
+const NIK = ['ada', 'belum', 'lupa'] as const
+const KELAMIN = ['L', 'P'] as const
+const ADDRESS_KINDS = ['tetap', 'tidak_tetap'] as const
+const MAX_STORY = 2_000
+const MAX_ADDRESS = 200
+
+const always = () => true
+const hasNik = (jawaban: Answers) => jawaban['punya_nik']?.['punya_nik'] === 'ada'
+/** Does this form ask for a correction, and not for a place in the register? */
+export const isCorrection = (jawaban: Answers) => jawaban['minta']?.['minta'] === 'perubahan'
+/** Does this form ask that somebody's health insurance works again? */
+export const isInsurance = (jawaban: Answers) => jawaban['minta']?.['minta'] === 'jaminan'
+const isMan = (jawaban: Answers) => jawaban['kelamin']?.['kelamin'] === 'L'
+/** Only somebody who may be new is asked for what the register needs. */
+export const isUsulan = (jawaban: Answers) => !isCorrection(jawaban) && !isInsurance(jawaban)
+/** This fact is wrong: the answer to its own question is what is right. */
+const isWrong = (kolom: KolomPerubahan) => (jawaban: Answers) =>
+  isCorrection(jawaban) && jawaban['keliru']?.['keliru'] === kolom
+/** Facts that no other question asks for. */
+const ASKED_APART: readonly KolomPerubahan[] = [
+  ...(['status_kawin', 'pendidikan', 'pekerjaan', 'keluarga', 'lainnya'] as const),
+]
+
+/**
+ * The proposal. Short questions stand on a page together: at most ten pages from the first to the last. The form does
+ * not ask why somebody wants another way to be visited, and requires no photo, account or e-mail address. A NIK is only
+ * one of several ways to identify a person. Who has their data corrected says what is wrong, and then answers as it is
+ * right.
+ */
+function askUsul(daerah: readonly Program[]): Question[] {
+  const wishes = WISHES.filter((one) => one !== 'daerah' || daerah.length > 0)
+  return [
+    { ...choice('untuk', FOR_WHOM), isAtStart: true },
+    { ...choice('minta', wishes), isBeside: true },
+    ...WHO,
+    ...askDaerah(daerah),
+    ...DETAILS,
+  ]
+}
+
+const WHO: readonly Question[] = [
+  { ...choice('keliru', KOLOM_PERUBAHAN), isAsked: isCorrection },
+  {
+    nama: 'jaminan',
+    kendali: [
+      { kendali: 'pilih', isian: 'jaminan', pilihan: REAKTIVASI },
+      { kendali: 'panjang', isian: 'cerita' },
+    ],
+    isAsked: isInsurance,
+    read: (typed) =>
+      findSensitive(typed['cerita'] ?? '').length > 0
+        ? { galat: { cerita: 'peka' } }
+        : together(readPicked(typed, 'jaminan', REAKTIVASI), readTyped(typed, 'cerita', MAX_STORY)),
+  },
+  {
+    nama: 'tempat',
+    kendali: [
+      { kendali: 'pilih', isian: 'alamat_jenis', pilihan: ADDRESS_KINDS },
+      { kendali: 'teks', isian: 'alamat' },
+    ],
+    isAsked: always,
+    read: readPlace,
+  },
+  {
+    nama: 'nama',
+    isBeside: true,
+    kendali: [{ kendali: 'teks', isian: 'nama_lengkap', autocomplete: 'off' }],
+    isAsked: always,
+    read: (typed) => readNama(typed, 'nama_lengkap'),
+  },
+  {
+    nama: 'lahir',
+    isBeside: true,
+    kendali: [
+      { kendali: 'tanggal', isian: 'hari', bagian: ['hari', 'bulan', 'tahun'] },
+      { kendali: 'teks', isian: 'umur', angka: true, pendek: true },
+    ],
+    isAsked: always,
+    read: readLahir,
+  },
+]
+
+const DETAILS: readonly Question[] = [
+  {
+    ...choice('kelamin', KELAMIN, true),
+    isAsked: (jawaban) => isUsulan(jawaban) || isWrong('jenis_kelamin')(jawaban),
+  },
+  { ...choice('punya_nik', NIK), isBeside: true, isAsked: (jawaban) => !isWrong('nik')(jawaban) },
+  {
+    nama: 'nik',
+    kendali: [{ kendali: 'teks', isian: 'nik', angka: true }],
+    isAsked: (jawaban) => hasNik(jawaban) || isWrong('nik')(jawaban),
+    read: (typed) => readSixteen(typed, 'nik', false),
+  },
+  {
+    nama: 'bukti',
+    kendali: [{ kendali: 'centang', isian: 'bukti', pilihan: BUKTI }],
+    isAsked: (jawaban) => isUsulan(jawaban) && !hasNik(jawaban),
+    read: (typed) => ({ jawaban: readTicks(typed, 'bukti', BUKTI) }),
+  },
+  {
+    nama: 'ibu',
+    isBeside: true,
+    kendali: [{ kendali: 'teks', isian: 'nama_ibu_kandung' }],
+    isAsked: (jawaban) => isUsulan(jawaban) || isWrong('nama_ibu_kandung')(jawaban),
+    read: (typed) => readTyped(typed, 'nama_ibu_kandung', 100),
+  },
+  {
+    nama: 'kk',
+    isBeside: true,
+    kendali: [{ kendali: 'teks', isian: 'no_kk', angka: true }],
+    isAsked: (jawaban) => isUsulan(jawaban) && hasNik(jawaban),
+    read: (typed) => readSixteen(typed, 'no_kk', true),
+  },
+  {
+    nama: 'keadaan',
+    kendali: [
+      { kendali: 'centang', isian: 'keadaan', pilihan: KRITERIA_262 },
+      { kendali: 'panjang', isian: 'anggota' },
+    ],
+    isAsked: isUsulan,
+    read: (typed) =>
+      together(
+        { jawaban: readTicks(typed, 'keadaan', KRITERIA_262) },
+        readTyped(typed, 'anggota', MAX_STORY),
+      ),
+  },
+  kesulitan(
+    [{ kendali: 'teks', isian: 'hamil_bulan', angka: true, pendek: true }],
+    (jawaban) => !isMan(jawaban),
+  ),
+  kesulitan([], isMan),
+  {
+    nama: 'cara',
+    kendali: [
+      { kendali: 'centang', isian: 'cara', pilihan: WAYS },
+      { kendali: 'panjang', isian: 'cerita' },
+      { kendali: 'centang', isian: 'tersegel', pilihan: ['ya'] },
+    ],
+    isAsked: isUsulan,
+    read: readWays,
+  },
+  {
+    nama: 'benar',
+    kendali: [{ kendali: 'teks', isian: 'benar' }],
+    isAsked: (jawaban) => ASKED_APART.some((kolom) => isWrong(kolom)(jawaban)),
+    read: (typed) => readTyped(typed, 'benar', MAX_STORY),
+  },
+  {
+    nama: 'tunjuk',
+    kendali: [
+      { kendali: 'teks', isian: 'salah' },
+      { kendali: 'teks', isian: 'tunjuk' },
+    ],
+    isAsked: isCorrection,
+    read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
+  },
+  {
+    nama: 'kabar',
+    isBeside: true,
+    kendali: [{ kendali: 'teks', isian: 'telepon', angka: true, autocomplete: 'tel' }],
+    isAsked: always,
+    read: (typed) => readPhone(typed, 'telepon'),
+  },
+]
+
+/** Every question, whatever the month. */
+export const USUL: readonly Question[] = askUsul(DAERAH_PROGRAMS)
+
+const byMonth = new Map<string, readonly Question[]>()
+
+/** The form of a month: it offers the regencies' programmes that are in force. */
+export function usulIn(periode: string): readonly Question[] {
+  const isOffered = ({ program }: Program) => DAERAH_PROGRAMS.some((one) => one.program === program)
+  const questions = byMonth.get(periode) ?? askUsul(programsOf(periode).filter(isOffered))
+  byMonth.set(periode, questions)
+  return questions
+}
+
+/** The words of a question's options: the paper asks the same. */
+export function optionsOf<K extends string>(
+  bahasa: Bahasa,
+  nama: 'kesulitan' | 'keliru',
+  pilihan: readonly K[],
+): Record<K, string> {
+  const words: Readonly<Record<string, { teks: string }>> = wordsIn(bahasa).usul.pertanyaan[nama].pilihan
+  return Object.fromEntries(pilihan.map((one) => [one, words[one]?.teks ?? one])) as Record<K, string>
+}
+
+function choice(nama: string, pilihan: readonly string[], isOptional = false): Question {
+  return {
+    nama,
+    kendali: [{ kendali: 'pilih', isian: nama, pilihan }],
+    isAsked: always,
+    read: (typed) => readPicked(typed, nama, pilihan, isOptional),
+  }
+}
+
+/** What is hard to do. About a neighbour, this is only the neighbour's to say. */
+function kesulitan(more: Question['kendali'], isFor: Question['isAsked']): Question {
+  return {
+    nama: 'kesulitan',
+    kendali: [{ kendali: 'centang', isian: 'kesulitan', pilihan: RANAH }, ...more],
+    isAsked: (jawaban) => isUsulan(jawaban) && jawaban['untuk']?.['untuk'] !== 'lain' && isFor(jawaban),
+    read: (typed) =>
+      together({ jawaban: readTicks(typed, 'kesulitan', RANAH) }, readMonth(typed, 'hamil_bulan')),
+  }
+}
+
+/** The page has already checked the village. A place without an address is only as exact as its description. */
+function readPlace(typed: GivenAnswer): Reading {
+  const kode_desa = typed['kode_desa'] ?? ''
+  if (!/^\d{10}$/.test(kode_desa)) return { galat: { kode_desa: 'desa' } }
+  return together(
+    { jawaban: { kode_desa } },
+    readPicked(typed, 'alamat_jenis', ADDRESS_KINDS),
+    readTyped(typed, 'alamat', MAX_ADDRESS),
+  )
+}
+
+function readWays(typed: GivenAnswer): Reading {
+  return together({ jawaban: readTicks(typed, 'cara', WAYS) }, readTyped(typed, 'cerita', MAX_STORY), {
+    jawaban: readTicks(typed, 'tersegel', ['ya']),
+  })
+}
+
+/** Joins the answers of a page, or all its errors. */
+function together(...readings: readonly Reading[]): Reading {
+  const galat = Object.assign({}, ...readings.map((reading) => ('galat' in reading ? reading.galat : {})))
+  if (Object.keys(galat).length > 0) return { galat }
+  return {
+    jawaban: Object.assign({}, ...readings.map((reading) => ('jawaban' in reading ? reading.jawaban : {}))),
+  }
+}

@@ -1,0 +1,81 @@
+import { RANAH } from '../../../core/penduduk/disabilitas.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { wordsIn } from '../../../platform/web/words/words.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
+import { wordsOfQuestion } from '../form/question-words.ts'
+import { type Answers, walkQuestions } from '../form/journey.ts'
+import { sayAnswer } from '../form/say-answer.ts'
+import { optionsOf, WAYS, USUL, FOR_WHOM } from './questions.ts'
+import { readStatement } from './read-statement.ts'
+import { sayWishes } from './say-usul.ts'
+
+/** The question, and the answer. */
+export interface StatementLine {
+  tanya: string
+  jawab: string
+}
+
+/**
+ * A form as it was sent, for an officer to read, in Indonesian, without empty answers. `isi` is the text of the
+ * catatan. A form of an unknown kind or version is returned unchanged, so that nothing is lost.
+ */
+export function tellStatement(isi: string, wilayah: WilayahList): StatementLine[] {
+  const read = readStatement(isi)
+  if (read && 'usul' in read) return tellUsul(read.usul, wilayah)
+  return read ? tellPaper(read.kertas, wilayah) : [{ tanya: 'Isi', jawab: isi }]
+}
+
+function tellUsul(jawaban: Answers, wilayah: WilayahList): StatementLine[] {
+  const usul = sayWishes('id')
+  return walkQuestions(USUL, jawaban).jalan.flatMap((pertanyaan) => {
+    const tanya = wordsOfQuestion(usul, pertanyaan.nama)
+    const jawab = sayAnswer({
+      ...{ bahasa: 'id', tanya, pertanyaan },
+      jawaban: jawaban[pertanyaan.nama] ?? {},
+      sayDesa: (kode) => sayDesa(kode, wilayah),
+    })
+    return jawab === '' ? [] : [{ tanya: tanya.singkat, jawab }]
+  })
+}
+
+function tellPaper(jawaban: Partial<TypedSheet>, wilayah: WilayahList): StatementLine[] {
+  const { formulir } = wordsIn('id')
+  const said = (isian: (typeof SHEET_FIELDS)[number]) => jawaban[isian] ?? ''
+  const untuk = FOR_WHOM.find((kode) => kode === jawaban.untuk)
+  const rows: StatementLine[] = [
+    { tanya: formulir.untuk, jawab: untuk ? formulir.untukKata[untuk] : '' },
+    { tanya: formulir.desa, jawab: jawaban.kode_desa ? sayDesa(jawaban.kode_desa, wilayah) : '' },
+    { tanya: formulir.alamat, jawab: said('alamat') },
+    { tanya: formulir.nama, jawab: said('nama_lengkap') },
+    { tanya: formulir.lahir, jawab: sayLahir(jawaban) },
+    { tanya: formulir.nik, jawab: said('nik') },
+    { tanya: formulir.ibu, jawab: said('nama_ibu_kandung') },
+    { tanya: formulir.keadaan, jawab: tickedOf(KRITERIA_262, jawaban, formulir.keadaanKata) },
+    { tanya: formulir.kesulitan, jawab: tickedOf(RANAH, jawaban, optionsOf('id', 'kesulitan', RANAH)) },
+    { tanya: formulir.hamil, jawab: said('hamil_bulan') },
+    { tanya: formulir.caraLain, jawab: tickedOf(WAYS, jawaban, formulir.caraLainKata) },
+    { tanya: formulir.telepon, jawab: said('telepon') },
+  ]
+  return rows.filter(({ jawab }) => jawab !== '')
+}
+
+function sayLahir({ hari = '', bulan = '', tahun = '', lahir_tidak_tahu }: Partial<TypedSheet>): string {
+  if (lahir_tidak_tahu === YA) return wordsIn('id').formulir.lahirTidakTahu
+  return [hari, bulan, tahun].filter(Boolean).join('-')
+}
+
+function tickedOf<K extends (typeof SHEET_FIELDS)[number]>(
+  list: readonly K[],
+  jawaban: Partial<TypedSheet>,
+  words: Readonly<Record<K, string>>,
+): string {
+  return list
+    .filter((kode) => jawaban[kode] === YA)
+    .map((kode) => words[kode])
+    .join('; ')
+}
+
+function sayDesa(kode: string, wilayah: WilayahList): string {
+  return wilayah.path(kode).toReversed().join(', ') || kode
+}

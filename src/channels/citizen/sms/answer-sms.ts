@@ -1,0 +1,263 @@
+import { sql } from 'kysely'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import type { RateLimit } from '../../../platform/http/rate-limit.ts'
+import type { SharedCounts } from '../../../platform/http/shared-count.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { senderIndex, stopTarget } from '../../../core/kabar/sms-target.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { findCatatan } from '../../../core/perkara/catatan.ts'
+import { findFaktaRiwayat } from '../../../core/penduduk/open-individu.ts'
+import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { issuePin } from '../../../core/perkara/tiket.ts'
+import { usulan } from '../../../intake/usulan/steps.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import type { CariDesa } from '../../../core/wilayah/village-search.ts'
+import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
+import type { CheckLimits } from '../check/check-limits.ts'
+import type { StatusCheck } from '../check/check-store.ts'
+import { declareUsulan } from '../propose/declare-usulan.ts'
+import { readStatement } from '../propose/read-statement.ts'
+import type { CaseDesk } from '../case/case-desk.ts'
+import type { TicketLock } from '../case/ticket-lock.ts'
+import { converse, sayAnswer, sayStatus, SMS_START, type SmsStep, type SmsTask } from './sms.ts'
+import { findDialog, saveDialog, type SmsRecord } from './sms-store.ts'
+
+export interface SmsDeps extends ActDeps {
+  desa: CariDesa
+  /** The same rate limits and locks as on the web pages. */
+  status: StatusCheck
+  batas: CheckLimits
+  lock: TicketLock
+  desk: Pick<CaseDesk, 'read'>
+  sharedCounts: SharedCounts
+  onError(error: unknown): void
+}
+
+/** An incoming message. `pesan_id` is the operator's id for it, if there is one. */
+export interface IncomingSms {
+  /** Digits, starting with the country code. */
+  nomor: string
+  text: string
+  pesan_id: string | null
+}
+
+const USUL_PER_DAY = 3
+const LOST_PER_DAY = 3
+const MESSAGES_PER_HOUR = 60
+const DAY_MS = 24 * 3_600_000
+/** An operator without message ids repeats a message within this time. */
+const AGAIN_MS = 10 * 60_000
+const KEPT = 5
+const TRIES = 3
+
+/** A proposal, with the id of its future case. */
+type Usul = Extract<SmsTask, { tugas: 'usul' }> & { perkara_id: string }
+interface Ready {
+  jawab: string
+  usul: Usul | null
+  isStop: boolean
+}
+
+/** Another process saved a message of this sender in the meantime. */
+class DialogMoved extends Error {}
+
+/** Answers messages: those of one sender one after the other, and each message once. */
+export class SmsDesk {
+  readonly #deps: SmsDeps
+  readonly #usul: RateLimit
+  readonly #lost: RateLimit
+  readonly #pesan: RateLimit
+  readonly #busy = new Map<string, Promise<unknown>>()
+
+  constructor(deps: SmsDeps) {
+    this.#deps = deps
+    this.#usul = deps.sharedCounts.createLimit('sms.usul', { most: USUL_PER_DAY, window_ms: DAY_MS })
+    this.#lost = deps.sharedCounts.createLimit('sms.lupa', { most: LOST_PER_DAY, window_ms: DAY_MS })
+    this.#pesan = deps.sharedCounts.createLimit('sms.pesan', {
+      most: MESSAGES_PER_HOUR,
+      window_ms: 3_600_000,
+    })
+  }
+
+  /** The answer; null for a sender who is over the limit (otherwise two machines could answer each other for ever). */
+  answer(masuk: IncomingSms): Promise<string | null> {
+    const asal = senderIndex(this.#deps.keystore, masuk.nomor).toString('hex')
+    const before = this.#busy.get(asal) ?? Promise.resolve()
+    const mine = before.then(() => (this.#pesan.take(asal) ? this.#answerSoon(masuk, asal) : null))
+    this.#busy.set(asal, mine)
+    return mine.finally(() => {
+      if (this.#busy.get(asal) === mine) this.#busy.delete(asal)
+    })
+  }
+
+  async #answerSoon(masuk: IncomingSms, asal: string): Promise<string> {
+    for (let round = 1; ; round += 1)
+      try {
+        return await this.#answerOnce(masuk, asal)
+      } catch (error) {
+        if (error instanceof DialogMoved && round < TRIES) continue
+        this.#deps.onError(error)
+        return wordsIn('id').sms.cek.gangguan
+      }
+  }
+
+  async #answerOnce(masuk: IncomingSms, asal: string): Promise<string> {
+    const pengirim_bi = Buffer.from(asal, 'hex')
+    const { catatan, now, layanan } = await runAct(this.#deps, senderOf(null), async (act) => ({
+      catatan: await findDialog(act, pengirim_bi),
+      now: act.now,
+      layanan: act.layanan,
+    }))
+    const pesan = this.#nameOf(masuk)
+    const again = catatan && findAnswered(catatan, pesan, masuk.pesan_id !== null, now)
+    if (again) return again.jawab
+    const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
+    const langkah = converse(catatan?.dialog ?? SMS_START, masuk.text, tahu)
+    const ready = await this.#prepare(langkah, asal, now)
+    return runAct(this.#deps, senderOf(ready.usul), async (act) => {
+      const jawab = ready.usul
+        ? await this.#propose(act, ready.usul, masuk, langkah.dialog.bahasa)
+        : ready.jawab
+      if (ready.isStop) await stopTarget(act, pengirim_bi)
+      const answered = [...(catatan?.answered ?? []), { pesan, waktu: act.now.toISOString(), jawab }].slice(
+        -KEPT,
+      )
+      const urutan = (catatan?.urutan ?? 0) + 1
+      if (!(await saveDialog(act, pengirim_bi, { urutan, dialog: langkah.dialog, answered })))
+        throw new DialogMoved()
+      return jawab
+    })
+  }
+
+  #nameOf({ nomor, text, pesan_id }: IncomingSms): string {
+    return this.#deps.keystore.blindIndex('telepon', `sms-pesan/${nomor}/${pesan_id ?? text}`).toString('hex')
+  }
+
+  /** Does the lookups that are needed before anything is written. */
+  async #prepare(langkah: SmsStep, asal: string, now: Date): Promise<Ready> {
+    const { bahasa } = langkah.dialog
+    if ('jawab' in langkah) return { jawab: langkah.jawab, usul: null, isStop: false }
+    const { tugas } = langkah
+    switch (tugas.tugas) {
+      case 'stop':
+        return { jawab: wordsIn(bahasa).sms.selesai, usul: null, isStop: true }
+      case 'cek':
+        return { jawab: sayAnswer(bahasa, await this.#cek(asal, tugas.tanya)), usul: null, isStop: false }
+      case 'status':
+        return { jawab: await this.#status(asal, bahasa, tugas), usul: null, isStop: false }
+      case 'lupa':
+        return { jawab: await this.#renewPin(asal, bahasa, tugas.pin), usul: null, isStop: false }
+      case 'usul':
+        if (this.#usul.take(asal))
+          return { jawab: '', usul: { ...tugas, perkara_id: uuid7(now) }, isStop: false }
+        return { jawab: wordsIn(bahasa).sms.usulBatas, usul: null, isStop: false }
+    }
+  }
+
+  async #cek(asal: string, tanya: CheckQuestion): Promise<CheckAnswer> {
+    const { batas, status, onError } = this.#deps
+    if (!batas.take(asal, tanya)) return 'coba_lagi'
+    try {
+      return (await status.ask(tanya, batas.takeFirstName(tanya))) ? 'terdaftar' : 'tidak_ditemukan'
+    } catch (error) {
+      onError(error)
+      return 'gangguan'
+    }
+  }
+
+  async #status(
+    asal: string,
+    bahasa: Bahasa,
+    { tiket, pin }: { tiket: string; pin: string },
+  ): Promise<string> {
+    try {
+      const holder = await this.#deps.lock.open(asal, tiket, pin)
+      return sayStatus(bahasa, holder && (await this.#deps.desk.read(holder, true)))
+    } catch (error) {
+      if (error instanceof Problem) return sayAnswer(bahasa, 'coba_lagi')
+      throw error
+    }
+  }
+
+  /** Gives the sender's latest proposal this PIN, and tells its ticket. Done again, it has the same result. */
+  async #renewPin(asal: string, bahasa: Bahasa, pin: string): Promise<string> {
+    const { sms } = wordsIn(bahasa)
+    if (!this.#lost.take(asal)) return sms.cek.coba_lagi
+    const found = await runAct(this.#deps, senderOf(null), (act) => findLost(act, Buffer.from(asal, 'hex')))
+    if (!found) return sms.lupaKosong
+    const { tiket, perkara_id, kode_kabkota } = found
+    const isOwn = await runAct(this.#deps, senderOf({ perkara_id, kode_desa: kode_kabkota }), async (act) => {
+      const perkara = await getRow(act, perkara_id)
+      if (await namesOther(act, perkara, asal)) return false
+      await issuePin(act, usulan, perkara, { tiket, pin })
+      return true
+    })
+    return isOwn ? fill(sms.lupaJadi, { tiket }) : sms.lupaKosong
+  }
+
+  /** Creates the case in the same transaction that records this message as answered. */
+  async #propose(
+    act: Act,
+    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin }: Usul,
+    { nomor }: IncomingSms,
+    bahasa: Bahasa,
+  ): Promise<string> {
+    const receipt = await declareUsulan(act, {
+      ...{ perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin, telepon: nomor },
+      ...{ kanal: 'sms', jalur: 'langsung', presisi_tanggal: 'hari' },
+      ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },
+    })
+    return fill(wordsIn(bahasa).sms.usulJadi, { tiket: receipt.tiket })
+  }
+}
+
+interface Lost {
+  tiket: string
+  perkara_id: string
+  kode_kabkota: string
+}
+
+async function findLost(act: Act, pengirim_bi: Buffer): Promise<Lost | null> {
+  const { rows } = await sql<Lost | { tiket: null }>`select * from tiket_sms(${pengirim_bi})`.execute(act.tx)
+  const [row] = rows
+  return row && row.tiket !== null ? row : null
+}
+
+/**
+ * Was another telephone named when this proposal was made? The sender's belongs to an earlier proposal about the same person, which
+ * somebody else may have sent; or it was corrected since, and nobody knows who asked for that.
+ */
+async function namesOther(act: Act, perkara: PerkaraRow, asal: string): Promise<boolean> {
+  const form = (await findCatatan(act, usulan, perkara)).find(({ jenis }) => jenis === 'pernyataan')
+  const read = form && readStatement(form.isi)
+  const typed = read && ('usul' in read ? read.usul['kabar']?.['telepon'] : read.kertas.telepon)
+  const telepon = typed || (await findPhone(act, perkara))
+  const nomor = telepon ? readPhoneNumber(telepon) : null
+  return nomor !== null && senderIndex(act.keystore, nomor).toString('hex') !== asal
+}
+
+/** The person's telephone as the register had it when the case began. */
+async function findPhone(act: Act, { individu_id, created_at }: PerkaraRow): Promise<string | null> {
+  const versions = individu_id === null ? [] : await findFaktaRiwayat(act, individu_id)
+  return versions.findLast(({ sampai }) => sampai === null || sampai >= created_at)?.telepon ?? null
+}
+
+/** The citizen's own session: not an officer, and limited to this case. */
+function senderOf(usul: Pick<Usul, 'kode_desa' | 'perkara_id'> | null): Actor {
+  const place = usul ? { kabkota: usul.kode_desa.slice(0, 4), perkara: [usul.perkara_id] } : { kabkota: '' }
+  return { petugas_id: null, peran: 'pembuat', tugas: [], desa: '', ...place }
+}
+
+/**
+ * Finds an earlier answer to the same message. With an id from the operator: among the last messages. Without one:
+ * only the last message, if the same text comes again soon.
+ */
+function findAnswered({ answered }: SmsRecord, pesan: string, isNamed: boolean, now: Date) {
+  if (isNamed) return answered.find((row) => row.pesan === pesan)
+  const last = answered.at(-1)
+  const isSoon = last !== undefined && now.getTime() - Date.parse(last.waktu) < AGAIN_MS
+  return isSoon && last.pesan === pesan ? last : undefined
+}

@@ -1,0 +1,123 @@
+import { readTiket } from '../../../platform/lib/crockford.ts'
+import { isPin } from '../../../core/perkara/tiket.ts'
+import type { Bahasa } from '../../../platform/web/words/words.ts'
+
+/** What a sender can ask for with a keyword. */
+export type SmsCommand = 'bantuan' | 'status' | 'cek' | 'usul' | 'lupa' | 'stop' | 'bahasa'
+
+/** A recognised keyword: its command, its language (null: any), and the text after it. */
+export interface ReadCommand {
+  command: SmsCommand
+  bahasa: Bahasa | null
+  sisa: string
+}
+
+// biome-ignore format: one command, one line
+const KEYWORDS: readonly (readonly [SmsCommand, Bahasa | null, string])[] = [
+  ['bantuan', 'id', 'bantuan bantu tolong menu info'], ['bantuan', 'en', 'help'], ['bantuan', 'jv', 'tulung pitulungan'], ['bantuan', 'su', 'pitulung pitulungna'],
+  ['status', null, 'status kasus tiket'],
+  ['cek', 'id', 'cek periksa'], ['cek', 'en', 'check'], ['cek', 'jv', 'priksa mriksa'], ['cek', 'su', 'pariksa'],
+  ['usul', 'id', 'usul usulan daftar ajukan'], ['usul', 'en', 'apply propose'], ['usul', 'jv', 'ngusul ngusulake ngusulaké'], ['usul', 'su', 'ngusulkeun ngajukeun'],
+  ['lupa', 'id', 'lupa hilang'], ['lupa', 'en', 'lost forgot'], ['lupa', 'jv', 'supe kesupen lali'], ['lupa', 'su', 'hilap poho'],
+  ['stop', null, 'stop'], ['stop', 'id', 'keluar batal berhenti selesai'], ['stop', 'en', 'quit cancel'], ['stop', 'jv', 'mandeg metu'], ['stop', 'su', 'eureun kaluar'],
+  ['bahasa', 'id', 'indonesia'], ['bahasa', 'en', 'english inggris'], ['bahasa', 'jv', 'jawa'], ['bahasa', 'su', 'sunda'],
+]
+const LIST = KEYWORDS.flatMap(([command, bahasa, words]) =>
+  words.split(' ').map((kata) => ({ command, bahasa, kata })),
+)
+/** Shorter words are too similar to other words for correcting typing errors. */
+const GUESS_LETTERS = 4
+
+/**
+ * The command at the start of a message; case, spaces and punctuation don't matter. When the sender is answering a
+ * question, only an exact keyword counts, alone or followed by fields: the text may be somebody's name.
+ */
+export function readCommand(text: string, isAnswer: boolean): ReadCommand | null {
+  const [, word = '', sisa = ''] = /^[^\p{L}\p{N}]*([\p{L}]+)[.!?,:;\s]*(.*)$/su.exec(text) ?? []
+  const folded = fold(word)
+  const exact = LIST.find(({ kata }) => fold(kata) === folded)
+  if (isAnswer) {
+    const isPlain =
+      sisa.trim() === '' || sisa.includes('#') || (exact?.command === 'status' && readStatus(sisa))
+    return exact && isPlain ? { ...exact, sisa } : null
+  }
+  const found = exact ?? guess(folded)
+  return found ? { ...found, sisa } : null
+}
+
+function fold(word: string): string {
+  return word
+    .normalize('NFKD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .toLowerCase()
+}
+
+/** The command that is one typing error away; undefined when there are several. */
+function guess(word: string) {
+  const near = LIST.filter(({ kata }) => kata.length >= GUESS_LETTERS && isOneSlip(fold(kata), word))
+  return new Set(near.map(({ command }) => command)).size === 1 ? near[0] : undefined
+}
+
+/** Is the difference one letter added, removed or replaced, or two letters swapped? */
+function isOneSlip(one: string, other: string): boolean {
+  if (Math.abs(one.length - other.length) > 1) return false
+  const [short, long] = one.length <= other.length ? [one, other] : [other, one]
+  let at = 0
+  while (at < short.length && short[at] === long[at]) at += 1
+  if (short.slice(at) === long.slice(at + 1)) return true
+  if (short.length !== long.length) return false
+  if (short.slice(at + 1) === long.slice(at + 1)) return true
+  return (
+    short[at] === long[at + 1] && short[at + 1] === long[at] && short.slice(at + 2) === long.slice(at + 2)
+  )
+}
+
+const TIKET_CHARACTERS = 12
+const PIN_DIGITS = 6
+
+/** Ticket and PIN, with any grouping; null when one of them is missing. */
+export function readStatus(text: string): { tiket: string; pin: string } | null {
+  const letters = text
+    .toUpperCase()
+    .replace(/\b(TIKET|PIN)\b/g, '')
+    .replace(/[^A-Z0-9]/g, '')
+  const pin = letters.slice(TIKET_CHARACTERS)
+  const tiket = readTiket(letters.slice(0, TIKET_CHARACTERS))
+  return tiket !== null && pin.length === PIN_DIGITS && /^\d+$/.test(pin) ? { tiket, pin } : null
+}
+
+// biome-ignore format: twelve months, as three languages and their short forms begin
+const BULAN = [/^(jan|januari)/, /^(feb|peb)/, /^mar|^mrt/, /^ap/, /^me[iy]|^may/, /^jun/, /^jul/, /^ag|^aug/, /^sep/, /^o[kc]t/, /^no[pv]/, /^d[ei]s|^dec/]
+
+/** The parts of a date as people type it: 17-8-1975, 17 agustus 1975, 17081975. Empty parts when it is not a date. */
+export function readLahir(text: string): { hari: string; bulan: string; tahun: string } {
+  const plain =
+    /^\D*(\d{2})(\d{2})(\d{4})\D*$/.exec(text) ??
+    /(\d{1,2})[^\p{L}\d]+(\d{1,2})[^\p{L}\d]+(\d{4})/u.exec(text)
+  if (plain) return { hari: plain[1] ?? '', bulan: plain[2] ?? '', tahun: plain[3] ?? '' }
+  const [, hari = '', word = '', tahun = ''] = /(\d{1,2})[\s.,-]*(\p{L}+)[\s.,-]*(\d{4})/u.exec(text) ?? []
+  const at = BULAN.findIndex((month) => month.test(fold(word)))
+  return at < 0 ? { hari: '', bulan: '', tahun: '' } : { hari, bulan: String(at + 1), tahun }
+}
+
+/** The fields of `desa#nama#17-8-1975`. Only fields at the end may be left out. */
+export function readIsian(sisa: string): string[] {
+  return sisa.trim() === '' ? [] : sisa.split(/[#*|]/).map((part) => part.trim())
+}
+
+/** Six digits that are not easy to guess, and not the birth date; otherwise null. */
+export function readPin(text: string, tanggal_lahir: string): string | null {
+  const pin = text.replace(/^\s*pin\b/i, '').replace(/[\s.-]/g, '')
+  if (!isPin(pin)) return null
+  const [tahun = '', bulan = '', hari = ''] = tanggal_lahir.split('-')
+  const dates = [
+    hari + bulan + tahun.slice(2),
+    tahun.slice(2) + bulan + hari,
+    bulan + hari + tahun.slice(2),
+    hari + tahun,
+    tahun + hari,
+    bulan + tahun,
+    tahun + bulan,
+  ]
+  return dates.includes(pin) ? null : pin
+}

@@ -1,0 +1,149 @@
+import { sql } from 'kysely'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
+import { toGsm7 } from './gsm7.ts'
+import { uuidBytes } from '../../../platform/lib/uuid.ts'
+import { KABAR } from '../../../core/kabar/kabar.ts'
+import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
+import { targetCell } from '../../../core/kabar/sms-target.ts'
+import { type SmppLink, SmppRefused } from './smpp-link.ts'
+
+export const KABAR_SMS = 'kabar.sms'
+
+export interface SendDeps extends ActDeps {
+  /** Opens a send-only connection to the operator. */
+  open(): Promise<SmppLink>
+}
+
+const AT_ONCE = 100
+
+interface Outgoing {
+  kabar_id: string
+  individu_id: string
+  perkara_id: string | null
+  kode: string
+  kode_kabkota: string
+  nomor_enc: Buffer
+  /** The number of this try, from 1. */
+  percobaan: number
+  /** Another notice to this telephone may still be in delivery. */
+  ada_lain: boolean
+}
+
+/**
+ * Sends waiting notices to people who asked for SMS. Each try is recorded before it is sent, and a message that the
+ * operator has accepted is never sent again. When the operator's answer was lost, the next try has the same reference
+ * and asks to replace the earlier message. Returns how many messages the operator accepted.
+ */
+export async function sendKabar(deps: SendDeps, sistem: Actor): Promise<number> {
+  const regencies = await runAct(deps, sistem, findRegencies)
+  if (regencies.length === 0) return 0
+  const link = await deps.open()
+  let sent = 0
+  try {
+    for (const kode_kabkota of regencies)
+      for (;;) {
+        const list = await runAct(deps, sistem, (act) => claim(act, kode_kabkota))
+        if (list.length === 0) break
+        for (const { message, nomor } of list)
+          if (await sendOne(deps, sistem, link, message, nomor)) sent += 1
+      }
+    return sent
+  } finally {
+    await link.close()
+  }
+}
+
+const DUE = sql`
+  from kabar p
+  join sms_tujuan t using (individu_id, kode_kabkota)
+  left join sms_kirim k using (kabar_id, kode_kabkota)
+  where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null
+    and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
+      and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
+
+/** Regencies with notices to send. */
+async function findRegencies(act: Act): Promise<string[]> {
+  const { rows } = await sql<{ kode_kabkota: string }>`select distinct kode_kabkota ${DUE}`.execute(act.tx)
+  return rows.map((row) => row.kode_kabkota)
+}
+
+/** Records the next try of the notices to send in a regency, so that no other process sends them at the same time. */
+async function claim(act: Act, kode_kabkota: string): Promise<{ message: Outgoing; nomor: string }[]> {
+  const { rows } = await sql<Outgoing>`
+    select kabar_id, individu_id, p.perkara_id, p.kode, kode_kabkota, t.nomor_enc,
+      coalesce(k.percobaan, 0) + 1 as percobaan,
+      exists (select from kabar p2 join sms_kirim k2 using (kabar_id, kode_kabkota)
+        where p2.individu_id = p.individu_id and p2.kode_kabkota = ${kode_kabkota}
+          and p2.kabar_id <> p.kabar_id and k2.diterima > jam() - interval '3 days') as ada_lain
+    ${DUE} and kode_kabkota = ${kode_kabkota}
+    order by p.created_at limit ${AT_ONCE} for update of p skip locked`.execute(act.tx)
+  await insertRows(
+    act.tx,
+    'sms_kirim',
+    rows.map(({ kabar_id, percobaan }) => ({
+      ...{ kabar_id, kode_kabkota, percobaan, acuan: referenceOf(kabar_id), waktu: act.now },
+    })),
+    sql`(kabar_id, kode_kabkota) do update set percobaan = excluded.percobaan, waktu = excluded.waktu`,
+  )
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  return rows.flatMap((message) => {
+    const key = keys.get(message.individu_id)
+    if (!key) return []
+    const nomor = act.keystore.decryptField(key, targetCell(message.individu_id), message.nomor_enc)
+    return [{ message, nomor }]
+  })
+}
+
+/** The reference of a notice, the same for each try. SMPP has only 16 bits for it. */
+function referenceOf(kabar_id: string): number {
+  return uuidBytes(kabar_id).readUInt16BE(14)
+}
+
+/** Sends one message. After a refusal it is retried later; a broken connection ends the round (SmppBroken). */
+async function sendOne(
+  deps: SendDeps,
+  sistem: Actor,
+  link: SmppLink,
+  message: Outgoing,
+  nomor: string,
+): Promise<boolean> {
+  const text = sayKabar(message.kode)
+  if (text === null) return false
+  // replace only when no other notice is in delivery: then the earlier try is the only message that can be replaced
+  const isReplacing = message.percobaan > 1 && !message.ada_lain
+  const fields = {
+    user_message_reference: referenceOf(message.kabar_id),
+    replace_if_present_flag: isReplacing ? 1 : 0,
+  }
+  try {
+    const pesan_id = await link.submit(nomor, text, fields)
+    await runAct(deps, sistem, (act) => recordTaken(act, message, pesan_id))
+    return true
+  } catch (error) {
+    if (error instanceof SmppRefused) return false
+    throw error
+  }
+}
+
+function sayKabar(kode: string): string | null {
+  const texts: Readonly<Record<string, string>> = KABAR
+  const text = texts[kode]
+  return text === undefined ? null : toGsm7(text)
+}
+
+async function recordTaken(act: Act, message: Outgoing, pesan_id: string): Promise<void> {
+  const { kabar_id, kode_kabkota, individu_id: subject_id, perkara_id, kode } = message
+  await sql`update sms_kirim set diterima = jam(), pesan_id = ${pesan_id.slice(0, 64)}
+    where kabar_id = ${kabar_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await sql`update kabar set status = 'terkirim'
+    where kabar_id = ${kabar_id} and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(act.tx)
+  const isi = { kanal: 'sms', kode, kabar_id, percobaan: message.percobaan }
+  await recordAudit(act, { jenis: 'kabar.kirim', kode_kabkota, subject_id, perkara_id, isi })
+}

@@ -1,0 +1,72 @@
+import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-search.ts'
+import { type Answers, leaveRest, type Question } from '../form/journey.ts'
+import { readNama, readPhone, readTyped } from '../form/read-fields.ts'
+import { FOR_WHOM } from '../propose/questions.ts'
+
+/** The fields of the page, as they were typed. */
+export interface TypedVisit {
+  untuk?: string
+  nama_lengkap: string
+  /** The village by name. */
+  desa: string
+  /** The village that was chosen among several of that name. */
+  kode_desa?: string
+  alamat: string
+  telepon: string
+  cerita: string
+  /** `ya`: the name must not be shown in any list. */
+  tersegel?: string
+}
+
+export type VisitFaults = Readonly<Record<string, string>>
+
+const MAX_ADDRESS = 200
+const MAX_STORY = 2_000
+
+/**
+ * The answers of a proposal, with all that the page does not ask left empty; or the errors by field (keys of
+ * the texts), with the villages to choose from, and the one that is certainly meant.
+ */
+export function readVisit(
+  questions: readonly Question[],
+  typed: TypedVisit,
+  search: (cari: string) => VillageSearch,
+):
+  | { answers: Answers }
+  | { galat: VisitFaults; desa: readonly FoundVillage[]; kode_desa: string | undefined } {
+  const given = { ...typed }
+  const found = search(typed.desa)
+  const desa = found.desa.filter(({ kode }) => kode === typed.kode_desa)
+  const sure = found.hasil !== 'mirip' && found.desa.length === 1 ? found.desa : desa
+  const untuk = FOR_WHOM.find((one) => one === typed.untuk)
+  const readings = [
+    readNama(given, 'nama_lengkap'),
+    readTyped(given, 'alamat', MAX_ADDRESS),
+    readPhone(given, 'telepon'),
+    readTyped(given, 'cerita', MAX_STORY),
+  ]
+  const galat: VisitFaults = {
+    ...(untuk === undefined && { untuk: 'pilih' }),
+    ...Object.assign({}, ...readings.map((reading) => ('galat' in reading ? reading.galat : {}))),
+    ...(sure.length === 0 &&
+      (found.desa.length > 0
+        ? { kode_desa: 'kode_desa' }
+        : { desa: typed.desa.trim() === '' ? 'desaKosong' : 'desa' })),
+  }
+  if (untuk === undefined || Object.keys(galat).length > 0)
+    return { galat, desa: found.desa, kode_desa: sure[0]?.kode }
+  const said: Record<string, string> = Object.assign(
+    {},
+    ...readings.map((reading) => ('jawaban' in reading ? reading.jawaban : {})),
+  )
+  const { nama_lengkap = '', alamat = '', telepon = '', cerita = '' } = said
+  const answers = leaveRest(questions, {
+    untuk: { untuk },
+    minta: { minta: 'masuk_dtks' },
+    tempat: { kode_desa: sure[0]?.kode ?? '', alamat },
+    nama: { nama_lengkap },
+    cara: { cerita, tersegel: typed.tersegel === 'ya' ? 'ya' : '' },
+    kabar: { telepon },
+  })
+  return { answers }
+}

@@ -1,0 +1,71 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import type { SharedCounts } from '../../../platform/http/shared-count.ts'
+import { createCode, readCode } from '../../../platform/lib/crockford.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { setFormCookie } from '../form/cookie.ts'
+import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import type { Form } from '../form/form.ts'
+import type { PlaceChooser } from '../place/choose-place.tsx'
+import { isOutside } from '../place/outside-pages.tsx'
+import { readVisit, type TypedVisit } from './read-visit.ts'
+import { VisitPage } from './visit-pages.tsx'
+
+export interface VisitDeps {
+  /** The form of proposals: a visit is a proposal whose other questions are asked at the visit. */
+  form: Form
+  tempat: PlaceChooser
+  sharedCounts: SharedCounts
+}
+
+const Short = Type.String({ maxLength: 40, default: '' })
+const Body = Type.Object({
+  ...{ kode: Short, untuk: Type.Optional(Short), telepon: Short, kode_desa: Type.Optional(Short) },
+  tersegel: Type.Optional(Short),
+  nama_lengkap: Type.String({ maxLength: 200, default: '' }),
+  desa: Type.String({ maxLength: 200, default: '' }),
+  alamat: Type.String({ maxLength: 400, default: '' }),
+  cerita: Type.String({ maxLength: 4_000, default: '' }),
+})
+const EMPTY: TypedVisit = { nama_lengkap: '', desa: '', alamat: '', telepon: '', cerita: '' }
+const AN_HOUR = 120
+const HOUR_MS = 3_600_000
+
+/** GET and POST /kunjungi in each language: the shortest proposal, four questions on one page. */
+export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {
+  const limit = sharedCounts.createLimit('kunjungi', { most: AN_HOUR, window_ms: HOUR_MS })
+  const send = async (request: FastifyRequest, reply: FastifyReply, typed: TypedVisit & { kode: string }) => {
+    const context = pageContext(request)
+    const kode = readCode(typed.kode) ?? createCode()
+    const read = readVisit(form.spec.questions, typed, (cari) => tempat.searchTyped(context, cari))
+    const kode_desa = 'galat' in read ? read.kode_desa : form.spec.desaOf(read.answers)
+    if (kode_desa !== undefined && isOutside(context, kode_desa)) {
+      const daerah = tempat.nameRegency(kode_desa)
+      const page = (
+        <VisitPage context={context} typed={typed} kode={kode} galat={{ desa: 'luar' }} outside={daerah} />
+      )
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+    }
+    if ('galat' in read) {
+      const page = <VisitPage {...{ context, typed, kode }} galat={read.galat} desa={read.desa} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+    }
+    takeOrRefuse(limit, request.ip)
+    setFormCookie(request, reply, form.spec.kind, kode)
+    await form.sendWhole(kode, read.answers)
+    return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
+  }
+  for (const bahasa of BAHASA) {
+    const path = addressOf(bahasa, '/kunjungi')
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get(path, async (request, reply) => {
+      const page = <VisitPage context={pageContext(request)} typed={EMPTY} kode={createCode()} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
+    routes.post(path, { schema: { body: Body } }, (request, reply) => send(request, reply, request.body))
+  }
+}

@@ -1,0 +1,297 @@
+import type { FastifyInstance } from 'fastify'
+import type { VNode } from 'preact'
+import { type TProperties, Type } from 'typebox'
+import { Value } from 'typebox/value'
+import type { Act } from '../../platform/audit/act.ts'
+import { runAct } from '../../platform/audit/act.ts'
+import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireActor } from '../../platform/http/session.ts'
+import { openPerson } from '../../records/individu/open-person.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { type AnyAct, type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { findOptions } from '../../core/perkara/options.ts'
+import { findRefusedUsul, findUsul, findWaitingUsul } from '../../core/perkara/usul-store.ts'
+import { readPerkara } from '../../core/perkara/perkara-store.ts'
+import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { renderPage } from '../../platform/web/page.tsx'
+import type { CaseRow } from './forms/act-form.tsx'
+import { ActPage, NounPage, tellUsul, type UsulView } from './forms/act-page.tsx'
+import { errorsOf } from './forms/again.tsx'
+import { readChoices } from './forms/choices.ts'
+import { addFormPage, atOf, type FormPage, type FormRequest } from './forms/form-page.tsx'
+import { readFrame } from './frame/frame-store.ts'
+import { nameCases } from './name-cases.ts'
+import {
+  isDerived,
+  isOffered,
+  isReader,
+  isStandIn,
+  isTypable,
+  isUuid,
+  kindsOf,
+  mayTake,
+  type OfficeDeps,
+  officeActsOf,
+  requirePart,
+} from './frame/office.ts'
+import { draftHref } from './program/program-page.tsx'
+import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
+import { aloneFields, type FormBody, takeAlone, takeMarked } from './forms/take-form.ts'
+import { isClosedTo, tellWhom, WAITING_NOUN } from './queue/waiting-records.ts'
+
+/**
+ * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
+ * something that is not a case; /petugas/{noun}/{act}: an act on it.
+ */
+export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
+  for (const { kind, acts } of kindsOf(deps.acts))
+    for (const declared of acts) {
+      const path = `/petugas/${kind.jenis}/${declared.tindakan}`
+      if (declared.begin) addFormPage(scope, deps, alonePage(deps, path, declared, `/petugas/${kind.jenis}`))
+      else if (declared.bulk) addFormPage(scope, deps, markedPage(deps, path, declared))
+    }
+  const office = officeActsOf(deps.acts)
+  for (const declared of office) {
+    const noun = `/petugas/${declared.noun}`
+    const next = BEGUN_AT[declared.tindakan] ?? noun
+    addFormPage(scope, deps, alonePage(deps, `${noun}/${declared.tindakan}`, declared, next))
+  }
+  for (const noun of new Set(office.map((one) => one.noun)))
+    if (isDerived(noun, deps)) addNounPage(scope, deps, noun)
+}
+
+/** Acts that make a thing with the id of the form. */
+const BEGINS: Readonly<Record<string, string>> = {
+  freezeBatch: 'pengesahan_id',
+  preparePenyerahan: 'penyerahan_id',
+  checkJawaban: 'jawaban_id',
+  typeJawaban: 'jawaban_id',
+  createKelompok: 'kelompok_id',
+}
+
+/** Acts that begin on another page than that of their noun lead back there. */
+const BEGUN_AT: Readonly<Record<string, string>> = {
+  assignFamilies: '/petugas/giliran',
+  recordKunjungan: '/petugas/giliran',
+  invitePenelaah: '/petugas',
+  recordMedan: '/petugas/giliran',
+  refuseUsul: '/petugas',
+}
+
+/**
+ * The page of an act without an existing case. The initial values are this month and today; the URL can give others,
+ * such as the person whose appointment ends.
+ */
+function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: string): FormPage {
+  return {
+    path,
+    acts: [declared],
+    async show(act, { request, frame, again }) {
+      requirePart(act, declared)
+      const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
+      const today = dateOf(act.now)
+      const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
+      const body = { ...fresh, ...request.query, ...again?.body }
+      const errors = errorsOf(again?.verdicts ?? [], fields)
+      const choices = await readChoices(act, deps, [fields], body)
+      const form = { body, errors, choices, names: await readNames(act, fields, body) }
+      return page(act, { frame, again, form, act: { ...declared, fields }, cases: [], isEmpty: false })
+    },
+    async take(act, body, { query }) {
+      const verdicts = await takeAlone(act, declared, body)
+      const begun = BEGINS[declared.tindakan]
+      const made = begun ? { [begun]: body['peristiwa_id'] } : {}
+      const thing = pageOfThing(declared.noun, { ...body, ...made })
+      // back to the page that the form was opened from
+      const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)
+      const person = isOfPerson ? pageOfThing('individu', body) : undefined
+      // a record is not saved before the head has confirmed it
+      const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
+      if (isWaiting) return { verdicts, next: async () => `/petugas/${WAITING_NOUN}` }
+      return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
+    },
+  }
+}
+
+/**
+ * Whom or what the form is about, so that nobody records something about the wrong person. The person can read that they were opened.
+ */
+async function readNames(act: Act, fields: TProperties, body: FormBody): Promise<Record<string, string>> {
+  const { individu_id, usul_id } = body
+  if ('usul_id' in fields) {
+    const usul = await findUsul(act, String(usul_id))
+    return usul ? { usul_id: tellUsul(usul) } : {}
+  }
+  if (!('individu_id' in fields) || typeof individu_id !== 'string' || !Value.Check(Uuid, individu_id))
+    return {}
+  const person = await openPerson(act, individu_id, 'diperbaiki')
+  return { individu_id: (await findFakta(act, person.individu_id)).nama_lengkap }
+}
+
+/** Somebody who can be named by id or by NIK is asked for once: by NIK, unless the page of the person led here. */
+function askWho(fields: TProperties, isKnown: boolean): TProperties {
+  const { individu_id, nik, ...others } = fields
+  if (!individu_id || !nik || !Type.IsOptional(individu_id)) return fields
+  return { ...Type.Required(Type.Object(isKnown ? { individu_id } : { nik })).properties, ...others }
+}
+
+/** The cases that wait for an act, each with the results that can be chosen for many at once. */
+function markedPage(deps: OfficeDeps, path: string, declared: CaseAct): FormPage {
+  return {
+    path,
+    acts: [declared],
+    async show(act, { request, frame, again }) {
+      requirePart(act, declared)
+      const { tandai, pilih, tersimpan: saved, ...chosen } = request.query
+      const picked = [pilih ?? []].flat().filter((id) => Value.Check(Uuid, id))
+      const cases = await findMarkable(act, declared, picked)
+      const marked = tandai === undefined && picked.length === 0 ? {} : markAll(cases)
+      const form = {
+        body: { ...request.query, ...marked, ...again?.body },
+        errors: errorsOf(again?.verdicts ?? [], declared.fields),
+        choices: await readChoices(act, deps, [declared.fields, ...Object.values(declared.ke)]),
+      }
+      const isEmpty = cases.length === 0
+      const search = new URLSearchParams({ ...chosen, tandai: 'semua' })
+      const shown = { frame, again, form, act: declared, cases, isEmpty, saved: Number(saved) || 0 }
+      return page(act, { ...shown, markAll: `${path}?${search}` })
+    },
+    async take(act, body, { query }) {
+      // the next page keeps the values chosen for all cases, but not the selection of cases
+      const { tandai: _marked, pilih: _picked, ...chosen } = query
+      const verdicts = await takeMarked(act, declared, body)
+      const search = new URLSearchParams({ ...chosen, tersimpan: String(verdicts.length) })
+      return { verdicts, next: async () => `${path}?${search}` }
+    },
+  }
+}
+
+/** Selects the first possible result for each case. */
+function markAll(cases: readonly CaseRow[]): Record<string, string> {
+  return Object.fromEntries(
+    cases.flatMap(({ perkara, options }) => {
+      const first = options.find(({ problem }) => problem === null)
+      return first ? [[`${perkara.perkara_id}.langkah`, first.langkah]] : []
+    }),
+  )
+}
+
+function page(act: Act, props: Omit<Parameters<typeof ActPage>[0], 'peristiwa_id'>): VNode {
+  return <ActPage {...props} peristiwa_id={uuid7(act.now)} />
+}
+
+/** The cases that the officer picked in the queue, or the first that wait for this act. */
+async function findMarkable(act: Act, declared: CaseAct, picked: readonly string[]): Promise<CaseRow[]> {
+  const rows = picked.length > 0 ? [] : await readQueue(act, findTurns(act, [declared]), {})
+  const ids = picked.length > 0 ? picked.slice(0, PAGE) : rows.map(({ perkara_id }) => perkara_id)
+  const known = new Map((await readPerkara(act, declared.kind, ids)).map((one) => [one.perkara_id, one]))
+  const due = ids.flatMap((id) => known.get(id) ?? [])
+  const cases = (await nameCases(act, due)).map((one) => ({
+    ...one,
+    options: findOptions(act, one.perkara, [declared]).filter(
+      ({ step }) => step.peran !== 'luar' && declared.bulk?.includes(step.ke),
+    ),
+  }))
+  // a case that was picked for another act stays in its queue
+  return cases.filter(({ options }) => options.length > 0)
+}
+
+function addNounPage(scope: FastifyInstance, deps: OfficeDeps, noun: string): void {
+  scope.get(`/petugas/${noun}`, async (request: FormRequest, reply) => {
+    const actor = requireActor(request)
+    const html = await runAct(deps, actor, async (act) => {
+      const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
+      const acts = offered.filter((one) => one.noun === noun)
+      if (acts.length === 0 && !isReader(noun, deps, act)) throw new Problem('sesi.peran_salah')
+      // the second of two officers confirms what the first one sent, and starts nothing
+      const begun = acts.filter((one) => [undefined, actor.peran].includes(takersOf(one, act.luar).kedua))
+      const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
+      const frame = await readFrame(act, deps, atOf(request))
+      const standIns = offered.filter((one) => isStandIn(one, act.luar))
+      const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
+      const { cari = '' } = request.query
+      const look = (await deps.nouns[noun]?.(act, cari)) ?? { sections: [] }
+      // a link to one thing searches for its id, which nobody should read
+      const typed = Value.Check(Uuid, cari) ? '' : cari
+      const find = cari !== '' || look.hasMore ? typed : undefined
+      const startable = await findStartable(act, deps, typable)
+      return renderPage(
+        <NounPage {...{ frame, noun, acts: startable, find, usulList, sections: look.sections }} />,
+      )
+    })
+    return sendAnswer(reply, htmlAnswer(html))
+  })
+}
+
+/** Without those that need an existing thing, such as a frozen list, when there is none. */
+async function findStartable(
+  act: Act,
+  deps: OfficeDeps,
+  acts: readonly OfficeAct[],
+): Promise<readonly OfficeAct[]> {
+  const needed = new Map(
+    acts.map((one) => [
+      one,
+      Object.fromEntries(
+        Object.entries(one.fields).filter(([, schema]) => isUuid(schema) && !Type.IsOptional(schema)),
+      ),
+    ]),
+  )
+  const choices = await readChoices(act, deps, [...needed.values()])
+  return acts.filter((one) => Object.keys(needed.get(one) ?? {}).every((name) => choices[name]?.length !== 0))
+}
+
+/** Acts of these kinds that were proposed and wait for a second officer, and one's own that were refused. */
+export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<UsulView[]> {
+  const views: UsulView[] = []
+  for (const one of [...(await findWaitingUsul(act)), ...(await findRefusedUsul(act))]) {
+    const declared = acts.find(({ tindakan }) => tindakan === one.tindakan)
+    if (!declared) continue
+    const isMine = acts.some((own) => mayTake(act, own, one))
+    if (!isMine && (await isClosedTo(act, one))) continue
+    const whom = await tellWhom(act, declared, one)
+    const isi: object = { ...whom, ...(await tellInput(act, deps, declared, one.isi)) }
+    const isOwn = one.petugas_id === act.actor.petugas_id
+    const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
+    views.push({ ...one, isi, isMine, isOwn, page: href })
+  }
+  return views
+}
+
+/** What was sent, in the order of the form, with codes and ids in the words of its lists. */
+async function tellInput(act: Act, deps: OfficeDeps, { fields }: OfficeAct, isi: object): Promise<object> {
+  const choices = await readChoices(act, deps, [fields], { ...isi })
+  const told = new Map(
+    Object.entries(isi).map(([name, value]: [string, unknown]) => {
+      const texts = [value]
+        .flat()
+        .map((sent) => choices[name]?.find((choice) => choice.value === sent)?.text ?? sent)
+      return [name, Array.isArray(value) ? texts.join(', ') : texts[0]]
+    }),
+  )
+  const names = new Set([...Object.keys(fields).filter((name) => told.has(name)), ...told.keys()])
+  return Object.fromEntries([...names].map((name) => [name, told.get(name)]))
+}
+
+/** A person's page asks for a purpose, which the form had already, and says that the act was saved. */
+const SAVED = '?keperluan=diperbaiki&baru=ya'
+
+/** Nouns whose things each have their own page, a letter or a person, with the start of its address. */
+const PAGES: Readonly<Record<string, string>> = {
+  pengesahan: '/petugas/pengesahan/',
+  penyerahan: '/petugas/penyerahan/',
+  individu: '/petugas/individu/',
+  impor: '/petugas/impor/',
+  jawaban: '/petugas/jawaban/',
+  kelompok: '/petugas/kelompok?cari=',
+}
+
+/** The page of the thing that an act was about, found by the id in the sent form. */
+function pageOfThing(noun: string, sent: object): string | undefined {
+  const id = Object.entries(sent).find(([name]) => name === `${noun}_id`)?.[1]
+  const start = PAGES[noun]
+  return id && start ? start + String(id) : undefined
+}

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createCase, readCase, step } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { act, actor, createRegency } from '../../../test/support/regency.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+
+test('a university asks again without seeing the first answers, and sees afterwards how far both agree', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Halimah', 'daftar_akhir')
+  const visit = { perkara_id, peristiwa_id: uuidFrom('kunjungan'), ke: 'terverifikasi_lapangan' as const }
+  const kriteria = { lantai_tanah: true, tanpa_jamban: true, listrik_450: false }
+  await act(regency, actor('asep'), (a) =>
+    recordVerifikasiLapangan.take(a, [
+      {
+        ...{ ...visit, hasil: 'ditemui', kriteria },
+        kunjungan: [{ tanggal: '2026-11-10', cara: 'kunjungan' }],
+      },
+    ]),
+  )
+  const way = [
+    ['budi', 'verifyUsulan', 'layak'],
+    ['hendra', 'freezeBatch', 'menunggu_pengesahan'],
+    ['hendra', 'recordPengesahan', 'disahkan'],
+    ['sistem', 'sendBatch', 'dikirim'],
+    ['sistem', 'recordPemadanan', 'padan'],
+    ['sistem', 'drawSample', 'qa'],
+  ] as const
+  for (const [who, tindakan, ke] of way) await step(regency, perkara_id, who, tindakan, ke)
+  const url = `/petugas/kasus/${perkara_id}`
+  const route = (await ask('wayan', 'GET', '/petugas/rute')).body
+  assert.match(route, /Halimah/, 'who, and where, without opening each case')
+  assert.doesNotMatch(route, /Tanyakan juga/)
+  assert.match((await ask('wayan', 'GET', '/petugas/rute?lembar=ya')).body, /Lantai tanah atau plesteran/)
+  const page = await ask('wayan', 'GET', url)
+  assert.match(page.body, /Halimah[\s\S]*Lantai tanah atau plesteran/)
+  assert.doesNotMatch(page.body, /Ditemui|Kriteria Kepmensos 262: /, 'nothing of what the visit found')
+  const { urutan } = await readCase(regency, perkara_id)
+  const answer = await ask('wayan', 'POST', url, {
+    peristiwa_id: uuidFrom('wawancara'),
+    [`${perkara_id}.langkah`]: 'recordQa.lolos',
+    [`${perkara_id}.urutan`]: String(urutan),
+    [`${perkara_id}.bukti`]: 'Ditemui di rumah.',
+    [`${perkara_id}.kriteria.lantai_tanah`]: 'true',
+    [`${perkara_id}.kriteria.tanpa_jamban`]: 'false',
+    [`${perkara_id}.kriteria.khawatir_makan`]: 'true',
+  })
+  assert.equal(answer.statusCode, 303)
+  for (const who of ['wayan', 'hendra'] as const) {
+    const { body } = await ask(who, 'GET', '/petugas/mutu')
+    assert.match(body, /1 wawancara[\s\S]*Lantai tanah atau plesteran<\/td><td[^>]*>1<\/td><td[^>]*>100%/)
+    assert.match(body, /Tidak punya jamban sendiri<\/td><td[^>]*>1<\/td><td[^>]*>0%/)
+    assert.match(body, /sesuai<\/td><td[^>]*>1 dari 2<\/td><td[^>]*>Tidak punya jamban sendiri/)
+  }
+  const { rows } = await testDb.owner.query('select versi, tanpa_jamban from hunian where keluarga_id = $1', [
+    warga.keluarga_id,
+  ])
+  assert.deepEqual(rows, [{ versi: 1, tanpa_jamban: true }], 'an interview changes no fact of the register')
+})

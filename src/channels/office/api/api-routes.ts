@@ -1,0 +1,43 @@
+import type { FastifyInstance } from 'fastify'
+import { runAct } from '../../../platform/audit/act.ts'
+import { htmlAnswer, jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { ApiPage } from './api-page.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+import { describeApi } from './openapi.ts'
+import { type Call, operationsOf } from './operations.ts'
+import { mostBytes } from '../forms/take-form.ts'
+
+/** Large enough for a table of numbers as text. */
+const JSON_BYTES = 8_000_000
+
+/**
+ * The API of the officers' acts: requests with a token, answers in JSON. GET /api is its documentation, GET
+ * /api/openapi.json its description for programs.
+ */
+export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
+  const operations = operationsOf(deps)
+  const described = describeApi(operations, deps.others)
+  app.get('/api/openapi.json', async (_request, reply) => sendAnswer(reply, jsonAnswer(described)))
+  addIndonesianOnly(app, '/api')
+  app.get('/api', async (request, reply) =>
+    sendAnswer(reply, htmlAnswer(ApiPage({ context: pageContext(request), operations }))),
+  )
+  app.register(async (scope) => {
+    scope.addHook('onRequest', async (request) => void requireActor(request))
+    scope.addContentTypeParser('*', { parseAs: 'buffer' }, async (_request: unknown, body: Buffer) => body)
+    for (const { method, path, isFile, run } of operations)
+      scope.route({
+        method,
+        url: path.replaceAll(/\{(\w+)\}/g, ':$1'),
+        bodyLimit: isFile ? mostBytes(deps.acts) : JSON_BYTES,
+        handler: async (request, reply) => {
+          const call = { params: request.params, query: request.query, body: request.body } as Call
+          const answer = await runAct(deps, requireActor(request), (act) => run(act, call))
+          return sendAnswer(reply, jsonAnswer(answer))
+        },
+      })
+  })
+}

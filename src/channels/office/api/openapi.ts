@@ -1,0 +1,73 @@
+import { type TProperties, Type } from 'typebox'
+import { ProblemBody, type Operation } from './operations.ts'
+import { say } from '../frame/words.ts'
+
+/**
+ * The operations as an OpenAPI 3.1 document. Their schemas are already JSON Schema. `others`: paths for other systems, which have
+ * keys of their own.
+ */
+export function describeApi(
+  operations: readonly Operation[],
+  others: Readonly<Record<string, object>> = {},
+): object {
+  const paths: Record<string, Record<string, object>> = {}
+  for (const one of operations)
+    paths[one.path] = { ...paths[one.path], [one.method.toLowerCase()]: describe(one) }
+  const tags = [...new Set(operations.map(({ tag }) => tag))]
+  return {
+    openapi: '3.1.0',
+    info: { title: 'Setara', version: '1', description: say('api.petunjuk') },
+    tags: tags.map((name) => ({ name })),
+    security: [{ petugas: [] }],
+    paths: { ...paths, ...others },
+    components: {
+      securitySchemes: { petugas: BEARER, mitra: BEARER },
+      responses: { masalah: { description: say('api.masalah'), content: PROBLEM } },
+    },
+  }
+}
+
+const BEARER = { type: 'http', scheme: 'bearer' }
+const text = { type: 'string' }
+const PROBLEM = { 'application/problem+json': { schema: ProblemBody } }
+const ROLE = { name: 'Setara-Peran', in: 'header', description: say('api.peran'), schema: text }
+
+function describe({
+  method,
+  path,
+  summary,
+  roles,
+  tag,
+  query = {},
+  body,
+  isFile,
+  answer,
+}: Operation): object {
+  const names = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name)
+  const name = path.split('/').filter((part) => part !== '' && !part.startsWith('{'))
+  const content = isFile ? { '*/*': {} } : { 'application/json': { schema: body } }
+  return {
+    operationId: [method.toLowerCase(), ...name.slice(2)].join('_'),
+    summary,
+    ...(roles && {
+      description: `${say('api.oleh')}: ${roles.map((role) => say(`peran.${role}`)).join(', ')}`,
+    }),
+    tags: [tag],
+    parameters: [
+      ...names.map((param) => ({ name: param, in: 'path', required: true, schema: text })),
+      ...describeQuery(query),
+      ROLE,
+    ],
+    ...((body || isFile) && { requestBody: { required: true, content } }),
+    responses: {
+      200: { description: say('api.berhasil'), content: { 'application/json': { schema: answer } } },
+      default: { $ref: '#/components/responses/masalah' },
+    },
+  }
+}
+
+function describeQuery(query: TProperties) {
+  return Object.entries(query).map(([name, schema]) => ({
+    ...{ name, in: 'query', required: !Type.IsOptional(schema), schema },
+  }))
+}

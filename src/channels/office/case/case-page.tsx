@@ -1,0 +1,208 @@
+import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
+import type { TakenStep } from '../../../core/perkara/read-steps.ts'
+import { formatTanggal } from '../../../platform/web/words/format.ts'
+import { ActForm, type ActFormProps } from '../forms/act-form.tsx'
+import type { CaseView } from './case-store.ts'
+import { formatDay } from '../frame/clock.ts'
+import { lastOf } from '../../../core/periode/wib.ts'
+import { FotoForm } from './foto-form.tsx'
+import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
+import { Again, type Sent } from '../forms/again.tsx'
+import { documentHref, PreparedCard } from '../forms/prepared-card.tsx'
+import { MOST_COUNTED } from '../frame/queue-store.ts'
+import { Sections } from '../frame/sections.tsx'
+import { findWords, say } from '../frame/words.ts'
+
+interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
+  frame: Frame
+  view: CaseView
+  village: string
+  again: Sent | undefined
+  /** The case that was saved just before this one was opened. */
+  saved: string | undefined
+  /** The result of uploading a photo, or ''; null when this officer can't add photos here. */
+  foto: string | null
+  /** The queue that the officer works through, with its filters, and how many cases wait there. */
+  queue: Around & { href: string; text: string; jumlah: number | undefined }
+}
+
+/** The pages of the cases before and after this one, and how many are more urgent (null: not counted). */
+export interface Around {
+  next?: string | undefined
+  previous?: string | undefined
+  before?: number | null
+}
+
+/** Steps whose words say what is missing. */
+const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
+
+/** One case on one screen: the known data, and beside it the possible steps. */
+export function CasePage({
+  frame,
+  view,
+  village,
+  again,
+  saved,
+  queue,
+  foto,
+  form,
+  peristiwa_id,
+}: CasePageProps) {
+  const { perkara, title, look, steps, others } = view
+  const { status, tenggat, created_at } = perkara
+  const last = steps.at(-1)
+  const maySearch = PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah
+  const wish = last && ASKS.includes(last.tindakan) ? last.kata : null
+  const seen = Number(again?.body[`${perkara.perkara_id}.urutan`])
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <a href={queue.href}>{`‹ ${queue.text}`}</a>
+        <Place {...queue} />
+        {saved !== undefined && (
+          <span class="tag good" role="status">
+            {say('tersimpan_satu', { kode: saved })}
+          </span>
+        )}
+        <span class="last">
+          <Neighbour href={queue.previous} shortcut="K" text={say('sebelumnya')} />{' '}
+          <Neighbour href={queue.next} shortcut="J" text={say('lewati_dulu')} />
+        </span>
+      </div>
+      <div class="row">
+        <h1>{title}</h1>
+        <span class="tag info">{say(`status.${status}`)}</span>
+        <span class="dim">
+          {[
+            village,
+            say('masuk_pada', { kapan: formatDay(created_at) }),
+            tenggat && say('jatuh_tempo', { kapan: formatDay(lastOf(tenggat)) }),
+          ]
+            .filter(Boolean)
+            .join('. ')}
+        </span>
+        {perkara.individu_id && look.sections.length > 0 && maySearch && (
+          <a href={`/petugas/individu/${perkara.individu_id}?keperluan=diperiksa`}>{say('orang.buka')}</a>
+        )}
+      </div>
+      {wish && <p class="note warn">{say('yang_diminta', { kata: wish })}</p>}
+      {others.length > 0 && <p class="note info">{say('juga_dibuka', { nama: others.join(', ') })}</p>}
+      {again && <Again sent={again} errors={form.errors} />}
+      {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
+        <div class="card">
+          <h2>{say('yang_berubah')}</h2>
+          <Steps perkara_id={perkara.perkara_id} steps={steps.filter(({ urutan }) => urutan > seen)} />
+        </div>
+      )}
+      <div class="two">
+        <div>
+          <div class="facts">
+            <Sections sections={look.sections} />
+          </div>
+        </div>
+        <Decide view={view} form={form} peristiwa_id={peristiwa_id} />
+        <div>
+          {foto !== null && <FotoForm action={`/petugas/kasus/${perkara.perkara_id}/foto`} result={foto} />}
+          <History perkara_id={perkara.perkara_id} steps={steps} />
+        </div>
+      </div>
+    </OfficePage>
+  )
+}
+
+/** The possible steps, and above them a record that was prepared. */
+function Decide({ view, form, peristiwa_id }: Pick<CasePageProps, 'view' | 'form' | 'peristiwa_id'>) {
+  const { perkara, options, prepared } = view
+  // the id of a record belongs to that record, also after its confirmation failed
+  const isUsed = form.body['peristiwa_id'] === prepared?.usul_id
+  const own = isUsed ? { ...form, body: { ...form.body, peristiwa_id } } : form
+  const steps = <ActForm cases={[{ perkara, options }]} form={own} peristiwa_id={peristiwa_id} />
+  if (!prepared) return steps
+  return (
+    <div class="prepared">
+      <PreparedCard view={prepared} choices={form.choices} />
+      {(!prepared.isWaiting || options.some(({ problem }) => problem === null)) && steps}
+    </div>
+  )
+}
+
+/** "3 dari 312": where the case stands among those that wait. */
+function Place({ before, jumlah }: CasePageProps['queue']) {
+  if (typeof before !== 'number' || jumlah === undefined || before >= MOST_COUNTED) return null
+  return <span class="dim">{say('tempat_antrean', { nomor: before + 1, jumlah: tellCount(jumlah) })}</span>
+}
+
+function Neighbour({ href, shortcut, text }: { href: string | undefined; shortcut: string; text: string }) {
+  if (href === undefined) return null
+  return (
+    <>
+      <a href={href} aria-keyshortcuts={shortcut}>
+        {text}
+      </a>{' '}
+      <kbd>{shortcut}</kbd>
+    </>
+  )
+}
+
+/** The history, newest first, with the texts that the person got. */
+function History({ perkara_id, steps }: StepsProps) {
+  return (
+    <details class="card">
+      <summary>{say('riwayat', { jumlah: steps.length })}</summary>
+      <Steps perkara_id={perkara_id} steps={steps} />
+    </details>
+  )
+}
+
+interface StepsProps {
+  perkara_id: string
+  steps: readonly TakenStep[]
+}
+
+function Steps({ perkara_id, steps }: StepsProps) {
+  return (
+    <div class="slide" tabIndex={0} role="region" aria-label={say('riwayat_judul')}>
+      <table>
+        <thead>
+          <tr>
+            {['tanggal', 'langkah', 'oleh', 'sesudahnya', 'sebab'].map((key) => (
+              <th scope="col">{say(`kolom.${key}`)}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {steps.toReversed().map(({ waktu, tindakan, peran, ke, alasan, kata, pencatatan }) => (
+            <tr>
+              <td>{formatDay(waktu)}</td>
+              <td>{say(tindakan)}</td>
+              <td>
+                {pencatatan ? (
+                  <Recorded perkara_id={perkara_id} pencatatan={pencatatan} />
+                ) : (
+                  say(`peran.${peran}`)
+                )}
+              </td>
+              <td>{say(`status.${ke}`)}</td>
+              <td class="said">
+                {[alasan && (findWords(`alasan.${alasan}`) ?? alasan), kata].filter(Boolean).join('. ')}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** Who decided, by which document, and who recorded it. */
+function Recorded({ perkara_id, pencatatan }: { perkara_id: string; pencatatan: Pencatatan }) {
+  const { pencatatan_id, pihak, nomor, tanggal, berkas, petugas } = pencatatan
+  const [pertama, kedua] = petugas
+  return (
+    <>
+      {say('pencatatan.riwayat', { pihak, nomor, hari: formatTanggal('id', tanggal), pertama, kedua })}{' '}
+      {berkas !== null && <a href={documentHref(perkara_id, pencatatan_id)}>{say('pencatatan.unduh')}</a>}
+    </>
+  )
+}

@@ -1,0 +1,156 @@
+import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
+import type { FastifyInstance } from 'fastify'
+import type { TProperties } from 'typebox'
+import { Value } from 'typebox/value'
+import type { Act } from '../../../platform/audit/act.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
+import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import { findPrepared } from '../../../core/perkara/prepared-store.ts'
+import type { Kind } from '../../../core/perkara/steps.ts'
+import { errorsOf } from '../forms/again.tsx'
+import { type Around, CasePage } from './case-page.tsx'
+import { type CaseView, openCase, readCase } from './case-store.ts'
+import { readChoices } from '../forms/choices.ts'
+import type { FormState } from '../forms/fields.tsx'
+import { addFormPage } from '../forms/form-page.tsx'
+import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { PHOTOGRAPHERS } from './foto-routes.ts'
+import { findNeighbours } from '../queue/queue-order.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import { QUEUE_QUERY, type QueueQuery } from '../queue/queue-routes.tsx'
+import { findTurns, type QueueRow } from '../frame/queue-store.ts'
+import { askAboutCase } from '../forms/sides.ts'
+import { idOf, takeChosen } from '../forms/take-form.ts'
+import { say } from '../frame/words.ts'
+
+/**
+ * /petugas/kasus/{perkara_id}: a case of any kind, its evidence, and every possible step. After saving, the next case
+ * opens.
+ */
+export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
+  const acts = kindsOf(deps.acts).flatMap((one) => one.acts)
+  addFormPage(scope, deps, {
+    path: '/petugas/kasus/:perkara_id',
+    acts,
+    hasDokumen: true,
+    // the page itself never waits for the civil registry
+    ask: async (request) =>
+      request.query['dukcapil'] === undefined
+        ? null
+        : askAboutCase(deps, requireActor(request), request.params.perkara_id),
+    async show(act, { request, frame, again, asked }) {
+      const { perkara_id: id } = request.params
+      const part = partOf(request.query)
+      const askHref = withQuery(`/petugas/kasus/${id}`, { ...part, dukcapil: 'ya' })
+      const view = await readCase(act, deps, id, { asked, askHref })
+      const { perkara, look } = view
+      const values = Object.entries(look.values ?? {}).map(([name, value]) => [
+        `${perkara.perkara_id}.${name}`,
+        value,
+      ])
+      const typed = { ...Object.fromEntries(values), ...again?.body }
+      const form = {
+        ...prepareWords(view, typed, errorsOf(again?.verdicts ?? [])),
+        words: look.words ?? {},
+        choices: { ...(await readChoices(act, deps, fieldsOf(view))), ...look.choices },
+      }
+      const village = deps.wilayah.path(perkara.kode_desa).slice(-2).toReversed().join(', ')
+      const isOnRoute = isVisit(act, view.kind)
+      const around = isOnRoute ? {} : await findAround(act, deps, perkara, part)
+      const jumlah = frame.waiting.find((one) => one.jenis === perkara.jenis && one.status === perkara.status)
+      const { baru: saved, foto: result = '' } = request.query
+      const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
+      const foto = mayAdd && perkara.tenggat !== null ? result : null
+      const back = isOnRoute
+        ? { href: '/petugas/rute', text: say('rute') }
+        : { href: queueOf(perkara, part), text: say(`jenis.${perkara.jenis}`) }
+      const queue = { ...around, ...back, jumlah: jumlah?.jumlah }
+      const shown = { frame, view, village, again, form, saved, foto, queue }
+      return <CasePage {...shown} peristiwa_id={uuid7(act.now)} />
+    },
+    async take(act, body, request) {
+      const { perkara_id } = request.params
+      const { perkara, kind, acts: own } = await openCase(act, deps, perkara_id)
+      const verdicts = await takeChosen(act, own, perkara_id, body)
+      return {
+        verdicts,
+        async next(then) {
+          // who prepared a record sees that it is not yet a step
+          if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
+          if (isVisit(then, kind)) return `/petugas/rute?baru=${kodeOf(perkara_id)}`
+          const part = partOf(request.query)
+          const { next } = await findAround(then, deps, perkara, { ...part, baru: kodeOf(perkara_id) })
+          return next ?? queueOf(perkara, part)
+        },
+      }
+    },
+  })
+}
+
+/** The fields of the possible steps, and of the one that was prepared. */
+function fieldsOf({ options, prepared }: CaseView): TProperties[] {
+  const asked = options.flatMap(({ act, step }) => [act.fields, act.ke[step.ke] ?? {}])
+  if (!prepared) return asked
+  return [...asked, prepared.declared.fields, prepared.declared.ke[prepared.input.ke] ?? {}]
+}
+
+async function isPrepared(act: Act, kind: Kind, perkara: Perkara, usul_id: string): Promise<boolean> {
+  if (act.luar.length === 0 || act.actor.peran !== 'verifikator') return false
+  return (await findPrepared(act, kind, perkara)).some((one) => one.usul_id === usul_id)
+}
+
+/** For who visits, the next case follows the route, not the due date. */
+function isVisit({ actor }: Act, { jenis }: Kind): boolean {
+  return actor.peran in VISIT_OF && jenis === 'usulan'
+}
+
+/**
+ * The second officer's form contains the text that the first one proposed, and can be changed; the evidence must be
+ * the second officer's own. For a reason without a text, the prepared text is filled in.
+ */
+function prepareWords(
+  { perkara, look, steps }: CaseView,
+  typed: FormState['body'],
+  errors: FormState['errors'],
+): Pick<FormState, 'body' | 'errors'> {
+  const at = `${perkara.perkara_id}.`
+  const proposed = perkara.status.startsWith('usul_') ? steps.at(-1) : undefined
+  const alasan = typed[`${at}alasan`] ?? proposed?.alasan ?? ''
+  const kata = typed[`${at}kata`] ?? proposed?.kata ?? ''
+  const prepared = kata === '' ? look.words?.[String(alasan)] : undefined
+  return {
+    body: { ...typed, [`${at}alasan`]: alasan, [`${at}kata`]: prepared ?? kata },
+    errors: { ...errors, ...(prepared && { [`${at}kata`]: 'galat.kata_disiapkan' }) },
+  }
+}
+
+/** The filters that stay while an officer works through a queue. */
+type Part = Pick<QueueQuery, 'wilayah' | 'siapa' | 'urut'>
+
+function partOf({ wilayah, siapa, urut }: Readonly<Record<string, string>>): Part {
+  const part = { ...(wilayah && { wilayah }), ...(siapa && { siapa }), ...(urut && { urut }) }
+  return Value.Check(QUEUE_QUERY, part) ? part : {}
+}
+
+function queueOf({ jenis }: Perkara, part: Part): string {
+  return withQuery(`/petugas/${jenis}`, part)
+}
+
+/** The pages of the cases around this one in the same part of the queue, and its place there. */
+async function findAround(
+  act: Act,
+  { acts }: OfficeDeps,
+  { jenis, status, tenggat, ...perkara }: Perkara,
+  { baru, ...part }: Part & { baru?: string },
+): Promise<Around> {
+  const own = kindsOf(acts)
+    .filter(({ kind }) => kind.jenis === jenis)
+    .flatMap((one) => one.acts)
+  const turns = findTurns(act, own).filter((turn) => turn.status === status)
+  if (turns.length === 0 || tenggat === null) return {}
+  const found = await findNeighbours(act, turns, { ...perkara, status, tenggat }, part)
+  const hrefOf = (row: QueueRow | undefined) =>
+    row && withQuery(`/petugas/kasus/${row.perkara_id}`, { ...part, baru })
+  return { next: hrefOf(found.next), previous: hrefOf(found.previous), before: found.before }
+}

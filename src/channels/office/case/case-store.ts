@@ -1,0 +1,144 @@
+import { sql } from 'kysely'
+import { Value } from 'typebox/value'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Look } from '../../../core/perkara/look.ts'
+import { findOptions, type Option } from '../../../core/perkara/options.ts'
+import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
+import { findPrepared } from '../../../core/perkara/prepared-store.ts'
+import { readSteps, type TakenStep } from '../../../core/perkara/read-steps.ts'
+import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
+import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
+import { type Beside, lookSides } from '../forms/sides.ts'
+import { REVIEW } from '../stuck/invite-penelaah.ts'
+import { say } from '../frame/words.ts'
+
+/** Roles that see a case only while it waits for them. */
+const GUESTS: readonly string[] = ['perguruan_tinggi', 'dukcapil', 'menteri']
+
+/** A case as its page shows it. */
+export interface CaseView extends Pick<KindOfCase, 'kind'> {
+  perkara: Perkara
+  /** The person's name, if this officer may know it. */
+  title: string
+  look: Look
+  options: readonly Option[]
+  steps: readonly TakenStep[]
+  prepared: PreparedView | null
+  /** Colleagues in the same role who opened it a moment ago. */
+  others: readonly string[]
+}
+
+/**
+ * Opens a case for an officer. Each kind of case decides which personal data it shows, and logs this. For a sealed
+ * person, the village office sees the case but not the name. `asked`: the person and what the civil registry says now;
+ * `askHref`: the page that asks it. Problems: perkara.tidak_ada (also when out of scope), sesi.peran_salah.
+ */
+export async function readCase(
+  act: Act,
+  deps: OfficeDeps,
+  perkara_id: string,
+  { asked, askHref }: { asked: Beside | null; askHref: string | null } = { asked: null, askHref: null },
+): Promise<CaseView> {
+  const { perkara, kind, acts, options } = await openCase(act, deps, perkara_id)
+  const isHospital = act.actor.peran === 'petugas_faskes'
+  const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
+  const isProtected = await isSealed(act, perkara)
+  const isHidden = isNeighbour && isProtected
+  const look: Look = (!isHidden && (await deps.cases[kind.jenis]?.(act, perkara, deps.wilayah))) || {
+    sections: [],
+  }
+  const { individu_id, tenggat } = perkara
+  const { declared } = look
+  const mayAsk = deps.registry?.isConnected() === true && tenggat !== null && !isProtected
+  const sides =
+    individu_id && declared
+      ? await lookSides(act, { individu_id, declared }, asked, mayAsk ? askHref : null)
+      : []
+  const steps = (await readSteps(act, kind, perkara)).map(hideDokumen(act, isProtected))
+  const records = act.luar.length > 0 ? await findPrepared(act, kind, perkara) : []
+  const prepared = viewPrepared(act, perkara, acts, records.at(-1))
+  return {
+    kind,
+    prepared,
+    options: prepared?.isWaiting ? options.filter(({ step }) => step.peran !== 'luar') : options,
+    // anybody's NIK can be typed there, and must not tell where they live
+    perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
+    title: look.title ?? `${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`,
+    look: { ...look, sections: [...sides, ...look.sections] },
+    steps: isNeighbour ? steps.map(hideWords(options)) : steps,
+    others: await findOthers(act, perkara),
+  }
+}
+
+/** Who opened a case this long ago may still be writing. */
+const AT_WORK_MS = 10 * 60_000
+
+async function findOthers(
+  { tx, actor, now }: Act,
+  { individu_id, kode_kabkota }: Perkara,
+): Promise<string[]> {
+  const since = new Date(now.getTime() - AT_WORK_MS)
+  const { rows } = await sql<{ nama: string }>`
+    select distinct g.nama from audit a join petugas g on g.petugas_id = a.petugas_id
+    where a.subject_id = ${individu_id} and a.kode_kabkota = ${kode_kabkota} and a.jenis = 'individu.open'
+      and a.periode >= ${periodeOf(since)} and a.waktu >= ${since}
+      and a.peran = ${actor.peran} and a.petugas_id <> ${actor.petugas_id}
+    order by 1`.execute(tx)
+  return rows.map(({ nama }) => nama)
+}
+
+/** A case with its steps. Throws when this officer may not see it. */
+export async function openCase(
+  act: Act,
+  { acts }: Pick<OfficeDeps, 'acts'>,
+  perkara_id: string,
+): Promise<KindOfCase & { perkara: Perkara; options: Option[] }> {
+  if (!Value.Check(Uuid, perkara_id)) throw new Problem('perkara.tidak_ada')
+  const { perkara, of } = await getPerkara(act, kindsOf(acts), perkara_id)
+  const { peran } = act.actor
+  if (!of.acts.some((one) => isOffered(one, act))) throw new Problem('sesi.peran_salah')
+  const options = findOptions(act, perkara, of.acts)
+  if (GUESTS.includes(peran) && options.every(({ problem }) => problem?.code === 'perkara.peran_lain'))
+    throw new Problem('perkara.tidak_ada')
+  if (act.actor.ditelaah && options.every(({ step }) => step.tindakan !== REVIEW))
+    throw new Problem('perkara.tidak_ada')
+  return { ...of, perkara, options: options.toSorted((a, b) => Number(isAside(a)) - Number(isAside(b))) }
+}
+
+/** For sorting: the steps that the case waits for come before additional acts. */
+function isAside({ act }: Option): boolean {
+  return act.aside === true
+}
+
+async function isSealed(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<boolean> {
+  const { rows } = await sql`select from individu where individu_id = ${individu_id}
+    and kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(act.tx)
+  return rows.length > 0
+}
+
+/** Neighbours can't read reasons and texts, except those that ask them to do something now. */
+function hideWords(options: readonly Option[]) {
+  const isAsked = options.some(({ problem }) => problem === null)
+  return (step: TakenStep, n: number, all: readonly TakenStep[]): TakenStep =>
+    isAsked && n === all.length - 1 ? step : { ...withoutFile(step), alasan: null, kata: null }
+}
+
+/**
+ * The document of a list names other people, so only the office that decides gets it. The village gets that of one case,
+ * where it may read the person's name and the step's words.
+ */
+function hideDokumen({ actor }: Act, isProtected: boolean): (step: TakenStep) => TakenStep {
+  const mayReadOne = !isProtected && actor.peran !== 'petugas_faskes'
+  return (step) =>
+    DECIDERS.includes(actor.peran) || (mayReadOne && step.pencatatan?.isOfOne) ? step : withoutFile(step)
+}
+
+function withoutFile(step: TakenStep): TakenStep {
+  return step.pencatatan ? { ...step, pencatatan: { ...step.pencatatan, berkas: null } } : step
+}

@@ -1,0 +1,68 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { addFotoHunian } from '../../../records/individu/foto-hunian.ts'
+import { findPerson } from '../../../records/individu/open-person.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { FOTO_MASUK_BYTES, type FotoGalat } from '../../../intake/usulan/foto.ts'
+import { addFoto } from '../../../intake/usulan/foto-store.ts'
+import { type NewFoto, readFoto } from '../../../intake/usulan/read-foto.ts'
+import { openCase } from './case-store.ts'
+import type { FormRequest } from '../forms/form-page.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+import type { SentBody } from '../forms/take-form.ts'
+
+/** Roles that visit or check a case, and may add photos. */
+export const PHOTOGRAPHERS: readonly string[] = ['petugas_lapangan', 'verifikator']
+
+/** What happened to a sent picture: stored, one too many, or what is wrong with it. */
+type Result = 'ada' | 'cukup' | FotoGalat
+
+/**
+ * POST /petugas/kasus/:perkara_id/foto and /petugas/individu/:individu_id/foto: a foto from a visit, encoded again to remove
+ * the camera's metadata.
+ */
+export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
+  const options = { bodyLimit: 2 * FOTO_MASUK_BYTES }
+  scope.post('/petugas/kasus/:perkara_id/foto', options, async (request: FormRequest, reply) => {
+    const actor = requirePhotographer(request)
+    const { perkara_id } = request.params
+    const { perkara } = await runAct(deps, actor, (act) => openCase(act, deps, perkara_id))
+    if (perkara.jenis !== 'usulan') throw new Problem('perkara.langkah_salah')
+    const result = await take(request, (read) => runAct(deps, actor, (act) => addFoto(act, perkara, read)))
+    return sendAnswer(reply, redirectAnswer(`/petugas/kasus/${perkara_id}?foto=${result}`))
+  })
+  const schema = { params: Type.Object({ individu_id: Uuid }) }
+  scope
+    .withTypeProvider<TypeBoxTypeProvider>()
+    .post('/petugas/individu/:individu_id/foto', { ...options, schema }, async (request, reply) => {
+      const actor = requirePhotographer(request)
+      const { individu_id } = request.params
+      await runAct(deps, actor, (act) => findPerson(act, individu_id))
+      const result = await take(request, (read) =>
+        runAct(deps, actor, (act) => addFotoHunian(act, individu_id, read)),
+      )
+      const seen = `keperluan=diperiksa&foto=${result}`
+      return sendAnswer(reply, redirectAnswer(`/petugas/individu/${individu_id}?${seen}`))
+    })
+}
+
+function requirePhotographer(request: FastifyRequest): Actor {
+  const actor = requireActor(request)
+  if (!PHOTOGRAPHERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+  return actor
+}
+
+async function take(
+  { body }: Pick<FastifyRequest, 'body'>,
+  store: (read: NewFoto) => Promise<Result>,
+): Promise<Result> {
+  const { foto } = body as SentBody
+  const read = await readFoto(Buffer.isBuffer(foto) ? foto : new Uint8Array())
+  return 'galat' in read ? read.galat : store(read)
+}

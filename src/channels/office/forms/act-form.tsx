@@ -1,0 +1,182 @@
+import { type TProperties, Type } from 'typebox'
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { Option } from '../../../core/perkara/options.ts'
+import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
+import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import { Fields, type FormState } from './fields.tsx'
+import { findWords, say } from '../frame/words.ts'
+
+/** A case with the steps that are possible from its current status. On its own page it needs no title. */
+export interface CaseRow {
+  perkara: Pick<Perkara, 'perkara_id' | 'urutan'>
+  title?: string
+  options: readonly Option[]
+}
+
+export interface ActFormProps {
+  cases: readonly CaseRow[]
+  /** An act whose fields are asked once: for all cases of the page, or without a case. */
+  once?: AnyAct
+  form: FormState
+  /** A new id for each form, so that a form sent twice is one act. */
+  peristiwa_id: string
+}
+
+/** One form for all possible steps. It is multipart, because any act may need a file. */
+export function ActForm({ cases, once, form, peristiwa_id }: ActFormProps) {
+  const isPossible = cases.length === 0 || cases.some(({ options }) => options.some(isOpen))
+  const isMany = once !== undefined
+  const hint = once && findWords(`${once.tindakan}.petunjuk`)
+  return (
+    <form
+      method="post"
+      enctype="multipart/form-data"
+      class={`card ${isMany ? 'many' : 'decide'}`}
+      autocomplete="off"
+      novalidate
+    >
+      <h2 id="langkah">{say(formTitle(isPossible, once))}</h2>
+      {hint && <p class="hint">{hint}</p>}
+      <input type="hidden" name="peristiwa_id" value={String(form.body['peristiwa_id'] ?? peristiwa_id)} />
+      {once && <input type="hidden" name="tindakan" value={once.tindakan} />}
+      {once && <Fields properties={once.fields} at="" form={form} />}
+      {cases.map((one) => (
+        <CaseSteps {...one} isMany={isMany} form={form} />
+      ))}
+      {isPossible && <button class="send">{say(sendWord(once))}</button>}
+    </form>
+  )
+}
+
+/** A list is shown before anything is saved. */
+function sendWord(once: AnyAct | undefined): string {
+  if (once?.preview) return 'periksa_daftar'
+  return once ? 'simpan' : 'simpan_berikutnya'
+}
+
+function formTitle(isPossible: boolean, once: AnyAct | undefined): string {
+  if (once) return once.tindakan
+  return isPossible ? 'putuskan' : 'tidak_ada_langkah'
+}
+
+/**
+ * The possible steps of one case, and why others are not possible. Each field exists only once, for all results, and
+ * is shown when the chosen step needs it, so that typed text stays when the choice changes.
+ */
+function CaseSteps({
+  perkara,
+  title,
+  options,
+  isMany,
+  form,
+}: CaseRow & { isMany: boolean; form: FormState }) {
+  const at = `${perkara.perkara_id}.`
+  const open = options.filter(isOpen)
+  const asked = open.map(({ act, step, isParaf, isPreparing }) =>
+    isParaf ? {} : { ...act.ke[step.ke], ...(!isMany && act.fields), ...(isPreparing && DOKUMEN) },
+  )
+  const [tindakan, ...others] = new Set(open.map(({ act }) => act.tindakan))
+  const only = others.length === 0 && tindakan !== undefined ? { tindakan } : {}
+  const shownFor = (field: string) =>
+    asked.flatMap((fields, n) => (field in fields ? [`f${n + 1}`] : [])).join(' ')
+  const checked = form.body[`${at}langkah`] ?? (open.length === 1 && !isMany ? open[0]?.langkah : undefined)
+  return (
+    <fieldset class="steps" id={`${at}langkah`}>
+      {title !== undefined ? (
+        <legend class="title">
+          <a href={`/petugas/kasus/${perkara.perkara_id}`}>{title}</a>
+        </legend>
+      ) : (
+        <legend class="skip">{say('putuskan')}</legend>
+      )}
+      <input type="hidden" name={`${at}urutan`} value={perkara.urutan} />
+      {open.map((option, n) => (
+        <Choice
+          option={option}
+          n={n + 1}
+          name={`${at}langkah`}
+          checked={checked === option.langkah}
+          type={isMany && open.length === 1 ? 'checkbox' : 'radio'}
+          hasKey={!isMany && n < 9}
+        />
+      ))}
+      {isMany && open.length > 1 && (
+        <label class="pilih">
+          <input type="radio" name={`${at}langkah`} value="" checked={!checked} /> {say('belum_diputuskan')}
+        </label>
+      )}
+      <Fields properties={joinFields(asked)} at={at} form={form} shownFor={shownFor} {...only} />
+      <Closed options={options} />
+    </fieldset>
+  )
+}
+
+/** When a field is required for one result and optional for another, it is shown first, as required. */
+function joinFields(all: readonly TProperties[]): TProperties {
+  const entries = all.flatMap((fields) => Object.entries(fields))
+  const needed = entries.filter(([, schema]) => !Type.IsOptional(schema))
+  return Object.fromEntries([...needed, ...entries, ...needed])
+}
+
+/** One option for a case. In a list of many cases a single option is a checkbox, so that it can be unchecked again. */
+function Choice(props: {
+  option: Option
+  n: number
+  name: string
+  checked: boolean
+  type: 'radio' | 'checkbox'
+  /** On the page of one case, the option's number is its keyboard shortcut. */
+  hasKey: boolean
+}) {
+  const { option, n, name, checked, type, hasKey } = props
+  const { langkah, isParaf, step } = option
+  const hint = isParaf ? say('paraf', { peran: step.peran }) : findWords(`${langkah}.petunjuk`)
+  const record = option.isPreparing && say('pencatatan.siapkan', { pihak: step.kelas })
+  return (
+    <label class="pilih">
+      <input
+        {...{ type, name, checked }}
+        class={`o${n}`}
+        value={langkah}
+        {...(hasKey && { 'aria-keyshortcuts': String(n) })}
+      />{' '}
+      <strong>{say([langkah, step.tindakan])}</strong>
+      {hasKey && ' '}
+      {hasKey && <kbd>{n}</kbd>}
+      {hint && <span class="hint">{hint}</span>}
+      {record && <span class="hint">{record}</span>}
+    </label>
+  )
+}
+
+/** Steps that are not possible now, with the reason and who can take them. */
+function Closed({ options }: Pick<CaseRow, 'options'>) {
+  const reasons = tellClosed(options)
+  if (reasons.length === 0 || !options.some(isOpen)) return reasons
+  return (
+    <details class="dim">
+      <summary>{say('langkah_lain')}</summary>
+      {reasons}
+    </details>
+  )
+}
+
+function tellClosed(options: CaseRow['options']) {
+  const closed = options.flatMap(({ problem, langkah, step }) =>
+    problem
+      ? [
+          {
+            text: say([langkah, step.tindakan]),
+            why: findWords(`halangan.${problem.code}`, problem.data) ?? problem.message,
+          },
+        ]
+      : [],
+  )
+  return [...Map.groupBy(closed, ({ why }) => why)].map(([why, steps]) => (
+    <p class="dim">{`${steps.map(({ text }) => text).join(', ')}: ${why}`}</p>
+  ))
+}
+
+function isOpen({ problem }: Option): boolean {
+  return problem === null
+}

@@ -1,0 +1,227 @@
+import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { Usul } from '../../../core/perkara/usul-store.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import { ActForm, type ActFormProps } from './act-form.tsx'
+import { Again, type Sent } from './again.tsx'
+import { formatMinute } from '../frame/clock.ts'
+import type { FormState } from './fields.tsx'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { findWords, say } from '../frame/words.ts'
+
+/** The page of one act: for the cases that wait for it, for a new case, or for something that is not a case. */
+export function ActPage(props: {
+  frame: Frame
+  act: AnyAct
+  cases: ActFormProps['cases']
+  form: ActFormProps['form']
+  peristiwa_id: string
+  again: Sent | undefined
+  /** No case waits for this act. */
+  isEmpty: boolean
+  /** The URL that opens this page with all cases selected. */
+  markAll?: string
+  /** How many cases were saved just before. */
+  saved?: number
+}) {
+  const { frame, act, again, isEmpty, form, cases, peristiwa_id, markAll, saved = 0 } = props
+  const title = say(act.tindakan)
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <h1>{title}</h1>
+        {markAll && !isEmpty && <a href={markAll}>{say('tandai_semua')}</a>}
+      </div>
+      {saved > 0 && (
+        <p role="status">
+          <span class="tag good">{say('tersimpan', { jumlah: saved })}</span>{' '}
+          <a href="/petugas">{say('menunggu_anda')}</a>
+        </p>
+      )}
+      {markAll && !isEmpty && <p class="dim">{say('satu_satu')}</p>}
+      {again && <Again sent={again} errors={form.errors} />}
+      {isEmpty ? (
+        <p>{say('antrean_kosong')}</p>
+      ) : (
+        <ActForm cases={cases} once={act} form={form} peristiwa_id={peristiwa_id} />
+      )}
+    </OfficePage>
+  )
+}
+
+/** The page of a noun: what exists, and what this officer can do. */
+export function NounPage(props: {
+  frame: Frame
+  noun: string
+  sections: readonly Section[]
+  acts: readonly AnyAct[]
+  /** Acts sent by a first officer that wait for a second one. */
+  usulList: readonly UsulView[]
+  /** The search text; undefined when this page has no search. */
+  find: string | undefined
+}) {
+  const { frame, noun, sections, acts, find, usulList } = props
+  const title = say(`noun.${noun}`)
+  const hint = findWords(`noun.${noun}.petunjuk`)
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <h1>{title}</h1>
+        {acts.map(({ tindakan }) => (
+          <a class="button" href={`/petugas/${noun}/${tindakan}`}>
+            {say(tindakan)}
+          </a>
+        ))}
+      </div>
+      {hint && <p class="dim">{hint}</p>}
+      {find !== undefined && (
+        <form class="row" role="search" aria-label={say('cari')}>
+          <label for="cari">{say('cari')}</label>
+          <div>
+            <input name="cari" id="cari" value={find} />
+          </div>
+          <button class="send">{say('tampilkan')}</button>
+        </form>
+      )}
+      <div class={usulList.length > 0 && sections.length > 0 ? 'two' : ''}>
+        <div>
+          <Sections sections={sections} />
+        </div>
+        <div>
+          {usulList.map((usul) => (
+            <UsulCard {...usul} />
+          ))}
+        </div>
+      </div>
+    </OfficePage>
+  )
+}
+
+export interface UsulView
+  extends Pick<Usul, 'usul_id' | 'noun' | 'tindakan' | 'isi' | 'waktu' | 'sebab_penolakan'> {
+  /** This officer may be the second one. */
+  isMine: boolean
+  /** This officer has proposed it. */
+  isOwn: boolean
+  /** The page of the thing that the act is about, if it has its own. */
+  page: string | undefined
+}
+
+export function tellUsul({ tindakan, waktu }: Pick<Usul, 'tindakan' | 'waktu'>): string {
+  return say('diusulkan', { tindakan: say(tindakan), kapan: formatMinute(waktu) })
+}
+
+/** An act sent by the first officer, for the second one to read and confirm. */
+export function UsulCard(props: UsulView) {
+  const { usul_id, noun, tindakan, isi, isMine, isOwn, page, sebab_penolakan } = props
+  const said = Object.entries(isi).filter(([, value]) => !NOT_SAID.test(String(value)))
+  const rows: Cell[][] = said.map(([name, value]) => [say(name), say([`${name}.${value}`, String(value)])])
+  if ('berkas_dokumen' in isi)
+    rows.push([say('berkas_dokumen'), { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }])
+  return (
+    <form method="post" action={`/petugas/${noun}/${tindakan}`} class="card" enctype="multipart/form-data">
+      <Sections sections={[{ title: tellUsul(props), rows }]} />
+      <input type="hidden" name="peristiwa_id" value={usul_id} />
+      {page !== undefined && (
+        <p>
+          <a href={page}>{say('lihat_dulu')}</a>
+        </p>
+      )}
+      {sebab_penolakan !== null ? (
+        <p class="note warn">{say('usul_ditolak', { sebab: sebab_penolakan })}</p>
+      ) : (
+        <>
+          {isMine ? <button class="send">{say('ambil')}</button> : <p class="dim">{say('menunggu_kedua')}</p>}
+          {(isMine || isOwn) && (
+            <p>
+              <a href={`/petugas/usul_tindakan/refuseUsul?usul_id=${usul_id}`}>
+                {say(isOwn ? 'usul_tarik' : 'usul_tolak')}
+              </a>
+            </p>
+          )}
+        </>
+      )}
+    </form>
+  )
+}
+
+/** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
+const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/
+
+/** A sent form in words: the names of its fields, and the chosen options as the form showed them. */
+export function tellBody(
+  body: FormState['body'],
+  choices: FormState['choices'],
+): [name: string, value: string][] {
+  return Object.entries(body).flatMap(([name, sent]): [string, string][] => {
+    const told = [sent]
+      .flat()
+      .map((one) => choices[name]?.find(({ value }) => value === one)?.text ?? say([`${name}.${one}`, one]))
+      .filter((text) => text !== '' && !NOT_SAID.test(text))
+    return told.length > 0 && name !== 'tindakan' ? [[say(name), told.join(', ')]] : []
+  })
+}
+
+/** The results of an act for people, as names and values: one list for each case, or for each person whom the act was about. */
+export function handedOver(verdicts: readonly Verdict[]): [name: string, value: string][][] {
+  const all: unknown[] = verdicts.flatMap(({ hasil }) => (hasil === undefined || hasil === null ? [] : hasil))
+  return all
+    .map((hasil) => Object.entries(hasil && typeof hasil === 'object' ? hasil : { hasil }))
+    .map((said) => said.map(([name, value]): [string, string] => [name, String(value)]))
+    .map((said) => said.filter(([, value]) => !NOT_SAID.test(value)))
+    .filter((said) => said.length > 0)
+}
+
+/**
+ * The result of an act for a person, to print or copy. It is shown once. `list`: the act on a list that has a result for each row, which
+ * is also a file.
+ */
+export function DonePage(props: {
+  frame: Frame
+  verdicts: readonly Verdict[]
+  next: string
+  list: string | undefined
+}) {
+  const { frame, verdicts, next, list } = props
+  const handed = handedOver(verdicts)
+  return (
+    <OfficePage frame={frame} title={say('selesai')}>
+      <h1>{say('selesai')}</h1>
+      {list && (
+        <p>
+          {say(`${list}.serahkan`)}{' '}
+          <a download={`${say(list)}.csv`} href={csvAddress(handed)}>
+            {say('unduh_csv')}
+          </a>
+        </p>
+      )}
+      {handed.map((said) => (
+        <dl class={list ? 'card slip' : 'card'}>
+          {said.map(([name, value]) => {
+            const hint = findWords([`${list}.${name}`, `${name}.${value}.serahkan`, `${name}.serahkan`])
+            return (
+              <>
+                <dt class="dim">{say([`hasil.${name}`, name])}</dt>
+                <dd class="code">{say([`${name}.${value}`, value])}</dd>
+                {hint && <dd>{hint}</dd>}
+              </>
+            )
+          })}
+        </dl>
+      ))}
+      <a class="button" href={next}>
+        {say('lanjut')}
+      </a>
+    </OfficePage>
+  )
+}
+
+/** The results as a file inside the page, so that its secrets are fetched by nobody later. */
+function csvAddress(handed: ReturnType<typeof handedOver>): string {
+  const names = [...new Set(handed.flatMap((said) => said.map(([name]) => name)))]
+  const rows = handed.map((said) => names.map((name) => said.find(([own]) => own === name)?.[1] ?? ''))
+  const csv = [names, ...rows].map(csvLine).join('')
+  return `data:text/csv;charset=utf-8,${encodeURIComponent(`\ufeff${csv}`)}`
+}

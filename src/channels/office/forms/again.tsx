@@ -1,0 +1,78 @@
+import type { Problem } from '../../../platform/lib/problem.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import type { FormState } from './fields.tsx'
+import { findWords, say, sayFault } from '../frame/words.ts'
+
+/** A form that was sent but could not be processed; the page shows all its values again. */
+export interface Sent {
+  body: FormState['body']
+  verdicts: readonly Verdict[]
+}
+
+/**
+ * The top of the page after an error: the result for each case, a link to each field to correct, and the typed text
+ * if a case has moved on.
+ */
+export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pick<FormState, 'errors'>) {
+  const problems = Map.groupBy(
+    verdicts.flatMap(({ masalah }) => masalah ?? []),
+    ({ code }) => code,
+  )
+  const done = verdicts.filter(({ status }) => status !== undefined).length
+  const typed = Object.entries(body).filter(([name, value]) => value !== '' && tellPlace(name, body) !== '')
+  return (
+    <div class="card problem" role="alert">
+      {done > 0 && <p>{say('tersimpan', { jumlah: done })}</p>}
+      {[...problems.values()].map(([problem, ...more]) => problem && <Said problem={problem} more={more} />)}
+      <ul>
+        {Object.entries(errors).map(([name, key]) => (
+          <li>
+            <a href={`#${anchorOf(name, body)}`}>{tellPlace(name, body)}</a>
+            {`: ${sayFault(key)}`}
+          </li>
+        ))}
+        {problems.has('perkara.berubah') &&
+          typed.map(([name, value]) => <li>{`${tellPlace(name, body)}: ${say([String(value)])}`}</li>)}
+      </ul>
+    </div>
+  )
+}
+
+function Said({ problem, more }: { problem: Problem; more: readonly Problem[] }) {
+  return (
+    <p>
+      <strong>{problem.pesan}</strong> {more.length > 0 && `(${more.length + 1}) `}
+      {problem.langkah}
+    </p>
+  )
+}
+
+/**
+ * Describes a field by its name in the form: `<case>.bukti` is the field `bukti`, `kunjungan.0.tanggal` is the date
+ * in the first row of `kunjungan`.
+ */
+function tellPlace(name: string, body: Sent['body']): string {
+  // as the form calls it: a day alone is no first day
+  const field = name === 'mulai' && !('sampai' in body) ? ['mulai.saja'] : name.split('.')
+  const parts = field.map((part) =>
+    /^\d+$/.test(part) ? say('baris_ke', { nomor: Number(part) + 1 }) : findWords(part),
+  )
+  return parts.filter((part) => part !== undefined).join(', ')
+}
+
+/** An error in a row of an uploaded file links to the file's field. */
+function anchorOf(name: string, body: Sent['body']): string {
+  const [file = ''] = name.split('.')
+  return typeof body[file] === 'string' ? file : name
+}
+
+/** The error texts by field name in the form. `once`: fields that apply to all cases. */
+export function errorsOf(verdicts: readonly Verdict[], once: object = {}): Record<string, string> {
+  const errors = verdicts.flatMap(({ perkara_id, masalah }) =>
+    Object.entries(masalah?.fields ?? {}).map(([name, key]) => {
+      const [field = ''] = name.split('.')
+      return [perkara_id === '' || field in once ? name : `${perkara_id}.${name}`, key]
+    }),
+  )
+  return Object.fromEntries(errors)
+}

@@ -1,0 +1,78 @@
+import type { TProperties } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Choice } from '../../../core/perkara/look.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { FormState } from './fields.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
+
+/** The options for these fields from lists that don't depend on a case. Without options the field is typed. */
+export async function readChoices(
+  act: Act,
+  { choices, wilayah }: Pick<OfficeDeps, 'choices' | 'wilayah'>,
+  fields: readonly TProperties[],
+  typed: FormState['body'] = {},
+): Promise<Record<string, readonly Choice[]>> {
+  const found: Record<string, readonly Choice[]> = {}
+  for (const name of new Set(fields.flatMap((one) => Object.keys(one)))) {
+    const list =
+      (await choices[name]?.(act, textOf(typed[name]), typed)) ??
+      COMMON[name]?.(act, wilayah, textOf(typed[name]))
+    if (list) found[name] = list
+  }
+  return found
+}
+
+function textOf(typed: FormState['body'][string] | undefined): string | undefined {
+  return typeof typed === 'string' ? typed : undefined
+}
+
+/** Options for places and months, because nobody knows their codes. */
+const COMMON: Readonly<Record<string, (act: Act, wilayah: WilayahList, typed?: string) => Choice[]>> = {
+  kode_kabkota: ({ actor: { kabkota } }, wilayah) =>
+    (kabkota === '*' ? regenciesOf(wilayah) : kabkota.split(',')).map((kode) => placeOf(wilayah, kode)),
+  /** Only for officers of a single regency: the whole nation has 84 thousand villages. */
+  kode_desa: ({ actor: { kabkota, tugas } }, wilayah) =>
+    kabkota.length === 4 ? tugas.flatMap((kode) => villagesOf(wilayah, kode)) : [],
+  kode_kabkota_tujuan: (_, wilayah) => regenciesOf(wilayah).map((kode) => placeOf(wilayah, kode)),
+  kode_kabkota_asal: (_, wilayah) => regenciesOf(wilayah).map((kode) => placeOf(wilayah, kode)),
+  /** All inside one's own region, or any province and regency. */
+  kode_wilayah: regionsOf,
+  wilayah: regionsOf,
+  /** Also the one that a link has chosen: an older month, or a correction. */
+  periode: ({ now }, _, typed) => {
+    const months = [0, 1, 2, -1, -2].map((steps) => addPeriode(periodeOf(now), steps))
+    return [...new Set([...months, typed ?? periodeOf(now)])].map((value) => ({
+      ...{ value, text: formatPeriode(value) },
+    }))
+  },
+}
+
+function regionsOf({ actor: { kabkota, tugas } }: Act, wilayah: WilayahList): Choice[] {
+  if (kabkota !== '*') return tugas.flatMap((kode) => within(wilayah, kode))
+  const provinces = wilayah.children(null).map(({ kode }) => kode)
+  return [...provinces, ...regenciesOf(wilayah)].map((kode) => placeOf(wilayah, kode))
+}
+
+function regenciesOf(wilayah: WilayahList): string[] {
+  return wilayah.children(null).flatMap(({ kode }) => wilayah.children(kode).map((one) => one.kode))
+}
+
+function villagesOf(wilayah: WilayahList, kode: string): Choice[] {
+  return within(wilayah, kode).filter(({ value }) => value.length === 10)
+}
+
+/** A region with its districts and villages. */
+function within(wilayah: WilayahList, kode: string): Choice[] {
+  return [placeOf(wilayah, kode), ...wilayah.children(kode).flatMap((one) => within(wilayah, one.kode))]
+}
+
+/** "Pondok Rajeg, Cibinong": a village with its district; a district is marked as one. */
+function placeOf(wilayah: WilayahList, kode: string): Choice {
+  const path = wilayah.path(kode)
+  const nama = path.at(-1) ?? kode
+  if (kode.length === 6) return { value: kode, text: say('kecamatan', { nama }) }
+  return { value: kode, text: kode.length === 10 ? path.slice(-2).toReversed().join(', ') : nama }
+}

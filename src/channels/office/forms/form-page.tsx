@@ -1,0 +1,163 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { problemOfDatabase } from '../../../platform/db/constraint.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { DonePage, handedOver, tellBody } from './act-page.tsx'
+import type { Sent } from './again.tsx'
+import { readChoices } from './choices.ts'
+import { type OfficeFrame, readFrame } from '../frame/frame-store.ts'
+import { type OfficeDeps, requirePart } from '../frame/office.ts'
+import type { Beside } from './sides.ts'
+import { PreviewPage, SignPage, type Told } from './sign-page.tsx'
+import {
+  aloneFields,
+  type FormBody,
+  hasFile,
+  idOf,
+  keepFiles,
+  mostBytes,
+  readAlone,
+  type SentBody,
+} from './take-form.ts'
+
+export type FormRequest = FastifyRequest<{
+  Params: { perkara_id: string }
+  Body: SentBody
+  Querystring: Readonly<Record<string, string>>
+}>
+
+/** A page with a form for acts. */
+export interface FormPage {
+  path: string
+  /** The acts that its form can perform; their files are stored. */
+  acts: readonly AnyAct[]
+  /** Its form may carry the document of a record. */
+  hasDokumen?: true
+  /** Asks the civil registry for the page, before its transaction: nobody else's database connection waits for it. */
+  ask?(request: FormRequest): Promise<Beside | null>
+  /** Renders the page, with the earlier values when something has to be corrected. */
+  show(
+    act: Act,
+    at: {
+      request: FormRequest
+      frame: OfficeFrame
+      again: Sent | undefined
+      asked: Beside | null
+    },
+  ): Promise<VNode>
+  /** Performs the acts of a sent form, and returns where to go next. */
+  take(
+    act: Act,
+    body: FormBody,
+    request: FormRequest,
+  ): Promise<{ verdicts: Verdict[]; next: (act: Act) => Promise<string> }>
+}
+
+/** Maximum size of a form: texts for twenty-five people, or a scanned letter. */
+const FORM_BYTES = 1_000_000
+
+/**
+ * GET shows the page, POST processes the form. When a rule refuses, the page comes back with everything that was
+ * typed. When an act has a result for people, it is shown once, and again when the same form is sent again. Otherwise
+ * the browser is redirected to the next page.
+ */
+export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: FormPage): void {
+  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? mostBytes(page.acts) : FORM_BYTES
+  scope.get(page.path, (request: FormRequest, reply) => show(request, reply))
+  scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
+    const actor = requireActor(request)
+    const { tanda, isi_tanda, dilihat, ...body } = await keepFiles(deps, page.acts, request.body)
+    if (typeof tanda === 'string' && typeof isi_tanda === 'string')
+      await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
+    const list = page.acts.find(({ preview }) => preview)
+    if (list && dilihat === undefined && !(await runAct(deps, actor, mustSign))) {
+      const shown = await previewList(deps, request, body, list).catch(refusalOf)
+      if (typeof shown !== 'string') return show(request, reply, { body, ...shown })
+      return sendAnswer(reply, htmlAnswer(shown))
+    }
+    const taken = await runAct(deps, actor, (act) => page.take(act, body, request)).catch(refusalOf)
+    const { verdicts } = taken
+    const unsigned = verdicts.find(({ masalah }) => masalah?.code === 'petugas.perlu_tanda')
+    if (unsigned) return askToSign(request, reply, body, String(unsigned.masalah?.data['sidik']))
+    if (verdicts.some(({ masalah }) => masalah)) return show(request, reply, { body, verdicts })
+    const next = await runAct(deps, actor, (act) => taken.next(act))
+    if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
+    const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
+    const done = <DonePage {...{ frame, verdicts, next, list: list?.tindakan }} />
+    return sendAnswer(reply, htmlAnswer(renderPage(done)))
+  })
+
+  async function askToSign(request: FormRequest, reply: FastifyReply, body: FormBody, sidik: string) {
+    const asked = await askTanda(deps, requireActor(request), sidik)
+    const html = await runAct(deps, requireActor(request), async (act) => {
+      const frame = await readFrame(act, deps, atOf(request))
+      const told = await tellSent(act, deps, page.acts, body)
+      return renderPage(<SignPage {...{ frame, body, asked, ...told }} />)
+    })
+    return sendAnswer(reply, htmlAnswer(html))
+  }
+
+  async function show(request: FormRequest, reply: FastifyReply, again?: Sent): Promise<FastifyReply> {
+    const asked = (await page.ask?.(request)) ?? null
+    const html = await runAct(deps, requireActor(request), async (act) => {
+      const frame = await readFrame(act, deps, atOf(request))
+      return renderPage(await page.show(act, { request, frame, again, asked }))
+    })
+    const status = again?.verdicts.find(({ masalah }) => masalah)?.masalah?.status
+    return sendAnswer(reply, htmlAnswer(html, status))
+  }
+}
+
+/** A list that was sent, for officers who don't sign: they see it before anything is done. */
+function previewList(deps: OfficeDeps, request: FormRequest, body: FormBody, list: AnyAct): Promise<string> {
+  return runAct(deps, requireActor(request), async (act) => {
+    requirePart(act, list)
+    const frame = await readFrame(act, deps, atOf(request))
+    const told = await tellSent(act, deps, [list], body)
+    return renderPage(<PreviewPage {...{ frame, tindakan: list.tindakan, body, ...told }} />)
+  })
+}
+
+/** The form in words, and the rows of a list as they were understood. */
+async function tellSent(act: Act, deps: OfficeDeps, acts: readonly AnyAct[], body: FormBody): Promise<Told> {
+  const said = { ...(await readProposed(act, acts, body)), ...body }
+  const choices = await readChoices(act, deps, acts.map(aloneFields), said)
+  const [declared] = acts
+  const list = declared?.preview ? await declared.preview(act, readAlone(declared, body)) : []
+  const own = Object.entries(said).filter(([, value]) => list.length === 0 || !String(value).includes('\n'))
+  return { rows: tellBody(Object.fromEntries(own), choices), list }
+}
+
+/** What the first of two officers sent: the second sends only its id, and must read what they sign. */
+async function readProposed(act: Act, acts: readonly AnyAct[], body: FormBody): Promise<FormBody> {
+  const [declared] = acts
+  const proposed = await findUsul(act, idOf(body))
+  const isi = proposed?.tindakan === declared?.tindakan ? proposed?.isi : undefined
+  return Object.fromEntries(
+    Object.entries(isi ?? {}).map(([name, value]: [string, unknown]) => [
+      name,
+      Array.isArray(value) ? value.map(String) : String(value),
+    ]),
+  )
+}
+
+/** Converts an error of a rule or the database into a refusal of the whole form; other errors are thrown again. */
+function refusalOf(error: unknown): { verdicts: Verdict[]; next: () => Promise<string> } {
+  const masalah = error instanceof Problem ? error : problemOfDatabase(error)
+  if (!masalah) throw error
+  return { verdicts: [{ perkara_id: '', masalah }], next: async () => '/petugas' }
+}
+
+/** What the frame of a page needs to know about the request. */
+export function atOf(request: FormRequest | FastifyRequest) {
+  const path = request.url.split('?')[0] ?? '/petugas'
+  return { officer: requireActor(request), path, isDemo: request.server.isDemo }
+}

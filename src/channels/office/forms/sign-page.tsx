@@ -1,0 +1,86 @@
+import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
+import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Section } from '../../../core/perkara/look.ts'
+import { Sections } from '../frame/sections.tsx'
+import type { FormBody } from './take-form.ts'
+import { say } from '../frame/words.ts'
+
+/** A form in words: its fields, and the rows of its list. */
+export interface Told {
+  rows: readonly (readonly [name: string, value: string])[]
+  list: readonly Section[]
+}
+
+/** Asks for the officer's passkey before an act that reaches far. The form is sent again with the signature. */
+export function SignPage(props: {
+  frame: Frame
+  body: FormBody
+  /** The form in words, so that officers see what they sign. */
+  rows: Told['rows']
+  /** The rows of a list that the form sends. */
+  list?: readonly Section[]
+  asked: Asked
+  /** For a file that is taken: where its link was. */
+  file?: { from: string }
+}) {
+  const { frame, body, rows, list = [], asked, file } = props
+  const title = say('tanda')
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <h1>{title}</h1>
+      </div>
+      {rows.length > 0 && <Sections sections={[{ title: say('tanda.isi'), rows }]} />}
+      <Sections sections={list} />
+      <form
+        method="post"
+        enctype="multipart/form-data"
+        class="card"
+        data-kunci="tanda"
+        data-pilihan={asked.pilihan}
+      >
+        <p>{say(file ? 'ekspor.kata' : 'tanda.kata')}</p>
+        <div id="belum-berhasil" class="problem card" role="alert" tabIndex={-1} hidden>
+          {say('tanda.gagal')} <span data-kata="" />
+        </div>
+        <noscript>
+          <p>{say('tanda.tanpa_skrip')}</p>
+        </noscript>
+        <SentAgain body={body} />
+        <input type="hidden" name="isi_tanda" value={asked.isi_tanda} />
+        <input type="hidden" name="tanda" />
+        <button class="send">{say(file ? 'ekspor.tombol' : 'tanda.tombol')}</button>{' '}
+        <a href={file?.from ?? frame.path}>{say('tanda.batal')}</a>
+      </form>
+      <p class="dim">
+        {say('tanda.belum_punya')} <a href="/petugas/akun">{say('akun')}</a>
+      </p>
+      <script src={PASSKEY_SCRIPT.path} type="module" />
+    </OfficePage>
+  )
+}
+
+/** Shows a list as it was understood, before anything is done; for officers who don't sign. */
+export function PreviewPage(props: Told & { frame: Frame; tindakan: string; body: FormBody }) {
+  const { frame, tindakan, body, rows, list } = props
+  return (
+    <OfficePage frame={frame} title={say(tindakan)}>
+      <div class="row">
+        <h1>{say('periksa_dulu')}</h1>
+      </div>
+      <Sections sections={[{ title: say(tindakan), rows }, ...list]} />
+      <form method="post" enctype="multipart/form-data" class="card">
+        <SentAgain body={body} />
+        <input type="hidden" name="dilihat" value="ya" />
+        <button class="send">{say(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
+      </form>
+    </OfficePage>
+  )
+}
+
+function SentAgain({ body }: { body: FormBody }) {
+  return Object.entries(body).flatMap(([name, value]) =>
+    [value].flat().map((one) => <input type="hidden" name={name} value={one} />),
+  )
+}

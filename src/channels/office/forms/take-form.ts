@@ -1,0 +1,126 @@
+import type { TProperties, TSchema } from 'typebox'
+import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
+import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
+import { readForm } from '../../../core/perkara/read-input.ts'
+import { takeOne } from '../../../core/perkara/record-step.ts'
+import { recordedSteps } from '../../../core/perkara/steps.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import type { FormState } from './fields.tsx'
+
+/** A table of numbers (CSV) is not stored as a file: its text is passed to the act. */
+const TABLE = 'text/csv'
+
+export type FormBody = FormState['body']
+/** A form as it was sent: texts, and files that are not stored yet. */
+export type SentBody = Readonly<Record<string, string | readonly string[] | Buffer>>
+
+/** Takes the step that was chosen on the page of a case: `<case>.langkah` is `<act>.<result>`. */
+export function takeChosen(
+  act: Act,
+  acts: readonly CaseAct[],
+  perkara_id: string,
+  body: FormBody,
+): Promise<Verdict[]> {
+  const [tindakan, ke = ''] = String(body[`${perkara_id}.langkah`] ?? '').split('.')
+  const declared = acts.find((one) => one.tindakan === tindakan)
+  if (!declared)
+    throw new Problem('masukan.tidak_sah', {}, undefined, { [`${perkara_id}.langkah`]: 'galat.langkah' })
+  const isRecorded = recordedSteps(declared).some((step) => step.ke === ke)
+  const typed = readCase(
+    { ...declared.fields, ...declared.ke[ke], ...(isRecorded && DOKUMEN) },
+    body,
+    perkara_id,
+  )
+  return takeOne(act, declared, { ...typed, ke, peristiwa_id: idOf(body) })
+}
+
+/** Takes one act on every selected case; fields that are asked once apply to all of them. */
+export function takeMarked(act: Act, declared: CaseAct, body: FormBody): Promise<Verdict[]> {
+  const marked = Object.entries(body).filter(([name, value]) => name.endsWith('.langkah') && value !== '')
+  if (marked.length === 0) throw new Problem('masukan.tidak_sah', {}, undefined, { langkah: 'galat.langkah' })
+  const perkara = marked.map(([name, langkah]) => {
+    const [, ke = ''] = String(langkah).split('.')
+    if (!declared.bulk?.includes(ke)) throw new Problem('perkara.satu_satu')
+    return { ...readCase(declared.ke[ke] ?? {}, body, name.slice(0, -'.langkah'.length)), ke }
+  })
+  return declared.call(act, { ...readForm(declared.fields, body, ''), peristiwa_id: idOf(body), perkara })
+}
+
+/** Performs an act that begins a case, or that is not about a case. */
+export function takeAlone(act: Act, declared: AnyAct, body: FormBody): Promise<Verdict[]> {
+  const sent = readAlone(declared, body)
+  if (Object.keys(declared.ke).length === 0) return declared.call(act, sent)
+  const begun = { ...sent, perkara_id: uuidFrom('perkara', sent.peristiwa_id) }
+  return declared.call(act, { perkara: [begun] })
+}
+
+export function readAlone(declared: AnyAct, body: FormBody): { peristiwa_id: string } {
+  return { ...readForm(aloneFields(declared), body, ''), peristiwa_id: idOf(body) }
+}
+
+/** The fields of an act that has its own page; such an act has at most one result. */
+export function aloneFields({ fields, ke }: AnyAct): TProperties {
+  return { ...fields, ...Object.values(ke)[0] }
+}
+
+function readCase(fields: TProperties, body: FormBody, perkara_id: string) {
+  const urutan = Number(body[`${perkara_id}.urutan`])
+  return { ...readForm(fields, body, `${perkara_id}.`), perkara_id, urutan }
+}
+
+/** The id of the act that a form sends. */
+export function idOf(body: FormBody): string {
+  return String(body['peristiwa_id'] ?? '')
+}
+
+/**
+ * Stores the files of a form and replaces them with their SHA-256, so that they are still there when the form comes
+ * back with errors.
+ */
+export async function keepFiles(
+  deps: Pick<Act, 'berkas'>,
+  acts: readonly AnyAct[],
+  body: SentBody,
+): Promise<FormBody> {
+  const texts = new Set(acts.flatMap(({ fields, ke }) => [fields, ...Object.values(ke)]).flatMap(textFiles))
+  const kept: Record<string, string | readonly string[]> = {}
+  for (const [name, value] of Object.entries(body))
+    if (!Buffer.isBuffer(value)) kept[name] = value
+    else if (texts.has(name.split('.').at(-1) ?? '')) kept[name] = value.toString('utf8')
+    else kept[name] = await getFileStore(deps).receive(value)
+  return kept
+}
+
+function textFiles(fields: TProperties): string[] {
+  return Object.entries(fields).flatMap(([name, schema]) => (mediaOf(schema) === TABLE ? [name] : []))
+}
+
+/** Does the act ask for a file? */
+export function hasFile(act: AnyAct): boolean {
+  return mediaIn(act).length > 0
+}
+
+const FILE_BYTES = 20_000_000
+
+/** The largest upload that one of these acts takes. */
+export function mostBytes(acts: readonly AnyAct[]): number {
+  return Math.max(FILE_BYTES, ...acts.map(({ fileBytes = 0 }) => fileBytes))
+}
+
+/** Does it need a file that is stored? */
+export function keepsFile(act: AnyAct): boolean {
+  return mediaIn(act).some((media) => media !== TABLE)
+}
+
+function mediaIn({ fields, ke }: AnyAct): string[] {
+  return [fields, ...Object.values(ke)].flatMap((own) =>
+    Object.values(own).flatMap((schema) => mediaOf(schema) ?? []),
+  )
+}
+
+function mediaOf(schema: TSchema): string | undefined {
+  return 'contentMediaType' in schema ? String(schema.contentMediaType) : undefined
+}

@@ -1,0 +1,228 @@
+import type { ComponentChildren } from 'preact'
+import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import type { SignedIn } from '../../../platform/http/session.ts'
+import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
+import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import { findGuide } from './guides.ts'
+import { MOST_COUNTED } from './queue-store.ts'
+import { say } from './words.ts'
+
+export interface MenuLink {
+  href: string
+  text: string
+  jumlah?: number
+}
+
+/** The exercise that an officer is doing in a practice register. */
+export interface Coach {
+  kode: string
+  judul: string
+  tugas: string
+  petunjuk: string
+  isDone: boolean
+  /** It only asks to read a page, so the officer says when it is done. */
+  isReading: boolean
+}
+
+/** Everything around the content of an officer's page. */
+export interface Frame {
+  officer: SignedIn
+  /** The officer's region, as text. */
+  place: string
+  clock: { text: string; isSoon: boolean }
+  /** First the waiting work, then everything else. */
+  menu: readonly { title: string; links: readonly MenuLink[] }[]
+  /** The path of the page, to mark it in the menu. */
+  path: string
+  isDemo: boolean
+  /** Only in a practice register; null before the first exercise. */
+  coach: Coach | null | undefined
+}
+
+/** The workbench: who is signed in, how long the month is open, the waiting work, and the page. */
+export function OfficePage(props: { frame: Frame; title: string; children: ComponentChildren }) {
+  const { frame, title } = props
+  return (
+    <html lang="id">
+      <head>
+        <meta charset="utf-8" />
+        <title>{`${title} - Setara`}</title>
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta name="color-scheme" content="light dark" />
+        <link rel="stylesheet" href={OFFICE_STYLE.path} />
+        <script type="module" src={OFFICE_SCRIPT.path} />
+      </head>
+      <body>
+        <a class="skip" href="#halaman">
+          {say('lewati')}
+        </a>
+        <header class="top">
+          <a href="/petugas">Setara</a>
+          {PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah && <Search />}
+          <a class="help" href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>
+            {say('panduan')}
+          </a>
+          <span class={`clock ${frame.clock.isSoon ? 'warn' : 'info'}`}>{frame.clock.text}</span>
+          <Who {...frame} />
+        </header>
+        {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
+        {frame.isDemo && frame.coach === undefined && (
+          <section class="demo" aria-label={say('contoh')}>
+            {say('percontohan')}
+          </section>
+        )}
+        {frame.officer.isUnconfirmed && (
+          <section class="demo" aria-label={say('pengakuan.belum')}>
+            {say('pengakuan.akun_anda')}
+          </section>
+        )}
+        {frame.officer.hasNewDevice && (
+          <p class="demo" role="alert">
+            {say('akun.baru')}. <a href="/petugas/akun">{say('akun.periksa')}</a>
+          </p>
+        )}
+        <div class="frame">
+          <Menu {...frame} menu={frame.officer.ditelaah ? [] : frame.menu} />
+          <main id="halaman">
+            {props.children}
+            <Shortcuts />
+          </main>
+        </div>
+      </body>
+    </html>
+  )
+}
+
+const KEYS = [
+  ['/', 'cari'],
+  ['J', 'J'],
+  ['K', 'K'],
+  ['X', 'X'],
+  ['1 - 9', '1'],
+  ['Enter', 'Enter'],
+  ['Ctrl Enter', 'Ctrl'],
+  ['?', 'tanya'],
+] as const
+
+/** Every keyboard shortcut, and the switch for them; visible only when scripts run. */
+function Shortcuts() {
+  return (
+    <details class="shortcuts hint">
+      <summary aria-keyshortcuts="?">
+        {say('pintasan')} <kbd>?</kbd>
+      </summary>
+      <label>
+        <input type="checkbox" data-pintasan="" /> {say('pintasan.pakai')}
+      </label>
+      <ul>
+        {KEYS.map(([key, name]) => (
+          <li>
+            <kbd>{key}</kbd> {say(`pintasan.${name}`)}
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}
+
+/** Finds a person, a case or a village from any page. It uses POST, so that no name is in an address. */
+function Search() {
+  return (
+    <form class="find" method="post" action="/petugas/cari" role="search">
+      <input
+        name="nama"
+        type="search"
+        aria-label={say('cari_apa_saja')}
+        placeholder={say('cari_apa_saja')}
+        aria-keyshortcuts="/"
+        autocomplete="off"
+        spellcheck={false}
+        required
+      />
+      <kbd>/</kbd>
+    </form>
+  )
+}
+
+/** On every page of a practice register: that it is one, and what the officer is practising. */
+function CoachBar({ coach }: { coach: Coach | null }) {
+  return (
+    <section class="demo" aria-label={say('latihan')}>
+      <p>
+        <strong>{say('latihan')}</strong> {say('latihan.kata')}{' '}
+        <a href="/petugas/latihan">{say('latihan.daftar')}</a>
+      </p>
+      {coach?.isDone && (
+        <p role="status">
+          <span class="tag good">{say('selesai')}</span> {coach.judul}.{' '}
+          <a href="/petugas/latihan">{say('latihan.berikutnya')}</a>
+        </p>
+      )}
+      {coach && !coach.isDone && (
+        <details>
+          <summary>
+            <strong>{coach.judul}.</strong> {coach.tugas} <u>{say('latihan.petunjuk')}</u>
+          </summary>
+          <p>{coach.petunjuk}</p>
+        </details>
+      )}
+      {coach?.isReading && !coach.isDone && (
+        <form method="post" action={`/petugas/latihan/${coach.kode}/baca`}>
+          <button class="plain">{say('latihan.sudah_baca')}</button>
+        </form>
+      )}
+    </section>
+  )
+}
+
+/** The officer with role and region. When opened, it shows the other roles and the button to sign out. */
+function Who({ officer: { nama = '', peran, roles = [] }, place }: Frame) {
+  return (
+    <details class="who">
+      <summary>
+        <strong>{nama}</strong> {`${say(`peran.${peran}`)}, ${place}`}
+      </summary>
+      <form method="post" action="/petugas/peran">
+        {roles
+          .filter((role) => role !== peran)
+          .map((role) => (
+            <button name="peran" value={role}>
+              {say('ganti_peran', { peran: role })}
+            </button>
+          ))}
+        <a href="/petugas/akun">{say('akun')}</a>
+        <button formaction="/petugas/keluar">{say('keluar')}</button>
+      </form>
+    </details>
+  )
+}
+
+function Menu({ menu, path }: Frame) {
+  return (
+    <nav class="menu" aria-label={say('menu')}>
+      {menu
+        .filter(({ links }) => links.length > 0)
+        .map(({ title, links }) => (
+          <div>
+            <h2>{title}</h2>
+            <ul>
+              {links.map(({ href, text, jumlah }) => (
+                <li>
+                  <a href={href} {...(href === path && { 'aria-current': 'page' })}>
+                    {text} {jumlah !== undefined && <span class="count">{tellCount(jumlah)}</span>}
+                  </a>
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
+    </nav>
+  )
+}
+
+const NUMBER = new Intl.NumberFormat('id')
+
+/** "312", or "1.000+" when counting stopped there. */
+export function tellCount(jumlah: number): string {
+  return jumlah >= MOST_COUNTED ? `${NUMBER.format(MOST_COUNTED)}+` : NUMBER.format(jumlah)
+}

@@ -1,0 +1,173 @@
+import { type TSchema, Type } from 'typebox'
+import type { Act, ActDeps } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import {
+  type AnyAct,
+  type CaseAct,
+  findAbsence,
+  type OfficeAct,
+  takersOf,
+} from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import type { FindChoices, LookCase, LookLines, LookNoun } from '../../../core/perkara/look.ts'
+import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
+import type { Usul } from '../../../core/perkara/usul-store.ts'
+import { isOn, type Kind, PIHAK_OF, RECORDERS, type Step } from '../../../core/perkara/steps.ts'
+import type { OfficeSection } from '../../../core/petugas/home.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { Coach } from './frame.tsx'
+
+/** Everything that the officers' pages and API are derived from, put together by src/main. */
+export interface OfficeDeps extends ActDeps {
+  acts: readonly AnyAct[]
+  cases: Readonly<Record<string, LookCase>>
+  /** What the queue of a kind tells about each case; without it only the code. */
+  lines: Readonly<Record<string, LookLines>>
+  nouns: Readonly<Record<string, LookNoun>>
+  choices: Readonly<Record<string, FindChoices>>
+  /** Pages other than the derived ones. */
+  sections: readonly OfficeSection[]
+  wilayah: WilayahList
+  /** The civil registry, if this installation has one. */
+  registry?: RegistryDoor
+  /** Routes for other systems, as paths of the OpenAPI document. */
+  others?: Readonly<Record<string, object>>
+  /** Only in a practice register: the exercise that this officer is doing. */
+  findCoach?: (actor: Actor) => Promise<Coach | null>
+}
+
+/** A kind of case with the acts that people can take on it. */
+export interface KindOfCase {
+  kind: Kind
+  acts: readonly CaseAct[]
+}
+
+/** Kinds of case in the order of the acts. Acts that only the system takes are left out, because they have no page. */
+export function kindsOf(acts: readonly AnyAct[]): KindOfCase[] {
+  const own = acts.filter((act) => isCaseAct(act)).filter(isHuman)
+  return [...Map.groupBy(own, ({ kind }) => kind)].map(([kind, list]) => ({ kind, acts: list }))
+}
+
+export function officeActsOf(acts: readonly AnyAct[]): OfficeAct[] {
+  return acts.filter((act) => isOfficeAct(act))
+}
+
+function isCaseAct(act: AnyAct): act is CaseAct {
+  return 'kind' in act
+}
+
+function isOfficeAct(act: AnyAct): act is OfficeAct {
+  return 'oleh' in act
+}
+
+/** Does this role take part in an act, as the first or the second officer, on any installation? */
+export function hasPart(act: AnyAct, peran: string): boolean {
+  return rolesOf(act).includes(peran)
+}
+
+/** Does this officer take part in it, given who is on this installation? */
+export function isOffered(declared: AnyAct, { actor, luar }: Pick<Act, 'actor' | 'luar'>): boolean {
+  return !isOutside(actor.peran, luar) && rolesOf(declared, luar).includes(actor.peran)
+}
+
+function isOutside(peran: string, luar: Act['luar']): boolean {
+  return luar.some((pihak) => pihak === PIHAK_OF[peran])
+}
+
+/** The roles that take part in an act: without these parties, or on any installation. */
+export function rolesOf(act: AnyAct, luar?: Act['luar']): string[] {
+  if (isOfficeAct(act)) {
+    if (luar && findAbsence(act, luar)) return []
+    const takers = luar ? [takersOf(act, luar)] : [act, act.instead ?? act]
+    return takers.flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
+  }
+  if (!isCaseAct(act)) return []
+  return act.kind.steps
+    .filter((step) => isStepOf(act, step) && (!luar || isOn(step, luar)))
+    .flatMap((step) => [
+      ...(step.peran === 'luar' && !act.through ? RECORDERS : [step.peran]),
+      step.peran_kedua,
+    ])
+    .filter(Boolean)
+}
+
+/** Does the office take this act here only because a party is not on the installation? */
+export function isStandIn({ pihak, instead }: OfficeAct, luar: Act['luar']): boolean {
+  return luar.some((one) => one === (pihak ?? instead?.tanpa))
+}
+
+/** The pages of this officer's role that have a use on this installation. */
+export function sectionsOf(
+  { actor, luar }: Act,
+  { sections }: Pick<OfficeDeps, 'sections'>,
+): OfficeSection[] {
+  if (isOutside(actor.peran, luar) || actor.ditelaah) return []
+  return sections.filter(
+    ({ peran, tanpa, dengan }) =>
+      peran.includes(actor.peran) && (!tanpa || luar.includes(tanpa)) && !(dengan && luar.includes(dengan)),
+  )
+}
+
+/** May this role only read the page of a noun? Then a section leads there. */
+export function isReader(noun: string, deps: Pick<OfficeDeps, 'sections' | 'acts'>, act: Act): boolean {
+  const isActor = officeActsOf(deps.acts).some((one) => one.noun === noun && isOffered(one, act))
+  return !isActor && sectionsOf(act, deps).some(({ path }) => path.split('#')[0] === `/petugas/${noun}`)
+}
+
+const { pattern: UUID }: { pattern?: string; type: string } = Uuid
+
+/** Throws sesi.peran_salah unless the officer's role takes part in the act, whatever they send. */
+export function requirePart({ actor, luar }: Act, declared: AnyAct): void {
+  if (rolesOf(declared, luar).includes(actor.peran)) return
+  const absence = isOfficeAct(declared) && hasPart(declared, actor.peran) && findAbsence(declared, luar)
+  throw new Problem(absence || 'sesi.peran_salah')
+}
+
+/**
+ * Can its form be started without an existing thing? If the act needs the id of one, the officer starts from the page
+ * of that thing.
+ */
+export function isTypable({ fields, ke }: AnyAct, { choices }: Pick<OfficeDeps, 'choices'>): boolean {
+  return Object.entries({ ...fields, ...Object.values(ke)[0] }).every(
+    ([name, schema]) => Type.IsOptional(schema) || !isUuid(schema) || name in choices,
+  )
+}
+
+export function isUuid(schema: TSchema): boolean {
+  return 'pattern' in schema && schema.pattern === UUID
+}
+
+/** Does this noun have its own page in the list of sections? */
+export function hasOwnPage(noun: string, { sections }: Pick<OfficeDeps, 'sections'>): boolean {
+  return sections.some(({ path }) => path === `/petugas/${noun}`)
+}
+
+/** Is the page of this noun made from its acts? */
+export function isDerived(noun: string, { sections }: Pick<OfficeDeps, 'sections'>): boolean {
+  const own = sections.find(({ path }) => path === `/petugas/${noun}`)
+  return own === undefined || own.isDerived === true
+}
+
+/** May this officer be the second of two, and confirm what another one proposed? */
+export function mayTake(
+  { actor: { petugas_id, peran }, luar }: Pick<Act, 'actor' | 'luar'>,
+  declared: OfficeAct,
+  usul: Pick<Usul, 'tindakan' | 'petugas_id'> & { peran?: string },
+): boolean {
+  const isOwn = usul.petugas_id === petugas_id
+  if (usul.tindakan !== declared.tindakan || isOwn || findAbsence(declared, luar)) return false
+  const { oleh, kedua } = takersOf(declared, luar)
+  return oleh.some((one) => one === peran) && (usul.peran ?? kedua) === kedua
+}
+
+function isStepOf({ tindakan }: CaseAct, step: Step): boolean {
+  return step.tindakan === tindakan
+}
+
+/** Roles that are not officers: citizens have their own pages, and the system needs none. */
+const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem']
+
+function isHuman({ kind, tindakan, through }: CaseAct): boolean {
+  return !through && kind.steps.some((step) => step.tindakan === tindakan && !OTHERS.includes(step.peran))
+}

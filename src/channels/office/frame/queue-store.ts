@@ -1,0 +1,282 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
+import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
+
+/** Cases per page. */
+export const PAGE = 25
+/**
+ * Counting stops here and shows "more than", because counting all cases takes time and nobody can work on four hundred
+ * in a day.
+ */
+export const MOST_COUNTED = 400
+
+/**
+ * A case in a queue. It has no branch, because a list must not reveal how people are checked. What an officer may know
+ * about the person comes from `lines` (office.ts).
+ */
+export interface QueueRow {
+  perkara_id: string
+  status: string
+  kode_desa: string
+  created_at: Date
+  /** When its next step is due. */
+  tenggat: Date
+}
+
+/** The work that waits for an officer in one status of one kind. */
+export interface Waiting {
+  jenis: string
+  status: string
+  /** At most MOST_COUNTED. */
+  jumlah: number
+}
+
+/** A status in which cases of a kind wait for this officer, with the officer's possible steps. */
+export interface Turn {
+  kind: Kind
+  status: string
+  steps: readonly Step[]
+}
+
+/**
+ * Statuses in which cases wait for the officer's role, in the order of the step tables. An act that is `aside` puts a case only into
+ * the queue of the second officer, after somebody has given their initials.
+ */
+export function findTurns(act: Act, acts: readonly CaseAct[]): Turn[] {
+  const { peran } = act.actor
+  return [...Map.groupBy(acts, ({ kind }) => kind)].flatMap(([kind, own]) => {
+    const asideOf = new Map(
+      own.filter(({ through }) => !through).map(({ tindakan, aside }) => [tindakan, aside === true]),
+    )
+    const steps = stepsOn(kind, act.luar).filter(({ tindakan, dari, peran: second, peran_kedua: first }) => {
+      const isAside = asideOf.get(tindakan)
+      if (isAside === undefined || dari === 'belum_ada') return false
+      // a reviewer from outside records nothing for the office
+      if (second === 'luar' && act.actor.ditelaah) return false
+      if (second === 'luar' && first !== peran)
+        return peran === 'kepala_opd' || (peran === 'verifikator' && !isAside)
+      return isAside ? first !== '' && first !== peran && second === peran : [second, first].includes(peran)
+    })
+    return [...Map.groupBy(steps, (step) => step.dari)].map(([status, all]) => ({ kind, status, steps: all }))
+  })
+}
+
+/** Every status in which a case of this kind is open, for any role. */
+export function openStatuses(kind: Kind): Turn[] {
+  return Object.keys(kind.tempo).map((status) => ({ kind, status, steps: [] }))
+}
+
+/**
+ * How many cases wait for this officer, by kind and status. Each status is read through an index, only up to the
+ * counting limit, and without sorting, because a sort would read all rows.
+ */
+export async function countWaiting(act: Act, turns: readonly Turn[]): Promise<Waiting[]> {
+  if (turns.length === 0) return []
+  const counts = turns.map((turn) => {
+    const parts = regionsOf(act).map(
+      (region) => sql`(${selectTurn(act, turn, region)} limit ${sql.lit(MOST_COUNTED)})`,
+    )
+    const all = sql`select w.perkara_id from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
+    return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status, count(*)::int as jumlah
+      from (${all}) w`
+  })
+  const { rows } = await sql<Waiting>`${planFor(act)}${sql.join(counts, sql` union all `)}`.execute(act.tx)
+  return rows.filter(({ jumlah }) => jumlah > 0)
+}
+
+/** The case with the earliest due date in each status, the most urgent first. */
+export async function findFirst(act: Act, turns: readonly Turn[]): Promise<(QueueRow & { jenis: string })[]> {
+  if (turns.length === 0) return []
+  const parts = turns.flatMap((turn) =>
+    regionsOf(act).map(
+      (region) => sql`(select ${turn.kind.jenis}::text as jenis, q.* from (${selectTurn(act, turn, region)}
+        order by p.tenggat, p.perkara_id limit 1) q)`,
+    ),
+  )
+  const { rows } = await sql<QueueRow & { jenis: string }>`
+    select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`.execute(act.tx)
+  return rows
+}
+
+/** A part of a queue: the chosen region, and the last case of the previous page. */
+export interface QueuePlace {
+  /** A regency, district or village. */
+  wilayah?: string
+  after?: QueueKey
+  /** The first case of the next page: the ones before it. */
+  before?: QueueKey
+}
+type QueueKey = Pick<QueueRow, 'tenggat' | 'perkara_id'>
+
+/**
+ * Cases that wait in these statuses, earliest due date first: reads the first ones of each status from the index,
+ * then merges them. The next page starts after the last row of this one (keyset pagination), so that every page costs
+ * the same.
+ */
+export async function readQueue(
+  act: Act,
+  turns: readonly Turn[],
+  { wilayah = '', after, before }: QueuePlace,
+  limit = PAGE,
+): Promise<QueueRow[]> {
+  if (turns.length === 0) return []
+  const where = [
+    ...(wilayah === '' ? [] : [isWithin([wilayah])]),
+    ...(after ? [sql`(p.tenggat, p.perkara_id) > (${after.tenggat}, ${after.perkara_id}::uuid)`] : []),
+    ...(before ? [isBefore(before)] : []),
+  ]
+  const way = before ? sql`desc` : sql`asc`
+  const parts = turns.flatMap((turn) =>
+    regionsOf(act, wilayah).map((region) => {
+      const rows = selectTurn(act, turn, [...region, ...where])
+      return sql`(${rows} order by p.tenggat ${way}, p.perkara_id ${way} limit ${sql.lit(limit)})`
+    }),
+  )
+  if (parts.length === 0) return []
+  // kept for a regency only: a kept plan reads a province in the wrong order, and all of a regency for a village
+  const isRegency = wilayah === '' && act.actor.tugas.every((kode) => kode.length === 4)
+  const { rows } = await sql<QueueRow>`${isRegency ? PLAN_ONCE : sql``}
+    select * from (${sql.join(parts, sql` union all `)}) q
+    order by tenggat ${way}, perkara_id ${way} limit ${sql.lit(limit)}`.execute(act.tx)
+  return before ? rows.toReversed() : rows
+}
+
+/** How many cases of the queue are more urgent than this one, at most MOST_COUNTED. */
+export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKey): Promise<number> {
+  const parts = turns.flatMap((turn) =>
+    regionsOf(act).map(
+      (region) => sql`(${selectTurn(act, turn, [...region, isBefore(one)])} limit ${sql.lit(MOST_COUNTED)})`,
+    ),
+  )
+  if (parts.length === 0) return 0
+  const { rows } = await sql<{ jumlah: number }>`${planFor(act)}
+    select count(*)::int as jumlah from (${sql.join(parts, sql` union all `)}) q`.execute(act.tx)
+  return Math.min(rows[0]?.jumlah ?? 0, MOST_COUNTED)
+}
+
+/**
+ * A plan is kept for regions of a usual size. A province has many times more cases, and a kept plan would look up all of them
+ * before it counts the first.
+ */
+function planFor({ actor }: Act): RawBuilder<unknown> {
+  return actor.tugas.some((kode) => kode.length === 2) ? sql`` : PLAN_ONCE
+}
+
+function isBefore({ tenggat, perkara_id }: QueueKey): RawBuilder<unknown> {
+  return sql`(p.tenggat, p.perkara_id) < (${tenggat}, ${perkara_id}::uuid)`
+}
+
+/**
+ * One condition per region of the officer (a province or a regency), because each can use the index. The ministry
+ * reads a status for the whole nation.
+ */
+function regionsOf({ actor }: Act, wilayah = ''): RawBuilder<unknown>[][] {
+  const asked = wilayah.slice(0, 4)
+  const own = [...new Set(actor.tugas.map((kode) => kode.slice(0, 4)))]
+  if (asked !== '') return own.some((kode) => asked.startsWith(kode)) ? [[isRegion(asked)]] : []
+  return own.map((kode) => (kode === '' ? [] : [isRegion(kode)]))
+}
+
+function isRegion(kode: string): RawBuilder<unknown> {
+  return kode.length === 2 ? sql`p.kode_provinsi = ${kode}` : sql`p.kode_kabkota = ${kode}`
+}
+
+/** The open cases of a status that wait for this officer; all open cases when the turn has no steps. */
+function selectTurn(act: Act, { kind, status, steps }: Turn, where: readonly RawBuilder<unknown>[]) {
+  const ways = [...Map.groupBy(steps, wayOf).values()].map((same) => isTurn(act, same))
+  const branches = [...new Set(steps.map(({ jalur }) => jalur))]
+  const all = [
+    sql`p.jenis = ${sql.lit(kind.jenis)} and p.status = ${sql.lit(status)} and p.tenggat is not null`,
+    // repeated outside the `or`, so that a partial index can be used
+    ...(branches.length > 0 ? [sql`p.jalur in (${names(branches)})`] : []),
+    ...where,
+    ...(ways.length > 0 ? [sql`(${sql.join(ways, sql` or `)})`] : villagesOf(act.actor.tugas)),
+  ]
+  return sql`select p.perkara_id, p.status, p.kode_desa, p.created_at, p.tenggat from perkara p
+    where ${sql.join(all, sql` and `)}`
+}
+
+/**
+ * Names from the step tables. They stand in the statement itself, so that a plan that is kept for other officers can use
+ * the indexes that hold for these names only.
+ */
+function names(all: Iterable<string>): RawBuilder<unknown> {
+  return sql.join([...all].map((name) => sql.lit(name)))
+}
+
+/** Steps that differ only in branch and result need only one condition. */
+function wayOf({ tindakan, peran, kelas, peran_kedua, syarat }: Step): string {
+  return [tindakan, peran, kelas, peran_kedua, syarat].join()
+}
+
+/** Does a case wait for this officer, as the one who takes the step or as the first of two (`paraf`)? */
+function isTurn({ actor }: Act, steps: readonly Step[]): RawBuilder<unknown> {
+  const [step] = steps
+  if (!step) return sql`false`
+  const { petugas_id, peran, tugas } = actor
+  if (step.peran === 'luar' && step.peran_kedua !== peran) return isRecordTurn(actor, step, steps)
+  const initials = step.peran !== peran
+  const classes = step.peran === step.peran_kedua ? [step.kelas, step.kelas_kedua] : []
+  const kelas = classes.length > 0 ? classes : [initials ? step.kelas_kedua : step.kelas]
+  const own = sql`${petugas_id}::uuid`
+  const conditions = [
+    sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
+    sql`not exists (select from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
+      and a.petugas_id = ${own} and a.kelas not in (${names(kelas)}))`,
+    ...(step.syarat === 'desa_lain' ? [sql`p.kode_desa <> all (${tugas}::text[])`] : villagesOf(tugas)),
+    ...(step.syarat === 'sekali'
+      ? [
+          sql`not exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+            and e.petugas_id = ${own} and e.tindakan = ${sql.lit(step.tindakan)} and e.syarat = 'sekali')`,
+        ]
+      : []),
+    ...(step.peran_kedua === '' ? [] : [hasParaf(step, initials, own)]),
+  ]
+  return sql`(${sql.join(conditions, sql` and `)})`
+}
+
+/** The step of an outside party waits for a verifikator until its record is prepared, and then for another human who is a head. */
+function isRecordTurn(actor: Act['actor'], step: Step, steps: readonly Step[]): RawBuilder<unknown> {
+  const prepared = sql`u.tindakan = ${sql.lit(step.tindakan)} and u.petugas_id <> ${actor.petugas_id}::uuid`
+  const conditions = [
+    sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
+    actor.peran === 'kepala_opd' ? hasWaitingSql(prepared) : sql`not ${hasWaitingSql()}`,
+    ...villagesOf(actor.tugas),
+  ]
+  return sql`(${sql.join(conditions, sql` and `)})`
+}
+
+/**
+ * For steps with two officers: a case waits for the first one until there is a `paraf`, and then for the second. When
+ * both have the same role, it waits for everybody who has not given a `paraf` yet.
+ */
+function hasParaf({ tindakan, peran, peran_kedua }: Step, initials: boolean, own: RawBuilder<unknown>) {
+  const parafOf = (who: RawBuilder<unknown>) => sql`exists (select from paraf f
+    where f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota and f.urutan = p.urutan
+      and f.tindakan = ${sql.lit(tindakan)} and ${who})`
+  if (peran === peran_kedua) return sql`not ${parafOf(sql`f.petugas_id = ${own}`)}`
+  if (initials) return sql`not ${parafOf(sql`true`)}`
+  return sql`p.paraf_urutan = p.urutan and ${parafOf(sql`f.petugas_id <> ${own}`)}`
+}
+
+/**
+ * For officers of a district or village. Row-level security has the same condition, but the index can't be used from
+ * there.
+ */
+function villagesOf(tugas: readonly string[]): RawBuilder<unknown>[] {
+  return tugas.every((kode) => kode.length > 4) ? [isWithin(tugas)] : []
+}
+
+/** Rows of `table` in these regions, villages or larger ones. */
+export function isWithin(codes: readonly string[], table = 'p'): RawBuilder<unknown> {
+  const desa = sql.ref(`${table}.kode_desa`)
+  const ranges = codes.map((kode) =>
+    kode.length === 10
+      ? sql`${desa} = ${kode}`
+      : sql`${desa} between ${kode.padEnd(10, '0')} and ${kode.padEnd(10, '9')}`,
+  )
+  return sql`(${sql.join(ranges, sql` or `)})`
+}

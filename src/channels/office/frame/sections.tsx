@@ -1,0 +1,96 @@
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { formatTanggal } from '../../../platform/web/words/format.ts'
+import { say } from './words.ts'
+
+/** The content of a kind of case or a noun: each section is a table. */
+export function Sections({ sections }: { sections: readonly Section[] }) {
+  return sections.map(({ title, columns, rows, next }) => (
+    <section class="card slide" tabIndex={0} aria-label={title}>
+      <h2>{title}</h2>
+      {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
+      {rows.length > 0 && (
+        <table class={classOf(columns, rows)}>
+          {columns && (
+            <thead>
+              <tr>
+                {columns.map((name) => (
+                  <th scope="col">{name}</th>
+                ))}
+              </tr>
+            </thead>
+          )}
+          <tbody>
+            {rows.map((row) => (
+              <Row row={row} columns={columns} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      {next && (
+        <a href={next.href} {...(next.atOnce && { 'data-load': '' })}>
+          {next.text}
+        </a>
+      )}
+    </section>
+  ))
+}
+
+/** So many columns fit on a telephone; the cells of wider tables stand below each other there. */
+const NARROW = 3
+
+function isWide(columns: Section['columns'] = []): boolean {
+  return columns.length > NARROW
+}
+
+function classOf(columns: Section['columns'], rows: Section['rows']): string | undefined {
+  if (isWide(columns)) return 'stack'
+  return !columns && hasShortHeads(rows) ? 'tight' : undefined
+}
+
+/** A heading of so many letters stays on one line, and the column is no wider than that. */
+const SHORT = 16
+
+function hasShortHeads(rows: Section['rows']): boolean {
+  return rows.every(([first = '']) => typeof first === 'string' && first.length <= SHORT)
+}
+
+/** Formats a cell that contains a date. */
+function tellDate(text: string): string {
+  return /^\d{4}-\d\d-\d\d$/.test(text) ? formatTanggal('id', text) : text
+}
+
+/** Without column names, the first cell is the heading of the row. */
+function Row({ row, columns }: { row: readonly Cell[]; columns: readonly string[] | undefined }) {
+  const [first = '', ...rest] = row
+  return (
+    <tr>
+      {columns ? (
+        <td>
+          <CellText cell={first} />
+        </td>
+      ) : (
+        <th scope="row">
+          <CellText cell={first} />
+        </th>
+      )}
+      {rest.map((cell, n) => (
+        <td data-kolom={(isWide(columns) && columns?.[n + 1]) || undefined}>
+          <CellText cell={cell} />
+        </td>
+      ))}
+    </tr>
+  )
+}
+
+/** One cell: text, a link, a highlighted word. */
+export function CellText({ cell }: { cell: Cell }) {
+  if (typeof cell === 'string') return tellDate(cell)
+  const { text, tag, tone = '', href, image } = cell
+  const shown = image ? <img src={image} alt={text} loading="lazy" width="120" height="90" /> : text
+  return (
+    <>
+      {href === undefined ? tellDate(text) : <a href={href}>{shown}</a>}
+      {tag !== undefined && <span class={`tag ${tone}`}>{tag}</span>}
+    </>
+  )
+}

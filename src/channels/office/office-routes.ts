@@ -1,0 +1,67 @@
+import type { FastifyInstance } from 'fastify'
+import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
+import { addAccountPage } from './sign-in/account-routes.tsx'
+import { addActPages } from './act-routes.tsx'
+import { addAgreementPage } from './lists/agreement-routes.tsx'
+import { addApiRoutes } from './api/api-routes.ts'
+import { addBatchPage } from './lists/batch-routes.tsx'
+import { addBulanPage } from './bulan/bulan-routes.tsx'
+import { addCasePage } from './case/case-routes.tsx'
+import { addExportPages } from './lists/export-routes.tsx'
+import { addGate } from './forms/expired.tsx'
+import { addDesaPages } from './desa/desa-routes.tsx'
+import { addKantorPage } from './kantor/kantor-routes.tsx'
+import { addDuePage } from './individu/due-routes.tsx'
+import { addPersonPage } from './individu/person-routes.tsx'
+import { addGuidePages } from './panduan/guide-routes.tsx'
+import { addJawabanPage } from './jawaban/jawaban-routes.tsx'
+import { addMultipart } from './forms/multipart.ts'
+import type { OfficeDeps } from './frame/office.ts'
+import { addDokumenRoutes } from './case/dokumen-routes.ts'
+import { addFotoRoutes } from './case/foto-routes.ts'
+import { addPadanPages } from './lists/padan-routes.tsx'
+import { addPenerimaRoutes } from './lists/penerima-routes.ts'
+import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
+import { addProgramPages } from './program/program-routes.tsx'
+import { addProgressPages } from './progress/progress-routes.tsx'
+import { addQueuePages } from './queue/queue-routes.tsx'
+import { addRepairPages } from './repair/repair-routes.tsx'
+import { addVisitsPage } from './lists/visits-routes.tsx'
+
+/**
+ * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
+ * /api.
+ */
+export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
+  return (app) => {
+    addIndonesianOnly(app, '/petugas')
+    app.register(async (scope) => {
+      addMultipart(scope)
+      addGate(scope)
+      addAccountPage(scope, deps)
+      addQueuePages(scope, deps)
+      addCasePage(scope, deps)
+      addVisitsPage(scope, deps)
+      addAgreementPage(scope, deps)
+      addPadanPages(scope, deps)
+      addFotoRoutes(scope, deps)
+      addDokumenRoutes(scope, deps)
+      addExportPages(scope, deps)
+      addActPages(scope, deps)
+      addPenerimaRoutes(scope, deps)
+      addBatchPage(scope, deps)
+      addPenyerahanPages(scope, deps)
+      addJawabanPage(scope, deps)
+      addBulanPage(scope, deps)
+      addDesaPages(scope, deps)
+      addKantorPage(scope, deps)
+      addPersonPage(scope, deps)
+      addDuePage(scope, deps)
+      addGuidePages(scope, deps)
+      addRepairPages(scope, deps)
+      addProgressPages(scope, deps)
+      addProgramPages(scope, deps)
+    })
+    addApiRoutes(app, deps)
+  }
+}

@@ -1,0 +1,127 @@
+import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { findWords, say } from '../frame/words.ts'
+import { GUIDES } from '../frame/guides.ts'
+
+export const PANDUAN = '/petugas/panduan'
+
+/** A procedure, to read beside the work, and to print. */
+export function GuidePage({ frame, name, blocks }: { frame: Frame; name: string; blocks: readonly Block[] }) {
+  const title = blocks.find((one) => one.kind === 'heading')
+  return (
+    <OfficePage frame={frame} title={title ? tellText(title.parts) : name}>
+      <article class="guide">
+        <p>
+          <a href={`${PANDUAN}/${name}/cetak.pdf`}>{say('panduan.cetak')}</a>
+        </p>
+        <Blocks blocks={blocks} />
+      </article>
+      <details class="card">
+        <summary>{say('panduan.lain')}</summary>
+        <ul class="guides">
+          {GUIDES.map((one) => (
+            <li>
+              <a href={`${PANDUAN}/${one}`}>{say([`panduan.${one}`, one.replaceAll('-', ' ')])}</a>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </OfficePage>
+  )
+}
+
+function Blocks({ blocks }: { blocks: readonly Block[] }) {
+  return blocks.map((block) => {
+    switch (block.kind) {
+      case 'heading': {
+        const Heading = `h${Math.min(block.level, 4)}` as 'h1'
+        return (
+          <Heading>
+            <Parts parts={block.parts} />
+          </Heading>
+        )
+      }
+      case 'text':
+        return (
+          <p>
+            <Parts parts={block.parts} />
+          </p>
+        )
+      case 'list': {
+        const List = block.isNumbered ? 'ol' : 'ul'
+        return (
+          <List>
+            {block.items.map((item) => (
+              <li>
+                <Blocks blocks={item} />
+              </li>
+            ))}
+          </List>
+        )
+      }
+      case 'image':
+        return <img src={`${PANDUAN}/gambar/${block.src.split('/').at(-1)}`} alt={block.alt} loading="lazy" />
+      case 'table':
+        return <Table rows={block.rows} />
+    }
+  })
+}
+
+function Table({ rows: [head = [], ...rows] }: { rows: readonly (readonly (readonly Inline[])[])[] }) {
+  return (
+    <div class="slide" tabIndex={0} role="region" aria-label={tellText(head[0] ?? [])}>
+      <table>
+        <thead>
+          <tr>
+            {head.map((cell) => (
+              <th scope="col">
+                <Parts parts={cell} />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr>
+              {row.map((cell) => (
+                <td>
+                  <Parts parts={cell} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+function Parts({ parts }: { parts: readonly Inline[] }) {
+  return parts.map((part) => {
+    if (typeof part === 'string') return part
+    if (part.kind === 'code') return <Code text={part.text} />
+    const inner = <Parts parts={part.parts} />
+    if (part.kind !== 'link') return part.kind === 'em' ? <em>{inner}</em> : <strong>{inner}</strong>
+    const [, name = ''] = /^([\w-]+)\.md$/.exec(part.href) ?? []
+    return GUIDES.includes(name) ? <a href={`${PANDUAN}/${name}`}>{inner}</a> : inner
+  })
+}
+
+/** An officers' page becomes a link to it; a status or an act is said in words. */
+function Code({ text }: { text: string }) {
+  if (/^\/petugas(\/[a-z]+)?$/.test(text)) return <a href={text}>{text}</a>
+  return <code>{sayCode(text)}</code>
+}
+
+export function sayCode(text: string): string {
+  return findWords([`status.${text}`, text]) ?? text
+}
+
+function tellText(parts: readonly Inline[]): string {
+  return parts
+    .map((part) => {
+      if (typeof part === 'string') return part
+      return part.kind === 'code' ? part.text : tellText(part.parts)
+    })
+    .join('')
+}

@@ -1,0 +1,44 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { findUnconfirmed, recordPengakuan } from '../../../core/petugas/pengakuan-store.ts'
+
+/**
+ * A head confirms whose these accounts are, after asking the people themselves. Nobody confirms their own account, or
+ * one whose link they made. Problems: petugas.belum_diakui (the head's own account), pengakuan.tidak_menunggu,
+ * pengakuan.orang_sama.
+ */
+export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
+  oleh: ['kepala_opd'],
+  tanda: () => ({}),
+  fields: { akun_diakui: Type.Array(Uuid, { minItems: 1, maxItems: 1000 }) },
+  async run(act, { peristiwa_id, akun_diakui }) {
+    if (await isRecorded(act, peristiwa_id, akun_diakui)) return
+    const waiting = await findUnconfirmed(act)
+    // also on a register that refuses nothing else: a false head could end every alarm
+    const isOwnOpen = waiting.some((one) => one.petugas_id === act.actor.petugas_id && one.program === null)
+    if (act.actor.isUnconfirmed || isOwnOpen) throw new Problem('petugas.belum_diakui')
+    for (const petugas_id of akun_diakui) {
+      const own = waiting.filter((one) => one.petugas_id === petugas_id)
+      if (own.length === 0) throw new Problem('pengakuan.tidak_menunggu', { isian: 'akun_diakui' })
+      if (own.some((one) => one.isOwnWork))
+        throw new Problem('pengakuan.orang_sama', { isian: 'akun_diakui' })
+    }
+    await recordPengakuan(act, peristiwa_id, akun_diakui)
+  },
+})
+
+/** Was this form sent before? */
+async function isRecorded(
+  { tx }: Act,
+  peristiwa_id: string,
+  petugas_ids: readonly string[],
+): Promise<boolean> {
+  const ids = [...new Set(petugas_ids)].map((petugas_id) => uuidFrom(peristiwa_id, petugas_id))
+  const { rows } = await sql`select from pengakuan where pengakuan_id = any (${ids}::uuid[])`.execute(tx)
+  return rows.length === ids.length
+}

@@ -1,0 +1,106 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
+import type { OfficeSection } from '../../../core/petugas/home.ts'
+import {
+  findUnconfirmed,
+  IS_PENGAKUAN_REQUIRED,
+  type Unconfirmed,
+} from '../../../core/petugas/pengakuan-store.ts'
+import { isReal } from '../../../core/petugas/tanda-kunci.ts'
+import { formatMinute } from '../frame/clock.ts'
+import { say } from '../frame/words.ts'
+
+const PAGE = { path: '/petugas/pengakuan', nama: say('noun.pengakuan'), isDerived: true } as const
+
+/** The heads confirm; those who watch the office get the alarms. */
+export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
+  { ...PAGE, keterangan: say('pengakuan.untuk_kepala'), peran: ['kepala_opd'], count: countUnconfirmed },
+  { ...PAGE, keterangan: say('pengakuan.untuk_dpo'), peran: ['dpo', 'auditor'], count: countAlarms },
+]
+
+/** The accounts that nobody has confirmed, and an alarm for each that is used all the same. */
+export async function lookPengakuan(act: Act): Promise<Look> {
+  const accounts = await findAccounts(act)
+  const used = await findUsed(act, [...accounts.keys()])
+  const rows = [...accounts].map(([petugas_id, ways]): Cell[] => [
+    ways[0]?.nama ?? '',
+    tellRoles(ways),
+    ways.map(tellWay).join('\n'),
+    tellState(act, ways, used.get(petugas_id)),
+  ])
+  const columns = ['nama', 'peran', 'cara_masuk', 'kolom.keadaan'].map((key) => say(key))
+  const rule = (await isRequired(act)) ? 'pengakuan.wajib' : 'pengakuan.hanya_alarm'
+  return {
+    sections: [
+      { title: say('pengakuan.menunggu'), columns, rows },
+      { title: say('pengakuan.akibat'), rows: [[say('pengakuan.belum'), say(rule)]] },
+    ],
+  }
+}
+
+/** The accounts that this head may confirm. */
+export async function chooseUnconfirmed(act: Act): Promise<Choice[]> {
+  return [...(await findAccounts(act))]
+    .filter(([, ways]) => ways.every(({ isOwnWork }) => !isOwnWork))
+    .map(([value, ways]) => ({
+      value,
+      text: `${ways[0]?.nama}, ${tellRoles(ways)} (${ways.map(tellWay).join('; ')})`,
+    }))
+}
+
+/** The roles of each account that waits for a confirmation. Invented officers are nobody's task. */
+export async function findUnconfirmedRoles(act: Act): Promise<string[][]> {
+  if (!(await isReal(act))) return []
+  return [...(await findAccounts(act)).values()].map(([first]) => first?.roles ?? [])
+}
+
+/** How many accounts wait for a confirmation. */
+async function countUnconfirmed(act: Act): Promise<number> {
+  return (await findUnconfirmedRoles(act)).length
+}
+
+/** How many unconfirmed accounts are used where nothing refuses them. */
+async function countAlarms(act: Act): Promise<number> {
+  return (await findUsed(act, [...(await findAccounts(act)).keys()])).size
+}
+
+async function findAccounts(act: Act): Promise<Map<string, Unconfirmed[]>> {
+  return Map.groupBy(await findUnconfirmed(act), ({ petugas_id }) => petugas_id)
+}
+
+async function isRequired({ tx }: Act): Promise<boolean> {
+  const { rows } = await sql<{ wajib: boolean }>`select ${IS_PENGAKUAN_REQUIRED} as wajib`.execute(tx)
+  return rows[0]?.wajib === true
+}
+
+/** The last day on which each of these accounts was on duty, on a register that lets them. A village fills in forms. */
+async function findUsed(act: Act, petugas_ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  if (petugas_ids.length === 0 || (await isRequired(act)) || !(await isReal(act))) return new Map()
+  const { rows } = await sql<{ petugas_id: string; hari: string }>`
+    select petugas_id, max(hari) as hari from penugasan_hari
+    where petugas_id = any (${petugas_ids}::uuid[]) and peran <> 'operator_desa' group by petugas_id`.execute(
+    act.tx,
+  )
+  return new Map(rows.map(({ petugas_id, hari }) => [petugas_id, hari]))
+}
+
+function tellRoles([first]: readonly Unconfirmed[]): string {
+  return first?.roles.map((peran) => say(`peran.${peran}`)).join(', ') || say('penelaah.luar')
+}
+
+function tellWay({ perangkat, program, created_at }: Unconfirmed): string {
+  const kapan = formatMinute(created_at)
+  if (program !== null) return say('pengakuan.token', { pemakai: program, kapan })
+  return say('pengakuan.kunci', { alat: perangkat ?? '', kapan })
+}
+
+function tellState({ actor }: Act, ways: readonly Unconfirmed[], hari: string | undefined): Cell {
+  if (hari !== undefined) return { text: hari, tag: say('pengakuan.alarm'), tone: 'bad' }
+  const isForOther = actor.peran === 'kepala_opd' && ways.some(({ isOwnWork }) => isOwnWork)
+  return {
+    text: isForOther ? `${say('pengakuan.oleh_lain')} ` : '',
+    tag: say('pengakuan.belum'),
+    tone: 'warn',
+  }
+}

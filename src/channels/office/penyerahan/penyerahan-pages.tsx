@@ -1,0 +1,165 @@
+import { KEGIATAN } from '../../../benefits/pengesahan/pengesahan.ts'
+import { COLUMN_NAMES, COLUMNS } from '../../../benefits/penyerahan/columns.ts'
+import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+
+interface PenyerahanProps {
+  frame: Frame
+  penyerahan: Penyerahan
+  letters: readonly Letter[]
+  /** Null: this officer may not take them. */
+  files: readonly string[] | null
+  families: readonly Family[]
+}
+
+/** A hand-over: its files, the way through it family by family, and the record of its delivery. It shows no names. */
+export function PenyerahanPage(props: PenyerahanProps) {
+  const { frame, penyerahan, letters, files } = props
+  const { penyerahan_id, kegiatan, jumlah, tanggal, nomor } = penyerahan
+  const title = say('penyerahan.judul', { daftar: KEGIATAN[kegiatan].nama })
+  const summary: Section = {
+    title: say('penyerahan.isi'),
+    rows: [
+      [say('jumlah'), jumlah.toLocaleString('id')],
+      ...letters.map(({ pengesahan_id, nomor_surat }) => [
+        say('batch.surat'),
+        { text: nomor_surat, href: `/petugas/pengesahan/${pengesahan_id}` },
+      ]),
+    ],
+  }
+  return (
+    <OfficePage frame={frame} title={title}>
+      <a href={PENYERAHAN}>{`‹ ${say('noun.penyerahan')}`}</a>
+      <div class="row">
+        <h1>{title}</h1>
+        {tanggal === null && frame.officer.peran === 'verifikator' && (
+          <a class="button" href={`${PENYERAHAN}/recordPenyerahan?penyerahan_id=${penyerahan_id}`}>
+            {say('recordPenyerahan')}
+          </a>
+        )}
+      </div>
+      {tanggal === null ? (
+        <p class="note warn">{say('penyerahan.belum')}</p>
+      ) : (
+        <p class="note good">
+          {say('penyerahan.sudah', { hari: formatTanggal(tanggal), nomor: nomor ?? '' })}
+        </p>
+      )}
+      <Sections sections={files ? [summary, ...takingOf(props, files)] : [summary]} />
+      <p class="dim">{say(files ? 'penyerahan.tanpa_janji' : 'penyerahan.bukan_anda')}</p>
+    </OfficePage>
+  )
+}
+
+function takingOf({ penyerahan, families }: PenyerahanProps, files: readonly string[]): Section[] {
+  const page = `${PENYERAHAN}/${penyerahan.penyerahan_id}`
+  const first = families.find(({ diketik }) => !diketik) ?? families[0]
+  if (!first) return []
+  return [
+    {
+      title: say('penyerahan.berkas'),
+      rows: files.map((nama) => [
+        { text: nama, href: `${page}/berkas/${nama}` },
+        say([`penyerahan.berkas.${nama}`, 'penyerahan.berkas.foto']),
+      ]),
+    },
+    {
+      title: say('penyerahan.ketik'),
+      rows: [[say('penyerahan.diketik'), tellTicked(families)]],
+      next: { text: say('penyerahan.mulai'), href: `${page}/keluarga/${first.nomor_keluarga}` },
+    },
+  ]
+}
+
+function tellTicked(families: readonly Family[]): string {
+  const sudah = families.filter(({ diketik }) => diketik).length
+  return say('penyerahan.dari', { sudah, semua: families.length })
+}
+
+/** One family of a hand-over, for a ministry's system that takes only typing. `at` is its place in `families`. */
+export function FamilyPage(props: {
+  frame: Frame
+  penyerahan: Penyerahan
+  families: readonly Family[]
+  at: number
+  rows: readonly LeavingRow[]
+}) {
+  const { frame, penyerahan, families, at, rows } = props
+  const page = `${PENYERAHAN}/${penyerahan.penyerahan_id}`
+  const title = say('penyerahan.keluarga', { nomor: at + 1, semua: families.length })
+  const isTicked = families[at]?.diketik === true
+  const linkTo = (family: Family | undefined, key: string, text: string) =>
+    family && (
+      <a href={`${page}/keluarga/${family.nomor_keluarga}`} aria-keyshortcuts={key}>
+        {text}
+      </a>
+    )
+  return (
+    <OfficePage frame={frame} title={title}>
+      <div class="row">
+        <a href={page}>{`‹ ${KEGIATAN[penyerahan.kegiatan].nama}`}</a>
+        <span class="last">
+          {linkTo(families[at - 1], 'K', say('sebelumnya'))}{' '}
+          {linkTo(families[at + 1], 'J', say('lewati_dulu'))}
+        </span>
+      </div>
+      <div class="row">
+        <h1>{title}</h1>
+        {isTicked && <span class="tag good">{say('penyerahan.diketik')}</span>}
+      </div>
+      {rows.map((row) => (
+        <Person row={row} />
+      ))}
+      <form method="post" class="card">
+        <input type="hidden" name="diketik" value={isTicked ? 'belum' : 'ya'} />
+        <button class={isTicked ? 'plain' : 'send'}>
+          {say(isTicked ? 'penyerahan.batal_centang' : 'penyerahan.centang')}
+        </button>
+        <p class="dim">{`${say('penyerahan.diketik')}: ${tellTicked(families)}. ${say('penyerahan.centang_saja')}`}</p>
+      </form>
+    </OfficePage>
+  )
+}
+
+/** One click selects a whole value, so it is easy to copy without the script too. */
+function Person({ row: { cells, photos } }: { row: LeavingRow }) {
+  return (
+    <section class="card">
+      <h2>{cells.nama_lengkap}</h2>
+      <table class="copy">
+        <tbody>
+          {COLUMN_NAMES.filter((name) => name !== 'foto' && cells[name]).map((name) => (
+            <tr>
+              <th scope="row">{COLUMNS[name]}</th>
+              <td>
+                <span>{cells[name]}</span>{' '}
+                <button
+                  type="button"
+                  class="plain"
+                  data-salin={say('penyerahan.tersalin')}
+                  aria-label={`${say('penyerahan.salin')} ${COLUMNS[name]}`}
+                  hidden
+                >
+                  {say('penyerahan.salin')}
+                </button>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {photos.map(({ foto_id, nama }) => (
+        <p>
+          <a href={`/petugas/foto/${foto_id}`} download={nama}>
+            {say('penyerahan.foto', { nama })}
+          </a>
+        </p>
+      ))}
+    </section>
+  )
+}

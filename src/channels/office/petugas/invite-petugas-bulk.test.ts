@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { Reader } from '../../../../test/support/browser.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
+import { createWholeApp } from '../../../../test/support/whole-app.ts'
+import { startSession } from '../../../core/petugas/session-store.ts'
+import { createToken } from '../../../core/petugas/token-store.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { app } = createWholeApp(regency)
+await app.ready()
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+const PAGE = '/petugas/petugas/invitePetugasBulk'
+const VILLAGES = [...loadWilayah().values()].filter(
+  ({ kode }) => kode.length === 10 && kode.startsWith('3201'),
+)
+
+const openAs = async (nama: OfficerName) => {
+  const token = await act(regency, 'sistem', (a) =>
+    createToken(a, { petugas_id: regency.petugas[nama], hari: 30 }),
+  )
+  return new Reader(app).setCookie('petugas', (await startSession(testDb.db, token))?.session ?? '')
+}
+const agus = await openAs('agus')
+
+let sent = 0
+const formOf = (rows: readonly string[], heading = 'Nama\tDesa\tKecamatan\tPeran\tSurel') => ({
+  peristiwa_id: `00000000-0000-4000-8000-${String(++sent).padStart(12, '0')}`,
+  ...{ daftar_petugas: [heading, ...rows].join('\r\n'), mulai: '2026-11-01', dasar: 'SK Bupati 821/9/2026' },
+})
+const plain = (html: string) => html.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+const linksOf = (html: string) => html.match(/\/petugas\/undangan\/\w+(?=<)/g) ?? []
+const countOfficers = async () =>
+  Number((await testDb.owner.query('select count(*)::int as n from petugas')).rows[0].n)
+
+test('300 operators are invited from one list, after the administrator has seen it; sent again, it creates nobody twice', async () => {
+  const before = await countOfficers()
+  const rows = VILLAGES.slice(0, 300).map(({ kode }, n) => `Operator ${n + 1}\t${kode}\t\t\t`)
+  const form = formOf(rows)
+  const shown = await agus.post(PAGE, form)
+  assert.match(plain(shown.body), /300 orang akan diundang, 0 dilewati/)
+  assert.equal(await countOfficers(), before, 'nobody is invited before the list was seen')
+  const done = await agus.post(PAGE, { ...form, dilihat: 'ya' })
+  const links = linksOf(done.body)
+  assert.equal(new Set(links).size, 300)
+  assert.equal(await countOfficers(), before + 300)
+  const file = decodeURIComponent(/href="data:text\/csv;charset=utf-8,([^"]+)"/.exec(done.body)?.[1] ?? '')
+  assert.equal(file.trim().split('\n').length, 301)
+  assert.ok(links.every((link) => file.includes(link)))
+  const operator = await new Reader(app).get(links[299] ?? '')
+  assert.match(operator.body, /Selamat datang, Operator 300/)
+  const again = await agus.post(PAGE, { ...form, dilihat: 'ya' })
+  assert.deepEqual(linksOf(again.body), links, 'the same form gives the same links')
+  const later = { ...formOf([...rows, `Operator 301\t${VILLAGES[300]?.kode}`]), dilihat: 'ya' }
+  const added = await agus.post(PAGE, later)
+  assert.equal(linksOf(added.body).length, 1)
+  assert.match(plain(added.body), /Operator 1 .*Sudah punya tugas ini/)
+  assert.equal(await countOfficers(), before + 301)
+})
+
+test('with a wrong row nobody is invited, and each is named with row, column and what was written', async () => {
+  const before = await countOfficers()
+  const form = formOf([
+    'Bu Sariyem\tPondok Rajeg\t\toperator desa\tsariyem@example.go.id',
+    'Pak Budi\tSukamaju',
+    'Bu Wati\tPondok Rajek',
+    'Pak Dedi\t3202012001',
+    '\tKaradenan',
+    'Bu Sariyem\tPondokrajeg',
+    'Pak Eko\tKaradenan\t\tadmin_kabkota',
+    'Bu Tini\tKaradenan\t\t\tsariyem@example.go.id',
+    'Pak Joko\t\tCibinong',
+  ])
+  for (const dilihat of [{}, { dilihat: 'ya' }]) {
+    const { body, statusCode } = await agus.post(PAGE, { ...form, ...dilihat })
+    const said = plain(body)
+    assert.equal(statusCode, 422)
+    assert.match(said, /baris 3, Desa : Sukamaju ada lebih dari satu: Sukamaju, Jonggol; /)
+    assert.match(
+      said,
+      /baris 4, Desa : Pondok Rajek tidak ada di wilayah Anda. Mungkin maksudnya Pondok ?Rajeg/,
+    )
+    assert.match(said, /baris 5, Desa : 3202012001 tidak ada di wilayah Anda/)
+    assert.match(said, /baris 6, Nama : Harus diisi/)
+    assert.match(said, /baris 7, Nama : Sudah ada di baris sebelumnya/)
+    assert.match(said, /baris 8, Peran : Peran admin_kabkota tidak ada/)
+    assert.match(said, /baris 9, Surel : Surel ini sudah dipakai/)
+    assert.match(said, /baris 10, Desa : Operator desa perlu nama atau kode desanya/)
+    assert.doesNotMatch(said, /baris 2,/)
+    assert.match(body, /Pak Budi\tSukamaju/, 'the list is still there')
+  }
+  assert.equal(await countOfficers(), before)
+})
+
+test('names as an office writes them: a district beside the village, other headings, other roles', async () => {
+  const rows = [
+    '1;Bu Ani;Sukamaju;JONGGOL;;',
+    '2;Pak Beni;"Ds. Sukamaju, Kec. Cigudeg";;;',
+    '3;Bu Cici;;Cibinong;Camat;',
+    '4;Pak Dodi;;;verifikator;dodi@example.go.id',
+  ]
+  const form = formOf(rows, 'No;Nama Lengkap;Desa/Kelurahan;Kecamatan;Peran;E-mail')
+  const { body } = await agus.post(PAGE, { ...form, dilihat: 'ya' })
+  assert.equal(linksOf(body).length, 4, plain(body))
+  const { rows: given } = await testDb.owner.query(`select p.nama, g.peran, g.kode_wilayah from penugasan g
+    join petugas p using (petugas_id) where g.dasar = 'SK Bupati 821/9/2026' and p.nama !~ 'Operator' order by 1`)
+  assert.deepEqual(
+    given.map((row) => Object.values(row).join(' ')),
+    [
+      'Bu Ani operator_desa 3201062001',
+      'Bu Cici camat 320101',
+      'Pak Beni operator_desa 3201222001',
+      'Pak Dodi verifikator 3201',
+    ],
+  )
+})
+
+test('only who may invite one officer may invite many', async () => {
+  const rina = await openAs('rina')
+  assert.equal((await rina.get(PAGE)).statusCode, 403)
+  for (const dilihat of [{}, { dilihat: 'ya' }])
+    assert.equal((await rina.post(PAGE, { ...formOf(['Bu Ani\tKaradenan']), ...dilihat })).statusCode, 403)
+})

@@ -1,0 +1,100 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Dasar, FileField, Tanggal } from '../../../core/perkara/fields.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { ADMIN, invitedId, inviteNew } from './petugas-acts.ts'
+import { dutyOf, type Listed, type PetugasList, readPetugasList } from './read-petugas-list.ts'
+import { say } from '../frame/words.ts'
+
+const MOST_LETTERS = 200_000
+
+/**
+ * Invites everybody on a list, each as invitePetugas does. With one wrong row nobody is invited. Who has this duty already, or has come
+ * in since, is left out and named. Problems: those of invitePetugas.
+ */
+export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk', {
+  oleh: ADMIN,
+  fields: {
+    daftar_petugas: Type.Optional(Type.String({ maxLength: MOST_LETTERS })),
+    berkas_petugas: Type.Optional(FileField(`text/csv,.csv,${XLSX_TYPE},.xlsx`)),
+    mulai: Tanggal,
+    sampai: Type.Optional(Tanggal),
+    dasar: Dasar,
+  },
+  hands: Type.Array(
+    Type.Object({
+      ...{ nama: Type.String(), peran: Type.String(), wilayah: Type.String() },
+      surel: Type.Optional(Type.String()),
+      undangan: Type.Optional(Type.String()),
+      tidak_diundang: Type.Optional(Type.Literal('sudah_bertugas')),
+    }),
+  ),
+  async tanda(act, input) {
+    await readPetugasList(act, input)
+    return {}
+  },
+  async preview(act, input) {
+    const rows = await readInvited(act, input)
+    const fresh = rows.filter(({ isKnown }) => !isKnown).length
+    const title = say('undang.daftar', { jumlah: fresh, dilewati: rows.length - fresh })
+    const hasSurel = rows.some(({ surel }) => surel !== undefined)
+    const columns = ['nama', 'peran', 'wilayah', ...(hasSurel ? ['surel'] : [])]
+    const cells = rows.map((row) => tellRow(row).slice(0, columns.length))
+    return [{ title, columns: columns.map((name) => say(name)), rows: cells }]
+  },
+  async run(act, input) {
+    const { mulai, sampai, dasar } = input
+    const term = { mulai, dasar, ...(sampai !== undefined && { sampai }) }
+    const rows = await readInvited(act, input)
+    const handed = []
+    for (const one of rows.filter(({ isKnown }) => !isKnown)) {
+      const { undangan } = await inviteNew(act, { ...one, ...term })
+      handed.push({ ...tellOfficer(one), undangan })
+    }
+    const known = rows.filter(({ isKnown }) => isKnown)
+    return [
+      ...handed,
+      ...known.map((one) => ({ ...tellOfficer(one), tidak_diundang: 'sudah_bertugas' as const })),
+    ]
+  },
+})
+
+/** `isKnown`: has this duty from elsewhere, or has come in since this list was sent first. */
+type Invited = Listed & { peristiwa_id: string; isKnown: boolean }
+
+/** The rows of the list, each with the id of its own invitation. */
+async function readInvited(act: Act, input: PetugasList & { peristiwa_id: string }): Promise<Invited[]> {
+  const listed = await readPetugasList(act, input)
+  const places = [...new Set(listed.map(({ kode_wilayah }) => kode_wilayah))]
+  const { rows } = await sql<Listed & { petugas_id: string; has_kunci: boolean }>`
+    select p.petugas_id, p.nama, g.peran, g.kode_wilayah,
+      exists (select from petugas_kunci k where k.petugas_id = p.petugas_id) as has_kunci
+    from penugasan g join petugas p on p.petugas_id = g.petugas_id
+    where g.kode_wilayah = any(${places}) and (g.sampai is null or g.sampai > ${dateOf(act.now)}::date)`.execute(
+    act.tx,
+  )
+  const onDuty = Map.groupBy(rows, dutyOf)
+  return listed.map((one) => {
+    const peristiwa_id = uuidFrom(input.peristiwa_id, dutyOf(one))
+    const others = onDuty.get(dutyOf(one)) ?? []
+    const isKnown = others.some((row) => row.has_kunci || row.petugas_id !== invitedId(peristiwa_id))
+    return { ...one, peristiwa_id, isKnown }
+  })
+}
+
+function tellOfficer({ nama, peran, kode_wilayah, surel }: Listed) {
+  const wilayah = loadWilayah().path(kode_wilayah).slice(-2).toReversed().join(', ') || say('nasional')
+  return { nama, peran, wilayah, ...(surel !== undefined && { surel }) }
+}
+
+function tellRow({ isKnown, ...one }: Invited): Cell[] {
+  const { nama, peran, wilayah, surel = '' } = tellOfficer(one)
+  const who = isKnown ? { text: `${nama} `, tag: say('undang.dilewati'), tone: 'warn' as const } : nama
+  return [who, say(`peran.${peran}`), wilayah, surel]
+}

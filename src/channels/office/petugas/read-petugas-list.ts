@@ -1,0 +1,146 @@
+import { Value } from 'typebox/value'
+import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import { readTable, wrongTable } from '../../../core/perkara/read-table.ts'
+import { isPeranPetugas, type PeranPetugas } from '../../../core/petugas/petugas.ts'
+import { SurelField } from '../../../core/petugas/surel.ts'
+import { placeWords } from '../../../core/wilayah/place-name.ts'
+import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { loadWilayah, readKode, type Wilayah } from '../../../core/wilayah/wilayah.ts'
+import { choosePeran } from './look-petugas.ts'
+
+/** An officer to invite, as a row of the list names them. */
+export interface Listed {
+  nama: string
+  peran: PeranPetugas
+  kode_wilayah: string
+  surel?: string
+}
+
+/** The list as it was pasted, or as a stored file. */
+export interface PetugasList {
+  daftar_petugas?: string
+  berkas_petugas?: string
+}
+
+/** More than the villages of any regency. Larger lists are sent in parts. */
+const MOST_ROWS = 1000
+const LONGEST_NAME = 200
+const DESA_DIGITS = 10
+const OPERATOR = 'operator_desa'
+/** A list can't say for which programme somebody answers. */
+const ALONE_ONLY = 'pemilik_program'
+
+/** How offices head their columns. */
+const HEADINGS: Readonly<Record<string, string>> = {
+  ...{ 'nama lengkap': 'nama', 'nama petugas': 'nama', 'nama operator': 'nama' },
+  ...{ 'kode desa': 'desa', 'nama desa': 'desa', 'desa kelurahan': 'desa', 'desa atau kelurahan': 'desa' },
+  ...{ kelurahan: 'desa', wilayah: 'desa', 'kode wilayah': 'desa', 'nama kecamatan': 'kecamatan' },
+  ...{ email: 'surel', 'e mail': 'surel', 'alamat email': 'surel', 'alamat surel': 'surel' },
+}
+
+/**
+ * Reads a list of officers with their regions by name or code. Who has no role in it is a village's operator. Problem masukan.tidak_sah
+ * names each wrong row and column.
+ */
+export async function readPetugasList(act: Act, sent: PetugasList): Promise<Listed[]> {
+  const field = sent.berkas_petugas === undefined ? 'daftar_petugas' : 'berkas_petugas'
+  const table = sent.berkas_petugas
+    ? await getFileStore(act).get(sent.berkas_petugas)
+    : (sent.daftar_petugas ?? null)
+  if (!table) throw wrongTable(field, [[field, 'galat.required']])
+  const peranOf = await peranFinder(act)
+  const placeOf = placeFinder(act)
+  const listed: Listed[] = []
+  const seen = new Set<string>()
+  await readTable(table, {
+    field,
+    columns: ['nama', 'desa'],
+    others: ['kecamatan', 'peran', 'surel'],
+    nameOf: readHeading,
+    missing: 'galat.kolom_petugas',
+    check(row, fault) {
+      const { nama, surel } = row
+      const peran = peranOf(row.peran)
+      const place = placeOf(row, peran === OPERATOR)
+      if (nama === '') fault('nama', 'galat.required')
+      if (nama.length > LONGEST_NAME) fault('nama', 'galat.maxLength')
+      if (peran === undefined) fault('peran', `galat.peran=${row.peran}`)
+      if ('galat' in place) fault('desa', place.galat)
+      if (surel !== '' && !Value.Check(SurelField, surel)) fault('surel', 'galat.surel')
+      // whoever reads one mailbox would open the invitations of all
+      if (surel !== '' && seen.has(surel.toLowerCase())) fault('surel', 'galat.surel_dua_kali')
+      seen.add(surel.toLowerCase())
+      if (peran === undefined || 'galat' in place) return
+      const one = { nama, peran, kode_wilayah: place.kode, ...(surel !== '' && { surel }) }
+      if (seen.has(dutyOf(one))) fault('nama', 'galat.dua_kali')
+      seen.add(dutyOf(one))
+      listed.push(one)
+    },
+  })
+  if (listed.length === 0) throw wrongTable(field, [[field, 'galat.minItems']])
+  if (listed.length > MOST_ROWS) throw wrongTable(field, [[field, 'galat.maxItems']])
+  return listed
+}
+
+/** Who does what where: equal for the same person with the same duty. */
+export function dutyOf({ nama, peran, kode_wilayah }: Listed): string {
+  return [peran, kode_wilayah, nama.toLowerCase().replace(/\s+/g, ' ')].join('/')
+}
+
+function readHeading(heading: string): string {
+  const words = heading
+    .toLowerCase()
+    .replace(/[^a-z]+/g, ' ')
+    .trim()
+  return HEADINGS[words] ?? words
+}
+
+/** A role by its name on our pages or its code, if this officer may give it. */
+async function peranFinder(act: Act): Promise<(typed: string) => PeranPetugas | undefined> {
+  const fold = (text: string) => text.toLowerCase().replaceAll('_', ' ')
+  const known = new Map<string, PeranPetugas>()
+  for (const { value, text } of await choosePeran(act))
+    if (isPeranPetugas(value) && value !== ALONE_ONLY) known.set(fold(value), value).set(fold(text), value)
+  return (typed) => (typed === '' ? OPERATOR : known.get(fold(typed)))
+}
+
+type Place = { kode: string } | { galat: string }
+
+/** A region inside the officer's own: a village, a district, or without both the officer's own region. */
+function placeFinder({ actor: { tugas } }: Act) {
+  const list = loadWilayah()
+  const isOwn = (kode: string) => tugas.some((own) => kode.startsWith(own))
+  const keyOf = (tingkat: number, nama: string) => `${tingkat}/${placeWords(nama).join('')}`
+  const own = [...list.values()].filter(({ kode, tingkat }) => tingkat > 2 && isOwn(kode))
+  const named = Map.groupBy(own, ({ tingkat, nama }) => keyOf(tingkat, nama))
+  const search = new CariDesa(list)
+  const tell = ({ kode }: Pick<Wilayah, 'kode'>) => list.path(kode).slice(-2).toReversed().join(', ')
+
+  const find = (desa: string, kecamatan: string): readonly string[] => {
+    const kode = readKode(desa)
+    if (kode !== null) return list.find(kode) && isOwn(kode) ? [kode] : []
+    if (desa === '' && kecamatan === '') return tugas
+    const around = (named.get(keyOf(3, kecamatan)) ?? []).map((one) => one.kode)
+    if (desa === '') return around
+    const villages = (named.get(keyOf(4, desa)) ?? []).map((one) => one.kode)
+    return kecamatan === '' ? villages : villages.filter((one) => around.includes(one.slice(0, 6)))
+  }
+  /** What is spelled like it, for somebody who mistyped. */
+  const explain = (typed: string): string => {
+    const { hasil, desa } = search.find(typed, tugas[0])
+    const alike = hasil === 'mirip' ? desa.find(({ kode }) => isOwn(kode)) : undefined
+    return alike ? `galat.desa_mirip=${typed}=${tell(alike)}` : `galat.desa_tidak_ada=${typed}`
+  }
+  return (row: { desa: string; kecamatan: string }, isOperator: boolean): Place => {
+    // as our own pages write it: "Pondok Rajeg, Cibinong"
+    const [desa = '', beside = ''] = row.desa.split(',').map((part) => part.trim())
+    const typed = [row.desa, row.kecamatan].filter(Boolean).join(', ')
+    const found = find(desa, row.kecamatan || beside)
+    const [kode, ...more] = found
+    if (kode === undefined) return { galat: explain(typed) }
+    if (more.length > 0)
+      return { galat: `galat.desa_ganda=${typed}=${found.map((one) => tell({ kode: one })).join('; ')}` }
+    if (isOperator && kode.length !== DESA_DIGITS) return { galat: 'galat.perlu_desa' }
+    return { kode }
+  }
+}

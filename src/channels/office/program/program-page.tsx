@@ -1,0 +1,177 @@
+import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import type { Numbers, ProgramNumber } from '../../../benefits/program/numbers.ts'
+import type { Program } from '../../../benefits/program/program.ts'
+import { type UsulView, UsulCard } from '../forms/act-page.tsx'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+
+/** Every programme that refers to this register, and changes that wait for the minister. */
+export function ProgramListPage(props: {
+  frame: Frame
+  sections: readonly Section[]
+  usulList: readonly UsulView[]
+}) {
+  const { frame, sections, usulList } = props
+  return (
+    <OfficePage frame={frame} title={say('program.judul')}>
+      <h1>{say('program.judul')}</h1>
+      <p>{say('program.kata')}</p>
+      {usulList.map((usul) => (
+        <UsulCard {...usul} />
+      ))}
+      <Sections sections={sections} />
+    </OfficePage>
+  )
+}
+
+/** Where the effect of a proposed change can be seen before it is published. `isi`: the form as it was sent. */
+export function draftHref(isi: object): string {
+  const sent: Readonly<Record<string, unknown>> = { ...isi }
+  const program = String(sent['kode_program'])
+  return `${PROGRAM_PAGE}/${program}/coba?${new URLSearchParams({ angka_baru: String(sent['angka_baru']) })}`
+}
+
+/** One programme: who gets it, how much, and by which law. */
+export function ProgramPage(props: {
+  frame: Frame
+  program: Program
+  sections: readonly Section[]
+  /** This officer can try other numbers. */
+  canDraft: boolean
+}) {
+  const { frame, program, sections, canDraft } = props
+  return (
+    <OfficePage frame={frame} title={program.nama}>
+      <p>
+        <a href={PROGRAM_PAGE}>{`‹ ${say('program.judul')}`}</a>
+      </p>
+      <div class="row">
+        <h1>{program.nama}</h1>
+        {canDraft && (
+          <a class="button" href={`${PROGRAM_PAGE}/${program.program}/coba`}>
+            {say('program.coba')}
+          </a>
+        )}
+      </div>
+      <p>{program.kata}</p>
+      <p class="dim">{say('program.belum')}</p>
+      <Sections sections={sections} />
+    </OfficePage>
+  )
+}
+
+interface DraftPageProps {
+  frame: Frame
+  program: Program
+  numbers: readonly ProgramNumber[]
+  /** The typed numbers; null when one is out of bounds. */
+  chosen: Numbers | null
+  /** What differs from the numbers in force, as text for the act. */
+  change: string
+  /** The first month from which it could count. */
+  periode: string
+  /** The decided month whose lists can still be corrected; '': none. */
+  decided: string
+  sections: readonly Section[]
+  isFirst: boolean
+  /** The regent does not sign in: officers record the decree. */
+  isRecorded: boolean
+}
+
+/** Other numbers for a programme, whom they would change, and the way to propose them. Nothing is stored here. */
+export function DraftPage(props: DraftPageProps) {
+  const { frame, program, numbers, chosen, change, periode, decided, sections, isFirst } = props
+  const title = say('program.coba_judul', { nama: program.nama })
+  const proposed = { kode_program: program.program, angka_baru: change }
+  const usul = new URLSearchParams({ ...proposed, periode })
+  const repair = new URLSearchParams({ ...proposed, periode: decided })
+  return (
+    <OfficePage frame={frame} title={title}>
+      <p>
+        <a href={`${PROGRAM_PAGE}/${program.program}`}>{`‹ ${program.nama}`}</a>
+      </p>
+      <h1>{title}</h1>
+      <p>{say('program.coba_kata')}</p>
+      <form class="card">
+        {numbers.map(({ nama, arti, nilai, dari, sampai }) => (
+          <div class="field">
+            <label for={nama}>{arti.charAt(0).toUpperCase() + arti.slice(1)}</label>
+            <span class="hint" id={`${nama}-petunjuk`}>
+              {say('program.batas', { dari: dari.toLocaleString('id'), sampai: sampai.toLocaleString('id') })}
+            </span>
+            <input
+              {...{ id: nama, name: nama, type: 'text', inputMode: 'numeric' }}
+              value={String(chosen?.[nama] ?? nilai)}
+              aria-describedby={`${nama}-petunjuk`}
+            />
+          </div>
+        ))}
+        <button class="send">{say('program.hitung')}</button>
+      </form>
+      {chosen === null && (
+        <p class="card problem" role="alert">
+          {say('galat.angka_baru')}
+        </p>
+      )}
+      {!isFirst && chosen && change === '' && <p role="status">{say('program.sama')}</p>}
+      <Sections sections={sections} />
+      {change !== '' && <DaerahLinks peran={frame.officer.peran} usul={usul} isRecorded={props.isRecorded} />}
+      {change !== '' && frame.officer.peran === 'pusdatin' && (
+        <p>
+          <a class="button" href={`${PROGRAM_PAGE}/publishProgram?${usul}`}>
+            {say('program.usulkan')}
+          </a>{' '}
+          <a class="button" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
+            {say('program.tanggapan')}
+          </a>{' '}
+          <span class="dim">{say('program.usulkan_kata')}</span>
+        </p>
+      )}
+      {change !== '' && frame.officer.peran === 'pusdatin' && decided !== '' && (
+        <p>
+          <a href={`${PROGRAM_PAGE}/publishProgram?${repair}`}>
+            {say('program.perbaiki', { bulan: formatPeriode(decided) })}
+          </a>
+        </p>
+      )}
+    </OfficePage>
+  )
+}
+
+/** How a regency goes on from a draft of its own programme. */
+function DaerahLinks({
+  peran,
+  usul,
+  isRecorded,
+}: {
+  peran: string
+  usul: URLSearchParams
+  isRecorded: boolean
+}) {
+  if (peran === 'verifikator')
+    return (
+      <p>
+        <a class="button" href={`${DAERAH_PAGE}/recordAngkaDaerah?${usul}`}>
+          {say('recordAngkaDaerah')}
+        </a>
+      </p>
+    )
+  if (peran !== 'kepala_opd') return null
+  return (
+    <p>
+      {!isRecorded && (
+        <a class="button" href={`${DAERAH_PAGE}/publishDaerah?${usul}`}>
+          {say('program.usulkan_bupati')}
+        </a>
+      )}{' '}
+      <a class="button" href={`${PROGRAM_PAGE}/openRancangan?${usul}`}>
+        {say('program.tanggapan')}
+      </a>{' '}
+      {isRecorded && <span class="dim">{say('program.catat_kata')}</span>}
+    </p>
+  )
+}

@@ -1,0 +1,179 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createCase, holderOf, paraf } from '../../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { createPasangan } from '../../../../test/support/pasangan.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  createCitizen,
+  type OfficerName,
+} from '../../../../test/support/regency.ts'
+import { objectTo } from '../../../../test/support/sanggahan.ts'
+import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
+import { kodeOf, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { ACTS } from '../../../main/assembly/acts.ts'
+import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
+import { kindsOf } from '../frame/office.ts'
+import { countWaiting, findTurns, PAGE } from '../frame/queue-store.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const read = async (nama: OfficerName, url: string) => (await ask(nama, 'GET', url)).body
+
+/** The waiting work on the home page: cases by kind and status, and other counted work. */
+async function waits(nama: OfficerName): Promise<Record<string, number>> {
+  const body = await read(nama, '/petugas')
+  const queues = body.matchAll(/"\/petugas\/(\w+)\?status=(\w+)">[\s\S]*?<td class="n">(\d+)</g)
+  const others = body.matchAll(/<p><a href="[^"]+">([^<]+)<\/a> <span class="tag [^"]*">(\d+)</g)
+  return Object.fromEntries([
+    ...[...queues].map(([, jenis, status, n]) => [`${jenis} ${status}`, Number(n)]),
+    ...[...others].flatMap(([, name, n]) => (n === '0' ? [] : [[name, Number(n)]])),
+  ])
+}
+
+test('the home page counts the work that waits for this officer', async () => {
+  assert.deepEqual(await waits('budi'), {})
+  assert.match(await read('budi', '/petugas'), /Tidak ada yang menunggu Anda sekarang/)
+  await createCase(regency, 'Mama Yohana', 'terverifikasi_lapangan')
+  await createCase(regency, 'Bu Sariyem', 'diajukan', 'langsung')
+  await createCitizen(regency, 'Siti Sariyem')
+  await objectTo(regency, 'Siti Sariyem', { perkara_id: uuidFrom('sanggahan') })
+  const { perkara_id: akar_id } = await createCase(regency, 'Pak Made', 'tidak_layak')
+  const ids = { perkara_id: uuidFrom('keberatan'), peristiwa_id: uuidFrom('kirim'), ke: 'diajukan' } as const
+  await act(regency, holderOf(akar_id), (a) =>
+    submitKeberatan.take(a, [{ ...ids, akar_id, kanal: 'web', isi: 'Rumah itu bukan milik saya.' }]),
+  )
+  const [one, other] = [
+    await createCitizen(regency, 'Pak Slamet'),
+    await createCitizen(regency, 'Pak Selamet'),
+  ]
+  await createPasangan(regency, one.individu_id, other.individu_id)
+  const desk = { 'usulan terverifikasi_lapangan': 1, 'sanggahan diajukan': 1 }
+  const pairs = { 'Catatan yang mungkin satu orang': 1 }
+  assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
+  assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')
+  const visits =
+    /href="\/petugas\/rute">Kunjungan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n">1</
+  assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
+  assert.deepEqual(
+    await waits('rina'),
+    { 'Surat untuk diserahkan': 2 },
+    'who came by themselves is visited first',
+  )
+  assert.deepEqual(await waits('agus'), { 'Pengelolaan kantor': 4 }, 'a new office has things to set up')
+})
+
+test('two proposals of one person: the merge waits for the head of the office once a verifikator has agreed, not before', async () => {
+  const { warga } = await createCase(regency, 'Rukmini', 'daftar_awal')
+  const twin = {
+    ...warga,
+    perkara_id: uuidFrom('kembaran'),
+    peristiwa_id: uuidFrom('kembaran'),
+    ke: 'diajukan',
+  } as const
+  const asked = {
+    kanal: 'loket',
+    jalur: 'desa',
+    jenis_usulan: 'masuk_dtks',
+    sumber_usulan: 'musdes',
+  } as const
+  await act(regency, 'rina', (a) => submitUsulan.take(a, [{ ...twin, ...asked, periode: '2026-11' }]))
+  const marked = async (status: string) =>
+    /mungkin sudah ada/.test(await read('sri', `/petugas/usulan?bagian=semua&status=${status}`))
+  assert.deepEqual([await marked('daftar_awal'), await marked('diajukan')].toSorted(), [false, true])
+  const waits = async () => /Gabungkan, orangnya sama/.test((await ask('hendra', 'GET', '/petugas')).body)
+  assert.equal(await waits(), false)
+  await paraf(regency, twin.perkara_id, 'budi', 'mergeUsulan', 'duplikat')
+  assert.equal(await waits(), true)
+})
+
+test('cases of another regency are not counted', async () => {
+  const turns = (a: Parameters<typeof findTurns>[0]) =>
+    findTurns(
+      a,
+      kindsOf(ACTS).flatMap(({ acts }) => acts),
+    )
+  const count = (kabkota: string) =>
+    act(regency, { ...actor('budi'), kabkota, tugas: [kabkota] }, (a) => countWaiting(a, turns(a)))
+  assert.notDeepEqual(await count('3201'), [])
+  assert.deepEqual(await count('3301'), [])
+})
+
+test('the ministry chooses a province, then one of its regencies, and only then sees all open cases', async () => {
+  const first = await read('ratna', '/petugas/usulan')
+  assert.match(first, /<option value="32">/)
+  assert.doesNotMatch(first, /bagian=semua|<option value="3201">/)
+  const province = await read('ratna', '/petugas/usulan?wilayah=32')
+  assert.match(province, /<option value="3201">/)
+  const [all = ''] = /\/petugas\/usulan\?[^"]*bagian=semua[^"]*/.exec(province) ?? []
+  assert.match(await read('ratna', all.replaceAll('&amp;', '&')), /\/petugas\/kasus\//)
+})
+
+test('for officers who visit, a list has no names, and shows neither how a person is visited nor that they are sealed', async () => {
+  const plain = await createCase(regency, 'Bu Wati', 'diajukan', 'langsung')
+  const other = await createCase(regency, 'Kak Sinta', 'diajukan', 'khusus')
+  const list = await read('asep', '/petugas/usulan')
+  const rowOf = (id: string) => {
+    const rows = list.split('<tr>').slice(1)
+    const row = rows.find((part) => part.includes(id)) ?? assert.fail('not in the list')
+    return row.split('</tr>')[0]?.replaceAll(id, '').replace(kodeOf(id), '')
+  }
+  assert.equal(rowOf(other.perkara_id), rowOf(plain.perkara_id))
+  assert.doesNotMatch(list, /Wati|Sinta|Sariyem/)
+  const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
+  const { individu_id } = other.warga
+  await act(regency, 'budi', (a) => sealIndividu(a, { individu_id, ...source }))
+  assert.equal(await read('asep', '/petugas/usulan'), list)
+})
+
+test('a verifikator chooses from the list: who, how old, what the visit found, what needs a look', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Nenek Sumi', 'terverifikasi_lapangan')
+  const list = await read('budi', '/petugas/usulan')
+  const row =
+    list
+      .split('<tr>')
+      .slice(1)
+      .find((part) => part.includes(perkara_id)) ?? assert.fail('not in the list')
+  const text = row.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+  assert.match(text, /Nenek Sumi P, 65 th/)
+  assert.match(text, /DTKS .*ditemui .*tanpa NIK/)
+  const shown = async () => {
+    const { rows } = await testDb.owner.query(
+      "select from audit where subject_id = $1 and jenis = 'individu.find_listed'",
+      [warga.individu_id],
+    )
+    return rows.length
+  }
+  assert.equal(await shown(), 1, 'she can read who saw her name')
+  await read('budi', '/petugas/usulan')
+  assert.equal(await shown(), 1, 'once a day for each officer')
+  const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
+  await act(regency, 'budi', (a) => sealIndividu(a, { individu_id: warga.individu_id, ...source }))
+  const sealed = await read('budi', '/petugas/usulan')
+  assert.doesNotMatch(sealed, /Nenek Sumi/)
+  assert.match(sealed, new RegExp(`Buka ${kodeOf(perkara_id)}`))
+})
+
+test('pages of twenty-five cases, earliest due date first, and each case on exactly one page', async () => {
+  const idsOn = (body: string) =>
+    [...body.matchAll(/<td><a href="\/petugas\/kasus\/([0-9a-f-]{36})/g)].map(([, id]) => id)
+  for (const letter of 'ABCDEFGHIJKLMNOPQRSTUVWX')
+    await createCase(regency, `Warga ${letter}`, 'diajukan', 'langsung')
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  const { perkara_id } = await createCase(regency, 'Bu Terakhir', 'diajukan', 'langsung')
+  const first = await read('asep', '/petugas/usulan')
+  assert.equal(idsOn(first).length, PAGE)
+  const next = /href="([^"]+)">Halaman berikutnya/.exec(first)?.[1]?.replaceAll('&amp;', '&') ?? ''
+  const second = await read('asep', next)
+  assert.equal(idsOn(second).at(-1), perkara_id)
+  assert.equal(new Set([...idsOn(first), ...idsOn(second)]).size, 28)
+  assert.doesNotMatch(second, /Halaman berikutnya/)
+  const broken = `/petugas/usulan?sesudah=${'9'.repeat(24)}_${perkara_id}`
+  assert.equal((await ask('asep', 'GET', broken)).statusCode, 422)
+})

@@ -1,0 +1,68 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import { findActor, inForce } from '../../../core/petugas/petugas-store.ts'
+import { sendSurel } from '../../../core/petugas/surel.ts'
+import { formatPukul } from '../../../platform/web/words/format.ts'
+import { findTurns, readQueue } from '../frame/queue-store.ts'
+import { say } from '../frame/words.ts'
+
+interface Urgent {
+  perkara_id: string
+  kode_desa: string
+  jenis: string
+  status: string
+  urutan: number
+  tenggat: Date
+}
+
+/**
+ * Job surel.darurat, for each case that is due within hours, at any time of the day: tells the officers whose turn it is. Nobody
+ * else would look before the morning, or before Monday.
+ */
+export async function tellUrgent(
+  deps: ActDeps,
+  sistem: Actor,
+  acts: readonly CaseAct[],
+  perkara_id: string,
+): Promise<void> {
+  const urgent = await runAct(deps, sistem, (act) => findUrgent(act, perkara_id))
+  if (!urgent) return
+  const own = acts.filter(({ kind }) => kind.jenis === urgent.jenis)
+  for (const { petugas_id, peran, surel } of await runAct(deps, sistem, (act) => listNear(act, urgent))) {
+    const actor = await findActor(deps.db, petugas_id, peran)
+    await runAct(deps, actor, async (act) => {
+      const turns = findTurns(act, own).filter(({ status }) => status === urgent.status)
+      const waiting = await readQueue(act, turns, { wilayah: urgent.kode_desa })
+      if (!waiting.some((row) => row.perkara_id === perkara_id)) return
+      const said = { kapan: formatPukul('id', urgent.tenggat), alamat: `${act.asal?.origin ?? ''}/petugas` }
+      await sendSurel(act, uuidFrom('darurat', petugas_id, peran, perkara_id, String(urgent.urutan)), {
+        ke: surel,
+        judul: say('surel.darurat.judul', said),
+        teks: say('surel.darurat', {
+          ...said,
+          jenis: say(`jenis.${urgent.jenis}`),
+          peran: say(`peran.${peran}`),
+        }),
+      })
+    })
+  }
+}
+
+async function findUrgent({ tx }: Act, perkara_id: string): Promise<Urgent | undefined> {
+  const { rows } = await sql<Urgent>`
+    select perkara_id, kode_desa, jenis, status, urutan, tenggat from perkara
+    where perkara_id = ${perkara_id} and tenggat is not null`.execute(tx)
+  return rows[0]
+}
+
+/** The officers who want e-mail and whose region has this village. */
+async function listNear({ tx }: Act, { kode_desa }: Urgent) {
+  const { rows } = await sql<{ petugas_id: string; peran: string; surel: string }>`
+    select distinct p.petugas_id, g.peran, p.surel from petugas p join penugasan g on g.petugas_id = p.petugas_id
+    where p.surel is not null and g.kode_wilayah <> '' and starts_with(${kode_desa}, g.kode_wilayah)
+      and ${inForce('g')} order by 1, 2`.execute(tx)
+  return rows
+}

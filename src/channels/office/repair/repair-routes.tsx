@@ -1,0 +1,142 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { problemOfDatabase } from '../../../platform/db/constraint.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { findPerson } from '../../../records/individu/open-person.ts'
+import { mendIndividu } from '../../../records/individu/mend-individu.ts'
+import { openKelayakan } from '../../../benefits/kelayakan/open-kelayakan.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { readForm } from '../../../core/perkara/read-input.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { atOf } from '../forms/form-page.tsx'
+import { readFrame } from '../frame/frame-store.ts'
+import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import type { FormBody } from '../forms/take-form.ts'
+import { BOARD, BoardPage } from './board-page.tsx'
+import { type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from './board-store.ts'
+import { MendPage } from './mend-page.tsx'
+import { hasRepairs, readMend, type Mend } from './mend-store.ts'
+
+const BoardSearch = Type.Object({
+  macam: Type.Optional(Type.Enum([...REPAIR_KINDS])),
+  pemilik: Type.Optional(Type.Enum([...OWNERS])),
+  umur: Type.Optional(Type.Enum(['terlambat'])),
+  sesudah: Type.Optional(Type.String({ pattern: '^[0-9T:.Z-]{24}_[0-9a-f-]{36}$' })),
+  beres: Type.Optional(Type.String({ maxLength: 20 })),
+})
+const person = { params: Type.Object({ individu_id: Uuid }) }
+const MendSearch = Type.Object({ samakan: Type.Optional(Type.String()), masih: Type.Optional(Type.String()) })
+
+/**
+ * /petugas/perbaiki: everything to mend in the officer's region. /petugas/perbaiki/{individu_id}: a person beside the
+ * civil registry; after saving, both check again at once, and the next person opens.
+ */
+export function addRepairPages(scope: FastifyInstance, deps: OfficeDeps): void {
+  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
+  typed.get(BOARD, { schema: { querystring: BoardSearch } }, async (request, reply) => {
+    const actor = requireMender(request)
+    const { sesudah, beres, ...query } = request.query
+    const html = await runAct(deps, actor, async (act) => {
+      const rows = await listRepairs(act, { ...query, ...(sesudah && { sesudah: readKey(sesudah) }) })
+      const counts = await countRepairs(act)
+      const frame = await readFrame(act, deps, atOf(request))
+      const isDone = beres !== undefined
+      const villageOf = (kode: string) => villageIn(deps, kode)
+      return renderPage(<BoardPage {...{ frame, query, counts, rows, isDone, now: act.now, villageOf }} />)
+    })
+    return sendAnswer(reply, htmlAnswer(html))
+  })
+
+  typed.get(
+    `${BOARD}/:individu_id`,
+    { schema: { ...person, querystring: MendSearch } },
+    async (request, reply) => {
+      const { samakan, masih } = request.query
+      const mend = await readMend(
+        deps,
+        requireMender(request),
+        request.params.individu_id,
+        samakan !== undefined,
+      )
+      return sendAnswer(reply, htmlAnswer(await render(request, mend, masih !== undefined)))
+    },
+  )
+
+  typed.post(`${BOARD}/:individu_id`, { schema: person }, async (request, reply) => {
+    const actor = requireMender(request)
+    const { individu_id } = request.params
+    const body = request.body as FormBody
+    const refused = await correct(deps, actor, individu_id, body)
+    if (!refused)
+      return sendAnswer(reply, redirectAnswer(await runAct(deps, actor, (act) => findNext(act, individu_id))))
+    const again = { ...(await readMend(deps, actor, individu_id, false)), body, verdicts: [refused] }
+    return sendAnswer(reply, htmlAnswer(await render(request, again, false), refused.masalah?.status))
+  })
+
+  function render(
+    request: Parameters<typeof requireActor>[0],
+    mend: Mend,
+    isSaved: boolean,
+  ): Promise<string> {
+    return runAct(deps, requireActor(request), async (act) => {
+      const frame = await readFrame(act, deps, atOf(request))
+      const village = villageIn(deps, mend.kode_desa)
+      const isListed = mend.isListed && hasPart(openKelayakan, act.actor.peran)
+      return renderPage(<MendPage {...{ ...mend, frame, village, isListed, isSaved, now: act.now }} />)
+    })
+  }
+}
+
+/** Stores a correction, and has the civil registry asked at once. Returns why it was refused, or null. */
+async function correct(
+  deps: OfficeDeps,
+  actor: Actor,
+  individu_id: string,
+  body: FormBody,
+): Promise<Verdict | null> {
+  const peristiwa_id = String(body['peristiwa_id'] ?? '')
+  const sent = { ...readForm(mendIndividu.fields, { ...body, individu_id }, ''), peristiwa_id }
+  try {
+    await runAct(deps, actor, (act) => mendIndividu.call(act, sent))
+  } catch (error) {
+    return refusalOf(error)
+  }
+  const { kode_kabkota } = await runAct(deps, actor, (act) => findPerson(act, individu_id))
+  await deps.registry?.check(individu_id, kode_kabkota, peristiwa_id)
+  return null
+}
+
+/** Roles that mend data or explain them. */
+function requireMender(request: Parameters<typeof requireActor>[0]) {
+  const actor = requireActor(request)
+  if (!hasPart(mendIndividu, actor.peran)) throw new Problem('sesi.peran_salah')
+  return actor
+}
+
+/** The same person while something is left to mend; otherwise the board, where the next one is on top. */
+async function findNext(act: Act, individu_id: string): Promise<string> {
+  return (await hasRepairs(act, individu_id)) ? `${BOARD}/${individu_id}?masih=ya` : `${BOARD}?beres=ya`
+}
+
+function refusalOf(error: unknown): Verdict {
+  const masalah = error instanceof Problem ? error : problemOfDatabase(error)
+  if (!masalah) throw error
+  return { perkara_id: '', masalah }
+}
+
+function villageIn({ wilayah }: OfficeDeps, kode: string): string {
+  return wilayah.path(kode).slice(-2).toReversed().join(', ')
+}
+
+function readKey(text: string): NonNullable<BoardQuery['sesudah']> {
+  const [tenggat = '', perkara_id = ''] = text.split('_')
+  const at = new Date(tenggat)
+  if (Number.isNaN(at.getTime())) throw new Problem('masukan.tidak_sah', { isian: 'sesudah' })
+  return { tenggat: at, perkara_id }
+}

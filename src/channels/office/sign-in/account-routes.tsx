@@ -1,0 +1,113 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import qrcode from 'qrcode'
+import { type Static, Type } from 'typebox'
+import { runAct } from '../../../platform/audit/act.ts'
+import type { Database } from '../../../platform/db/pool.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { readSessionCookie, requireActor } from '../../../platform/http/session.ts'
+import { takeRandom } from '../../../platform/keys/random.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import {
+  confirmDevices,
+  endSessions,
+  listKunci,
+  listNewDevices,
+  listSessions,
+} from '../../../core/petugas/akun-store.ts'
+import { revokeOwnKunci } from '../../../core/petugas/kunci-store.ts'
+import { changeSurel, findSurel, SurelField } from '../../../core/petugas/surel.ts'
+import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
+import { inviteOwnDevice, undanganPath } from '../../../core/petugas/undangan-store.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { AccountPage, AddDevicePage } from './account-page.tsx'
+import { atOf } from '../forms/form-page.tsx'
+import { readFrame } from '../frame/frame-store.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { SignPage } from '../forms/sign-page.tsx'
+import { say } from '../frame/words.ts'
+
+const PATH = '/petugas/akun'
+const Hex = Type.Optional(Type.String({ pattern: '^([0-9a-f]{2}){16,1023}$' }))
+const Body = Type.Object({
+  aksi: Type.Optional(Type.Enum(['kenali', 'akhiri_lain', 'tambah', 'surel'])),
+  surel: Type.Optional(Type.Union([SurelField, Type.Literal('')])),
+  sesi: Hex,
+  kunci: Hex,
+  peristiwa_id: Type.Optional(Uuid),
+  isi_tanda: Type.Optional(Type.String({ maxLength: 200 })),
+  tanda: Type.Optional(Type.String({ maxLength: 5000 })),
+})
+
+/** /petugas/akun: where the officer is signed in and with which keys; they can end both, and add a device. */
+export function addAccountPage(scope: FastifyInstance, deps: OfficeDeps): void {
+  const { db } = deps
+  const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
+  const ownOf = (request: FastifyRequest) => ({
+    petugas_id: requireActor(request).petugas_id ?? '',
+    cookie: readSessionCookie(request) ?? '',
+  })
+  routes.get(PATH, async (request, reply) => {
+    const { petugas_id, cookie } = ownOf(request)
+    const devices = await listNewDevices(db, petugas_id)
+    const sessions = await listSessions(db, petugas_id, cookie)
+    const keys = await listKunci(db, petugas_id, cookie)
+    const html = await runAct(deps, requireActor(request), async (act) => {
+      const frame = await readFrame(act, deps, atOf(request))
+      const surel = await findSurel(act, petugas_id)
+      return renderPage(<AccountPage {...{ frame, devices, sessions, keys, surel }} />)
+    })
+    return sendAnswer(reply, htmlAnswer(html))
+  })
+  routes.post(PATH, { schema: { body: Body } }, async (request, reply) => {
+    const { petugas_id, cookie } = ownOf(request)
+    const { aksi, sesi, kunci, surel } = request.body
+    if (aksi === 'surel') await runAct(deps, requireActor(request), (act) => changeSurel(act, surel || null))
+    if (aksi === 'kenali') await confirmDevices(db, petugas_id, cookie)
+    if (aksi === 'akhiri_lain') await endSessions(db, petugas_id, { except: cookie })
+    if (sesi !== undefined) await endSessions(db, petugas_id, { sesi })
+    if (kunci !== undefined) {
+      if (!(await isFreshSession(db, petugas_id, cookie))) throw new Problem('sesi.masuk_lagi')
+      await runAct(deps, requireActor(request), (act) => revokeOwnKunci(act, Buffer.from(kunci, 'hex')))
+    }
+    return aksi === 'tambah' ? sendNewDevice(request, reply, deps) : sendAnswer(reply, redirectAnswer(PATH))
+  })
+}
+
+async function isFreshSession(db: Database, petugas_id: string, cookie: string): Promise<boolean> {
+  const sessions = await listSessions(db, petugas_id, cookie)
+  return sessions.some(({ isOwn, isFresh }) => isOwn && isFresh)
+}
+
+/** Shows the link for another device, after the officer has signed it with their passkey or has just signed in. */
+async function sendNewDevice(
+  request: FastifyRequest<{ Body: Static<typeof Body> }>,
+  reply: FastifyReply,
+  deps: OfficeDeps,
+): Promise<FastifyReply> {
+  const actor = requireActor(request)
+  const { peristiwa_id = uuidFrom(takeRandom(16).toString('hex')), tanda, isi_tanda } = request.body
+  if (tanda && isi_tanda) await recordTanda(deps, actor, { peristiwa_id, tanda, isi_tanda })
+  const own = [actor.petugas_id ?? '', readSessionCookie(request) ?? ''] as const
+  const keys = await listKunci(deps.db, ...own)
+  const isFresh = await isFreshSession(deps.db, ...own)
+  const lewat_kunci = Buffer.from(keys.find(({ isOwn }) => isOwn)?.kunci ?? '', 'hex')
+  const kode = await runAct(deps, actor, (act) =>
+    inviteOwnDevice(act, { lewat_kunci, peristiwa_id, isFresh }),
+  ).catch((problem) => {
+    if (problem instanceof Problem && problem.code === 'petugas.perlu_tanda') return problem
+    throw problem
+  })
+  const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
+  if (kode instanceof Problem) {
+    const asked = await askTanda(deps, actor, String(kode.data['sidik']))
+    const rows = [[say('akun'), say('akun.tambah')]] as const
+    const body = { aksi: 'tambah', peristiwa_id }
+    return sendAnswer(reply, htmlAnswer(renderPage(<SignPage {...{ frame, body, rows, asked }} />)))
+  }
+  const link = `${deps.asal?.origin ?? ''}${undanganPath(kode)}`
+  const picture = await qrcode.toDataURL(link, { margin: 2 })
+  return sendAnswer(reply, htmlAnswer(renderPage(<AddDevicePage {...{ frame, link, picture }} />)))
+}

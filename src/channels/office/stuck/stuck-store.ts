@@ -1,0 +1,101 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { isOn, type Step } from '../../../core/perkara/steps.ts'
+import { isPeranPetugas } from '../../../core/petugas/petugas.ts'
+import { inForce } from '../../../core/petugas/petugas-store.ts'
+import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
+
+/** Open cases that are alike in all that decides who may go on. */
+interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
+  jumlah: number
+  /** The most urgent of them. */
+  perkara_id: string
+  tenggat: Date
+}
+
+/** Cases for which no appointed officer may take the next step, and the roles of which one would help. */
+export interface Stuck extends Alike {
+  steps: readonly Step[]
+  missing: readonly string[]
+}
+
+/** The cases of the actor's regencies that wait in nobody's queue, the most urgent first. */
+export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stuck[]> {
+  const stuck: Stuck[] = []
+  const byKind = Map.groupBy(acts, ({ kind }) => kind.jenis)
+  const all = acts.flatMap(({ kind, tindakan, aside }) =>
+    aside ? [] : kind.steps.filter((step) => step.tindakan === tindakan && isOn(step, act.luar)),
+  )
+  for (const kode_kabkota of act.actor.kabkota.split(',')) {
+    const officers = await findAppointed(act, kode_kabkota)
+    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, all)
+    for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
+      const [first] = same
+      const steps = first ? findAwaited(byKind.get(first.jenis) ?? [], act.luar, first) : []
+      for (const one of same) {
+        const missing = findMissing(steps, one, officers)
+        if (missing.length > 0) stuck.push({ ...one, steps, missing })
+      }
+    }
+  }
+  return stuck.toSorted((a, b) => a.tenggat.getTime() - b.tenggat.getTime())
+}
+
+/** May an appointed officer take one of these steps of this case? */
+export async function hasTaker(
+  act: Act,
+  { perkara_id, kode_kabkota }: PerkaraRow,
+  steps: readonly Step[],
+): Promise<boolean> {
+  const officers = await findAppointed(act, kode_kabkota)
+  const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`, steps)
+  return cases.every((one) => findMissing(steps, one, officers).length === 0)
+}
+
+/** Who has which role today, in the regency or above it. */
+export async function findAppointed({ tx }: Act, kode_kabkota: string): Promise<Appointed[]> {
+  const { rows } = await sql<Appointed>`
+    select petugas_id, peran, array_agg(distinct kode_wilayah) as tugas from penugasan
+    where (starts_with(kode_wilayah, ${kode_kabkota}) or starts_with(${kode_kabkota}, kode_wilayah)) and ${inForce()}
+    group by petugas_id, peran`.execute(tx)
+  return rows
+}
+
+/**
+ * What officers have done is read only where it matters to one of these steps. Each appeal stands alone, because a
+ * reviewer is invited for one.
+ */
+async function readAlike(
+  { tx }: Act,
+  kode_kabkota: string,
+  where: RawBuilder<unknown>,
+  steps: readonly Step[],
+): Promise<Alike[]> {
+  const isAt = (own: readonly Step[]) =>
+    sql`p.jenis || ' ' || p.status = any (${[...new Set(own.map(({ jenis, dari }) => `${jenis} ${dari}`))]}::text[])`
+  const hasClasses = isAt(
+    steps.filter(({ peran, peran_kedua }) => isPeranPetugas(peran) || peran_kedua !== ''),
+  )
+  const hasSekali = isAt(steps.filter(({ syarat }) => syarat === 'sekali'))
+  const { rows } = await sql<Alike>`
+    select jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, count(*)::int as jumlah,
+      min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
+    from (
+      select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
+        case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
+        case when ${hasClasses} then (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
+          where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota) else '{}' end as pelaku,
+        case when p.paraf_urutan = p.urutan then (
+          select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
+          from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota)
+          else '[]' end as paraf,
+        case when ${hasSekali} then (
+          select coalesce(jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id)), '[]')
+          from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+            and e.syarat = 'sekali') else '[]' end as sekali
+      from perkara p where p.kode_kabkota = ${kode_kabkota} and ${where}) c
+    group by jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, sendiri`.execute(tx)
+  return rows
+}

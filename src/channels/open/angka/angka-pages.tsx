@@ -1,0 +1,205 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { Input } from '../../../platform/web/components/input/input.tsx'
+import { LinkList } from '../../../platform/web/link-list.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { KANTOR_DESA } from '../../citizen/help/kantor-pages.tsx'
+import { above, type AngkaProps, pathOf, sayCount } from './angka-words.ts'
+import { LineSection, TrendSection } from './chart-sections.tsx'
+import { CompareSection, MonthsSection, ReasonSection } from './tables.tsx'
+
+/** Digits of a code. Proposals are counted by regency. */
+const [KABKOTA, DESA] = [4, 10]
+
+/** Shown when no month has ended yet. */
+export function NoAngkaPage({ context }: { context: PageContext }) {
+  const { angka } = wordsIn(context.bahasa)
+  return (
+    <Page context={context} judul={angka.judul} kembali={addressOf(context.bahasa, '/')}>
+      <h1 class="govuk-heading-l">{angka.judul}</h1>
+      <p class="govuk-body-l">{angka.pembuka}</p>
+      <p class="govuk-body">{angka.belumAda}</p>
+      <DraftLink context={context} />
+    </Page>
+  )
+}
+
+/** A finished month of the nation, a province, a regency or a subdistrict, with the places inside it. */
+export function AngkaPage(props: AngkaProps) {
+  const { context, periode, kode, months, names } = props
+  const { angka } = wordsIn(context.bahasa)
+  const bulan = formatPeriode(context.bahasa, periode)
+  const judul = `${angka.judul}: ${names.place(kode)}, ${bulan}`
+  const back = kode === '' ? '/' : pathOf(periode, above(kode))
+  const figures = months.get(periode) ?? {}
+  return (
+    <Page context={context} judul={judul} kembali={addressOf(context.bahasa, back)}>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body-l">
+        {fill(kode.length > KABKOTA ? angka.temuanKecil : angka.temuan, {
+          terdaftar: sayCount(context.bahasa, figures['terdaftar']),
+          masuk: sayCount(context.bahasa, figures['masuk']),
+        })}
+      </p>
+      <PendudukLine {...props} />
+      <p class="govuk-body">{angka.puluhan}</p>
+      <SearchForm context={context} periode={periode} />
+      {kode.length === DESA && <VillageLinks context={context} kode={kode} />}
+      <MonthsSection {...props} />
+      <TrendSection {...props} />
+      {kode === '' && <LineSection {...props} />}
+      <ReasonSection context={context} figures={figures} />
+      <CompareSection {...props} />
+      <Files {...props} />
+      <Months {...props} />
+      {kode === '' && <DraftLink context={context} />}
+    </Page>
+  )
+}
+
+/** Who checks us also says what they think of a rule before it changes. */
+function DraftLink({ context }: { context: PageContext }) {
+  return <LinkList context={context} links={[['/rancangan', wordsIn(context.bahasa).rancangan.judul]]} />
+}
+
+function PendudukLine({ context, penduduk }: AngkaProps) {
+  if (penduduk === null) return null
+  const { jumlah, tahun, sumber } = penduduk
+  const said = { jumlah: formatAngka(context.bahasa, jumlah), tahun: String(tahun), sumber }
+  return <p class="govuk-body">{fill(wordsIn(context.bahasa).angka.penduduk, said)}</p>
+}
+
+/** What the people of a village come for: its office, who receives aid there, and a visit. */
+function VillageLinks({ context, kode }: { context: PageContext; kode: string }) {
+  const { angka, bantuan, daftar, kunjungi } = wordsIn(context.bahasa)
+  const links = [
+    [`${KANTOR_DESA}?wilayah=${kode}`, bantuan.kantorDesa.judul],
+    [`/daftar?wilayah=${kode}`, daftar.judul],
+    ['/kunjungi', kunjungi.judul],
+  ] as const
+  return (
+    <>
+      <h2 class="govuk-heading-m">{angka.desaJudul}</h2>
+      <LinkList context={context} links={links} />
+    </>
+  )
+}
+
+function SearchForm({ context, periode, typed }: { context: PageContext; periode: string; typed?: string }) {
+  const { angka } = wordsIn(context.bahasa)
+  return (
+    <form action={addressOf(context.bahasa, '/angka/cari')} role="search">
+      <input type="hidden" name="periode" value={periode} />
+      <Input
+        id="nama"
+        name="nama"
+        value={typed}
+        label={{ children: angka.cari, classes: 'govuk-label--s' }}
+        classes="govuk-input--width-20"
+      />
+      <Button classes="tombol-kedua">{angka.cariTombol}</Button>
+    </form>
+  )
+}
+
+/** Places with the name that was typed. */
+export function SearchPage(props: {
+  context: PageContext
+  periode: string
+  typed: string
+  found: readonly { kode: string; nama: string }[]
+}) {
+  const { context, periode, typed, found } = props
+  const { angka } = wordsIn(context.bahasa)
+  const judul = found.length > 0 ? angka.cariHasil : angka.cariKosong
+  return (
+    <Page
+      context={{ ...context, path: '/angka' }}
+      judul={judul}
+      kembali={addressOf(context.bahasa, pathOf(periode, ''))}
+    >
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <LinkList
+        context={context}
+        links={found.map(({ kode, nama }) => [pathOf(periode, kode), nama] as const)}
+      />
+      <SearchForm {...{ context, periode, typed }} />
+    </Page>
+  )
+}
+
+/** The same numbers for a spreadsheet or a program, how they are made, and who may use them. */
+function Files({ context, periode, kode }: AngkaProps) {
+  const { angka } = wordsIn(context.bahasa)
+  const base = `/angka/${periode}/${kode || 'indonesia'}`
+  return (
+    <section>
+      <h2 class="govuk-heading-m">{angka.unduh}</h2>
+      <p class="govuk-body">
+        {(['csv', 'xlsx', 'json'] as const).map((jenis) => (
+          <>
+            <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `${base}/${jenis}`)}>
+              {angka.berkas[jenis]}
+            </a>{' '}
+          </>
+        ))}
+      </p>
+      <p class="govuk-body">
+        {angka.lisensi}{' '}
+        <a class="govuk-link" href={addressOf(context.bahasa, '/angka/cara')}>
+          {angka.caraJudul}
+        </a>
+      </p>
+    </section>
+  )
+}
+
+function Months({ context, months, periode, kode }: AngkaProps) {
+  const { angka } = wordsIn(context.bahasa)
+  return (
+    <nav aria-label={angka.pilihBulan}>
+      <h2 class="govuk-heading-m">{angka.pilihBulan}</h2>
+      <ul class="kaki__daftar">
+        {[...months.keys()].map((one) => (
+          <li>
+            {one === periode ? (
+              <strong aria-current="page">{formatPeriode(context.bahasa, one)}</strong>
+            ) : (
+              <a class="govuk-link" href={addressOf(context.bahasa, pathOf(one, kode))}>
+                {formatPeriode(context.bahasa, one)}
+              </a>
+            )}
+          </li>
+        ))}
+      </ul>
+    </nav>
+  )
+}
+
+/** What each number counts, from which records, and what it leaves out. */
+export function HowPage({ context }: { context: PageContext }) {
+  const { angka } = wordsIn(context.bahasa)
+  return (
+    <Page context={context} judul={angka.caraJudul} kembali={addressOf(context.bahasa, '/angka')}>
+      <h1 class="govuk-heading-l">{angka.caraJudul}</h1>
+      {angka.caraUmum.map((said) => (
+        <p class="govuk-body">{said}</p>
+      ))}
+      <dl class="govuk-body">
+        {Object.values(angka.cara).map(({ nama, kata }) => (
+          <>
+            <dt>
+              <strong>{nama}</strong>
+            </dt>
+            <dd>{kata}</dd>
+          </>
+        ))}
+      </dl>
+      <p class="govuk-body">{angka.program}</p>
+      <h2 class="govuk-heading-m">{angka.lisensiJudul}</h2>
+      <p class="govuk-body">{angka.lisensi}</p>
+      <p class="govuk-body">{angka.lisensiNama}</p>
+    </Page>
+  )
+}

@@ -1,0 +1,169 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import type pg from 'pg'
+import { Type } from 'typebox'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { placeWords } from '../../../core/wilayah/place-name.ts'
+import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
+import { AngkaPage, HowPage, NoAngkaPage, SearchPage } from './angka-pages.tsx'
+import { sayProgram } from '../../citizen/case/program-name.ts'
+import { type Figures, pendudukOf } from './angka.ts'
+import { findInside, findMonths, findPenduduk } from './angka-store.ts'
+import { COMPARE_BY, type Names, pathOf } from './angka-words.ts'
+
+export interface AngkaDeps {
+  publik: pg.Pool
+  wilayah: WilayahList
+}
+
+const KEEP_S = 300
+const MOST_FOUND = 20
+const [KABKOTA, KECAMATAN, DESA] = [4, 6, 10]
+/** The nation in an address, where a place must be named. */
+const NATION = 'indonesia'
+
+const Periode = Type.String({ maxLength: 7 })
+const Kode = Type.String({ maxLength: 10 })
+const Compare = Type.Object({ menurut: Type.Optional(Type.Enum([...COMPARE_BY])) })
+const Month = Type.Object({ periode: Periode })
+const Place = Type.Object({ periode: Periode, kode: Kode })
+const File = Type.Object({ periode: Periode, kode: Kode, jenis: Type.Enum([...JENIS_BERKAS]) })
+const Search = Type.Object({ periode: Periode, nama: Type.Optional(Type.String({ maxLength: 60 })) })
+
+/** /angka in each language: finished months by place, a search for places, files, and how the numbers are made. */
+export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
+  for (const bahasa of BAHASA) {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    const path = addressOf(bahasa, '/angka')
+    routes.get(path, async (request, reply) => {
+      const start = await findStart(deps)
+      if (start !== null) return sendAnswer(reply, redirectAnswer(addressOf(bahasa, start)))
+      const page = <NoAngkaPage context={pageContext(request)} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
+    })
+    routes.get(`${path}/cara`, async (request, reply) =>
+      sendAnswer(reply, htmlAnswer(renderPage(<HowPage context={pageContext(request)} />), 200, KEEP_S)),
+    )
+    routes.get(`${path}/cari`, { schema: { querystring: Search } }, async (request, reply) => {
+      const { periode, nama = '' } = request.query
+      const found = await searchPlaces(deps, periode, nama)
+      const [only] = found
+      if (found.length === 1 && only)
+        return sendAnswer(reply, redirectAnswer(addressOf(bahasa, pathOf(periode, only.kode))))
+      const page = <SearchPage context={pageContext(request)} {...{ periode, found }} typed={nama} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
+    for (const [route, params] of [
+      [`${path}/:periode`, Month],
+      [`${path}/:periode/:kode`, Place],
+    ] as const)
+      routes.get(route, { schema: { params, querystring: Compare } }, async (request, reply) => {
+        const { periode, kode = '' } = request.params as { periode: string; kode?: string }
+        // the page of the nation has no name of a place in its address
+        if (JENIS_BERKAS.some((one) => one === kode))
+          return sendAnswer(reply, redirectAnswer(`${path}/${periode}/${NATION}/${kode}`))
+        const props = await readPlace(deps, periode, kode, bahasa)
+        const page = (
+          <AngkaPage
+            context={pageContext(request)}
+            {...props}
+            compareBy={request.query.menurut ?? 'bantuan'}
+          />
+        )
+        return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
+      })
+    routes.get(`${path}/:periode/:kode/:jenis`, { schema: { params: File } }, async (request, reply) => {
+      const { periode, kode, jenis } = request.params
+      const wilayah = kode === NATION ? '' : kode
+      const asked = [periode, wilayah, wilayah.length < KABKOTA ? KECAMATAN : DESA] as const
+      const inside = await findInside(deps.publik, ...asked)
+      if (inside.size === 0) throw new Problem('halaman.tidak_ada')
+      const people = await findPenduduk(deps.publik, ...asked)
+      const places = new Map(
+        [...inside].map(([one, figures]) => [one, { ...figures, penduduk: people.get(one)?.jumlah }]),
+      )
+      const { type, body } = writeAngka(jenis, { periode, places, names: namesIn(deps, 'id') })
+      return reply
+        .type(type)
+        .header('content-disposition', `attachment; filename="setara-angka-${periode}-${kode}.${jenis}"`)
+        .send(body)
+    })
+  }
+}
+
+/** The page to begin with: the newest month, of the only regency where there is no other. Null: no month is over. */
+async function findStart({ publik }: AngkaDeps): Promise<string | null> {
+  const [periode] = (await findMonths(publik, '')).keys()
+  if (periode === undefined) return null
+  const places = [...(await findInside(publik, periode, '', KABKOTA))]
+  const busy = places.filter(
+    ([kode, figures]) => kode.length === KABKOTA && Object.values(figures).some(Boolean),
+  )
+  return pathOf(periode, busy.length === 1 ? (busy[0]?.[0] ?? '') : '')
+}
+
+async function readPlace(deps: AngkaDeps, periode: string, kode: string, bahasa: Bahasa) {
+  if (kode !== '' && deps.wilayah.find(kode) === null) throw new Problem('halaman.tidak_ada')
+  // a village with small numbers only has none, but its regency was counted
+  const counted = await findMonths(deps.publik, kode.slice(0, KABKOTA))
+  if (!counted.has(periode)) throw new Problem('halaman.tidak_ada')
+  const own = kode.length > KABKOTA ? await findMonths(deps.publik, kode) : counted
+  const digits = kode.length === KECAMATAN ? DESA : kode.length + 2
+  const below = await findInside(deps.publik, periode, kode, Math.max(digits, KABKOTA))
+  const people = await findPenduduk(deps.publik, periode, kode, Math.max(digits, KABKOTA))
+  const regencies = [...below].flatMap(([one, { terdaftar }]) =>
+    one.length === KABKOTA && terdaftar !== undefined ? [one] : [],
+  )
+  const withPeople = (one: string, figures: Figures): Figures => {
+    const penduduk = pendudukOf(one, people, regencies)
+    // without a decision of the month nobody is counted, and a share would say that few people are registered
+    if (!penduduk || figures['terdaftar'] === undefined) return figures
+    return { ...figures, penduduk: penduduk.jumlah }
+  }
+  return {
+    ...{ periode, kode, names: namesIn(deps, bahasa), penduduk: pendudukOf(kode, people, regencies) },
+    months: new Map([...counted.keys()].map((one) => [one, withPeople(kode, own.get(one) ?? {})])),
+    inside: new Map(
+      [...below]
+        .filter(([one]) => one.length === digits)
+        .map(([one, figures]) => [one, withPeople(one, figures)]),
+    ),
+  }
+}
+
+function namesIn({ wilayah }: AngkaDeps, bahasa: Bahasa): Names {
+  return {
+    place: (kode) => (kode === '' ? wordsIn(bahasa).angka.nasional : wilayah.nama(kode)),
+    program: (kode) => sayProgram(bahasa, kode),
+  }
+}
+
+/**
+ * Provinces, regencies and subdistricts that were counted in this month. The first word that was typed is in their own name, the others
+ * may be in the names of what they lie in: "ciawi bogor". Villages are searched when no larger place has the name.
+ */
+async function searchPlaces({ publik, wilayah }: AngkaDeps, periode: string, typed: string) {
+  const [first, ...more] = placeWords(typed)
+  if (first === undefined) return []
+  const counted = await findInside(publik, periode, '', KABKOTA)
+  const has = (text: string, word: string) => placeWords(text).some((one) => one.startsWith(word))
+  const found = [...wilayah.values()]
+    .filter(({ kode, nama }) => {
+      const isCounted = kode.length <= KECAMATAN && counted.has(kode.slice(0, KABKOTA))
+      return isCounted && has(nama, first) && more.every((word) => has(wilayah.path(kode).join(' '), word))
+    })
+    .toSorted((a, b) => a.kode.length - b.kode.length || (a.kode < b.kode ? -1 : 1))
+    .slice(0, MOST_FOUND)
+  const villages = () =>
+    new CariDesa(wilayah).find(typed).desa.filter(({ kode }) => counted.has(kode.slice(0, KABKOTA)))
+  return (found.length > 0 ? found : villages()).map(({ kode }) => ({
+    kode,
+    nama: wilayah.path(kode).toReversed().join(', '),
+  }))
+}

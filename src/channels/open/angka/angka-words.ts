@@ -1,0 +1,117 @@
+import type { PageContext } from '../../../platform/web/page.tsx'
+import { formatAngka } from '../../../platform/web/words/format.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Figures, type Penduduk, type Share, shareOf } from './angka.ts'
+
+/** Names that stand in no catalogue. */
+export interface Names {
+  /** The name of a place; '' is the nation. */
+  place(kode: string): string
+  program(kode: string): string
+}
+
+/** What places are compared by: one group at a time, so that the table fits on a telephone and the page in its first answer. */
+export const COMPARE_BY = ['bantuan', 'penduduk', 'usulan', 'peta'] as const
+export type CompareBy = (typeof COMPARE_BY)[number]
+
+export interface AngkaProps {
+  context: PageContext
+  periode: string
+  /** '' for the whole nation, or 2, 4, 6 or 10 digits. */
+  kode: string
+  /** The people who live there, where somebody recorded them. */
+  penduduk: Penduduk | null
+  /** The months of this place, newest first. */
+  months: ReadonlyMap<string, Figures>
+  /** The places directly inside it, in this month. */
+  inside: ReadonlyMap<string, Figures>
+  names: Names
+  /** By what the places are compared. */
+  compareBy: CompareBy
+}
+
+/** The address of a place's numbers. */
+export function pathOf(periode: string, kode: string): string {
+  return kode === '' ? `/angka/${periode}` : `/angka/${periode}/${kode}`
+}
+
+/** The code of the place that this one lies in; that of a province is the nation. */
+export function above(kode: string): string {
+  return kode.slice(0, kode.length === 10 ? 6 : -2)
+}
+
+/** Shares that the page shows instead of their counts, or beside them. */
+const SHARES: Readonly<Record<string, Share>> = {
+  dikabulkan: { part: 'dikabulkan', whole: 'keberatan', per: 100 },
+  tanpa_putusan: { part: 'tanpa_putusan', whole: 'jatuh_tempo', per: 100 },
+  diperbarui: { part: 'diperbarui', whole: 'individu_awal', per: 100 },
+  bagian_terdaftar: { part: 'terdaftar', whole: 'penduduk', per: 100 },
+}
+/** Numbers that only make shares. */
+const WHOLES: readonly string[] = ['jatuh_tempo', 'individu_awal', 'penduduk']
+
+/** The order on every page: who is in the register and receives, then the proposals. */
+const ORDER = [
+  ...[
+    'terdaftar',
+    'bagian_terdaftar',
+    'penerima.',
+    'per_seribu.',
+    'menunggu.',
+    'masuk',
+    'ditetapkan',
+    'tidak',
+    'ditarik',
+    'median_hari',
+  ],
+  ...['tanpa_putusan', 'keberatan', 'dikabulkan', 'diperbarui'],
+]
+const rank = (hal: string) =>
+  ORDER.findIndex((one) => hal === one || (one.endsWith('.') && hal.startsWith(one)))
+
+/** What these places have numbers of, in the order of the page; without the reasons of a refusal. */
+export function listHal(all: Iterable<Figures>): string[] {
+  const known = new Set([...all].flatMap((figures) => Object.keys(figures)))
+  for (const [hal, { whole }] of Object.entries(SHARES)) if (known.has(whole)) known.add(hal)
+  if (known.has('penduduk'))
+    for (const hal of [...known])
+      if (hal.startsWith('penerima.')) known.add(hal.replace('penerima', 'per_seribu'))
+  return [...known]
+    .filter((hal) => rank(hal) >= 0 && !WHOLES.includes(hal))
+    .toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
+}
+
+export function nameHal(bahasa: Bahasa, hal: string, names: Pick<Names, 'program'>): string {
+  const [kind = '', program] = hal.split('.')
+  const nama = findText(bahasa, `angka.cara.${kind}.nama`) ?? kind
+  return program === undefined ? nama : `${names.program(program)}: ${nama.toLowerCase()}`
+}
+
+/** Who receives is compared with everybody who lives there: in large and small regions alike. */
+function findShare(hal: string): Share | undefined {
+  const [kind, program] = hal.split('.')
+  if (kind === 'per_seribu') return { part: `penerima.${program}`, whole: 'penduduk', per: 1000 }
+  return SHARES[hal]
+}
+
+/** A published count; without one there are fewer than ten, or none. */
+export function sayCount(bahasa: Bahasa, jumlah: number | undefined): string {
+  return jumlah ? formatAngka(bahasa, jumlah) : wordsIn(bahasa).angka.sedikit
+}
+
+/** One number of a place, as its cell says it. */
+export function sayHal(bahasa: Bahasa, figures: Figures, hal: string): string {
+  const { angka } = wordsIn(bahasa)
+  const share = findShare(hal)
+  if (share !== undefined) {
+    const found = shareOf(figures, share)
+    if (share.whole === 'penduduk' && !figures['penduduk']) return angka.belumDicatat
+    if (found === null) return angka.tertutup
+    const [about, below] =
+      share.per === 100 ? [angka.persen, angka.persenBawah] : [angka.perSeribu, angka.perSeribuBawah]
+    return fill(found.isBelow ? below : about, { nilai: formatAngka(bahasa, found.nilai) })
+  }
+  if (hal !== 'median_hari') return sayCount(bahasa, figures[hal])
+  const hari = figures[hal]
+  return hari === undefined ? angka.tertutup : fill(angka.hari, { nilai: formatAngka(bahasa, hari) })
+}

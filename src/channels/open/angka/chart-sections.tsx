@@ -1,0 +1,99 @@
+import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { shareOf, UPDATED_MAY_2021 } from './angka.ts'
+import { type AngkaProps, pathOf, sayHal } from './angka-words.ts'
+import { LineChart, type Tile, TileMap } from './chart.tsx'
+import { MAP } from './map.ts'
+
+/** The provinces as squares that lead to their pages. */
+export function MapSection({ context, periode, inside, names }: AngkaProps) {
+  const { angka } = wordsIn(context.bahasa)
+  const countOf = (kode: string) => inside.get(kode)?.['terdaftar'] ?? 0
+  const [most = ''] = [...inside.keys()].toSorted((a, b) => countOf(b) - countOf(a))
+  if (countOf(most) === 0) return null
+  const tiles = Object.keys(MAP).map((kode): Tile => {
+    const href = inside.has(kode) ? addressOf(context.bahasa, pathOf(periode, kode)) : null
+    return { kode, nama: names.place(kode), href, kelas: classOf(countOf(kode), countOf(most)) }
+  })
+  const temuan = `${fill(angka.temuanPeta, { wilayah: names.place(most) })} ${angka.petaKelas}`
+  return (
+    <figure class="gambar">
+      <figcaption>
+        <h2 class="govuk-heading-m">{angka.petaJudul}</h2>
+        <p class="govuk-body">{temuan}</p>
+      </figcaption>
+      <div class="gulir" tabIndex={0} role="region" aria-label={angka.petaJudul}>
+        <TileMap judul={angka.petaJudul} tiles={tiles} />
+      </div>
+    </figure>
+  )
+}
+
+/** The class of a value, in quarters of the largest value; 0 when there is no value. */
+function classOf(value: number, largest: number): Tile['kelas'] {
+  const quarter = Math.ceil((value / largest) * 4)
+  return quarter >= 4 ? 4 : quarter === 3 ? 3 : quarter === 2 ? 2 : quarter === 1 ? 1 : 0
+}
+
+/** How many people are in the register of this place, month by month. */
+export function TrendSection({ context, months }: AngkaProps) {
+  const { bahasa } = context
+  const { angka } = wordsIn(bahasa)
+  const known = [...months].toReversed().filter(([, figures]) => figures['terdaftar'] !== undefined)
+  const [first, last] = [known[0], known.at(-1)]
+  const isFlat = new Set(known.map(([, figures]) => figures['terdaftar'])).size < 2
+  if (!first || !last || isFlat) return null
+  const temuan = fill(angka.temuanTerdaftar, {
+    awal: sayHal(bahasa, first[1], 'terdaftar'),
+    akhir: sayHal(bahasa, last[1], 'terdaftar'),
+    bulan: formatPeriode(bahasa, first[0]),
+  })
+  return (
+    <figure class="gambar">
+      <figcaption>
+        <h2 class="govuk-heading-m">{angka.garisTerdaftar}</h2>
+        <p class="govuk-body">{temuan}</p>
+      </figcaption>
+      <LineChart
+        id="terdaftar"
+        judul={angka.garisTerdaftar}
+        temuan={temuan}
+        points={known.map(([periode, figures]) => ({
+          nama: formatPeriode(bahasa, periode),
+          nilai: figures['terdaftar'] ?? null,
+        }))}
+      />
+    </figure>
+  )
+}
+
+/** For how many people an officer checked the data, month by month. */
+export function LineSection({ context, months }: AngkaProps) {
+  const { angka } = wordsIn(context.bahasa)
+  const [newest] = months.values()
+  const nilai = newest ? sayHal(context.bahasa, newest, 'diperbarui') : angka.tertutup
+  const points = [...months].toReversed().map(([periode, figures]) => {
+    const share = shareOf(figures, { part: 'diperbarui', whole: 'individu_awal', per: 100 })
+    return {
+      nama: formatPeriode(context.bahasa, periode),
+      nilai: share && !share.isBelow ? share.nilai : null,
+    }
+  })
+  if (points.every((one) => one.nilai === null)) return null
+  const temuan = `${fill(angka.temuanGaris, { nilai })} ${angka.acuanKata}`
+  return (
+    <figure class="gambar">
+      <figcaption>
+        <h2 class="govuk-heading-m">{angka.garisJudul}</h2>
+        <p class="govuk-body">{temuan}</p>
+      </figcaption>
+      <LineChart
+        id="garis"
+        judul={angka.garisJudul}
+        temuan={temuan}
+        acuan={UPDATED_MAY_2021}
+        points={points}
+      />
+    </figure>
+  )
+}

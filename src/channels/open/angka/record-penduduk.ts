@@ -1,0 +1,101 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { type Act, requireTugas } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { KodeKabkota } from '../../../core/perkara/fields.ts'
+import type { Look } from '../../../core/perkara/look.ts'
+import { readTable } from '../../../core/perkara/read-table.ts'
+
+const MOST_BYTES = 1_000_000
+const MOST_PEOPLE = 20_000_000
+const FIELD = 'tabel_penduduk'
+
+/**
+ * Records how many people live in a regency, and in its subdistricts and villages as far as it is known, with the source: the open
+ * figures are then also given per population. With one error nothing is stored. Problem masukan.tidak_sah.
+ */
+export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk', {
+  oleh: ['admin_kabkota', 'pusdatin'],
+  fields: {
+    kode_kabkota: KodeKabkota,
+    tahun: Type.Integer({ minimum: 2000, maximum: 2100 }),
+    sumber_penduduk: Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' }),
+    jumlah_penduduk: Type.Integer({ minimum: 1, maximum: MOST_PEOPLE }),
+    [FIELD]: Type.Optional(Type.String({ maxLength: MOST_BYTES, contentMediaType: 'text/csv' })),
+  },
+  hands: Type.Object({ dicatat: Type.Integer() }),
+  async run(act, { peristiwa_id, kode_kabkota, tahun, sumber_penduduk: sumber, jumlah_penduduk, ...more }) {
+    const tugas = requireTugas(act, kode_kabkota)
+    if (tahun > act.now.getUTCFullYear())
+      throw new Problem('masukan.tidak_sah', {}, undefined, { tahun: 'galat.tahun_depan' })
+    const inside = more[FIELD]?.trim() ? await readPlaces(more[FIELD], kode_kabkota) : []
+    const { petugas_id, peran } = act.actor
+    const shared = { peristiwa_id, tahun, sumber, petugas_id, peran, tugas, kode_kabkota }
+    const places = [{ kode_wilayah: kode_kabkota, jumlah: jumlah_penduduk }, ...inside]
+    const dicatat = await insertRows(
+      act.tx,
+      'jumlah_penduduk',
+      places.map((one) => ({ ...one, ...shared })),
+      sql`do nothing`,
+    )
+    if (dicatat > 0)
+      await recordAudit(act, {
+        ...{ jenis: 'jumlah_penduduk.record', kode_kabkota, subject_id: null },
+        isi: { peristiwa_id, tahun, sumber, dicatat },
+      })
+    return { dicatat }
+  },
+})
+
+async function readPlaces(text: string, kode_kabkota: string) {
+  const seen = new Set<string>()
+  const rows = await readTable(text, {
+    field: FIELD,
+    columns: ['kode_wilayah', 'jumlah'],
+    missing: 'galat.kolom_penduduk',
+    check({ kode_wilayah, jumlah }, fault) {
+      const kode = plain(kode_wilayah)
+      if (!/^[0-9]{6}([0-9]{4})?$/.test(kode) || !kode.startsWith(kode_kabkota))
+        fault('kode_wilayah', 'galat.kode_di_sini')
+      else if (seen.has(kode)) fault('kode_wilayah', 'galat.dua_kali')
+      if (!/^[1-9][0-9]{0,7}$/.test(plain(jumlah))) fault('jumlah', 'galat.jumlah_orang')
+      seen.add(kode)
+    },
+  })
+  return rows.map(({ kode_wilayah, jumlah }) => ({
+    kode_wilayah: plain(kode_wilayah),
+    jumlah: Number(plain(jumlah)),
+  }))
+}
+
+/** Codes and numbers are often written with dots: 32.01.01, 12.345. */
+const plain = (text: string) => text.replaceAll('.', '')
+
+/** The newest number of each regency that the officer works for, and how many places inside it have one. */
+export async function lookPenduduk({ tx }: Act): Promise<Look> {
+  const { rows } = await sql<{ nama: string; tahun: number; jumlah: number; sumber: string; dalam: number }>`
+    select distinct on (p.kode_kabkota) w.nama, p.tahun, p.jumlah, p.sumber,
+      (select count(distinct d.kode_wilayah)::int from jumlah_penduduk d
+        where d.kode_kabkota = p.kode_kabkota and d.kode_wilayah <> p.kode_kabkota) as dalam
+    from jumlah_penduduk p join wilayah w on w.kode = p.kode_kabkota
+    where p.kode_wilayah = p.kode_kabkota
+    order by p.kode_kabkota, p.tahun desc, p.waktu desc`.execute(tx)
+  return {
+    sections: [
+      {
+        title: 'Yang dipakai di halaman Angka bulanan',
+        columns: ['Daerah', 'Tahun', 'Penduduk', 'Sumber', 'Kecamatan dan desa yang diketahui'],
+        rows: rows.map((one) => [
+          one.nama,
+          String(one.tahun),
+          one.jumlah.toLocaleString('id'),
+          one.sumber,
+          one.dalam.toLocaleString('id'),
+        ]),
+      },
+    ],
+  }
+}

@@ -1,0 +1,109 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { groupPadan, KELOMPOK_PADAN } from '../../../records/padan/report.ts'
+import { addPeriode } from '../../../core/periode/periode.ts'
+import { periodeOf, startOfDate } from '../../../core/periode/wib.ts'
+import { type BulanCounts, orderStatus, showTens } from './bulan.ts'
+
+export const BULAN_JOB = 'bulan.hitung'
+
+const LAST_ACTS = 10
+
+interface Count<T> {
+  kode_kabkota: string
+  periode: string
+  list: T[]
+}
+
+/**
+ * Job bulan.hitung: recounts the previous, the current and the next month for all regencies. Stores only what may be
+ * shown: counts rounded down to tens, and nothing under ten.
+ */
+export async function countBulan(act: Act): Promise<void> {
+  const kini = periodeOf(act.now)
+  const months = [-1, 0, 1].map((steps) => addPeriode(kini, steps))
+  const status = await countStatus(act, months)
+  const tindakan = byPlace(await countTindakan(act, months))
+  const anomali = byPlace(await countAnomali(act, months))
+  const pemadanan = byPlace(await findRounds(act, months))
+  const rows = status.map(({ kode_kabkota, periode, list }) => {
+    const place = `${kode_kabkota} ${periode}`
+    const [ringkasan] = pemadanan.get(place) ?? []
+    const isi: BulanCounts = {
+      per_status: showTens(orderStatus(list)),
+      tindakan: showTens(tindakan.get(place) ?? []),
+      anomali: showTens(anomali.get(place) ?? []),
+      pemadanan: ringkasan ? showTens(orderPadan(ringkasan)) : null,
+    }
+    return { periode, isi, kode_kabkota }
+  })
+  await sql`delete from angka_berjalan where periode = any (${months}::text[])`.execute(act.tx)
+  await insertRows(act.tx, 'angka_berjalan', rows)
+}
+
+function byPlace<T>(rows: readonly Count<T>[]): ReadonlyMap<string, readonly T[]> {
+  return new Map(rows.map((row) => [`${row.kode_kabkota} ${row.periode}`, row.list]))
+}
+
+function orderPadan(ringkasan: Readonly<Record<string, number>>) {
+  const cells = groupPadan(ringkasan)
+  return KELOMPOK_PADAN.map((kelompok) => ({ kelompok, jumlah: cells[kelompok] }))
+}
+
+/** Cases of these months were created at most a year before, so older ones need not be read. */
+const since = (months: readonly string[]) => startOfDate(`${addPeriode(months[0] ?? '', -12)}-01`)
+
+async function countStatus({ tx }: Act, months: readonly string[]) {
+  const { rows } = await sql<Count<{ status: string; jumlah: number }>>`
+    select kode_kabkota, periode, jsonb_agg(jsonb_build_object('status', status, 'jumlah', jumlah)) as list
+    from (
+      select kode_kabkota, periode, status, count(*) as jumlah from perkara
+      where jenis = 'usulan' and periode = any (${months}::text[]) and created_at >= ${since(months)}
+      group by kode_kabkota, periode, status) s
+    group by kode_kabkota, periode order by kode_kabkota, periode`.execute(tx)
+  return rows
+}
+
+/**
+ * The newest ten, by day. Within a day they are sorted by name: sorted by time, two copies of the page would reveal
+ * that an act happened in between.
+ */
+async function countTindakan({ tx, now }: Act, months: readonly string[]) {
+  const { rows } = await sql<Count<{ tanggal: string; tindakan: string; jumlah: number }>>`
+    select kode_kabkota, periode,
+      jsonb_agg(jsonb_build_object('tanggal', hari, 'tindakan', tindakan, 'jumlah', jumlah) order by nomor) as list
+    from (
+      select kode_kabkota, periode, hari, tindakan, count(*) as jumlah,
+        row_number() over (partition by kode_kabkota, periode order by hari desc, tindakan) as nomor
+      from peristiwa
+      where jenis = 'usulan' and periode = any (${months}::text[]) and waktu >= ${now}::timestamptz - interval '31 days'
+      group by kode_kabkota, periode, hari, tindakan having count(*) >= ${SMALLEST}) s
+    where nomor <= ${LAST_ACTS} group by kode_kabkota, periode`.execute(tx)
+  return rows
+}
+
+/** Cases that have an anomaly code; soft hints are not counted. */
+async function countAnomali({ tx }: Act, months: readonly string[]) {
+  const { rows } = await sql<Count<{ kode: string; jumlah: number }>>`
+    select kode_kabkota, periode, jsonb_agg(jsonb_build_object('kode', kode, 'jumlah', jumlah) order by kode) as list
+    from (
+      select p.kode_kabkota, p.periode, a.kode, count(distinct a.perkara_id) as jumlah
+      from anomali a join perkara p on p.perkara_id = a.perkara_id and p.kode_kabkota = a.kode_kabkota
+      where a.keras and p.jenis = 'usulan' and p.periode = any (${months}::text[]) and p.created_at >= ${since(months)}
+      group by p.kode_kabkota, p.periode, a.kode) s
+    group by kode_kabkota, periode`.execute(tx)
+  return rows
+}
+
+/** What the last matching round that ended in each month found in the whole regency. */
+async function findRounds({ tx }: Act, months: readonly string[]) {
+  const { rows } = await sql<Count<Record<string, number>>>`
+    select distinct on (kode_kabkota, periode) kode_kabkota, periode, jsonb_build_array(ringkasan) as list
+    from (
+      select kode_kabkota, to_char(selesai_pada at time zone 'Asia/Jakarta', 'YYYY-MM') as periode, ringkasan, selesai_pada
+      from pemadanan_putaran where selesai_pada is not null) s
+    where periode = any (${months}::text[]) order by kode_kabkota, periode, selesai_pada desc`.execute(tx)
+  return rows
+}

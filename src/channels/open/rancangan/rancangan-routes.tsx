@@ -1,0 +1,66 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import type pg from 'pg'
+import { Type } from 'typebox'
+import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import type { SharedCounts } from '../../../platform/http/shared-count.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { addTanggapan } from '../../../benefits/program/tanggapan-store.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { RancanganPage } from './rancangan-pages.tsx'
+import { findOpenRancangan } from './rancangan-store.ts'
+
+export interface RancanganDeps {
+  setara: ActDeps
+  publik: pg.Pool
+  sharedCounts: SharedCounts
+}
+
+const Query = Type.Object({ terkirim: Type.Optional(Type.String({ maxLength: 2 })) })
+const Body = Type.Object({
+  rancangan_id: Uuid,
+  nama: Type.String({ maxLength: 200, default: '' }),
+  isi: Type.String({ maxLength: 8_000, default: '' }),
+})
+/** Anybody: somebody without a name here. */
+const ANYBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: NASIONAL, desa: '' } as const
+const AN_HOUR = 20
+const HOUR_MS = 3_600_000
+
+/** GET and POST /rancangan in each language: changes of aid rules that are open to comments. */
+export function addRancanganRoutes(
+  app: FastifyInstance,
+  { setara, publik, sharedCounts }: RancanganDeps,
+): void {
+  const limit = sharedCounts.createLimit('rancangan', { most: AN_HOUR, window_ms: HOUR_MS })
+  for (const bahasa of BAHASA) {
+    const path = addressOf(bahasa, '/rancangan')
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get(path, { schema: { querystring: Query } }, async (request, reply) => {
+      const list = await findOpenRancangan(publik)
+      const isSent = request.query.terkirim !== undefined
+      const page = <RancanganPage context={pageContext(request)} list={list} isSent={isSent} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
+    routes.post(path, { schema: { body: Body } }, async (request, reply) => {
+      const { rancangan_id, nama, isi } = request.body
+      if (isi.trim() === '') {
+        const list = await findOpenRancangan(publik)
+        const page = (
+          <RancanganPage context={pageContext(request)} list={list} galat={{ rancangan_id, nama }} />
+        )
+        return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+      }
+      takeOrRefuse(limit, request.ip)
+      await runAct(setara, ANYBODY, (act) =>
+        addTanggapan(act, rancangan_id, { nama: nama.trim(), isi: isi.trim() }),
+      )
+      return sendAnswer(reply, redirectAnswer(`${path}?terkirim=ya`))
+    })
+  }
+}

@@ -1,0 +1,128 @@
+import type { ActDeps } from '../../platform/audit/act.ts'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
+import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { readCookie, setCookie } from '../../platform/http/cookie.ts'
+import { type RateLimit, takeOrRefuse } from '../../platform/http/rate-limit.ts'
+import type { SharedCounts } from '../../platform/http/shared-count.ts'
+import { pageContext } from '../../platform/http/page-context.ts'
+import type { FileStore } from '../../platform/keys/file-store.ts'
+import { addressForPasskeys, type PasskeyOrigin, readPasskeyBody } from '../../platform/keys/passkey.ts'
+import { PASSKEY_SCRIPT } from '../../platform/web/client/offline.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../platform/web/words/words.ts'
+import { renderPage } from '../../platform/web/page.tsx'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { addDampinganRoutes } from './client-routes.tsx'
+import { finishDaftar, finishSignIn, startDaftar, startSignIn } from './passkey.ts'
+import { DaftarPage, FrontPage, SignInPage, NoScriptPage } from './pendamping-pages.tsx'
+import { endSesi, findSesi } from './session-store.ts'
+
+export interface PendampingDeps extends ActDeps {
+  asal: PasskeyOrigin
+  berkas: FileStore
+  wilayah: WilayahList
+  sharedCounts: SharedCounts
+}
+
+/** Attempts to sign in or register, per network and hour. */
+const TRIES_AN_HOUR = 120
+const KODE_MAX_CHARACTERS = 60
+const COOKIE = 'pendamping'
+const HOURS_12_S = 12 * 3600
+
+/** The cookie of a session; '' deletes it. */
+function setSession(request: FastifyRequest, reply: FastifyReply, token: string): void {
+  setCookie(request, reply, [COOKIE, token], { site: 'Strict', age_s: HOURS_12_S })
+}
+
+/** /pendamping and all pages below it, in each language. */
+export function pendampingRoutes(deps: PendampingDeps): (app: FastifyInstance) => void {
+  return (app) => {
+    app.register(async (scope) => {
+      scope.decorateRequest('pendamping', null)
+      scope.addHook('onRequest', async (request) => {
+        request.pendamping = await findSesi(deps.db, readCookie(request, COOKIE))
+      })
+      const batas = deps.sharedCounts.createLimit('pendamping.masuk', {
+        most: TRIES_AN_HOUR,
+        window_ms: 3_600_000,
+      })
+      for (const bahasa of BAHASA) {
+        addPages(scope, deps, bahasa)
+        addSignIn(scope, deps, bahasa, batas)
+        addDaftar(scope, deps, bahasa, batas)
+      }
+      addDampinganRoutes(scope, deps)
+    })
+  }
+}
+
+function addPages(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa): void {
+  const to = (path: string) => addressOf(bahasa, path)
+  const masuk = redirectAnswer(to('/pendamping/masuk'))
+  app.get(to('/pendamping'), async (request, reply) => {
+    const { pendamping } = request
+    if (pendamping === null) return sendAnswer(reply, masuk)
+    return sendPage(reply, <FrontPage {...{ context: pageContext(request), pendamping }} />)
+  })
+  app.get(to('/pendamping/masuk'), async (request, reply) => {
+    const elsewhere = addressForPasskeys(request, deps.asal)
+    if (elsewhere !== null) return sendAnswer(reply, redirectAnswer(elsewhere))
+    return sendPage(reply, <SignInPage context={pageContext(request)} scriptPath={PASSKEY_SCRIPT.path} />)
+  })
+  app.get(to('/pendamping/daftar'), async (request, reply) => {
+    const elsewhere = addressForPasskeys(request, deps.asal)
+    if (elsewhere !== null) return sendAnswer(reply, redirectAnswer(elsewhere))
+    return sendPage(reply, <DaftarPage context={pageContext(request)} scriptPath={PASSKEY_SCRIPT.path} />)
+  })
+  app.post(to('/pendamping/keluar'), async (request, reply) => {
+    await endSesi(deps.db, readCookie(request, COOKIE))
+    setSession(request, reply, '')
+    return sendAnswer(reply, masuk)
+  })
+}
+
+function addSignIn(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa, batas: RateLimit): void {
+  const path = addressOf(bahasa, '/pendamping/masuk')
+  app.post(`${path}/mulai`, async (request, reply) => {
+    takeOrRefuse(batas, request.ip)
+    return sendAnswer(reply, jsonAnswer(await startSignIn(deps, deps.asal)))
+  })
+  app.post(path, async (request, reply) => {
+    const response = readPasskeyBody(request.body)
+    if (response === null) return sendNoScript(request, reply)
+    takeOrRefuse(batas, request.ip)
+    const token = await finishSignIn(deps, deps.asal, response)
+    setSession(request, reply, token)
+    return sendAnswer(reply, jsonAnswer({ ke: addressOf(bahasa, '/pendamping') }))
+  })
+}
+
+function addDaftar(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa, batas: RateLimit): void {
+  const path = addressOf(bahasa, '/pendamping/daftar')
+  app.post(`${path}/mulai`, async (request, reply) => {
+    takeOrRefuse(batas, request.ip)
+    const kode = fieldOf(request.body, 'kode').slice(0, KODE_MAX_CHARACTERS)
+    return sendAnswer(reply, jsonAnswer(await startDaftar(deps, deps.asal, kode)))
+  })
+  app.post(path, async (request, reply) => {
+    const response = readPasskeyBody(request.body)
+    if (response === null) return sendNoScript(request, reply)
+    takeOrRefuse(batas, request.ip)
+    await finishDaftar(deps, deps.asal, response)
+    return sendAnswer(reply, jsonAnswer({ ke: addressOf(bahasa, '/pendamping/masuk') }))
+  })
+}
+
+function fieldOf(body: unknown, name: string): string {
+  const value: unknown = typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined
+  return typeof value === 'string' ? value : ''
+}
+
+function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply {
+  return sendAnswer(reply, htmlAnswer(renderPage(page), status))
+}
+
+function sendNoScript(request: FastifyRequest, reply: FastifyReply): FastifyReply {
+  return sendPage(reply, <NoScriptPage context={pageContext(request)} />, 422)
+}

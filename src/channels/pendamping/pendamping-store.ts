@@ -1,0 +1,124 @@
+import { sql } from 'kysely'
+import type { Database } from '../../platform/db/pool.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { hashKode, newKode } from '../../platform/keys/one-time-code.ts'
+import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+
+export interface NewLembaga {
+  nama: string
+  /** Number of the decree. */
+  dasar: string
+  mulai: string
+  sampai: string | null
+  /** 6-digit codes, all of one regency. */
+  kecamatan: readonly string[]
+}
+
+/** Accredits an organisation. The list of accredited organisations is public. */
+export async function createLembaga(act: Act, input: NewLembaga): Promise<string> {
+  const lembaga_id = uuid7(act.now)
+  const { nama, dasar, mulai, sampai, kecamatan } = input
+  const kode_kabkota = kecamatan[0]?.slice(0, 4) ?? ''
+  await sql`insert into lembaga (lembaga_id, nama, dasar, mulai, sampai, kecamatan, kode_kabkota)
+    values (${lembaga_id}, ${nama}, ${dasar}, ${mulai}::date, ${sampai}::date, ${[...kecamatan]}::text[],
+      ${kode_kabkota})`.execute(act.tx)
+  const isi = { lembaga: nama, dasar_akreditasi: dasar, mulai, sampai, kecamatan: [...kecamatan] }
+  await recordAudit(act, { jenis: 'lembaga.create', kode_kabkota, subject_id: null, isi })
+  return lembaga_id
+}
+
+export interface NewPendamping {
+  lembaga_id: string
+  kode_kabkota: string
+  nama: string
+  tanggal_kode_etik: string
+  mulai: string
+  sampai: string | null
+  /** The id as an officer, when the companion is also an officer. */
+  petugas_id: string | null
+}
+
+/** Adds a companion to an organisation. The public log has only a pseudonym. */
+export async function createPendamping(act: Act, input: NewPendamping): Promise<string> {
+  const pendamping_id = uuid7(act.now)
+  const { lembaga_id, kode_kabkota, nama, petugas_id, tanggal_kode_etik, mulai, sampai } = input
+  await sql`insert into pendamping
+      (pendamping_id, lembaga_id, nama, petugas_id, tanggal_kode_etik, mulai, sampai, kode_kabkota)
+    values (${pendamping_id}, ${lembaga_id}, ${nama}, ${petugas_id}, ${tanggal_kode_etik}::date, ${mulai}::date, ${sampai}::date,
+      ${kode_kabkota})`.execute(act.tx)
+  await recordPendamping(act, 'pendamping.create', pendamping_id, { lembaga_id, mulai, sampai })
+  return pendamping_id
+}
+
+/** Creates a one-time code with which the companion can create a passkey, valid for `hari` days. It is shown once. */
+export async function createKode(act: Act, input: { pendamping_id: string; hari: number }): Promise<string> {
+  const kode = newKode()
+  const kedaluwarsa = new Date(act.now.getTime() + input.hari * 86_400_000)
+  await sql`insert into pendamping_daftar (kode_hash, pendamping_id, kedaluwarsa)
+    values (${hashKode(kode)}, ${input.pendamping_id}, ${kedaluwarsa})`.execute(act.tx)
+  const isi = { kedaluwarsa: kedaluwarsa.toISOString() }
+  await recordPendamping(act, 'pendamping.kode', input.pendamping_id, isi)
+  return kode
+}
+
+/**
+ * Suspends a companion, or ends the suspension. Both end the sessions; while suspended, codes and passkeys don't
+ * work.
+ */
+export async function suspendPendamping(act: Act, pendamping_id: string, kembali = false): Promise<void> {
+  await sql`update pendamping set ditangguhkan = ${kembali ? null : act.now} where pendamping_id = ${pendamping_id}`.execute(
+    act.tx,
+  )
+  await endSesiAll(act, pendamping_id)
+  await recordPendamping(act, kembali ? 'pendamping.restore' : 'pendamping.suspend', pendamping_id, {})
+}
+
+/** Deletes a companion's passkeys and sessions, when a device was lost. */
+export async function revokeKunci(act: Act, pendamping_id: string): Promise<void> {
+  await sql`update pendamping_kunci set dicabut = jam() where pendamping_id = ${pendamping_id} and dicabut is null`.execute(
+    act.tx,
+  )
+  await endSesiAll(act, pendamping_id)
+  await recordPendamping(act, 'pendamping.revoke', pendamping_id, {})
+}
+
+async function endSesiAll(act: Act, pendamping_id: string): Promise<void> {
+  await sql`update pendamping_sesi set dicabut = jam() where pendamping_id = ${pendamping_id} and dicabut is null`.execute(
+    act.tx,
+  )
+}
+
+/** Ends an accreditation for all companions of the organisation; `sampai` is the first day without it. */
+export async function endLembaga(
+  act: Act,
+  { lembaga_id, kode_kabkota, sampai }: { lembaga_id: string; kode_kabkota: string; sampai: string },
+): Promise<void> {
+  await sql`update lembaga set sampai = ${sampai}::date where lembaga_id = ${lembaga_id}`.execute(act.tx)
+  const isi = { lembaga_id, sampai }
+  await recordAudit(act, { jenis: 'lembaga.end', kode_kabkota, subject_id: null, isi })
+}
+
+async function recordPendamping(act: Act, jenis: string, pendamping_id: string, isi: JsonObject) {
+  const tentang = act.keystore.petugasPseudonym(pendamping_id, act.now.getUTCFullYear())
+  await recordAudit(act, { jenis, kode_kabkota: NASIONAL, subject_id: null, isi: { ...isi, tentang } })
+}
+
+/** Organisations with this name or id. */
+export async function findLembaga(db: Database, namaOrId: string) {
+  const { rows } = await sql<{ lembaga_id: string; kode_kabkota: string }>`
+    select lembaga_id, kode_kabkota from lembaga
+    where lembaga_id::text = lower(${namaOrId}) or lower(nama) = lower(${namaOrId})`.execute(db.petugas)
+  return rows
+}
+
+/** Companions with this name or id, optionally within one organisation. */
+export async function findPendamping(db: Database, namaOrId: string, lembaga_id: string | null = null) {
+  const { rows } = await sql<{ pendamping_id: string }>`
+    select pendamping_id from pendamping
+    where (pendamping_id::text = lower(${namaOrId}) or lower(nama) = lower(${namaOrId}))
+      and (${lembaga_id}::uuid is null or lembaga_id = ${lembaga_id}::uuid)`.execute(db.petugas)
+  return rows
+}

@@ -1,7 +1,0 @@
-import { nameOfProgram } from '../../program/load-programs.ts'
-import { type Bahasa, findText } from '../../web/words/words.ts'
-
-/** A programme's name in a language; a local one has only its own. */
-export function sayProgram(bahasa: Bahasa, program: string): string {
-  return findText(bahasa, `program.${program}`) ?? nameOfProgram(program)
-}

@@ -1,0 +1,80 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { runUnscoped } from '../../platform/db/citus.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { type KodeKabar, LETTER_ONLY, type Pembawa, SMS_ONLY } from './kabar.ts'
+
+/** A new notice: which text (kabar.ts), to whom, about what. */
+export interface NewKabar {
+  /** Given when the same notice may come again: it is written once. */
+  kabar_id?: string
+  individu_id: string
+  perkara_id?: string | null
+  kode: KodeKabar
+  pembawa: Pembawa
+  alasan?: string | null
+  periode: string
+  kode_desa: string
+  kode_kabkota: string
+}
+
+/**
+ * The only function that creates notices, in the transaction of the act that they are about. People who asked for SMS
+ * get an SMS; the others get a letter, which `pembawa` hands over. The village never brings one to a sealed person,
+ * nor to one with a case on the special path. Nobody writes to a child who was recorded by mistake.
+ */
+export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<void> {
+  if (list.length === 0) return
+  const { rows } = await sql<{ individu_id: string; isSealed: boolean; isVoid: boolean; hasSms: boolean }>`
+    select i.individu_id, i.protection_level = 'tersegel' as "isSealed", i.status_hidup = 'batal' as "isVoid",
+      exists (select from sms_tujuan t where t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota
+        and t.berhenti is null) as "hasSms"
+    from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])`.execute(act.tx)
+  const known = new Map(rows.map((row) => [row.individu_id, row]))
+  const told = list.filter(({ individu_id, kode }) => {
+    const one = known.get(individu_id)
+    return !one?.isVoid && (one?.hasSms || !SMS_ONLY.includes(kode))
+  })
+  await insertRows(
+    act.tx,
+    'kabar',
+    told.map(({ individu_id, perkara_id = null, kode, pembawa, alasan = null, periode, ...more }) => ({
+      ...{ kabar_id: more.kabar_id ?? uuid7(act.now), individu_id, perkara_id, kode, alasan, periode },
+      ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
+      pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
+      kanal: known.get(individu_id)?.hasSms && !LETTER_ONLY.includes(kode) ? 'sms' : 'surat',
+    })),
+    sql`do nothing`,
+  )
+  await hideFromVillage(
+    act,
+    told.map(({ individu_id }) => individu_id),
+  )
+}
+
+/** Of these people, those with a case on the special path get all their waiting letters from their case team. */
+export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
+  if (people.length === 0) return
+  await runUnscoped(act.tx, sql`select kabar_ke_tim(${people}::uuid[])`)
+}
+
+/** The waiting letters of people who are being sealed: from now on their case team brings them. */
+export async function handToTeam(act: Act, people: readonly string[]): Promise<void> {
+  await sql`update kabar set pembawa = 'tim'
+    where individu_id = any (${people}::uuid[]) and status = 'antre'`.execute(act.tx)
+}
+
+/**
+ * Marks the notices about these cases as delivered: a letter was handed over, or the case's page was opened with the
+ * ticket. The time limit for an answer or an appeal starts here.
+ */
+export async function reachKabar(
+  act: Act,
+  cases: readonly { perkara_id: string; individu_id: string | null }[],
+): Promise<void> {
+  const people = cases.flatMap(({ individu_id }) => individu_id ?? [])
+  await sql`update kabar set status = 'sampai', sampai_pada = ${act.now}
+    where individu_id = any (${people}::uuid[]) and perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[])
+      and status in ('antre', 'terkirim')`.execute(act.tx)
+}

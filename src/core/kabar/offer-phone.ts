@@ -1,0 +1,40 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { openJob, sealJob } from '../../platform/keys/sealed-job.ts'
+import { saveTarget, type SmsTarget } from './sms-target.ts'
+
+export const OFFER_JOB = 'kabar.telepon_usulan'
+
+const Offer = Type.Object({
+  ...{ perkara_id: Type.String(), individu_id: Type.String() },
+  ...{ kode_kabkota: Type.String(), nomor: Type.String() },
+})
+const Sealed = Type.Object({ id: Type.String(), isi: Type.String() })
+
+/** An officer typed a telephone number into a proposal about somebody whom the register knew before. */
+export async function offerPhone(
+  { tx, keystore }: Act,
+  perkara_id: string,
+  { individu_id, kode_kabkota, nomor }: SmsTarget,
+): Promise<void> {
+  const isi = sealJob(keystore, perkara_id, { perkara_id, individu_id, kode_kabkota, nomor })
+  await enqueue(tx, { nama: OFFER_JOB, isi, key: perkara_id })
+}
+
+/**
+ * Job kabar.telepon_usulan: notices by SMS go there from now on, unless the person has another case on the special path. They may hide from
+ * whoever typed the number, who does not learn it.
+ */
+export async function takePhone(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const { perkara_id, ...target } = Value.Parse(Offer, openJob(setara.keystore, Value.Parse(Sealed, isi)))
+  await runAct(setara, sistem, async (act) => {
+    const { rows } = await sql`
+      select from perkara where individu_id = ${target.individu_id} and kode_kabkota = ${target.kode_kabkota}
+        and akar_id <> ${perkara_id} and right(jalur, 6) = 'khusus' limit 1`.execute(act.tx)
+    if (rows.length === 0) await saveTarget(act, [target])
+  })
+}

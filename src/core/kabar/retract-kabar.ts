@@ -1,0 +1,30 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import type { KodeKabar } from './kabar.ts'
+import { insertKabar, type NewKabar } from './kabar-store.ts'
+
+type Sent = Required<Pick<NewKabar, 'kabar_id'>> & Omit<NewKabar, 'kode'>
+
+/**
+ * Notices of these codes about these cases were wrong. One that still waits is cancelled; who got one is told once that it
+ * was wrong.
+ */
+export async function retractKabar(
+  act: Act,
+  cases: readonly { perkara_id: string; individu_id: string | null }[],
+  kodeList: readonly KodeKabar[],
+): Promise<void> {
+  if (cases.length === 0) return
+  const wrong = sql`k.individu_id = any (${cases.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
+    and k.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and k.kode = any (${kodeList}::text[])`
+  const { rows } = await sql<Sent>`
+    select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota
+    from kabar k where ${wrong} and k.status in ('terkirim', 'sampai')
+    order by k.perkara_id, k.created_at desc`.execute(act.tx)
+  await sql`update kabar k set status = 'batal' where ${wrong} and k.status = 'antre'`.execute(act.tx)
+  await insertKabar(
+    act,
+    rows.map((row) => ({ ...row, kabar_id: uuidFrom('ralat', row.kabar_id), kode: 'kabar.ralat' })),
+  )
+}

@@ -1,0 +1,40 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { SMS_ONLY } from './kabar.ts'
+
+export const LETTER_JOB = 'kabar.surat'
+
+/** After this many tries an SMS is given up. */
+export const SMS_TRIES = 6
+/** An operator that can't be reached refuses nothing, so the time ends the wait. */
+const SMS_HOURS = 24
+/** The last try may still be under way for so long. */
+const ANSWER_MINUTES = 5
+const AT_ONCE = 5_000
+
+/**
+ * Job kabar.surat: a notice that can't go by SMS becomes a letter. There is no operator, the number has said STOP,
+ * or the operator has not taken it. Notices about payments never become letters.
+ */
+export async function sendLetters(setara: ActDeps, sistem: Actor, hasOperator: boolean): Promise<void> {
+  for (let turned = AT_ONCE; turned === AT_ONCE; )
+    turned = await runAct(setara, sistem, (act) => turnSome(act, hasOperator))
+}
+
+async function turnSome({ tx, now }: Act, hasOperator: boolean): Promise<number> {
+  const tooOld = new Date(now.getTime() - SMS_HOURS * 3_600_000)
+  const answered = new Date(now.getTime() - ANSWER_MINUTES * 60_000)
+  const { rows } = await sql<{ kabar_id: string }>`
+    select p.kabar_id from kabar p
+    left join sms_tujuan t on t.individu_id = p.individu_id and t.kode_kabkota = p.kode_kabkota and t.berhenti is null
+    left join sms_kirim k on k.kabar_id = p.kabar_id and k.kode_kabkota = p.kode_kabkota
+    where p.kanal = 'sms' and p.status = 'antre' and p.kode <> all (${SMS_ONLY}::text[])
+      and (k.waktu is null or k.waktu <= ${answered})
+      and (${!hasOperator} or t.individu_id is null or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
+    limit ${AT_ONCE}`.execute(tx)
+  if (rows.length === 0) return 0
+  await sql`update kabar set kanal = 'surat'
+    where kabar_id = any (${rows.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'antre'`.execute(tx)
+  return rows.length
+}

@@ -1,0 +1,59 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Keystore } from '../../platform/keys/keys.ts'
+import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+
+/**
+ * Telephone numbers are found by a keyed hash. It differs from the hashes of other telephone columns, so the tables
+ * can't be joined.
+ */
+export function senderIndex(keystore: Keystore, nomor: string): Buffer {
+  return keystore.blindIndex('telepon', `sms/${nomor}`)
+}
+
+/** A person who gets notices by SMS. */
+export interface SmsTarget {
+  individu_id: string
+  kode_kabkota: string
+  /** Digits only, starting with the country code. */
+  nomor: string
+}
+
+/** Records that these people want notices by SMS, and their numbers. A newer number replaces the older one. */
+export async function saveTarget(act: Act, targets: readonly SmsTarget[]): Promise<void> {
+  if (targets.length === 0) return
+  await openSubjectKeys(
+    act,
+    targets.map(({ individu_id }) => individu_id),
+  )
+  const rows = targets.map(({ individu_id, kode_kabkota, nomor }) => ({
+    ...{ individu_id, kode_kabkota, pengirim_bi: senderIndex(act.keystore, nomor) },
+    nomor_enc: act.keystore.encryptField(openedSubjectKey(act, individu_id), targetCell(individu_id), nomor),
+  }))
+  await insertRows(
+    act.tx,
+    'sms_tujuan',
+    rows,
+    sql`(individu_id, kode_kabkota) do update
+      set pengirim_bi = excluded.pengirim_bi, nomor_enc = excluded.nomor_enc, berhenti = null`,
+  )
+}
+
+export function targetCell(individu_id: string) {
+  return { table: 'sms_tujuan', column: 'nomor_enc', id: individu_id }
+}
+
+/** Stops notices about this person to any other number than this one. They get letters from then on. */
+export async function stopOtherTarget(act: Act, individu_id: string, nomor: string | null): Promise<void> {
+  const own = nomor === null ? null : senderIndex(act.keystore, nomor)
+  await sql`update sms_tujuan set berhenti = ${act.now}
+    where individu_id = ${individu_id} and berhenti is null and pengirim_bi is distinct from ${own}`.execute(
+    act.tx,
+  )
+}
+
+/** Stops all notices to this number. */
+export async function stopTarget(act: Act, pengirim_bi: Buffer): Promise<void> {
+  await sql`select berhenti_sms(${pengirim_bi})`.execute(act.tx)
+}

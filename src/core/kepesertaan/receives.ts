@@ -1,0 +1,188 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { PROGRAM_BANTUAN } from './program-bantuan.ts'
+
+/** Whom and which day a question is about. Without ids: everybody in the regency. */
+export interface Asked {
+  kode_kabkota: string | readonly string[]
+  /** YYYY-MM-DD: what was true on this day. By default the newest word counts. */
+  hari?: string
+  /** Own lists after this month don't count. By default the month of `hari`. */
+  periode?: string
+  /** As the register had it before this instant. */
+  before?: Date | null
+  program?: string
+  individuIds?: readonly string[]
+  /** Own lists are searched by family, so a question about people names their families too. */
+  keluargaIds?: readonly string[]
+}
+
+/** What holds for one programme and one person or family: one of the two ids is null. */
+export interface Receives {
+  program: string
+  status: 'ikut' | 'berhenti' | 'menolak'
+  individu_id: string | null
+  keluarga_id: string | null
+  sumber: string
+  /** Null for a place in health insurance that BPJS has not confirmed yet. */
+  tanggal_sumber: string | null
+  /** Only from an own list: that list, the member who receives, and their village then. */
+  periode: string | null
+  penerima_id: string | null
+  kode_desa: string | null
+  /** Only from a recorded answer. */
+  pencatatan_id: string | null
+}
+
+const KNOWN: readonly string[] = Object.keys(PROGRAM_BANTUAN)
+const PERSONAL = Object.entries(PROGRAM_BANTUAN).flatMap(([kode, { unit }]) =>
+  unit === 'individu' ? kode : [],
+)
+/** Of several words about one holder, that of a party who decides comes first, then the newest. */
+const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls last, kepesertaan_id`
+
+/**
+ * Who receives what: one row of `Receives`, with `kode_kabkota`, for each programme and holder. `status = 'ikut'` receives. Those who
+ * decide have the word: an own list, the ministry's recorded answer, BPJS; of these the newest. What files, payments and officers say
+ * counts only where none of them has spoken.
+ */
+export function receivesSql(asked: Asked): RawBuilder<unknown> {
+  // `anggota`: a local programme may serve several members of one family. The last `where` tells Citus the region
+  // of the tables that callers join; without it such a left join ends the server process.
+  return sql`
+    select program, status, individu_id, keluarga_id, sumber, tanggal_sumber, periode, penerima_id, kode_desa, pencatatan_id,
+      kode_kabkota
+    from (
+      select distinct on (kode_kabkota, program, individu_id, keluarga_id, anggota) *
+      from (${wordsSql(asked)} union all ${linesSql(asked)} union all ${insuredSql(asked)}) r
+      order by kode_kabkota, program, individu_id, keluarga_id, anggota, ${BEST_FIRST}) r
+    where ${within({ kode_kabkota: asked.kode_kabkota }, 'r')}`
+}
+
+/** `receivesSql`, ordered by programme. */
+export async function findReceives({ tx }: Pick<Act, 'tx'>, asked: Asked): Promise<Receives[]> {
+  const { rows } =
+    await sql<Receives>`${receivesSql(asked)} order by program, individu_id, keluarga_id`.execute(tx)
+  return rows
+}
+
+/** The part of `receivesSql` that is no own list: a row of `kepesertaan` for each programme and holder. A new list is made from it. */
+export function toldSql(asked: Asked): RawBuilder<unknown> {
+  return sql`
+    select distinct on (kode_kabkota, program, individu_id, keluarga_id) * from (${factsSql(asked)}) b
+    order by kode_kabkota, program, individu_id, keluarga_id, ${BEST_FIRST}`
+}
+
+/** Whose newest word is that they don't want a programme, whatever a list says. Rows of `kepesertaan`. */
+export function refusesSql(asked: Asked): RawBuilder<unknown> {
+  return sql`
+    select * from (
+      select distinct on (kode_kabkota, program, individu_id, keluarga_id) * from (${factsSql(asked)}) b
+      order by kode_kabkota, program, individu_id, keluarga_id, tanggal_sumber desc, created_at desc, kepesertaan_id) b
+    where status = 'menolak'`
+}
+
+/** The own list that is in force for each programme: `program`, `periode`, when it was decided (`waktu`, `hari`), `kode_kabkota`. */
+export function listsSql(asked: Asked): RawBuilder<unknown> {
+  const today = sql`to_char(jam() at time zone 'Asia/Jakarta', 'YYYY-MM')`
+  // a programme that the regency has taken over has lists of its own, which hold until its last month
+  return sql`
+    select program, periode, waktu, hari, kode_kabkota from (${newestSql(asked)}) l
+    where sampai is null or sampai >= ${asked.periode ?? asked.hari?.slice(0, 7) ?? today}`
+}
+
+/** Also the last list of a programme that has ended: an old payment must not make somebody its recipient again. */
+function newestSql(asked: Asked): RawBuilder<unknown> {
+  const month = asked.periode ?? asked.hari?.slice(0, 7)
+  return sql`
+      select distinct on (kode_kabkota, program) * from (
+        ${nationalSql(asked, month)}
+        union all
+        select program, periode, waktu, hari, kode_kabkota, true, sampai from daftar_daerah d
+        where ${within(asked, 'd')} ${knownThen(asked, 'd.waktu')}
+          ${month === undefined ? sql`` : sql`and left(periode, 7) <= ${month}`}) l
+      order by kode_kabkota, program, is_daerah desc, periode desc`
+}
+
+function nationalSql(asked: Asked, month: string | undefined): RawBuilder<unknown> {
+  return sql`
+    select p.program, p.periode, k.waktu, k.hari, p.kode_kabkota, false as is_daerah, null::text as sampai
+    from (
+      select distinct on (kode_kabkota) kode_kabkota, periode, waktu, hari from penetapan_kabkota k
+      where ${within({ kode_kabkota: asked.kode_kabkota }, 'k')} ${knownThen(asked, 'k.waktu')}
+        ${month === undefined ? sql`` : sql`and left(periode, 7) <= ${month}`}
+      order by kode_kabkota, periode desc) k
+    join penetapan_program p on p.kode_kabkota = k.kode_kabkota and p.periode = k.periode
+    where ${within(asked, 'p')}`
+}
+
+/** The facts about aid whose record was not taken back. */
+function factsSql(asked: Asked): RawBuilder<unknown> {
+  const { individuIds = [], keluargaIds = [] } = asked
+  const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
+  return sql`
+    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from kepesertaan b
+    where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
+      ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
+      and not exists (select from pencatatan_batal x
+        where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
+}
+
+/** An own list also says who does not receive; a place in the ledger holds until it is given back, or the ministry ends it. */
+function wordsSql(asked: Asked): RawBuilder<unknown> {
+  return sql`
+    select b.program, b.status, b.individu_id, b.keluarga_id, b.sumber, b.tanggal_sumber, null::text as periode,
+      null::uuid as penerima_id, null::text as kode_desa, null::uuid as anggota, b.pencatatan_id, b.tegas, b.created_at,
+      b.kepesertaan_id, b.kode_kabkota
+    from (${factsSql(asked)}) b
+    left join (${newestSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
+    left join pbi_tempat t on t.program = b.program and t.individu_id = b.individu_id and t.kode_kabkota = b.kode_kabkota
+      ${trueThen(asked, 't.aktif_sejak')}
+    where case when b.pencatatan_id is null then l.program is null and t.tempat_id is null
+      else l.program is null or b.tanggal_sumber >= l.hari end`
+}
+
+function linesSql(asked: Asked): RawBuilder<unknown> {
+  const { individuIds = [], keluargaIds = [] } = asked
+  const isPersonal = sql`b.program = any (${PERSONAL}::text[])`
+  const whose = sql`and b.keluarga_id = any (${[...keluargaIds, ...individuIds]}::uuid[])
+    and (not ${isPersonal} or b.individu_id = any (${individuIds}::uuid[]))`
+  return sql`
+    select b.program, 'ikut', case when ${isPersonal} then b.individu_id end, case when not ${isPersonal} then b.keluarga_id end,
+      'penetapan', l.hari, b.periode, b.individu_id, b.kode_desa, case when b.program <> all (${KNOWN}::text[]) then b.individu_id end,
+      null::uuid, true, null::timestamptz, null::uuid, b.kode_kabkota
+    from (${listsSql(asked)}) l
+    join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
+    where ${within(asked, 'b')} and b.nomor is not null ${isAboutSome(asked) ? whose : sql``}`
+}
+
+function insuredSql(asked: Asked): RawBuilder<unknown> {
+  const { individuIds = [] } = asked
+  return sql`
+    select t.program, 'ikut', t.individu_id, null::uuid, 'bpjs', t.aktif_sejak, null::text, null::uuid, null::text, null::uuid,
+      null::uuid, true, null::timestamptz, null::uuid, t.kode_kabkota
+    from pbi_tempat t
+    where ${within(asked, 't')} and t.individu_id is not null ${trueThen(asked, 't.aktif_sejak')}
+      ${isAboutSome(asked) ? sql`and t.individu_id = any (${individuIds}::uuid[])` : sql``}`
+}
+
+function isAboutSome({ individuIds, keluargaIds }: Asked): boolean {
+  return individuIds !== undefined || keluargaIds !== undefined
+}
+
+function trueThen({ hari }: Asked, column: string): RawBuilder<unknown> {
+  return hari === undefined ? sql`` : sql`and ${sql.ref(column)} <= ${hari}::date`
+}
+
+function knownThen({ before }: Asked, column: string): RawBuilder<unknown> {
+  return before ? sql`and ${sql.ref(column)} < ${before}::timestamptz` : sql``
+}
+
+function within({ kode_kabkota, program }: Asked, table: string): RawBuilder<unknown> {
+  const column = sql.ref(`${table}.kode_kabkota`)
+  const region =
+    typeof kode_kabkota === 'string'
+      ? sql`${column} = ${kode_kabkota}`
+      : sql`${column} = any (${kode_kabkota}::text[])`
+  return program === undefined ? region : sql`${region} and ${sql.ref(`${table}.program`)} = ${program}`
+}

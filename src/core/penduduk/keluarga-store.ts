@@ -1,0 +1,137 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { isWellFormed } from '../../platform/lib/nik.ts'
+import type { NewAnggota, NewKeluarga } from './keluarga.ts'
+
+/** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
+export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
+  if (rows.length === 0) return
+  const keys = await createSubjectKeys(
+    act,
+    rows.map((row) => ({ subject_id: row.keluarga_id, kode_kabkota: row.kode_desa.slice(0, 4) })),
+  )
+  const sealed = rows.map(({ keluarga_id, kode_desa, no_kk, sumber }) => {
+    const key = keys.get(keluarga_id)
+    return {
+      ...{ keluarga_id, kode_desa, sumber, kode_kabkota: kode_desa.slice(0, 4), created_at: act.now },
+      no_kk_enc: no_kk === null || !key ? null : act.keystore.encryptField(key, noKkCell(keluarga_id), no_kk),
+      no_kk_bi: no_kk !== null && isWellFormed(no_kk) ? act.keystore.blindIndex('no_kk', no_kk) : null,
+    }
+  })
+  await insertRows(act.tx, 'keluarga', sealed)
+}
+
+/**
+ * Adds people to families. Errors: a person who is already in one (`anggota_keluarga_satu`). Writes no audit entry.
+ */
+export async function addAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
+  await insertRows(
+    act.tx,
+    'anggota_keluarga',
+    rows.map(({ keluarga_id, individu_id, hubungan_keluarga, dari, kode_kabkota }) => ({
+      ...{ keluarga_id, individu_id, hubungan_keluarga, dari, kode_kabkota },
+    })),
+  )
+}
+
+/**
+ * Sets the family of each person from a given day on. People who are already in that family are not changed, and an
+ * unknown relation does not replace a known one. An entry of the same day counts as a mistake and is overwritten.
+ * Writes no audit entry.
+ */
+export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
+  const { rows: open } = await sql<NewAnggota>`
+    select individu_id, keluarga_id, hubungan_keluarga, dari, kode_kabkota from anggota_keluarga
+    where individu_id = any(${rows.map((row) => row.individu_id)}::uuid[]) and sampai is null`.execute(act.tx)
+  const before = new Map(open.map((row) => [row.individu_id, row]))
+  const moved = rows.flatMap((row) => {
+    const old = before.get(row.individu_id)
+    const hubungan_keluarga = row.hubungan_keluarga ?? old?.hubungan_keluarga ?? null
+    if (old?.keluarga_id === row.keluarga_id && old.hubungan_keluarga === hubungan_keluarga) return []
+    const dari = old && old.dari > row.dari ? old.dari : row.dari
+    return [{ ...row, hubungan_keluarga, dari, sampai: null }]
+  })
+  if (moved.length === 0) return
+  await sql`update anggota_keluarga a set sampai = n.dari
+    from unnest(${moved.map((row) => row.individu_id)}::uuid[], ${moved.map((row) => row.dari)}::date[])
+      as n (individu_id, dari)
+    where a.individu_id = n.individu_id and a.sampai is null and a.dari < n.dari`.execute(act.tx)
+  await insertRows(
+    act.tx,
+    'anggota_keluarga',
+    moved,
+    sql`(individu_id, dari, kode_kabkota) do update
+      set keluarga_id = excluded.keluarga_id, hubungan_keluarga = excluded.hubungan_keluarga, sampai = null`,
+  )
+}
+
+/** Removes a person from their family. `sampai` is the first day on which they no longer belong to it. */
+export async function endAnggota(act: Act, individu_id: string, sampai: string): Promise<void> {
+  await sql`update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
+    where individu_id = ${individu_id} and sampai is null`.execute(act.tx)
+}
+
+/** A family found by its card. If a card has people in two regencies, there is one family in each. */
+export interface KeluargaOfCard {
+  no_kk: string
+  keluarga_id: string
+  kode_kabkota: string
+}
+
+/** The families of these cards within the session's scope: the oldest one for each card and regency. */
+export async function findKeluargaOfCards(act: Act, noKkList: readonly string[]): Promise<KeluargaOfCard[]> {
+  const noKkOf = new Map(
+    noKkList.flatMap((no_kk) =>
+      act.keystore.blindIndexes('no_kk', no_kk).map((bi) => [bi.toString('hex'), no_kk] as const),
+    ),
+  )
+  const { rows } = await sql<{ hash: string; keluarga_id: string; kode_kabkota: string }>`
+    select hash, keluarga_id, kode_kabkota from (
+      select distinct on (no_kk_bi, kode_kabkota) encode(no_kk_bi, 'hex') as hash, keluarga_id, kode_kabkota, created_at
+      from keluarga
+      where no_kk_bi = any(${[...noKkOf.keys()].map((hex) => Buffer.from(hex, 'hex'))}::bytea[])
+      order by no_kk_bi, kode_kabkota, created_at, keluarga_id) k
+    order by created_at, keluarga_id`.execute(act.tx)
+  return rows.map(({ hash, ...row }) => ({ ...row, no_kk: noKkOf.get(hash) ?? '' }))
+}
+
+/** The oldest family of each card within the session's scope: no_kk → keluarga_id. */
+export async function findKeluargaByNoKkBulk(
+  act: Act,
+  noKkList: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const found = await findKeluargaOfCards(act, noKkList)
+  return new Map(found.toReversed().map((row) => [row.no_kk, row.keluarga_id]))
+}
+
+/**
+ * The card number of each person's current family: individu_id → no_kk. People without a card are missing from the
+ * map.
+ */
+export async function findNoKkBulk(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string; no_kk_enc: Buffer }>`
+    select a.individu_id, k.keluarga_id, k.no_kk_enc from anggota_keluarga a
+    join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
+    where a.individu_id = any(${individuIds}::uuid[]) and a.sampai is null and k.no_kk_enc is not null`.execute(
+    act.tx,
+  )
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => row.keluarga_id),
+  )
+  return new Map(
+    rows.flatMap(({ individu_id, keluarga_id, no_kk_enc }) => {
+      const key = keys.get(keluarga_id)
+      return key ? [[individu_id, act.keystore.decryptField(key, noKkCell(keluarga_id), no_kk_enc)]] : []
+    }),
+  )
+}
+
+export function noKkCell(keluarga_id: string) {
+  return { table: 'keluarga', column: 'no_kk_enc', id: keluarga_id }
+}

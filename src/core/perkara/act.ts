@@ -1,0 +1,268 @@
+import type { Static, TObject, TProperties, TSchema } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Pihak } from '../../platform/db/pihak.ts'
+import type { KodeKabar } from '../kabar/kabar.ts'
+import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
+import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { inSpan } from '../../platform/lib/span.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { requireTanda } from '../petugas/tanda-kunci.ts'
+import type { Section } from './look.ts'
+import { endUsul, findUsul, proposeAct, type Usul } from './usul-store.ts'
+import { readOffice } from './read-input.ts'
+import type { Begun, Perkara } from './perkara-store.ts'
+import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
+import { takeAll, takeEach, type Verdict } from './take.ts'
+
+/**
+ * Which case, which act, and the new status. The caller chooses the act's id: an act sent twice with one id is done
+ * once.
+ */
+export interface CaseInput {
+  perkara_id: string
+  peristiwa_id: string
+  ke: string
+  /** The last step that the caller has seen. If the case has changed since, the act fails and nothing is done. */
+  urutan?: number
+  /** The record that the step refers to: a visit, a meeting, a batch, an answer of the registry. */
+  acuan?: string
+  /** The month that the case belongs to from now on. */
+  periode?: string
+  /** The person whom the case is about, if not known before. */
+  individu_id?: string
+}
+export interface Case<P = Perkara, I = CaseInput> {
+  perkara: P
+  input: I
+}
+
+interface Rules<P, I, R> {
+  /** Only for acts that start from `belum_ada`: the data of the new case. */
+  begin?(act: Act, input: I): Begun | Promise<Begun>
+  /** The new status when nobody chooses one, for example the status before the last step. */
+  follow?(perkara: P): string | undefined
+  /** The record that the step refers to, when it follows from the case or the input. */
+  refer?(perkara: P, input: I): string | null
+  /**
+   * Why this case can't have this act, or this outcome `ke` of it, yet. Pages show it instead of the form, and the act
+   * checks it again.
+   */
+  blocked?(perkara: P, act: Act, ke: string): ProblemCode | null
+  /**
+   * Checks whom an officer names by an id, through a page or the API; other acts know whom they mean. Throws a Problem.
+   */
+  admit?(act: Act, input: I): Promise<void>
+  /** Checks the input for one case and throws a Problem. Writes nothing. */
+  check?(act: Act, one: Case<P, I>): Promise<void> | void
+  /** Writes the rows of this step for all cases that passed the checks. A Problem here rolls all of them back. */
+  write?(act: Act, cases: readonly Case<P, I>[]): Promise<void>
+  /** The results for the caller, in the order of the cases. A retry gets the same results. */
+  hand?(act: Act, cases: readonly Case<P, I>[]): Promise<readonly R[]>
+}
+
+/** The input from a page or the API: the fields that apply to all cases, and the cases. */
+export interface Sent {
+  peristiwa_id?: string
+  perkara?: readonly Partial<CaseInput>[]
+}
+
+/** Any act, as pages and the API see it. */
+export interface AnyAct {
+  readonly tindakan: string
+  /** `perkara` or another subject: the first part of the act's address. */
+  readonly noun: string
+  /** Fields for every outcome. With many cases they are asked only once. */
+  readonly fields: TProperties
+  /** Fields for each case, by outcome. The step table defines the outcomes. */
+  readonly ke: Readonly<Record<string, TProperties>>
+  readonly hands?: TSchema
+  /** The size of the largest file that it takes, where that is more than a scanned letter's. */
+  readonly fileBytes?: number
+  /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. */
+  preview?(act: Act, sent: Sent): Promise<readonly Section[]>
+  /** Validates the input and runs the act. Returns a result for each case, in order. */
+  call(act: Act, sent: Sent): Promise<Verdict[]>
+}
+export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
+  readonly kind: Kind
+  /**
+   * Outcomes that may be given to many cases on one page or in one API call. Only outcomes in the person's favour.
+   */
+  readonly bulk?: readonly string[]
+  /**
+   * The office act that runs this one for a whole list, for example `pengesahan/freezeBatch`. It can't be called for
+   * a single case.
+   */
+  readonly through?: string
+  /** An optional act: officers can run it, but it puts no case into their work queue. */
+  readonly aside?: boolean
+  /** The notice to the person, if the new status does not already have one. */
+  readonly kabar?: KodeKabar
+  /** `batch`: the caller writes one audit entry for all cases. */
+  readonly audit?: 'case' | 'batch'
+}
+
+/** The input for one case: only the fields of the chosen outcome. */
+type InputOf<F, O> = { [K in keyof O]: CaseInput & { ke: K } & Fields<F> & Fields<O[K]> }[keyof O]
+type Fields<F> = F extends TProperties ? Static<TObject<F>> : never
+
+/** Declares an act on a case, next to its rule. Its page, API and tests are derived from this declaration. */
+export function defineAct<
+  S extends StepTable,
+  D,
+  const T extends ActName<S> & string,
+  O extends OutcomeFields<S, T> & { [X in Exclude<keyof O, Outcome<S, T>>]: never },
+  // oxlint-disable-next-line typescript/no-generated-empty-object-type -- an act without fields of its own
+  F extends TProperties = Record<never, never>,
+  R extends TSchema = TSchema,
+>(
+  kind: Kind<S, D>,
+  tindakan: T,
+  spec: { ke: O; fields?: F; bulk?: readonly (keyof O & string)[]; hands?: R } & Pick<
+    CaseAct,
+    'through' | 'aside' | 'kabar' | 'audit'
+  > &
+    Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
+) {
+  const declared: CaseAct & { tindakan: T } = {
+    ...{ fields: {}, ...spec, tindakan, kind, noun: 'perkara' },
+    call(act, { perkara = [], peristiwa_id, ...once }) {
+      const idOf = ({ perkara_id = '' }: Partial<CaseInput>) =>
+        peristiwa_id === undefined ? {} : { peristiwa_id: uuidFrom(peristiwa_id, perkara_id) }
+      const inputs = perkara.map((one) => ({ ...idOf(one), ...once, ...one }))
+      return takeEach(act, declared, inputs)
+    },
+  }
+  /**
+   * For imports, jobs and other acts, whose input comes from code. All or nothing: the first failure rolls everything
+   * back.
+   */
+  const take = (act: Act, inputs: readonly InputOf<F, O>[]) => takeAll<Static<R>>(act, declared, inputs)
+  return { ...declared, take }
+}
+
+/** An act that is not about a case, as pages and the API see it. */
+export interface OfficeAct extends AnyAct, Takers, Parties {
+  /** Started from a link beside the thing that it is about, so the page has no button for it. */
+  readonly isFromRow?: true
+}
+
+interface Takers {
+  readonly oleh: readonly [Peran, ...Peran[]]
+  /**
+   * For acts that need two officers: the role of the first one, who proposes it. The second has a role in `oleh` and
+   * must be another person.
+   */
+  readonly kedua?: Peran
+}
+
+/** How an office act depends on who is on the installation. */
+interface Parties {
+  /** It stands in for this party, and exists only while the party is not on the installation. */
+  readonly pihak?: Pihak
+  /** It exists only while this party is on the installation. */
+  readonly dengan?: Pihak
+  /** Who takes it while the party `tanpa` is not on the installation. */
+  readonly instead?: Takers & { readonly tanpa: Pihak }
+}
+
+/** What the ministry decides, a head decides without it, proposed by a verifikator. */
+export const BY_HEAD = { tanpa: 'kementerian', oleh: ['kepala_opd'], kedua: 'verifikator' } as const
+
+/** Who takes an office act on an installation that does without these parties. */
+export function takersOf(declared: Takers & Parties, luar: readonly Pihak[]): Takers {
+  return declared.instead && luar.includes(declared.instead.tanpa) ? declared.instead : declared
+}
+
+/** Why an office act does not exist on such an installation, or null. */
+export function findAbsence({ pihak, dengan }: Parties, luar: readonly Pihak[]): ProblemCode | null {
+  if (pihak && !luar.includes(pihak)) return 'perkara.pihak_hadir'
+  return dengan && luar.includes(dengan) ? 'perkara.pihak_luar' : null
+}
+
+/** The first of two officers, as recorded in the second one's act. */
+export interface Proposer {
+  petugas_id: string
+  tugas: string
+  hari: string
+}
+
+/** Declares an act that is not about a case but about a quota, a signatory, an officer or a batch. */
+export function defineOfficeAct<F extends TProperties, R extends TSchema = TSchema>(
+  noun: string,
+  tindakan: string,
+  spec: Parties & {
+    oleh: readonly [Peran, ...Peran[]]
+    kedua?: Peran
+    isFromRow?: true
+    fileBytes?: number
+    fields: F
+    hands?: R
+    /**
+     * The act reaches far, so officers sign it with their passkey. Returns what they see but don't send, for example
+     * the root of the list that they endorse; the signature covers this and the input.
+     */
+    tanda?: (act: Act, input: OfficeInput<F>) => Promise<JsonObject> | JsonObject
+    /** As in AnyAct. It needs `tanda`, which refuses a wrong list too: who signs sees the rows with what they sign. */
+    preview?: (act: Act, input: OfficeInput<F>) => Promise<readonly Section[]>
+    /** Checks what the first of two officers proposes and throws a Problem. `run` must check it again. */
+    check?: (act: Act, input: OfficeInput<F>) => Promise<void>
+    run: (act: Act, input: OfficeInput<F>, first: Proposer | null) => Promise<Static<R> | void>
+  },
+) {
+  const requireSigned = async (act: Act, input: OfficeInput<F>) => {
+    if (spec.tanda) await requireTanda(act, { ...input, tindakan, ...(await spec.tanda(act, input)) })
+  }
+  const call: AnyAct['call'] = async (act, sent) => {
+    const { peran } = act.actor
+    const { oleh, kedua } = takersOf(spec, act.luar)
+    const mayTake = oleh.some((one) => one === peran)
+    if (!mayTake && kedua !== peran) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
+    const absence = findAbsence(spec, act.luar)
+    if (absence) throw new Problem(absence)
+    if (kedua && act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+    const proposed = kedua ? await findProposed(act, tindakan, sent) : null
+    if (proposed?.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
+    // a party has joined or left since it was proposed
+    if (kedua && proposed && proposed.peran !== kedua)
+      throw new Problem('perkara.tanpa_paraf', { peran: kedua })
+    if (kedua && !proposed) {
+      if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
+      const input = readOffice(spec.fields, sent)
+      await spec.check?.(act, input)
+      await requireSigned(act, input)
+      await proposeAct(act, { noun, tindakan, input })
+      return [{ perkara_id: '', status: 'diusulkan' }]
+    }
+    if (proposed?.petugas_id === act.actor.petugas_id) {
+      if (kedua === peran) return [{ perkara_id: '', status: 'diusulkan' }]
+      throw new Problem('perkara.orang_sama')
+    }
+    if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
+    const input = readOffice(spec.fields, proposed?.isi ?? sent)
+    await requireSigned(act, input)
+    const hasil = await spec.run(act, input, proposed)
+    if (proposed) await endUsul(act, proposed)
+    return hasil === undefined ? [] : [{ perkara_id: '', hasil }]
+  }
+  const traced: AnyAct['call'] = (act, sent) => inSpan(`${noun}/${tindakan}`, () => call(act, sent))
+  const { preview, ...more } = spec
+  const shown = preview && {
+    preview: async (act: Act, sent: Sent) =>
+      preview(act, readOffice(spec.fields, (await findProposed(act, tindakan, sent))?.isi ?? sent)),
+  }
+  return { ...more, ...shown, noun, tindakan, ke: {}, call: traced }
+}
+
+/** What the first of two officers sent under this id. */
+async function findProposed(act: Act, tindakan: string, { peristiwa_id = '' }: Sent): Promise<Usul | null> {
+  const found = await findUsul(act, peristiwa_id)
+  return found?.tindakan === tindakan && found.perkara_id === null ? found : null
+}
+
+export type OfficeInput<F> = { peristiwa_id: string } & Fields<F>
+
+/** One declaration for each act of the kind's step table, stored under the act's name. */
+export type ActsOf<K extends Kind> = {
+  readonly [T in ActName<K['table']>]: CaseAct & { readonly tindakan: T }
+}

@@ -1,0 +1,95 @@
+import { createHash } from 'node:crypto'
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { jenisOf } from '../../platform/audit/entry.ts'
+import { insertReturning } from '../../platform/db/insert-rows.ts'
+import { getSubjectKey, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import type { PerkaraRow } from './perkara-store.ts'
+import type { Kind } from './steps.ts'
+import { subjectOf } from './write-steps.ts'
+
+/**
+ * `pernyataan` is the form as it was sent, `jawaban` an answer to a question. The other types are sent separately.
+ */
+export type JenisCatatan = 'pernyataan' | 'jawaban' | 'bukti' | 'belum_selesai'
+
+export interface NewCatatan {
+  /** Chosen by the caller: a note sent twice with one id is stored once. */
+  catatan_id: string
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
+  jenis: JenisCatatan
+  isi: string
+}
+
+const MAX_CHARACTERS = 8_000
+
+/**
+ * Stores notes in cases, encrypted with each case's key. They do not change the case; the officers who work on it
+ * read them. Problem masukan.tidak_sah when a note is empty or longer than 8,000 characters.
+ */
+export async function recordCatatan(
+  act: Act,
+  kind: Pick<Kind, 'jenis' | 'subject'>,
+  list: readonly NewCatatan[],
+): Promise<void> {
+  if (list.some(({ isi }) => isi.trim() === '' || isi.length > MAX_CHARACTERS))
+    throw new Problem('masukan.tidak_sah', { isian: 'isi' })
+  await openSubjectKeys(
+    act,
+    list.map(({ perkara }) => subjectOf(kind, perkara)),
+  )
+  const { petugas_id, peran } = act.actor
+  const rows = list.map(({ catatan_id, perkara, jenis, isi }) => {
+    const { perkara_id, akar_id, kode_kabkota } = perkara
+    const key = openedSubjectKey(act, subjectOf(kind, perkara))
+    const isi_enc = act.keystore.encryptField(key, catatanCell(catatan_id), isi)
+    return { catatan_id, perkara_id, akar_id, jenis, isi_enc, petugas_id, peran, kode_kabkota }
+  })
+  const written = await insertReturning<{ catatan_id: string }>(
+    act.tx,
+    'catatan',
+    rows,
+    'catatan_id',
+    sql`do nothing`,
+  )
+  const fresh = new Set(written.map((row) => row.catatan_id))
+  const entries = list
+    .filter(({ catatan_id }) => fresh.has(catatan_id))
+    .map(({ catatan_id, perkara, jenis, isi }) => ({
+      jenis: jenisOf(kind.jenis, 'recordCatatan'),
+      ...{ kode_kabkota: perkara.kode_kabkota, perkara_id: perkara.perkara_id },
+      subject_id: subjectOf(kind, perkara),
+      isi: { catatan_id, jenis, sidik: createHash('sha256').update(isi).digest('hex') },
+    }))
+  await recordAuditBulk(act, entries)
+}
+
+export interface Catatan {
+  catatan_id: string
+  jenis: JenisCatatan
+  waktu: Date
+  isi: string
+}
+
+/** The notes of a case that this session may read, oldest first. */
+export async function findCatatan(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id'>,
+): Promise<Catatan[]> {
+  const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
+    select catatan_id, jenis, waktu, isi_enc from catatan
+    where perkara_id = ${perkara.perkara_id} order by waktu, catatan_id`.execute(act.tx)
+  if (rows.length === 0) return []
+  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  return rows.map(({ isi_enc, ...row }) => ({
+    ...row,
+    isi: act.keystore.decryptField(key, catatanCell(row.catatan_id), isi_enc),
+  }))
+}
+
+function catatanCell(catatan_id: string) {
+  return { table: 'catatan', column: 'isi_enc', id: catatan_id }
+}

@@ -1,0 +1,87 @@
+import type { Act } from '../../platform/audit/act.ts'
+import type { WilayahList } from '../wilayah/wilayah.ts'
+import type { Perkara } from './perkara-store.ts'
+
+/**
+ * What officers see beside a form, as plain data, so that the folders of each subject need no HTML. The `look...`
+ * functions are listed in src/main/assembly/kinds.ts and src/main/assembly/looks.ts.
+ */
+export interface Section {
+  title: string
+  /** Names of the columns. Without them, each row is a name followed by its values. */
+  columns?: readonly string[]
+  rows: readonly (readonly Cell[])[]
+  /**
+   * A link below the section: to what can be done with it, or to the same page with newer data, which take longer.
+   * `atOnce`: a script loads these by itself.
+   */
+  next?: { href: string; text: string; atOnce?: boolean }
+}
+
+/** `tag` is a short highlighted word; `tone` gives its colour and adds no information to the word. */
+export type Cell =
+  | string
+  | {
+      text: string
+      tag?: string
+      tone?: Tone
+      href?: string
+      /** The address of a small picture, which is shown in place of the text and leads to `href`. */
+      image?: string
+    }
+export type Tone = 'good' | 'warn' | 'bad' | 'info'
+
+/** What was said about who a person is. Unknown facts are null. */
+export interface Identity {
+  nik: string | null
+  no_kk: string | null
+  nama_lengkap: string
+  tanggal_lahir: string | null
+  presisi_tanggal: 'hari' | 'bulan' | 'tahun' | 'perkiraan'
+  jenis_kelamin: 'L' | 'P' | null
+  nama_ibu_kandung: string | null
+}
+
+export interface Look {
+  /** Heading of the page: the person or thing that it is about. */
+  title?: string
+  sections: readonly Section[]
+  /** Shown to those who decide, beside the register and the civil registry. */
+  declared?: Identity
+  /** There are more rows than the sections show, so the page offers a search. */
+  hasMore?: boolean
+  /** Choices that depend on this case, by field name: for example the visits that may prove a refusal. */
+  choices?: Readonly<Record<string, readonly Choice[]>>
+  /** Initial values of the fields. */
+  values?: Readonly<Record<string, string>>
+  /** Suggested texts for the person, by reason code. The officer can change them. */
+  words?: Readonly<Record<string, string>>
+}
+export interface Choice {
+  value: string
+  text: string
+}
+
+/** What a list tells about its cases, so that an officer can choose one. Cases without a line show only their code. */
+export interface Lines {
+  /** Names of the columns that only this kind of case has. */
+  columns: readonly string[]
+  /** By case: the person, a few words about them, and the cells of the columns. */
+  lines: ReadonlyMap<string, { title: string; note: string; cells: readonly (readonly Cell[])[] }>
+}
+export type LookLines = (act: Act, perkara_ids: readonly string[]) => Promise<Lines>
+
+/** Reads what an officer needs to decide a case. If this opens a person's data, it writes an audit entry. */
+export type LookCase = (act: Act, perkara: Perkara, wilayah: WilayahList) => Promise<Look>
+/** Lists existing items that are not cases: quotas, signatories, officers. `find` is the search text, or ''. */
+export type LookNoun = (act: Act, find: string) => Promise<Look>
+/**
+ * The choices for a field of this name, on any page: for example the meetings of the officer's village, or the
+ * current signatories. `chosen` is the value chosen before: a shortened list must still contain it. `typed` are all values of the
+ * form, such as the person whose page it was opened from.
+ */
+export type FindChoices = (
+  act: Act,
+  chosen?: string,
+  typed?: Readonly<Record<string, unknown>>,
+) => Promise<readonly Choice[]>

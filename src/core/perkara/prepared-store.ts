@@ -1,0 +1,100 @@
+import { type RawBuilder, sql } from 'kysely'
+import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import type { CaseAct, CaseInput } from './act.ts'
+import type { Dokumen } from './pencatatan.ts'
+import type { PerkaraRow } from './perkara-store.ts'
+import type { Kind } from './steps.ts'
+import { subjectOf } from './write-steps.ts'
+
+/** The record of an outside party's step on one case, as a verifikator prepared it. */
+export interface Prepared {
+  usul_id: string
+  tindakan: string
+  /** The last step of the case when it was prepared. */
+  urutan: number
+  petugas_id: string
+  nama: string
+  tugas: string
+  waktu: Date
+  /** When it was confirmed, refused or taken back. */
+  diambil_pada: Date | null
+  sebab_penolakan: string | null
+  /** Null once it is refused. */
+  untuk: string | null
+  input: CaseInput & Dokumen
+  kode_kabkota: string
+}
+
+type OfCase = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>
+
+/** Stores what the verifikator sent, encrypted like the other texts of the case. */
+export async function insertPrepared(
+  act: Act,
+  { kind, tindakan }: CaseAct,
+  perkara: PerkaraRow,
+  input: Prepared['input'],
+): Promise<void> {
+  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  const row = {
+    usul_id: input.peristiwa_id,
+    noun: 'perkara',
+    tindakan,
+    isi: {},
+    isi_enc: act.keystore.encryptField(key, cellOf(input.peristiwa_id), JSON.stringify(input)),
+    perkara_id: perkara.perkara_id,
+    urutan: perkara.urutan,
+    petugas_id: act.actor.petugas_id,
+    peran: act.actor.peran,
+    tugas: requireTugas(act, perkara.kode_desa),
+    kode_kabkota: perkara.kode_kabkota,
+  }
+  await insertRows(act.tx, 'usul_tindakan', [row])
+}
+
+/** Everything that was prepared for a case, oldest first. Only verifikators and heads get any. */
+export async function findPrepared(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara: OfCase,
+): Promise<Prepared[]> {
+  const { rows } = await sql<Omit<Prepared, 'input'> & { isi_enc: Buffer }>`
+    select u.usul_id, u.tindakan, u.urutan, u.petugas_id, g.nama, u.tugas, u.waktu, u.diambil_pada,
+      u.sebab_penolakan, u.untuk, u.isi_enc, u.kode_kabkota
+    from usul_tindakan u join petugas g on g.petugas_id = u.petugas_id
+    where u.perkara_id = ${perkara.perkara_id} and u.kode_kabkota = ${perkara.kode_kabkota}
+    order by u.urutan, u.waktu, u.diambil_pada nulls last`.execute(act.tx)
+  if (rows.length === 0) return []
+  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  return rows.map(({ isi_enc, ...row }) => ({
+    ...row,
+    input: JSON.parse(act.keystore.decryptField(key, cellOf(row.usul_id), isi_enc)),
+  }))
+}
+
+/** Whether a head can still confirm it: nobody has answered it, and the case has not moved on. */
+export function isWaiting(prepared: Prepared, perkara: Pick<PerkaraRow, 'urutan'>): boolean {
+  return prepared.diambil_pada === null && prepared.urutan === perkara.urutan
+}
+
+/** The same as a condition on the case `p`; `where` may name the record as `u`. */
+export function hasWaitingSql(where: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> {
+  return sql`exists (select from usul_tindakan u where u.perkara_id = p.perkara_id and u.urutan = p.urutan
+    and u.kode_kabkota = p.kode_kabkota and u.diambil_pada is null and ${where})`
+}
+
+/** Records that another officer prepared for cases that have ended, oldest first: no queue holds these. */
+export async function findWaitingOnEnded(act: Act): Promise<{ perkara_id: string; tindakan: string }[]> {
+  const { rows } = await sql<{ perkara_id: string; tindakan: string }>`
+    select u.perkara_id, u.tindakan from usul_tindakan u
+    join perkara p on p.perkara_id = u.perkara_id and p.urutan = u.urutan and p.kode_kabkota = u.kode_kabkota
+    where u.perkara_id is not null and u.diambil_pada is null and u.petugas_id <> ${act.actor.petugas_id}
+      and p.tenggat is null
+    order by u.waktu limit 25`.execute(act.tx)
+  return rows
+}
+
+function cellOf(usul_id: string): { table: string; column: string; id: string } {
+  return { table: 'usul_tindakan', column: 'isi_enc', id: usul_id }
+}

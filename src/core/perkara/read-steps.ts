@@ -1,0 +1,41 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import type { PerkaraRow } from './perkara-store.ts'
+import { type Pencatatan, readPencatatan } from './read-pencatatan.ts'
+import type { Kind } from './steps.ts'
+import { wordsCell, subjectOf } from './write-steps.ts'
+
+/** A step that was taken, with its decrypted texts. */
+export interface TakenStep {
+  urutan: number
+  tindakan: string
+  ke: string
+  peran: string
+  waktu: Date
+  alasan: string | null
+  kata: string | null
+  /** For the step of an outside party. */
+  pencatatan?: Pencatatan | undefined
+}
+
+/** The steps of a case, oldest first. Their texts are decrypted, so call it only for people who may read them. */
+export async function readSteps(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>,
+): Promise<TakenStep[]> {
+  const { perkara_id, kode_kabkota } = perkara
+  const { rows } = await sql<
+    Omit<TakenStep, 'kata'> & { kata_enc: Buffer | null; pencatatan_id: string | null }
+  >`
+    select urutan, tindakan, ke, peran, waktu, alasan, kata_enc, pencatatan_id from peristiwa
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
+  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  const records = await readPencatatan(act, kode_kabkota, rows)
+  return rows.map(({ kata_enc, pencatatan_id, ...row }) => ({
+    ...row,
+    ...(pencatatan_id !== null && { pencatatan: records.get(pencatatan_id) }),
+    kata: kata_enc && act.keystore.decryptField(key, wordsCell(perkara_id, row.urutan), kata_enc),
+  }))
+}

@@ -1,0 +1,151 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { inSpan } from '../../platform/lib/span.ts'
+import type { Case, CaseAct, CaseInput } from './act.ts'
+import { findOptions, type Option } from './options.ts'
+import { beginPerkara, findTaken, lockPerkara, type Perkara } from './perkara-store.ts'
+import { readInput } from './read-input.ts'
+import { writeSteps } from './write-steps.ts'
+
+/** The result for one case: its status and the returned data, or the Problem that prevented it. */
+export interface Verdict<R = unknown> {
+  perkara_id: string
+  status?: string
+  hasil?: R | null
+  masalah?: Problem
+}
+
+interface Passed extends Case {
+  option: Option
+}
+
+/** For pages and the API: validates each input against its schema, and returns a result for each case. */
+export async function takeEach(
+  act: Act,
+  declared: CaseAct,
+  sent: readonly Partial<CaseInput>[],
+): Promise<Verdict[]> {
+  const steps = declared.kind.steps.filter(({ tindakan }) => tindakan === declared.tindakan)
+  const isParaf = steps.every(({ peran }) => peran !== act.actor.peran)
+  const read = []
+  for (const one of sent) read.push(await admit(act, declared, readInput(declared, one, isParaf)))
+  return decide(act, declared, sent, read)
+}
+
+async function admit(act: Act, declared: CaseAct, input: CaseInput | Problem): Promise<CaseInput | Problem> {
+  if (input instanceof Problem || act.actor.petugas_id === null) return input
+  try {
+    await declared.admit?.(act, input)
+    return input
+  } catch (error) {
+    if (error instanceof Problem) return error
+    throw error
+  }
+}
+
+/**
+ * All or nothing: the first Problem rolls everything back. The input comes from code, so the compiler has already
+ * checked its type.
+ */
+export async function takeAll<R>(
+  act: Act,
+  declared: CaseAct,
+  inputs: readonly CaseInput[],
+): Promise<Verdict<R>[]> {
+  const verdicts = await decide<R>(act, declared, inputs, inputs)
+  for (const { masalah } of verdicts) if (masalah) throw masalah
+  return verdicts
+}
+
+function decide<R>(
+  act: Act,
+  declared: CaseAct,
+  sent: readonly Partial<CaseInput>[],
+  inputs: readonly (CaseInput | Problem)[],
+): Promise<Verdict<R>[]> {
+  if (inputs.length === 0) return Promise.resolve([])
+  const nama = `${declared.kind.jenis}/${declared.tindakan}`
+  return inSpan(nama, () => decideAll(act, declared, sent, inputs))
+}
+
+/** Checks all cases before writing anything. Then it writes those that passed, together. */
+async function decideAll<R>(
+  act: Act,
+  declared: CaseAct,
+  sent: readonly Partial<CaseInput>[],
+  inputs: readonly (CaseInput | Problem)[],
+): Promise<Verdict<R>[]> {
+  const valid = inputs.flatMap((input) => (input instanceof Problem ? [] : [input]))
+  const locked = await lockPerkara(act, declared.kind, valid, declared.begin !== undefined)
+  const taken = await findTaken(act, declared, valid, locked)
+  const seen = new Set<string>()
+  const passed: Passed[] = []
+  const known: Case[] = []
+  const verdicts: Verdict<R>[] = []
+  for (const [n, input] of inputs.entries()) {
+    const perkara_id = sent[n]?.perkara_id ?? ''
+    try {
+      if (input instanceof Problem) throw input
+      if (seen.has(perkara_id)) throw new Problem('perkara.langkah_salah')
+      seen.add(perkara_id)
+      const found = locked.get(perkara_id) ?? (await beginPerkara(act, declared, input))
+      const perkara = placePerkara(found, input)
+      const before = taken.get(input.peristiwa_id)
+      const option = before === undefined ? await judge(act, declared, { perkara, input }) : null
+      if (option && !hasInitialled(act, perkara, option)) passed.push({ perkara, input, option })
+      known.push({ perkara, input })
+      verdicts.push({ perkara_id, status: option?.isParaf ? perkara.status : (before ?? input.ke) })
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error
+      verdicts.push({ perkara_id, masalah: error })
+    }
+  }
+  await writePassed(act, declared, passed)
+  return declared.hand ? handOver(act, declared, verdicts, known) : verdicts
+}
+
+/** The case, with the month and the person that this step sets. */
+function placePerkara(found: Perkara, { periode, individu_id }: CaseInput): Perkara {
+  if (periode === undefined && individu_id === undefined) return found
+  return {
+    ...found,
+    periode: periode ?? found.periode,
+    individu_id: found.individu_id ?? individu_id ?? null,
+  }
+}
+
+async function writePassed(act: Act, declared: CaseAct, passed: readonly Passed[]): Promise<void> {
+  if (passed.length === 0) return
+  const stepped = passed.filter(({ option }) => !option.isParaf)
+  await writeSteps(act, declared, passed)
+  if (stepped.length > 0) await declared.write?.(act, stepped)
+}
+
+async function handOver<R>(
+  act: Act,
+  declared: CaseAct,
+  verdicts: readonly Verdict<R>[],
+  known: readonly Case[],
+): Promise<Verdict<R>[]> {
+  const handed = (await declared.hand?.(act, known)) ?? []
+  const byCase = new Map(known.map(({ perkara }, n) => [perkara.perkara_id, handed[n] as R]))
+  return verdicts.map((verdict) =>
+    verdict.masalah ? verdict : { ...verdict, hasil: byCase.get(verdict.perkara_id) ?? null },
+  )
+}
+
+/** True when this officer has already initialled the step (a retry). */
+function hasInitialled({ actor }: Act, { paraf }: Perkara, { isParaf, step }: Option): boolean {
+  return isParaf && paraf.some((row) => row.tindakan === step.tindakan && row.petugas_id === actor.petugas_id)
+}
+
+async function judge(act: Act, declared: CaseAct, { perkara, input }: Case): Promise<Option> {
+  if (input.urutan !== undefined && input.urutan !== perkara.urutan) throw new Problem('perkara.berubah')
+  const option = findOptions(act, perkara, [declared]).find(({ step }) => step.ke === input.ke)
+  if (!option)
+    throw new Problem('perkara.langkah_salah', { status: perkara.status, tindakan: declared.tindakan })
+  if (option.problem) throw option.problem
+  if (option.isPreparing) throw new Problem('perkara.satu_satu')
+  if (!option.isParaf) await declared.check?.(act, { perkara, input })
+  return option
+}

@@ -1,0 +1,128 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { jenisOf } from '../../platform/audit/entry.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Keystore } from '../../platform/keys/keys.ts'
+import { takeRandom } from '../../platform/keys/random.ts'
+import { createTiket } from '../../platform/lib/crockford.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import type { PerkaraRow } from './perkara-store.ts'
+import type { Kind } from './steps.ts'
+import { subjectOf } from './write-steps.ts'
+
+/** The holder's relation to the case. */
+export type HolderKind = 'pembuat' | 'subjek' | 'pendamping'
+/** Whom the proposer proposes: themselves, a member of their own family, or somebody else. */
+export type Pengusul = 'diri' | 'keluarga' | 'lain'
+
+export interface NewTiket {
+  perkara_id: string
+  /** Id of the form or step that the ticket is for. Calling again with the same id returns the same ticket. */
+  kiriman_id: string
+  sebagai: HolderKind
+  pengusul?: Pengusul | null
+  kode_kabkota: string
+  /** Chosen by the holder. `null`: no PIN is issued now, and the ticket can't be used until it has one. */
+  pin?: string | null
+}
+
+/** What the holder receives. */
+export interface Receipt {
+  perkara_id: string
+  tiket: string
+  /** Null when no PIN was issued. */
+  pin: string | null
+}
+
+/**
+ * Creates tickets for these cases and returns them in the same order. Tickets are random; if one exists already,
+ * another is drawn. PINs are derived from `kiriman_id`, so that a retry prints the same one.
+ */
+export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Receipt[]> {
+  const known = new Map<string, string>()
+  for (let missing = list; missing.length > 0; missing = missing.filter((one) => !known.has(keyOf(one)))) {
+    const rows = missing.map((one) => {
+      const tiket = createTiket(one.kode_kabkota)
+      const pin = pinOf(act.keystore, one)
+      return {
+        ...{ tiket, perkara_id: one.perkara_id, kiriman_id: one.kiriman_id, sebagai: one.sebagai },
+        ...{ pengusul: one.pengusul ?? null, kode_kabkota: one.kode_kabkota },
+        pin_bi: pin === null ? null : pinIndex(act.keystore, tiket, pin),
+        pin_sendiri: act.actor.peran === one.sebagai,
+      }
+    })
+    // Usually all tickets are new. For a case that already has one, look it up.
+    const written = await insertRows(act.tx, 'tiket', rows, sql`do nothing`)
+    if (written === rows.length) for (const row of rows) known.set(keyOf(row), row.tiket)
+    else for (const [key, tiket] of await findTiket(act, missing)) known.set(key, tiket)
+  }
+  return list.map((one) => {
+    const { perkara_id } = one
+    return { perkara_id, tiket: known.get(keyOf(one)) ?? '', pin: pinOf(act.keystore, one) }
+  })
+}
+
+function keyOf({ kiriman_id, sebagai }: Pick<NewTiket, 'kiriman_id' | 'sebagai'>): string {
+  return `${kiriman_id} ${sebagai}`
+}
+
+async function findTiket(act: Act, list: readonly NewTiket[]): Promise<Map<string, string>> {
+  const { rows } = await sql<{ kiriman_id: string; sebagai: HolderKind; tiket: string }>`
+    select kiriman_id, sebagai, tiket from tiket
+    where kiriman_id = any (${list.map((one) => one.kiriman_id)}::uuid[])`.execute(act.tx)
+  return new Map(rows.map((row) => [keyOf(row), row.tiket]))
+}
+
+/** A PIN of six digits. It can't be calculated without the keystore. */
+function pinOf(keystore: Keystore, { pin, kiriman_id, sebagai }: NewTiket): string | null {
+  if (pin !== undefined) return pin
+  return drawPin((round) => keystore.blindIndex('pin', `${kiriman_id}/${sebagai}/${round}`))
+}
+
+/** Derives six digits from these bytes, but none that is easy to guess. */
+function drawPin(bytesOf: (round: number) => Buffer): string {
+  for (let round = 0; ; round++) {
+    const drawn = String(bytesOf(round).readUInt32BE(0) % 1_000_000).padStart(6, '0')
+    if (isPin(drawn)) return drawn
+  }
+}
+
+/**
+ * Issues a new PIN: at the counter, or chosen by a holder who has the old one. The old PIN stops working. Without
+ * `tiket`, it is for the ticket of the person who created the case. Problems: perkara.tidak_ada; masukan.tidak_sah
+ * when a chosen PIN does not have six digits, or is easy to guess.
+ */
+export async function issuePin(
+  act: Act,
+  kind: Pick<Kind, 'jenis' | 'subject'>,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>,
+  chosen: { tiket?: string; pin?: string } = {},
+): Promise<Receipt & { pin: string }> {
+  const { perkara_id, kode_kabkota } = perkara
+  const pin = chosen.pin ?? drawPin(() => takeRandom(4))
+  if (!isPin(pin)) throw new Problem('masukan.tidak_sah', { isian: 'pin' })
+  const { rows } = await sql<{ tiket: string }>`
+    select tiket from tiket where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
+      and case when ${chosen.tiket ?? ''} = '' then sebagai = 'pembuat' else tiket = ${chosen.tiket ?? ''} end
+    order by created_at limit 1`.execute(act.tx)
+  const tiket = rows[0]?.tiket
+  if (tiket === undefined) throw new Problem('perkara.tidak_ada')
+  const isHolder = ['pembuat', 'subjek'].includes(act.actor.peran)
+  await sql`update tiket set pin_bi = ${pinIndex(act.keystore, tiket, pin)}, pin_sendiri = ${isHolder}
+    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  const jenis = jenisOf(kind.jenis, 'issuePin')
+  await recordAudit(act, { jenis, kode_kabkota, subject_id: subjectOf(kind, perkara), perkara_id, isi: {} })
+  return { perkara_id, tiket, pin }
+}
+
+/** Six digits that are not easy to guess: no row like 123456 or 987654, and nothing repeated like 222222 or 121212. */
+export function isPin(text: string): boolean {
+  const isRow = ['01234567890', '09876543210'].some((row) => row.includes(text))
+  return /^\d{6}$/.test(text) && !isRow && !/^(\d{1,3})\1+$/.test(text)
+}
+
+/** The keyed hash that is stored instead of a PIN. */
+export function pinIndex(keystore: Keystore, tiket: string, pin: string): Buffer {
+  return keystore.blindIndex('pin', `${tiket}/${pin}`)
+}

@@ -1,0 +1,82 @@
+import { sql } from 'kysely'
+import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Proposer, Sent } from './act.ts'
+
+export interface Usul extends Proposer {
+  usul_id: string
+  noun: string
+  tindakan: string
+  isi: Sent
+  peran: string
+  waktu: Date
+  /** Why it is not done; null: it was, or still waits. */
+  sebab_penolakan: string | null
+  /** Set for the record of a step on one case (prepared-store.ts); its `isi` is empty. */
+  perkara_id: string | null
+  kode_kabkota: string
+}
+const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, peran, tugas, hari, waktu, sebab_penolakan, perkara_id,
+  kode_kabkota`
+
+/** What the first officer sent for an act that needs two officers, or null. */
+export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> {
+  const { rows } = await sql<Usul>`
+    select ${COLUMNS} from usul_tindakan where usul_id::text = ${usul_id}`.execute(act.tx)
+  return rows[0] ?? null
+}
+
+interface NewUsul {
+  noun: string
+  tindakan: string
+  /** Without `kode_kabkota`, the officer's own regency is used. */
+  input: { peristiwa_id: string; kode_kabkota?: unknown }
+}
+
+/** Stores the input of the first officer until another officer sends the same id. */
+export async function proposeAct(act: Act, { noun, tindakan, input }: NewUsul): Promise<void> {
+  const { petugas_id, peran, tugas: appointments } = act.actor
+  const own = appointments[0]?.slice(0, 4) || NASIONAL
+  const kode_kabkota = typeof input.kode_kabkota === 'string' ? input.kode_kabkota : own
+  const tugas = appointments.find((kode) => kode.startsWith(kode_kabkota) || kode_kabkota.startsWith(kode))
+  requireDuty(act, kode_kabkota)
+  const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input }
+  await insertRows(act.tx, 'usul_tindakan', [{ ...sent, petugas_id, peran, tugas, kode_kabkota }])
+}
+
+/**
+ * Marks a proposal as completed by the second officer, or with a reason as refused, so that it is no longer listed as waiting. Returns
+ * whether it still waited.
+ */
+export async function endUsul(
+  act: Act,
+  { usul_id, kode_kabkota }: Pick<Usul, 'usul_id' | 'kode_kabkota'>,
+  sebab_penolakan: string | null = null,
+): Promise<boolean> {
+  const { numAffectedRows } = await sql`
+    update usul_tindakan set diambil_pada = ${act.now}, sebab_penolakan = ${sebab_penolakan}
+    where usul_id = ${usul_id} and kode_kabkota = ${kode_kabkota} and diambil_pada is null`.execute(act.tx)
+  return numAffectedRows === 1n
+}
+
+/** An officer's own proposals that were refused or taken back in the last two weeks, newest first. */
+export async function findRefusedUsul(act: Act): Promise<Usul[]> {
+  const { rows } = await sql<Usul>`
+    select ${COLUMNS} from usul_tindakan
+    where petugas_id = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
+      and diambil_pada > jam() - interval '14 days' order by diambil_pada desc, usul_id limit 20`.execute(
+    act.tx,
+  )
+  return rows
+}
+
+/** The latest proposals in this region that wait for a second officer, oldest first. Forgotten ones must not hide them. */
+export async function findWaitingUsul(act: Act): Promise<Usul[]> {
+  const { rows } = await sql<Usul>`
+    select ${COLUMNS} from usul_tindakan
+    where diambil_pada is null and perkara_id is null order by waktu desc, usul_id desc limit 100`.execute(
+    act.tx,
+  )
+  return rows.toReversed()
+}

@@ -1,0 +1,228 @@
+import { sql } from 'kysely'
+import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { jenisOf } from '../../platform/audit/entry.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { WHOLE_NATION } from '../../platform/db/layanan.ts'
+import { findPembawa } from '../kabar/kabar.ts'
+import { hideFromVillage, insertKabar } from '../kabar/kabar-store.ts'
+import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import type { Case, CaseAct, CaseInput } from './act.ts'
+import { type DueRule, dueOf, isHourly } from './due.ts'
+import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
+import type { Perkara } from './perkara-store.ts'
+import { isOn, type Kind, tanpaOf } from './steps.ts'
+
+type Taken = Case<Perkara, CaseInput & { alasan?: string; kata?: string }> & { option: Option }
+
+/**
+ * Writes the steps of one act for all cases together: initials, rows, statuses, due dates, audit entries and notices.
+ * A case that was only initialled keeps its status.
+ */
+export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
+  for (const kode_kabkota of new Set(taken.map(({ perkara }) => perkara.kode_kabkota)))
+    requireDuty(act, kode_kabkota)
+  const [initialled, stepped] = [taken.filter(isParaf), taken.filter((one) => !isParaf(one))]
+  await insertPelaku(act, taken)
+  await insertParaf(act, initialled)
+  await insertPerkara(
+    act,
+    stepped.filter(({ perkara }) => perkara.urutan === 0),
+  )
+  await insertPeristiwa(act, declared, stepped)
+  await movePerkara(
+    act,
+    stepped.filter(({ perkara }) => perkara.urutan > 0),
+  )
+  if (declared.audit !== 'batch') await recordAuditBulk(act, taken.map(auditOf(declared.kind)))
+  await tellKabar(act, declared, stepped)
+  for (const { perkara, option } of stepped.filter((one) => isHourly(ruleOf(one))))
+    await enqueue(act.tx, {
+      nama: URGENT_JOB,
+      isi: { perkara_id: perkara.perkara_id },
+      key: `${perkara.perkara_id} ${option.step.ke}`,
+    })
+}
+
+/** Tells officers of a case that is due within hours (src/channels/office/queue/tell-urgent.ts). */
+export const URGENT_JOB = 'surel.darurat'
+
+function isParaf({ option }: Taken): boolean {
+  return option.isParaf
+}
+
+async function insertPelaku(act: Act, taken: readonly Taken[]): Promise<void> {
+  const { petugas_id } = act.actor
+  if (petugas_id === null) return
+  const rows = taken
+    .filter(({ perkara, option }) => option.step.peran !== 'luar' && !(petugas_id in perkara.pelaku))
+    .map(({ perkara: { akar_id, kode_kabkota }, option: { step, isParaf: initials } }) => {
+      return { akar_id, petugas_id, kelas: initials ? step.kelas_kedua : step.kelas, kode_kabkota }
+    })
+  await insertRows(act.tx, 'pelaku', rows, sql`do nothing`)
+}
+
+async function insertParaf(act: Act, taken: readonly Taken[]): Promise<void> {
+  const { petugas_id } = act.actor
+  const rows = taken.map(({ perkara, option: { step } }) => {
+    const { perkara_id, akar_id, urutan, kode_desa, kode_kabkota } = perkara
+    const { tindakan, peran_kedua: peran, kelas_kedua: kelas } = step
+    const tugas = tugasFor(act, perkara, step)
+    return { perkara_id, akar_id, urutan, tindakan, petugas_id, peran, kelas, tugas, kode_desa, kode_kabkota }
+  })
+  await insertRows(act.tx, 'paraf', rows, sql`do nothing`)
+  for (const [kode_kabkota, own] of Map.groupBy(rows, (row) => row.kode_kabkota))
+    await sql`update perkara set paraf_urutan = urutan
+      where perkara_id = any (${own.map((row) => row.perkara_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+      act.tx,
+    )
+}
+
+async function insertPerkara(act: Act, taken: readonly Taken[]): Promise<void> {
+  const rows = taken.map((one) => {
+    const { perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal } =
+      one.perkara
+    return {
+      ...{ perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal },
+      ...{ status: one.option.step.ke, urutan: 1, tenggat: tenggatOf(act, one) },
+      layanan: act.layanan.find((kode) => kode === WHOLE_NATION || kode === one.perkara.kode_kabkota) ?? null,
+      kode_kabkota: one.perkara.kode_kabkota,
+    }
+  })
+  await insertRows(act.tx, 'perkara', rows)
+  await hideFromVillage(
+    act,
+    rows.flatMap(({ jalur, individu_id }) => (jalur.endsWith('khusus') ? (individu_id ?? []) : [])),
+  )
+}
+
+/**
+ * When the next step is due; null when the case has ended. If the status does not change, the due date does not
+ * change either.
+ */
+function tenggatOf(act: Act, { perkara, input, option }: Taken): Date | null {
+  if (option.step.ke === option.step.dari && input.periode === undefined) return perkara.tenggat
+  const own = ruleOf({ perkara, option })
+  if (own === undefined) return null
+  const next = option.act.kind.steps.find(
+    (step) =>
+      step.jendela !== '' &&
+      step.dari === option.step.ke &&
+      step.jalur === perkara.jalur &&
+      isOn(step, act.luar),
+  )
+  return dueOf(own, act.now, perkara.periode, next?.jendela)
+}
+
+function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule | undefined {
+  const due = option.act.kind.tempo[option.step.ke]
+  return typeof due === 'object' ? (due[perkara.jalur] ?? due['']) : due
+}
+
+async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
+  const keyOf = await openKeys(act, declared.kind, taken)
+  const rows = taken.map(({ perkara, input, option }) => {
+    const { dengan: _notStored, ...step } = option.step
+    const { perkara_id, akar_id, periode, kode_desa, kode_kabkota } = perkara
+    const { petugas_id, dasar = null } = takerOf(act, [step])
+    const urutan = perkara.urutan + 1
+    if (step.beralasan.endsWith('kata') && !input.kata?.trim())
+      throw new Problem('perkara.alasan_kosong', { isian: 'kata' })
+    return {
+      ...{ ...step, perkara_id, akar_id, periode, kode_desa, kode_kabkota, petugas_id, dasar, urutan },
+      ...{
+        peristiwa_id: input.peristiwa_id,
+        alasan: input.alasan ?? null,
+        acuan: input.acuan ?? declared.refer?.(perkara, input),
+      },
+      pencatatan_id: step.peran === 'luar' ? act.pencatatan?.pencatatan_id : null,
+      untuk: (step.peran === 'luar' && act.pencatatan?.untuk) || '',
+      pihak_luar: tanpaOf(step),
+      tugas: petugas_id === null ? null : tugasFor(act, perkara, step),
+      petugas_kedua_id: step.peran_kedua === '' ? null : findParaf(perkara, step, petugas_id)?.petugas_id,
+      jendela_wilayah: step.jendela === '' ? null : findOpen(perkara, step)?.kode_wilayah,
+      kata_enc: input.kata
+        ? act.keystore.encryptField(keyOf(perkara), wordsCell(perkara_id, urutan), input.kata)
+        : null,
+    }
+  })
+  await insertRows(act.tx, 'peristiwa', rows)
+}
+
+/** Opens the keys that encrypt the texts of these steps. */
+async function openKeys(act: Act, kind: Kind, taken: readonly Taken[]) {
+  const worded = taken.filter(({ input }) => input.kata)
+  const subjects = worded.map(({ perkara }) => subjectOf(kind, perkara))
+  if (kind.subject === 'perkara') {
+    const fresh = taken.filter(({ perkara }) => perkara.urutan === 0).map(({ perkara }) => perkara)
+    await createSubjectKeys(
+      act,
+      fresh.map(({ perkara_id: subject_id, kode_kabkota }) => ({ subject_id, kode_kabkota })),
+    )
+  }
+  const keys = await openSubjectKeys(act, subjects)
+  return (perkara: Perkara) => {
+    const key = keys.get(subjectOf(kind, perkara))
+    if (!key) throw new Error('a case has no key: erased, or out of scope')
+    return key
+  }
+}
+
+/** The id of the person or case whose key encrypts the texts of a case. */
+export function subjectOf(
+  { subject }: Pick<Kind, 'subject'>,
+  { perkara_id, individu_id }: Pick<Perkara, 'perkara_id' | 'individu_id'>,
+): string {
+  return subject === 'individu' ? (individu_id ?? perkara_id) : perkara_id
+}
+
+/** The place where the text for the person is stored. */
+export function wordsCell(perkara_id: string, urutan: number) {
+  return { table: 'peristiwa', column: 'kata_enc', id: `${perkara_id}/${urutan}` }
+}
+
+/** Updates the status columns of the cases, region by region. */
+async function movePerkara(act: Act, taken: readonly Taken[]): Promise<void> {
+  for (const [kode_kabkota, cases] of Map.groupBy(taken, ({ perkara }) => perkara.kode_kabkota)) {
+    const column = <T>(pick: (one: Taken) => T) => cases.map(pick)
+    await sql`
+      update perkara p set status = n.status, urutan = n.urutan, periode = n.periode, tenggat = n.tenggat,
+        individu_id = n.individu_id
+      from unnest(${column((one) => one.perkara.perkara_id)}::uuid[], ${column((one) => one.option.step.ke)}::text[],
+        ${column((one) => one.perkara.urutan + 1)}::int[], ${column((one) => one.perkara.periode)}::text[],
+        ${column((one) => tenggatOf(act, one))}::timestamptz[], ${column((one) => one.perkara.individu_id)}::uuid[])
+        as n (perkara_id, status, urutan, periode, tenggat, individu_id)
+      where p.perkara_id = n.perkara_id and p.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  }
+}
+
+/** The audit entry of a step, encrypted with the same key as its texts. */
+function auditOf(kind: Kind) {
+  return ({ perkara, input, option: { step, isParaf: initials } }: Taken) => {
+    const { perkara_id, kode_kabkota, periode } = perkara
+    const isi: JsonObject = {
+      ...{ dari: step.dari, ke: initials ? step.dari : step.ke, periode, urutan: perkara.urutan + 1 },
+      ...{ alasan: input.alasan ?? null, acuan: input.acuan ?? null },
+    }
+    const tindakan = initials ? 'initial' : step.tindakan
+    return {
+      jenis: jenisOf(kind.jenis, tindakan),
+      ...{ kode_kabkota, perkara_id, subject_id: subjectOf(kind, perkara) },
+      isi: initials ? { ...isi, tindakan: step.tindakan } : isi,
+    }
+  }
+}
+
+async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
+  const told = taken.flatMap(({ perkara, input, option: { step } }) => {
+    const kode = declared.kabar ?? declared.kind.kabar?.[step.ke]
+    const { individu_id } = perkara
+    return kode && individu_id !== null
+      ? [{ ...perkara, individu_id, kode, pembawa: findPembawa(perkara), alasan: input.alasan ?? null }]
+      : []
+  })
+  await insertKabar(act, told)
+}

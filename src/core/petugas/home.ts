@@ -1,0 +1,37 @@
+import type { Act } from '../../platform/audit/act.ts'
+import type { Pihak } from '../../platform/db/pihak.ts'
+
+/** A kind of work for officers, with the page where it is done. */
+export interface OfficeSection {
+  path: string
+  nama: string
+  keterangan: string
+  /** The roles that may open the page. */
+  peran: readonly string[]
+  /** Counts the items that wait for this officer, within the officer's scope; null for work that is not counted. */
+  count: ((act: Act) => Promise<number>) | null
+  /** The page itself is derived from the acts of its noun. */
+  isDerived?: true
+  /** Most offices never have such work: it is in no menu, and on the home page only while some waits. */
+  isRare?: true
+  /** Only while this party is not on the installation. */
+  tanpa?: Pihak
+  /** Only while it is. */
+  dengan?: Pihak
+}
+
+/** A kind of work with the number of items for one officer. */
+export interface CountedSection extends Pick<OfficeSection, 'path' | 'nama' | 'keterangan'> {
+  jumlah: number | null
+}
+
+/** The kinds of work for this officer's role, each with the number of waiting items. */
+export async function countSections(act: Act, list: readonly OfficeSection[]): Promise<CountedSection[]> {
+  const counted: CountedSection[] = []
+  for (const { path, nama, keterangan, peran, count, isRare } of list) {
+    if (!peran.includes(act.actor.peran)) continue
+    const jumlah = count && (await count(act))
+    if (jumlah || !isRare) counted.push({ path, nama, keterangan, jumlah })
+  }
+  return counted
+}

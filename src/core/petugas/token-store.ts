@@ -1,0 +1,50 @@
+import { sql } from 'kysely'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { hasKunci } from './kunci-store.ts'
+import { reachOf, recordPetugas } from './petugas-store.ts'
+import { derivedToken, hashToken, newToken } from './token.ts'
+
+export interface NewToken {
+  petugas_id: string
+  /** How many days it is valid. */
+  hari: number
+  /** The program that uses it. */
+  nama?: string
+  /** The only role that it gives; without it, all. */
+  peran?: string
+  token_id?: string
+}
+
+/**
+ * Creates a token with which a program acts for an officer. It is returned once and can't be read again, but a retry
+ * with the same `token_id` returns the same token. It gives only the roles that its creator can assign: for an admin,
+ * those of the regency. Problem petugas.sudah_berkunci: an officer who signs in with a key of their own can't be
+ * impersonated with a token.
+ */
+export async function createToken(act: Act, input: NewToken): Promise<string> {
+  const { petugas_id, hari, token_id, nama = 'Token masuk', peran = null } = input
+  const { keystore, actor } = act
+  if (actor.petugas_id !== null && (await hasKunci(act, petugas_id)))
+    throw new Problem('petugas.sudah_berkunci')
+  const token =
+    token_id === undefined ? newToken() : derivedToken(keystore, `${token_id}/${actor.petugas_id}`)
+  const kedaluwarsa = new Date(act.now.getTime() + hari * 86_400_000)
+  const row = {
+    ...{ token_hash: hashToken(token), petugas_id, nama, peran },
+    ...{ kode_wilayah: reachOf(act), kedaluwarsa },
+  }
+  if (await insertRows(act.tx, 'petugas_token', [row], sql`do nothing`))
+    await recordPetugas(act, 'petugas.token', petugas_id, { kedaluwarsa: kedaluwarsa.toISOString() })
+  return token
+}
+
+/** Revokes all valid tokens of an officer that the caller could have created. Returns how many. */
+export async function revokeToken(act: Act, petugas_id: string): Promise<number> {
+  const { numAffectedRows } = await sql`update petugas_token set dicabut = jam()
+    where petugas_id = ${petugas_id} and dicabut is null and kedaluwarsa > jam()`.execute(act.tx)
+  const revoked = Number(numAffectedRows ?? 0n)
+  if (revoked > 0) await recordPetugas(act, 'petugas.revoke', petugas_id, { token: String(revoked) })
+  return revoked
+}

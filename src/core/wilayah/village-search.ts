@@ -1,0 +1,164 @@
+import { osaDistance } from '../../platform/lib/text/similar-text.ts'
+import { foldPlace, placeWords } from './place-name.ts'
+import { type NamedAlike, type VillageIndex, villageIndexOf } from './village-index.ts'
+import type { Wilayah, WilayahList } from './wilayah.ts'
+import { readKode } from './wilayah.ts'
+
+/** A village with the names of the regions that contain it: "Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat". */
+export interface FoundVillage {
+  kode: string
+  nama: string
+  tempat: string
+}
+
+/**
+ * Result of a search: some villages (`jumlah` is the total, which may be more than are returned), or a code that no
+ * longer exists. `mirip`: no village has the typed name. These are spelled alike, so a human must choose.
+ */
+export type VillageSearch =
+  | { hasil: 'desa' | 'mirip'; desa: readonly FoundVillage[]; jumlah: number }
+  | { hasil: 'kode_mati'; nama: string; desa: readonly FoundVillage[] }
+
+interface Match {
+  wilayah: Wilayah
+  /** Wrong letters in its name; 1 when only the beginning of its name was typed. */
+  edits: number
+}
+
+const MAX_SHOWN = 20
+/** No place is described with more words. */
+const MOST_WORDS = 8
+const PROVINCE_DIGITS = 2
+/** A region's name of this length may have one wrong letter. */
+const SURE_LETTERS = 5
+
+/**
+ * Finds villages by what a person types: a code (with or without dots; for an abolished code also its successor), or
+ * a name, with or without the district or regency beside it ("Sukamaju Jonggol", "kec jonggol ds sukamaju"). Forgives
+ * spaces, short forms, and a wrong letter or two. A search takes about a millisecond.
+ */
+export class CariDesa {
+  readonly #list: WilayahList
+
+  constructor(list: WilayahList) {
+    this.#list = list
+  }
+
+  /** `near` is the code of a region that is known already, or '': villages in it come first. */
+  find(typed: string, near = ''): VillageSearch {
+    const kode = readKode(typed)
+    if (kode !== null) return this.#findKode(kode)
+    const words = placeWords(typed).slice(0, MOST_WORDS)
+    if (words.length === 0) return { hasil: 'desa', desa: [], jumlah: 0 }
+    const named = this.#findNamed(words)
+    const isNear = ({ wilayah }: Match) => wilayah.kode.startsWith(near)
+    const alike = named.some(isNear) ? [] : this.#match(words, (index, name) => index.alike(name))
+    const sorted = [...named, ...(named.length === 0 ? alike : alike.filter(isNear))]
+      .map((match) => ({ ...match, far: match.edits + distanceOf(near, match.wilayah.kode) }))
+      .toSorted((a, b) => a.far - b.far || a.edits - b.edits || (a.wilayah.kode < b.wilayah.kode ? -1 : 1))
+    const isGuess = named.length === 0 && sorted.length > 0
+    const matches = isGuess ? sorted.filter(({ far }) => far <= (sorted[0]?.far ?? 0)) : sorted
+    const desa = matches.slice(0, MAX_SHOWN).map(({ wilayah }) => this.describe(wilayah))
+    return { hasil: isGuess ? 'mirip' : 'desa', desa, jumlah: matches.length }
+  }
+
+  /** The village that somebody certainly means; null when none has the typed name, or several do. */
+  findOnly(typed: string): FoundVillage | null {
+    const { hasil, desa } = this.find(typed)
+    return hasil !== 'mirip' && desa.length === 1 ? (desa[0] ?? null) : null
+  }
+
+  /** Codes of the villages in a regency whose own name, or whose district's name, begins with the typed text. */
+  findWithin(kode_kabkota: string, typed: string): string[] {
+    const begins = foldPlace(typed)
+    if (begins === '') return []
+    const isMeant = ({ nama }: Wilayah) => foldPlace(nama).startsWith(begins)
+    return this.#list.children(kode_kabkota).flatMap((kecamatan) => {
+      const desa = this.#list.children(kecamatan.kode)
+      return (isMeant(kecamatan) ? desa : desa.filter(isMeant)).map(({ kode }) => kode)
+    })
+  }
+
+  describe(wilayah: Wilayah): FoundVillage {
+    const path = this.#list.path(wilayah.kode)
+    return { kode: wilayah.kode, nama: wilayah.nama, tempat: path.slice(0, -1).toReversed().join(', ') }
+  }
+
+  #findKode(kode: string): VillageSearch {
+    const read = this.#list.read(kode)
+    if (read.arti === 'berlaku' && read.wilayah.tingkat === 4)
+      return { hasil: 'desa', desa: [this.describe(read.wilayah)], jumlah: 1 }
+    if (read.arti === 'riwayat') {
+      const { pengganti, riwayat } = read
+      const desa = pengganti?.tingkat === 4 ? [this.describe(pengganti)] : []
+      return { hasil: 'kode_mati', nama: riwayat.nama, desa }
+    }
+    return { hasil: 'desa', desa: [], jumlah: 0 }
+  }
+
+  /** Villages that have exactly the typed name, then those whose name begins with it. */
+  #findNamed(words: readonly string[]): Match[] {
+    const index = villageIndexOf(this.#list)
+    const exact = this.#match(words, (_, name) => [{ villages: index.named(name), edits: 0 }])
+    const longer = index
+      .beginning(words.join(''))
+      .filter((wilayah) => !exact.some((one) => one.wilayah === wilayah))
+    return [...exact, ...longer.map((wilayah) => ({ wilayah, edits: 1 }))]
+  }
+
+  /**
+   * Reads the first words, as many as possible, as a village's name, and the others as regions around it; then the
+   * last words.
+   */
+  #match(
+    words: readonly string[],
+    look: (index: VillageIndex, name: string) => readonly NamedAlike[],
+  ): Match[] {
+    const index = villageIndexOf(this.#list)
+    for (const { name, around } of splitWords(words)) {
+      const found = look(index, name.join('')).flatMap(({ villages, edits }) =>
+        villages.filter(({ kode }) => this.#isAround(kode, around)).map((wilayah) => ({ wilayah, edits })),
+      )
+      if (found.length > 0) return found
+    }
+    return []
+  }
+
+  #isAround(kode: string, typed: readonly string[]): boolean {
+    if (typed.length === 0) return true
+    const names = this.#list
+      .path(kode)
+      .slice(0, -1)
+      .flatMap((nama) => placeWords(nama))
+    const together = names.join('')
+    return typed.every((word) => together.includes(word) || names.some((name) => isSlip(word, name)))
+  }
+}
+
+interface Split {
+  name: readonly string[]
+  around: readonly string[]
+}
+
+/** The ways to read the words, the most probable first. */
+function splitWords(words: readonly string[]): Split[] {
+  const lengths = words.map((_, at) => words.length - at)
+  return [
+    ...lengths.map((n) => ({ name: words.slice(0, n), around: words.slice(n) })),
+    ...lengths.slice(1).map((n) => ({ name: words.slice(-n), around: words.slice(0, -n) })),
+    // A kampung is often the part of a village that has the village's name.
+    ...(words[0] === 'kampung' ? splitWords(words.slice(1)) : []),
+  ].filter(({ around }) => !around.includes('kampung'))
+}
+
+/** 0 in the known region, 1 in its province, 2 elsewhere: as far away as so many wrong letters. */
+function distanceOf(near: string, kode: string): number {
+  if (kode.startsWith(near)) return 0
+  return kode.startsWith(near.slice(0, PROVINCE_DIGITS)) ? 1 : 2
+}
+
+function isSlip(typed: string, name: string): boolean {
+  if (typed.length < SURE_LETTERS) return false
+  const [a, b] = [Buffer.from(typed, 'latin1'), Buffer.from(name, 'latin1')]
+  return osaDistance(a, 0, a.length, b, 0, b.length, 1) <= 1
+}

@@ -1,0 +1,55 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import { runAct } from '../../platform/audit/act.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireActor, setSessionCookie } from '../../platform/http/session.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { atOf } from '../../channels/office/forms/form-page.tsx'
+import { readFrame } from '../../channels/office/frame/frame-store.ts'
+import type { OfficeDeps } from '../../channels/office/frame/office.ts'
+import { startSession } from '../../core/petugas/session-store.ts'
+import { renderPage } from '../../platform/web/page.tsx'
+import { exercisesOf } from './exercises.ts'
+import { LATIHAN, LatihanPage, OPEN_ROLES } from './latihan-pages.tsx'
+import type { Practice } from './practice.ts'
+
+const Entry = Type.Object({
+  nama: Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' }),
+  peran: Type.Enum([...OPEN_ROLES]),
+})
+const Kode = Type.Object({ kode: Type.String({ maxLength: 60 }) })
+
+/**
+ * Only in a practice register. POST /latihan lets anybody in who gives a name and a role. /petugas/latihan: the officer's
+ * exercises; POST /petugas/latihan/:kode starts one, also again; .../baca: the officer has read what it asks for.
+ */
+export function latihanRoutes(practice: Practice, deps: OfficeDeps): (app: FastifyInstance) => void {
+  return (app) => {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.post('/latihan', { schema: { body: Entry } }, async (request, reply) => {
+      const token = await practice.enter(request.body.nama.trim(), request.body.peran)
+      const begun = await startSession(deps.db, token)
+      if (!begun) throw new Problem('latihan.disiapkan')
+      setSessionCookie(request, reply, begun.session)
+      return sendAnswer(reply, redirectAnswer(LATIHAN))
+    })
+    routes.get(LATIHAN, async (request, reply) => {
+      const actor = requireActor(request)
+      const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
+      const own = await practice.attempts(actor.petugas_id)
+      const all = actor.peran === 'admin_kabkota' ? await practice.attempts(null) : null
+      return sendAnswer(reply, htmlAnswer(renderPage(<LatihanPage {...{ frame, own, all }} />)))
+    })
+    routes.post(`${LATIHAN}/:kode/baca`, { schema: { params: Kode } }, async (request, reply) => {
+      await practice.noteRead(requireActor(request), request.params.kode)
+      return sendAnswer(reply, redirectAnswer(LATIHAN))
+    })
+    routes.post(`${LATIHAN}/:kode`, { schema: { params: Kode } }, async (request, reply) => {
+      const actor = requireActor(request)
+      const exercise = exercisesOf(actor.peran).find(({ kode }) => kode === request.params.kode)
+      if (!exercise) throw new Problem('halaman.tidak_ada')
+      return sendAnswer(reply, redirectAnswer(await practice.start(actor, exercise)))
+    })
+  }
+}

@@ -1,0 +1,69 @@
+import { sql } from 'kysely'
+import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { nextPeriode } from '../../core/periode/wib.ts'
+import type { Exercise } from './exercises.ts'
+
+/** An exercise that an officer has started. */
+export interface Attempt {
+  latihan_id: string
+  petugas_id: string
+  nama: string
+  peran: string
+  kode: string
+  mulai: Date
+  /** When the officer did what it asks; null: not yet. */
+  selesai: Date | null
+}
+
+export async function insertLatihan(
+  act: Act,
+  start: { latihan_id: string; petugas_id: string; objek: string | null; kode_kabkota: string },
+  { peran, kode, apa, ke }: Exercise,
+): Promise<void> {
+  await insertRows(act.tx, 'latihan', [{ ...start, peran, kode, apa, ke: ke ?? null }], sql`do nothing`)
+}
+
+/**
+ * The started exercises of one officer, or of everybody, oldest first. Whether one is done is read from the officer's own
+ * steps and audit entries. (Their tables have no index for this; a practice register is small.)
+ */
+export async function findAttempts(act: Act, petugas_id: string | null): Promise<Attempt[]> {
+  const { rows } = await sql<Attempt>`
+    select l.latihan_id, l.petugas_id, g.nama, l.peran, l.kode, l.mulai, least(
+      (select min(e.waktu) from peristiwa e where e.petugas_id = l.petugas_id and e.tindakan = l.apa and e.waktu >= l.mulai
+        and (l.objek is null or e.perkara_id = l.objek) and (l.ke is null or e.ke = l.ke)),
+      (select min(a.waktu) from audit a where a.petugas_id = l.petugas_id and a.jenis = l.apa and a.waktu >= l.mulai
+        and (l.objek is null or a.perkara_id = l.objek or strpos(a.isi, l.objek::text) > 0)
+        and (l.ke is null or strpos(a.isi, l.ke) > 0))) as selesai
+    from latihan l join petugas g on g.petugas_id = l.petugas_id
+    where coalesce(${petugas_id}::uuid, l.petugas_id) = l.petugas_id order by l.mulai`.execute(act.tx)
+  return rows
+}
+
+/** In a register where nothing was decided yet, learners begin with this month, so that there are many for them. */
+const FIRST_MONTH = '2022-01'
+
+/**
+ * Places in the programme since the first month. Officers can't record them for a month that is over, but here each
+ * learner decides one.
+ */
+export async function insertFirstKuota(act: Act, kode_kabkota: string, dasar: string): Promise<void> {
+  requireDuty(act, kode_kabkota)
+  const { petugas_id } = act.actor
+  const row = { kuota_id: uuidFrom('latihan', 'kuota'), program: 'BPNT', periode: FIRST_MONTH, jumlah: 320 }
+  await insertRows(act.tx, 'kuota', [{ ...row, dasar, petugas_id, tugas: '', kode_kabkota }], sql`do nothing`)
+}
+
+/** The month after the last one that the ministry has decided or is asked to decide. */
+export async function findNextMonth(act: Act): Promise<string> {
+  const { rows } = await sql<{ periode: string | null }>`
+    select max(periode) as periode from (
+      select periode from penetapan
+      union all select isi ->> 'periode' from usul_tindakan where tindakan = 'determineMonth') p`.execute(
+    act.tx,
+  )
+  const last = rows[0]?.periode
+  return last ? nextPeriode(last) : FIRST_MONTH
+}

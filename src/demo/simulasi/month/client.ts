@@ -1,0 +1,166 @@
+import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+
+/** A case in a queue, as the API returns it. */
+export interface WaitingCase {
+  perkara_id: string
+  kode_desa: string
+}
+
+interface Verdict<R = unknown> {
+  perkara_id: string
+  status?: string
+  hasil?: R | null
+  masalah?: { code: string; detail: string }
+}
+
+/** The server refused something that the demo relies on. Its people are generated, so the whole answer may be shown. */
+export class MonthBroken extends LaunchProblem {
+  constructor(answer: string) {
+    super(
+      `Bulan contoh terputus: ${answer.slice(0, 500)}`,
+      'Mulai lagi untuk meneruskannya dari hari yang sama.',
+    )
+  }
+}
+
+/** An officer at work: everything goes through the program's API, with the officer's token (docs: /api). */
+export class Officer {
+  readonly #address: string
+  readonly #token: string
+
+  constructor(address: string, token: string) {
+    this.#address = address
+    this.#token = token
+  }
+
+  /** The cases of a kind with this status that wait for this officer, earliest due date first. */
+  async list(jenis: string, status: string): Promise<WaitingCase[]> {
+    const found: WaitingCase[] = []
+    for (let after: string | null = ''; after !== null; ) {
+      const query = new URLSearchParams({ status, ...(after && { sesudah: after }) })
+      const page: { perkara: WaitingCase[]; sesudah: string | null } = await this.#json(
+        `/api/v1/${jenis}?${query}`,
+      )
+      found.push(...page.perkara)
+      after = page.sesudah
+    }
+    return found
+  }
+
+  /** One case, as its page shows it. */
+  read(perkara_id: string): Promise<{ status: string; bagian: readonly { rows: unknown }[] }> {
+    return this.#json(`/api/v1/perkara/${perkara_id}`)
+  }
+
+  /** Performs an act on one case. Idempotent. */
+  take<R = unknown>(perkara_id: string, tindakan: string, input: object = {}): Promise<Verdict<R>> {
+    const peristiwa_id = uuidFrom('month', perkara_id, tindakan, JSON.stringify(input))
+    return this.#json(`/api/v1/perkara/${perkara_id}/${tindakan}`, { peristiwa_id, ...input })
+  }
+
+  /** Performs an act on many cases. The first refusal stops the demo, because there is no human to handle it. */
+  async takeAll(
+    jenis: string,
+    tindakan: string,
+    cases: readonly WaitingCase[],
+    input: object = {},
+  ): Promise<void> {
+    for (let at = 0; at < cases.length; at += AT_ONCE) {
+      const perkara = cases.slice(at, at + AT_ONCE).map(({ perkara_id }) => ({ perkara_id }))
+      const peristiwa_id = uuidFrom('month', tindakan, perkara[0]?.perkara_id ?? '')
+      const verdicts: Verdict[] = await this.#json(`/api/v1/${jenis}/${tindakan}`, {
+        ...{ peristiwa_id, perkara },
+        ...input,
+      })
+      for (const { masalah } of verdicts) if (masalah) throw new MonthBroken(`${tindakan}: ${masalah.code}`)
+    }
+  }
+
+  /** Performs an act that is not about a case. `name` distinguishes acts that happen several times in a month. */
+  async act<R = unknown>(noun: string, tindakan: string, name: string, input: object): Promise<R> {
+    const peristiwa_id = uuidFrom('month', tindakan, name)
+    const { hasil } = await this.#json<Verdict<R>>(`/api/v1/${noun}/${tindakan}`, { peristiwa_id, ...input })
+    return hasil as R
+  }
+
+  /** Uploads a file. Returns its hash, which acts use to refer to it. */
+  async upload(bytes: Buffer): Promise<string> {
+    const { sidik } = await this.#json<{ sidik: string }>('/api/v1/berkas', bytes)
+    return sidik
+  }
+
+  /** Uploads a file and waits until it is stored. `purpose`: of an existing register, whose findings the officer accepts. */
+  async importFile(
+    name: string,
+    bytes: Buffer,
+    purpose: Readonly<Record<string, string>> = {},
+  ): Promise<string> {
+    const query = new URLSearchParams({ nama_berkas: name, ...purpose })
+    let run = await this.#json<{ impor_id: string; tahap: string }>(
+      `/impor/usulan?${query}`,
+      bytes,
+      'text/csv',
+    )
+    while (run.tahap !== 'selesai') {
+      const { impor_id, tahap } = run
+      if (tahap === 'ditolak') throw new MonthBroken(`${name}: ditolak`)
+      if (tahap === 'ditinjau') await this.act('impor', 'approveImpor', name, { impor_id })
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS))
+      run = await this.#json(`/impor/${run.impor_id}`)
+    }
+    return run.impor_id
+  }
+
+  /** The page of a case or a person, by a ticket or a NIK typed into the search field of each page. */
+  async find(typed: string): Promise<string> {
+    const response = await this.#send('/petugas/cari', new URLSearchParams({ nama: typed }))
+    const found = response.headers.get('location')
+    if (!found) throw new MonthBroken(`/petugas/cari: ${response.status}`)
+    return found
+  }
+
+  async download(path: string): Promise<Buffer> {
+    return Buffer.from(await (await this.#send(path)).arrayBuffer())
+  }
+
+  async #json<T>(path: string, body?: object, type?: string): Promise<T> {
+    return (await (await this.#send(path, body, type)).json()) as T
+  }
+
+  async #send(path: string, body?: object, type = typeOf(body)): Promise<Response> {
+    const response = await fetch(`${this.#address}${path}`, {
+      method: body ? 'POST' : 'GET',
+      redirect: 'manual',
+      headers: { authorization: `Bearer ${this.#token}`, ...(body && { 'content-type': type }) },
+      ...(body && { body: writeBody(body) }),
+    })
+    if (response.status >= 400) throw new MonthBroken(`${path}: ${response.status} ${await response.text()}`)
+    return response
+  }
+}
+
+function typeOf(body: object | undefined): string {
+  if (body instanceof URLSearchParams) return 'application/x-www-form-urlencoded'
+  return Buffer.isBuffer(body) ? 'application/octet-stream' : 'application/json'
+}
+
+function writeBody(body: object): string | Uint8Array<ArrayBuffer> {
+  if (body instanceof URLSearchParams) return body.toString()
+  return Buffer.isBuffer(body) ? new Uint8Array(body) : JSON.stringify(body)
+}
+
+/** The maximum number of cases in one API call. */
+const AT_ONCE = 500
+const POLL_MS = 200
+
+/** Maximum number of parallel requests. The first failure stops all. */
+const SIDE_BY_SIDE = 4
+
+export async function forEachCase<T>(cases: readonly T[], work: (one: T) => Promise<unknown>): Promise<void> {
+  const queue = [...cases]
+  const worker = async () => {
+    for (let one = queue.shift(); one !== undefined; one = queue.shift()) await work(one)
+  }
+  await Promise.all(Array.from({ length: SIDE_BY_SIDE }, worker))
+}

@@ -1,0 +1,119 @@
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { Known } from '../cast.ts'
+import { objectAndComplain, usulanOf } from './citizens.ts'
+import { forEachCase, type WaitingCase } from './client.ts'
+import { personPage, tellOffice } from './family.ts'
+import { endorse, printLetter } from './letter.ts'
+import { neighbourOf } from './officers.ts'
+import type { Saga } from './stage.ts'
+import { askMore, holdMeetings, sendFiles } from './village.ts'
+import { Visitor } from './visitor.ts'
+import { proposeRefusal, visit } from './visits.ts'
+
+// The last days before today leave work of a normal day for every role, most of it in time.
+
+/** The ministry proposes people outside all windows, and the regency visits them. */
+export async function sendMinistryFile({ team, kemudian }: Saga): Promise<void> {
+  await sendFiles({ team: { ...team, operator: team.pusdatin }, files: [kemudian.kementerian] })
+}
+
+export async function visitForMinistry(saga: Saga): Promise<void> {
+  const { lapangan } = saga.team
+  await visitAll(saga, await lapangan.list('usulan', 'diajukan'))
+}
+
+/** They are verified, and the regent signs. From then on a sample of them waits for the university. */
+export async function signForMinistry(saga: Saga): Promise<void> {
+  const { verifikator } = saga.team
+  const cases = await verifikator.list('usulan', 'terverifikasi_lapangan')
+  await verifikator.takeAll('usulan', 'verifyUsulan', cases)
+  await printLetter(saga, 'usulan_kemensos')
+  await endorse(saga, 'usulan_kemensos')
+}
+
+/** The villages send their newest files, and some people propose themselves, one of them without a NIK. */
+export async function sendLatest({ team, kemudian, address, newcomers }: Saga): Promise<void> {
+  await sendFiles({ team, files: [kemudian.desa] })
+  for (const [at, one] of newcomers.slice(1).entries())
+    await new Visitor(address).fill('/usul', usulanOf(at === 0 ? { ...one, nik: null } : one))
+}
+
+/** Everything goes one step further, but for a part of it. */
+export async function listMost({ team: { operator } }: Saga): Promise<void> {
+  const listed = leaveSome(await operator.list('usulan', 'diajukan'), 6)
+  await operator.takeAll('usulan', 'listUsulan', listed)
+  for (const { perkara_id } of listed.slice(0, 1)) await askMore(operator, perkara_id)
+}
+
+export async function meetInMostVillages(saga: Saga): Promise<void> {
+  await holdMeetings(saga, 3)
+}
+
+export async function visitMost(saga: Saga): Promise<void> {
+  await visitAll(saga, leaveSome(await saga.team.lapangan.list('usulan', 'daftar_akhir'), 8))
+}
+
+/** A colleague has begun: some are ready for the letter, and two refusals wait for the second officer. */
+export async function verifySome(saga: Saga): Promise<void> {
+  const { verifikator_lain } = saga.team
+  const cases = await verifikator_lain.list('usulan', 'terverifikasi_lapangan')
+  const [first, second, ...others] = cases.slice(0, Math.floor(cases.length / 3))
+  if (first) await proposeRefusal(saga, verifikator_lain, first.perkara_id, 'mampu')
+  if (second) await proposeRefusal(saga, verifikator_lain, second.perkara_id, 'ganda')
+  await verifikator_lain.takeAll('usulan', 'verifyUsulan', others)
+}
+
+const visitAll = (saga: Saga, cases: readonly WaitingCase[]) =>
+  forEachCase(cases, ({ perkara_id }) => visit(saga, saga.team.lapangan, perkara_id))
+
+function leaveSome<T>(list: readonly T[], most: number): readonly T[] {
+  return list.slice(0, -Math.min(most, Math.ceil(list.length / 3)))
+}
+
+/** Requests of the last day: corrections, eligibility, health insurance, an objection and a complaint. */
+export async function askToday(saga: Saga): Promise<void> {
+  const { team, kode_kabkota, periode } = saga
+  const people = [...saga.cast.waiting]
+  const next = () => people.shift() ?? saga.cast.kept
+  await tellOffice(saga, next(), { kolom: 'telepon', benar: '084012345678' })
+  await tellOffice(saga, next(), { kolom: 'nama_ibu_kandung', benar: 'Siti Rohmah' })
+  await tellOffice(saga, next(), { kolom: 'keluarga', benar: 'Anak saya kembali tinggal di rumah.' })
+  for (let n = 0; n < 3; n++) {
+    const { individu_id } = next()
+    await team.verifikator_lain.take(uuidFrom('month', 'kelayakan', individu_id), 'openKelayakan', {
+      ...{
+        individu_id,
+        program: 'DTKS',
+        sumber_kelayakan: 'lapangan',
+        bukti: 'Anaknya sekarang punya gaji tetap.',
+      },
+    })
+  }
+  for (const keperluan_reaktivasi of ['kronis', 'miskin', 'darurat']) {
+    const { individu_id, nik } = next()
+    await team.faskes.take(uuidFrom('month', 'startReaktivasi', individu_id), 'startReaktivasi', {
+      ...{ nik, keperluan_reaktivasi, bukti: 'Surat dokter RSUD Cibinong nomor 445/1203.' },
+    })
+  }
+  const { individu_id } = next()
+  await team.operator.take(uuidFrom('month', 'startPbi', individu_id), 'startPbi', {
+    ...{ individu_id, sumber_pbi: 'phk' },
+  })
+  await team.admin.act('permintaan', 'askKuota', periode, {
+    ...{ program: 'BPNT', kode_kabkota, periode, jumlah: 400 },
+    sebab_permintaan: 'Pabrik di dua kecamatan tutup bulan ini.',
+  })
+  await objectAndComplain(saga)
+  await proposeElsewhere(saga, next())
+}
+
+/** Somebody has moved without telling anybody, and asks where they live now: two regencies know them. */
+async function proposeElsewhere({ address, kode_kabkota }: Saga, who: Known): Promise<void> {
+  const { kode_desa } = neighbourOf(kode_kabkota)
+  await new Visitor(address).fill('/usul', usulanOf({ ...who, kode_desa }))
+}
+
+/** A field officer looks up more people in an hour than the work explains: the data protection officer examines it. */
+export async function lookUpMany({ team, cast }: Saga): Promise<void> {
+  await forEachCase(cast.lookedUp, (individu_id) => team.lapangan_lain.download(personPage(individu_id)))
+}

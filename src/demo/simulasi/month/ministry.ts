@@ -1,0 +1,85 @@
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { nextPeriode } from '../../../core/periode/periode.ts'
+import { forEachCase } from './client.ts'
+import type { Stage } from './stage.ts'
+
+/** Seed and quota of the month. In production the seed is random, and is kept secret until the draw. */
+export async function promiseSeed({ team, kode_kabkota, periode }: Stage): Promise<void> {
+  await team.pusdatin.act('benih', 'promiseBenih', periode, { periode, benih: seedOf(periode) })
+  const next = nextPeriode(periode)
+  await team.pusdatin.act('benih', 'promiseBenih', next, { periode: next, benih: seedOf(next) })
+  for (const [program, jumlah] of Object.entries(KUOTA))
+    await team.pusdatin.act('kuota', 'recordKuota', `${program} ${kode_kabkota} ${periode}`, {
+      ...{ program, kode_kabkota, periode, jumlah, dasar: 'SK Contoh 3/2026 tentang kuota' },
+    })
+}
+
+const seedOf = (periode: string) => `benih contoh ${periode}`
+/** Too small for everybody, so that the demo shows what happens at the limit. */
+const KUOTA = { BPNT: 320, PKH: 160, PIP: 120 }
+
+/**
+ * Handles differences with the civil registry: the village corrects the data, or two officers accept the difference.
+ * The last `left` of each kind are left for the visitors of the demo, who are the second officer.
+ */
+export async function repair(stage: Stage, left: number): Promise<void> {
+  const { operator, verifikator, pusdatin, kepala } = stage.team
+  for (const { perkara_id } of await operator.list('usulan', 'perlu_perbaikan')) {
+    const papers = stage.truth.get(await readNik(stage, perkara_id)) ?? {}
+    const known = Object.entries(papers).filter(([, value]) => value)
+    if (known.length > 0) await operator.take(perkara_id, 'repairUsulan', Object.fromEntries(known))
+  }
+  const differing = await verifikator.list('usulan', 'perlu_perbaikan')
+  for (const { perkara_id } of differing) await verifikator.take(perkara_id, 'acceptMatch')
+  for (const { perkara_id } of differing.slice(0, differing.length - left))
+    await pusdatin.take(perkara_id, 'acceptMatch')
+  const proof = { tingkat_bukti: 'L1', bukti: 'Surat keterangan ketua RT dan dua saksi tetangga.' }
+  const withoutNik = await verifikator.list('usulan', 'menunggu_nik')
+  for (const { perkara_id } of withoutNik) await verifikator.take(perkara_id, 'acceptWithoutNik', proof)
+  for (const { perkara_id } of withoutNik.slice(0, withoutNik.length - left))
+    await kepala.take(perkara_id, 'acceptWithoutNik', proof)
+}
+
+/** The NIK from the page of the case. */
+async function readNik({ team }: Stage, perkara_id: string): Promise<string> {
+  const { bagian } = await team.operator.read(perkara_id)
+  return /\b\d{16}\b/.exec(JSON.stringify(bagian))?.[0] ?? ''
+}
+
+/**
+ * The university interviews the sample again, and finds one case that must be verified again. The last
+ * `left` are left for the visitors of the demo.
+ */
+export async function interviewSample({ team }: Stage, left: number): Promise<void> {
+  const cases = await team.university.list('usulan', 'qa')
+  await forEachCase([...cases.slice(0, cases.length - left).entries()], ([at, { perkara_id }]) =>
+    team.university.take(perkara_id, 'recordQa', {
+      ke: at === 0 ? 'perlu_verifikasi_ulang' : 'lolos',
+      bukti: 'Wawancara ulang oleh mahasiswa.',
+    }),
+  )
+}
+
+/** The ministry decides the month: pusdatin proposes, the minister determines. */
+export async function determine({ team, periode }: Stage): Promise<void> {
+  await team.pusdatin.act('benih', 'openBenih', periode, { periode, benih: seedOf(periode) })
+  const month = { periode, dasar: `Keputusan Menteri (contoh) ${periode}` }
+  await team.pusdatin.act('penetapan', 'determineMonth', periode, month)
+  await team.menteri.act('penetapan', 'determineMonth', periode, month)
+}
+
+/**
+ * What the visitors of the demo find on the second day of the next month: a patient whose insurance has ended, and as
+ * the minister the decision that pusdatin proposes.
+ */
+export async function beginNext({ team, residents, periode }: Stage): Promise<void> {
+  const patient = residents.find(({ nik }) => nik !== null)
+  if (patient)
+    await team.faskes.take(uuidFrom('month', 'patient', periode), 'startReaktivasi', {
+      ...{ nik: patient.nik, keperluan_reaktivasi: 'kronis' },
+      bukti: 'Surat dokter RSUD Cibinong nomor 445/1203.',
+    })
+  await team.pusdatin.act('benih', 'openBenih', periode, { periode, benih: seedOf(periode) })
+  const month = { periode, dasar: `Rancangan Keputusan Menteri (contoh) ${periode}` }
+  await team.pusdatin.act('penetapan', 'determineMonth', periode, month)
+}

@@ -1,0 +1,117 @@
+import { jendelaFor, nextPeriode } from '../../../core/periode/periode.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { objectAndComplain, proposeThemselves } from './citizens.ts'
+import { endorse, printLetter } from './letter.ts'
+import { beginNext, determine, interviewSample, promiseSeed, repair } from './ministry.ts'
+import type { Stage } from './stage.ts'
+import { holdMeetings, makeFirstLists, meetWithoutQuorum, sendFiles } from './village.ts'
+import { verify, visitLate, visitPeople } from './visits.ts'
+
+/** Sets the demo clock and lets the program's background jobs run, including the night jobs of all days in between. */
+export interface Clock {
+  /** `at` is in WIB: '2026-11-05 09:00'. */
+  turnTo(at: string): Promise<void>
+}
+
+/** A day of the demo, to show the progress. */
+export interface Day {
+  hari: string
+  nama: string
+}
+
+/** What happens on a day, YYYY-MM-DD, at an hour. Without a name, only the clock goes on. */
+export type Scene<S extends Stage = Stage> = readonly [
+  hari: string,
+  hour: string,
+  nama: string,
+  play: (stage: S) => Promise<void>,
+]
+
+/** Only the background jobs run. */
+export const nothing = () => Promise.resolve()
+
+/** From the villages' files to the regent's letter. */
+export function scenesUntilLetter(periode: string): readonly Scene[] {
+  const on = (day: string) => `${periode}-${day}`
+  return [
+    [on('02'), '08:00', 'Kuota dicatat, benih undian dijanjikan', promiseSeed],
+    [on('02'), '09:00', 'Desa mengirim berkas usulan', sendFiles],
+    [on('03'), '10:00', 'Warga mengusulkan sendiri', proposeThemselves],
+    [on('03'), '14:00', 'Daftar awal desa', makeFirstLists],
+    [on('05'), '09:00', 'Musyawarah desa dan kelurahan', (stage) => holdMeetings(stage)],
+    [on('08'), '16:00', 'Kunjungan petugas lapangan', visitPeople],
+    [on('12'), '09:00', 'Verifikasi, dua orang untuk setiap penolakan', verify],
+    [on('14'), '15:00', 'Daftar dibekukan, surat dicetak', (stage) => printLetter(stage, 'usulan')],
+    [on('16'), '09:00', 'Surat pengesahan kepala daerah', (stage) => endorse(stage, 'usulan')],
+    [on('17'), '15:00', 'Kunjungan yang terlambat', visitLate],
+  ]
+}
+
+/**
+ * From the repairs to the minister's decision. Since December 2025 this is on the days after the window `pengesahan`,
+ * under the older rules within the last day of the month. `left`: how many cases of a kind stay open.
+ */
+export function scenesAfterLetter(periode: string, left: number): readonly Scene[] {
+  const end = jendelaFor('pengesahan', periode)?.sampai
+  if (!end) throw new RangeError('no windows are known for this month')
+  const close = dateOf(end)
+  const [repaired, sample, decided] = close.endsWith('18')
+    ? ['20', '21', '28'].map((day) => `${periode}-${day}`)
+    : [close, close, close]
+  return [
+    [
+      repaired ?? close,
+      '10:00',
+      'Perbaikan data yang berbeda dengan Dukcapil',
+      (stage) => repair(stage, left),
+    ],
+    [sample ?? close, '13:00', 'Sampel diperiksa universitas', (stage) => interviewSample(stage, left)],
+    [decided ?? close, '15:00', 'Penetapan Menteri', determine],
+  ]
+}
+
+/** One month of one regency, and what the visitors of the demo find on the second day of the next. */
+export function scenesOfMonth(periode: string): readonly Scene[] {
+  const next = `${nextPeriode(periode)}-02`
+  return [
+    ...scenesUntilLetter(periode),
+    [`${periode}-17`, '16:00', 'Sanggahan dan pengaduan warga', objectAndComplain],
+    [`${periode}-17`, '17:00', 'Musyawarah tanpa kuorum', meetWithoutQuorum],
+    ...scenesAfterLetter(periode, 1),
+    [lastDayOf(periode), '23:00', '', nothing],
+    [next, '09:00', '', beginNext],
+  ]
+}
+
+/** The jobs of the last evening write the lists of the decision and count the month. */
+function lastDayOf(periode: string): string {
+  const end = new Date(Date.UTC(Number(periode.slice(0, 4)), Number(periode.slice(5)), 0))
+  return end.toISOString().slice(0, 10)
+}
+
+/**
+ * How far the demo was played. It may stop in the middle of a scene, because each scene works on the cases that
+ * still wait.
+ */
+export interface Progress {
+  /** Number of finished scenes. */
+  done: number
+  onDay(day: Day): void
+  onDone(done: number): Promise<void>
+}
+
+/** Plays scenes in their order, using only the program's public pages and API. */
+export async function playScenes<S extends Stage>(
+  stage: S,
+  scenes: readonly Scene<S>[],
+  clock: Clock,
+  progress: Progress,
+): Promise<void> {
+  for (const [at, [hari, hour, nama, play]] of scenes.entries()) {
+    if (at < progress.done) continue
+    if (nama !== '') progress.onDay({ hari, nama })
+    await clock.turnTo(`${hari} ${hour}`)
+    await play({ ...stage, hari, periode: hari.slice(0, 7) })
+    await progress.onDone(at + 1)
+  }
+}

@@ -1,0 +1,106 @@
+import { addDays } from '../../../platform/lib/date.ts'
+import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usulan/alasan.ts'
+import { forEachCase, type Officer } from './client.ts'
+import type { Fate } from './fate.ts'
+import { fateOf, type Stage } from './stage.ts'
+
+/** Visits to everybody on the final lists and to those who proposed themselves; some visits are late. */
+export async function visitPeople(stage: Stage): Promise<void> {
+  const { lapangan } = stage.team
+  const direct = await lapangan.list('usulan', 'diajukan')
+  for (const [at, { perkara_id }] of direct.toReversed().entries())
+    stage.fates.set(perkara_id, DIRECT[at] ?? 'plain')
+  const cases = [...direct, ...(await lapangan.list('usulan', 'daftar_akhir'))]
+  const inTime = cases.filter(({ perkara_id }) => fateOf(stage, perkara_id) !== 'late')
+  await forEachCase(inTime, ({ perkara_id }) => visit(stage, lapangan, perkara_id))
+}
+
+/** Fates of the last people who proposed themselves, so that their tickets show different results. */
+const DIRECT: readonly Fate[] = [{ refused: 'mampu' }, 'late']
+
+/** Cases that are visited too late for this month's window, and are verified anyway. */
+export async function visitLate(stage: Stage): Promise<void> {
+  const { lapangan } = stage.team
+  const cases = [
+    ...(await lapangan.list('usulan', 'daftar_akhir')),
+    ...(await lapangan.list('usulan', 'diajukan')),
+  ]
+  await forEachCase(cases, ({ perkara_id }) => visit(stage, lapangan, perkara_id))
+  await verify(stage)
+}
+
+export async function visit(stage: Stage, officer: Officer, perkara_id: string): Promise<void> {
+  const fate = fateOf(stage, perkara_id)
+  const tanggal = stage.hari
+  const once = { tanggal, cara: 'kunjungan' }
+  const isMissing = typeof fate === 'object' && fate.refused === 'tidak_ditemukan'
+  const found = isMissing
+    ? {
+        hasil: 'tidak_ditemukan',
+        kunjungan: [{ ...once, tanggal: addDays(tanggal, -1) }, once, { tanggal, cara: 'tetangga' }],
+        bukti: 'Rumah kosong pada dua kunjungan; tetangga tidak tahu.',
+      }
+    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingOf(perkara_id) }
+  await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
+}
+
+const QUESTIONS = [
+  ...['kepala_tidak_bekerja', 'khawatir_makan', 'pangan_lebih_separuh', 'tanpa_belanja_pakaian'],
+  ...['lantai_tanah', 'dinding_bambu', 'tanpa_jamban', 'listrik_450'],
+]
+
+/** Answers of Kepmensos 262 for a generated dwelling: one bit of the case id per question. */
+export function dwellingOf(perkara_id: string): Readonly<Record<string, boolean>> {
+  const seed = Number.parseInt(perkara_id.slice(-4), 16)
+  return Object.fromEntries([
+    ['tanpa_tempat_tinggal', seed % 97 === 0],
+    ...QUESTIONS.map((name, bit) => [name, ((seed >> bit) & 1) === 1]),
+  ])
+}
+
+/**
+ * The results of the verifikator. A second officer confirms a refusal; one case is visited again by another officer.
+ */
+export async function verify(stage: Stage): Promise<void> {
+  const { verifikator, lapangan_lain } = stage.team
+  const cases = await verifikator.list('usulan', 'terverifikasi_lapangan')
+  const isFit = ({ perkara_id }: { perkara_id: string }) =>
+    typeof fateOf(stage, perkara_id) !== 'object' && fateOf(stage, perkara_id) !== 'visited_again'
+  await verifikator.takeAll('usulan', 'verifyUsulan', cases.filter(isFit))
+  for (const { perkara_id } of cases.filter((one) => !isFit(one))) {
+    const fate = fateOf(stage, perkara_id)
+    if (typeof fate === 'object') await refuse(stage, perkara_id, fate.refused)
+    else {
+      await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'perlu_verifikasi_ulang' })
+      await visit(stage, lapangan_lain, perkara_id)
+      await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
+    }
+  }
+}
+
+/** Another officer visits whom the university has found in doubt. */
+export async function visitAgain(stage: Stage): Promise<void> {
+  const { lapangan_lain, verifikator } = stage.team
+  for (const { perkara_id } of await lapangan_lain.list('usulan', 'perlu_verifikasi_ulang')) {
+    await visit(stage, lapangan_lain, perkara_id)
+    await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
+  }
+}
+
+async function refuse(stage: Stage, perkara_id: string, alasan: AlasanTidakLayak): Promise<void> {
+  const refusal = await proposeRefusal(stage, stage.team.verifikator, perkara_id, alasan)
+  await stage.team.kepala.take(perkara_id, 'confirmTidakLayak', { ke: 'tidak_layak', ...refusal })
+}
+
+/** A refusal waits until a second officer has confirmed it. */
+export async function proposeRefusal(
+  { hari }: Stage,
+  officer: Officer,
+  perkara_id: string,
+  alasan: AlasanTidakLayak,
+): Promise<object> {
+  const { bukti, kata } = ALASAN_TIDAK_LAYAK[alasan]
+  const refusal = { alasan, bukti, kata: `${kata} Diperiksa dua petugas pada ${hari}.` }
+  await officer.take(perkara_id, 'verifyUsulan', { ke: 'usul_tidak_layak', ...refusal })
+  return refusal
+}

@@ -1,0 +1,59 @@
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { Baris } from '../read/row.ts'
+import type { Header } from '../read/header.ts'
+import { readExtraColumns } from '../read/extra-columns.ts'
+import type { Kolom } from '../read/column-names.ts'
+import { CHILD } from '../../../core/penduduk/code-tables.ts'
+import { CATALOGUE } from './catalogue.ts'
+import { isHard, type Kode, readMask } from '../read/codes.ts'
+
+/** One finding about one record, as text. `terbaca` may contain personal data. */
+export interface Galat {
+  kode: Kode
+  keras: boolean
+  kolom: Kolom
+  terbaca: string
+  expected: string
+  tindakan: string
+}
+
+export interface FindingContext {
+  /** Where the columns stand in the file. */
+  places: Readonly<Partial<Record<Kolom, number>>>
+  /** What the file is for. */
+  tujuan: string
+  wilayah: Pick<WilayahList, 'read'>
+}
+
+export function placeColumns(head: readonly string[], header: Header): FindingContext['places'] {
+  return { ...Object.fromEntries(readExtraColumns(head)), ...header }
+}
+
+/** The findings of one record in the order of their codes. `mask` comes from the check of the whole file. */
+export function describeFinding(
+  mask: number,
+  baris: Baris,
+  cells: readonly string[],
+  { places, tujuan, wilayah }: FindingContext,
+): Galat[] {
+  return readMask(mask, tujuan).map((kode) => {
+    const { expected, tindakan } = CATALOGUE[kode]
+    const kolom = columnOf(kode, baris)
+    const more = kode === 'A11' ? successor(baris.kode_desa, wilayah) : ''
+    const terbaca = cells[places[kolom] ?? -1] ?? ''
+    return { kode, keras: isHard(kode), kolom, terbaca, expected: expected + more, tindakan }
+  })
+}
+
+function columnOf(kode: Kode, baris: Baris): Kolom {
+  if (kode === 'A18' && baris.hubungan_keluarga === CHILD) return 'tanggal_lahir'
+  if (kode === 'DITOLAK' && baris.nik === '' && baris.nama_lengkap === '') return 'nama_lengkap'
+  return CATALOGUE[kode].kolom
+}
+
+function successor(kode_desa: string, wilayah: FindingContext['wilayah']): string {
+  const arti = wilayah.read(kode_desa)
+  if (arti.arti !== 'riwayat' || !arti.pengganti)
+    return ' Penggantinya belum diketahui; tanyakan kepada Dinas Sosial.'
+  return ` Penggantinya: ${arti.pengganti.kode} (${arti.pengganti.nama}).`
+}

@@ -1,0 +1,110 @@
+import { CATALOGUE, type CatalogueError } from './check/catalogue.ts'
+import { isHard, type Kode, kodeOf, NOT_STORED } from './read/codes.ts'
+import { describeFinding, type FindingContext, type Galat, placeColumns } from './check/finding.ts'
+import { countFindings, findMendings, MENDED_ROW } from './store/findings-store.ts'
+import { type Header, readHeader } from './read/header.ts'
+import type { ImporRun } from './store/impor-run.ts'
+import type { Impor } from './store/impor-store.ts'
+import { openResult } from './result-store.ts'
+import { barisReader } from './read/row.ts'
+
+/** One kind of finding as text, with the first records that have it and the text that was read. */
+export interface FindingGroup extends CatalogueError {
+  kode: Kode
+  jumlah: number
+  /** `terbaca` is null for a row so far down that the page would open slowly. */
+  contoh: readonly { baris: number; terbaca: string | null }[]
+}
+
+/** The current content of a record: corrected, or as in the file. */
+export interface RowNow {
+  header: Header
+  cells: readonly string[]
+  galat: readonly Galat[]
+  /** How often it was corrected. */
+  kali: number
+}
+
+/** Examples are read only up to this row, so that the page opens quickly. */
+const LAST_EXAMPLE = 5_000
+
+/**
+ * The findings of a finished import by kind: first those that prevent storing a record, then the others, the most
+ * frequent first.
+ */
+export async function groupFindings(run: ImporRun, impor: Impor): Promise<FindingGroup[]> {
+  const counts = await run.act((act) => countFindings(act, impor))
+  if (counts.length === 0) return []
+  const wanted = new Set(counts.flatMap(({ baris }) => baris).filter((baris) => baris <= LAST_EXAMPLE))
+  const rows = await readRows(run, impor, wanted)
+  const groups = counts.map(({ kode, jumlah, baris: first }): FindingGroup => {
+    const contoh = first.map((baris) => ({
+      baris,
+      terbaca: rows.get(baris)?.galat.find((one) => one.kode === kode)?.terbaca ?? null,
+    }))
+    return { ...CATALOGUE[kode], kode, jumlah, contoh }
+  })
+  return groups.toSorted((a, b) => weightOf(b) - weightOf(a) || b.jumlah - a.jumlah)
+}
+
+const UNSTORED: readonly Kode[] = [
+  ...kodeOf(NOT_STORED),
+  ...(['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'KELUARGA_TAK_ADA'] as const),
+]
+
+function weightOf({ kode }: FindingGroup): number {
+  return isUnstored(kode) ? 2 : Number(isHard(kode))
+}
+
+/** Must a record with this code be corrected before it can be stored? */
+export function isUnstored(kode: Kode): boolean {
+  return UNSTORED.includes(kode)
+}
+
+/** One record of a finished import; undefined when it does not exist. */
+export async function readRow(run: ImporRun, impor: Impor, baris: number): Promise<RowNow | undefined> {
+  return (await readRows(run, impor, new Set([baris]))).get(baris)
+}
+
+/** Reads the file only as far as needed. Opening it is logged. */
+async function readRows(
+  run: ImporRun,
+  impor: Impor,
+  wanted: ReadonlySet<number>,
+): Promise<Map<number, RowNow>> {
+  const mendings = wanted.size === 0 ? new Map() : await run.act((act) => findMendings(act, impor))
+  const rows = new Map<number, RowNow>()
+  for (const baris of wanted) {
+    const last = mendings.get(baris)
+    const row = last && (await readFile(run, last.impor, new Set([MENDED_ROW]))).get(MENDED_ROW)
+    if (row) rows.set(baris, { ...row, kali: last.kali })
+  }
+  const rest = new Set([...wanted].filter((baris) => !rows.has(baris)))
+  return rest.size === 0 ? rows : new Map([...rows, ...(await readFile(run, impor, rest))])
+}
+
+async function readFile(
+  run: ImporRun,
+  impor: Impor,
+  wanted: ReadonlySet<number>,
+): Promise<Map<number, RowNow>> {
+  const { records, masksOf, wilayah } = await openResult(run, impor)
+  const masks = await masksOf(Math.min(...wanted), Math.max(...wanted))
+  const rows = new Map<number, RowNow>()
+  let header: Header | null = null
+  let context: FindingContext | null = null
+  for await (const batch of records()) {
+    for (const { baris, cells } of batch) {
+      if (!header || !context) {
+        header = readHeader(cells)
+        context = header && { places: placeColumns(cells, header), tujuan: impor.tujuan, wilayah }
+      } else if (wanted.has(baris)) {
+        const read = barisReader(header, impor.kamus, Number(impor.tanggal.slice(0, 4)))(cells)
+        const galat = describeFinding(masks.get(baris) ?? 0, read, cells, context)
+        rows.set(baris, { header, cells, galat, kali: 0 })
+      }
+    }
+    if ((batch.at(-1)?.baris ?? 0) >= Math.max(...wanted)) break
+  }
+  return rows
+}

@@ -1,0 +1,60 @@
+import { formatAngka } from '../../../platform/web/words/format.ts'
+import { isUnstored, type FindingGroup } from '../findings.ts'
+
+interface FindingsProps {
+  /** The path of the import's page. */
+  at: string
+  groups: readonly FindingGroup[]
+  mayMend: boolean
+}
+
+/** The findings in a file by kind, each with the first rows that have it. */
+export function Findings({ at, groups, mayMend }: FindingsProps) {
+  if (groups.length === 0) return <p class="govuk-body">Tidak ada yang perlu diperbaiki.</p>
+  return (
+    <>
+      <h2 class="govuk-heading-m">Yang perlu dilihat</h2>
+      {mayMend && (
+        <p class="govuk-body">
+          Buka barisnya dan perbaiki di sini, atau unduh hasilnya, perbaiki, lalu kirim lagi. Baris yang sudah
+          diperbaiki hilang dari daftar ini, dan berikutnya muncul.
+        </p>
+      )}
+      {groups.map((group) => (
+        <Group {...{ at, group, mayMend }} />
+      ))}
+    </>
+  )
+}
+
+function Group({ at, group, mayMend }: { at: string; group: FindingGroup; mayMend: boolean }) {
+  const { kode, kolom, jumlah, expected, tindakan, contoh } = group
+  return (
+    <section id={kode}>
+      <h3 class="govuk-heading-s">
+        {`${columnWords(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? ' belum disimpan' : ''}`}
+      </h3>
+      <p class="govuk-body">{`Yang diharapkan: ${expected} ${tindakan}`}</p>
+      <ul class="govuk-list govuk-list--bullet">
+        {contoh.map(({ baris, terbaca }) => (
+          <li>
+            {mayMend ? (
+              <a class="govuk-link" href={`${at}/baris/${baris}`}>{`Perbaiki baris ${baris}`}</a>
+            ) : (
+              `Baris ${baris}`
+            )}
+            {terbaca !== null && (terbaca.trim() === '' ? ': kosong' : `: tertulis "${terbaca}"`)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+const SHORT = ['nik', 'rt', 'rw', 'bpnt', 'pkh', 'bst', 'pbi', 'pip']
+
+/** The name of a column as text: "Nama lengkap", "NIK". */
+export function columnWords(kolom: string): string {
+  const words = kolom.replaceAll('_', ' ').replace(/^no kk$/, 'nomor KK')
+  return SHORT.includes(words) ? words.toUpperCase() : words.replace(/^./, (first) => first.toUpperCase())
+}

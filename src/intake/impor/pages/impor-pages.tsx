@@ -1,0 +1,289 @@
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { Table } from '../../../platform/web/components/table/table.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { formatAngka, formatTanggal } from '../../../platform/web/words/format.ts'
+import type { FindingGroup } from '../findings.ts'
+import { Findings } from './findings-section.tsx'
+import { type Impor, isOpen, type Stage } from '../store/impor-store.ts'
+import type { Refusal } from '../read/refusal.ts'
+import { mayImport } from '../run-impor.ts'
+import { SendFile } from './send-file.tsx'
+import { countsOf } from './tell-counts.ts'
+
+export const IMPOR = '/petugas/impor'
+const TITLE = 'Impor usulan'
+
+/** Officers who upload files, and the administrators of the regency. */
+export function mayRead(actor: Actor): boolean {
+  return mayImport(actor) || actor.peran === 'admin_kabkota'
+}
+
+const STATE_WORDS: Readonly<Record<Stage, string>> = {
+  disusun: 'Menunggu Anda: apa isi kolomnya',
+  diperiksa: 'Sedang diperiksa',
+  ditinjau: 'Sudah diperiksa, menunggu Anda',
+  disimpan: 'Sedang disimpan',
+  selesai: 'Selesai',
+  ditolak: 'Belum bisa dibaca',
+  ditarik: 'Ditarik kembali',
+}
+
+/** The state of a file whose officer has left before it was stored whole. */
+const LEFT = 'Terhenti: menunggu petugas lain'
+
+interface DaftarProps {
+  context: PageContext
+  baris: readonly Impor[]
+  /** Files that are not stored whole, and whose officer has left. */
+  left: readonly string[]
+  maySend: boolean
+  mayRegister: boolean
+}
+
+/** The upload form, and the uploaded files. */
+export function DaftarImporPage({ context, baris, left, maySend, mayRegister }: DaftarProps) {
+  return (
+    <Page context={context} judul={TITLE} kembali="/petugas">
+      <h1 class="govuk-heading-l">{TITLE}</h1>
+      {mayRegister && (
+        <p class="govuk-body">
+          <a class="govuk-link" href={`${IMPOR}/register`}>
+            Masukkan register yang sudah ada
+          </a>{' '}
+          dari SIKS-NG, OpenSID, atau DTKS lama, atau desil keluarga.
+        </p>
+      )}
+      {maySend && <KirimForm />}
+      {baris.length > 0 && (
+        <Table
+          caption="Berkas terakhir"
+          head={['Berkas', 'Dikirim', 'Keadaan'].map((text) => ({ text }))}
+          rows={baris.map((impor) => [
+            {
+              text: (
+                <a class="govuk-link" href={`${IMPOR}/${impor.impor_id}`}>
+                  {impor.nama_berkas}
+                </a>
+              ),
+            },
+            { text: formatTanggal('id', dateOf(impor.created_at)) },
+            { text: left.includes(impor.impor_id) ? LEFT : STATE_WORDS[impor.tahap] },
+          ])}
+        />
+      )}
+    </Page>
+  )
+}
+
+function KirimForm() {
+  return (
+    <form method="post" action={IMPOR} enctype="multipart/form-data">
+      <p class="govuk-body">
+        Kirim daftar usulan sebagai .xlsx atau CSV, satu orang satu baris.{' '}
+        <a class="govuk-link" href={`${IMPOR}/contoh.xlsx`} download>
+          Unduh berkas contoh
+        </a>
+        . Kolom NIK dan nomor KK di dalamnya sudah berformat teks, sehingga angkanya tidak berubah.
+      </p>
+      <p class="govuk-body">
+        Berkas yang sudah diperbaiki boleh dikirim lagi: orang yang sama diperbarui datanya, tidak diusulkan
+        dua kali.
+      </p>
+      <div class="govuk-form-group">
+        <label class="govuk-label" for="berkas">
+          Berkas usulan
+        </label>
+        <input class="govuk-file-upload" id="berkas" name="berkas" type="file" accept=".csv,.xlsx" required />
+      </div>
+      <SendFile>Kirim berkas</SendFile>
+    </form>
+  )
+}
+
+interface ImporProps {
+  context: PageContext
+  impor: Impor
+  penolakan: Refusal | null
+  /** The findings; null while the file is still being processed. */
+  groups: readonly FindingGroup[] | null
+  /** This officer may correct the rows of the file. */
+  mayMend: boolean
+  /** Who sent it has left, so the administrator chooses who continues. */
+  isLeft: boolean
+  mayTakeBack: boolean
+  /** The officer has just sent a file that they had sent before. */
+  isAgain: boolean
+  /** The ministry is not on the installation. */
+  isWithoutMinistry: boolean
+  /** Another officer has the file stored: this one has sent it, and it says who is in the register. */
+  isForOther: boolean
+}
+
+/** The progress of an import, the result for its rows, and the file to download. */
+export function ImporPage(props: ImporProps) {
+  const { context, impor, penolakan, groups, mayMend, isLeft, mayTakeBack, isAgain, isForOther } = props
+  const { nama_berkas, tahap, impor_id } = impor
+  const at = `${IMPOR}/${impor_id}`
+  return (
+    <Page context={context} judul={nama_berkas} kembali={IMPOR}>
+      <h1 class="govuk-heading-l">{nama_berkas}</h1>
+      <SummaryList
+        rows={[{ key: 'Keadaan', value: isLeft ? LEFT : STATE_WORDS[tahap] }, ...countsOf(impor)]}
+      />
+      <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
+      {penolakan && <RefusalText penolakan={penolakan} />}
+      {tahap === 'disusun' && (
+        <p class="govuk-body">
+          Ada yang perlu Anda pastikan dahulu tentang isi berkas ini.{' '}
+          <a class="govuk-link" href={`${at}/kolom`}>
+            Pastikan kolomnya
+          </a>
+          , lalu berkasnya diperiksa. Belum ada yang disimpan.
+        </p>
+      )}
+      {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
+      {tahap === 'ditinjau' && <ApproveText impor={impor} isForOther={isForOther} />}
+      {['ditinjau', 'disimpan', 'selesai'].includes(tahap) && (
+        <p class="govuk-body">
+          {impor.tujuan === 'usulan'
+            ? 'Hasil per baris, dengan yang perlu diperbaiki dan nomor tiket setiap orang:'
+            : 'Hasil per baris, dengan yang perlu diperbaiki:'}{' '}
+          <a class="govuk-link" href={`${at}/hasil.xlsx`}>
+            unduh .xlsx
+          </a>{' '}
+          atau{' '}
+          <a class="govuk-link" href={`${at}/hasil.csv`}>
+            unduh CSV
+          </a>
+          . Isinya data pribadi; setiap pengunduhan dicatat.
+        </p>
+      )}
+      {groups && <Findings {...{ at, groups, mayMend }} />}
+      {mayTakeBack && (
+        <p class="govuk-body">
+          Berikutnya:{' '}
+          <a class="govuk-link" href="/petugas/usulan/listUsulan">
+            masukkan usulannya ke daftar awal desa
+          </a>
+          , yang dibahas musyawarah.
+        </p>
+      )}
+      {mayTakeBack && (
+        <p class="govuk-body">
+          Salah berkas? Selama usulannya belum masuk daftar awal desa, Anda bisa{' '}
+          <a class="govuk-link" href={`${IMPOR}/takeBackImpor?impor_id=${impor_id}`}>
+            menariknya kembali
+          </a>
+          .
+        </p>
+      )}
+    </Page>
+  )
+}
+
+function Said({
+  impor,
+  isAgain,
+  isWithoutMinistry,
+}: Pick<ImporProps, 'impor' | 'isAgain' | 'isWithoutMinistry'>) {
+  return (
+    <>
+      {isAgain && (
+        <InsetText>
+          {`Berkas yang sama sudah Anda kirim pada ${formatTanggal('id', dateOf(impor.created_at))}, dan ini hasilnya. Mengirimnya lagi tidak mengubah apa-apa.`}
+        </InsetText>
+      )}
+      {impor.tahap === 'selesai' && impor.tujuan === 'register' && (
+        <p class="govuk-body">
+          Orang-orangnya sudah ada di register. Petugas desa, petugas lapangan, dan dinas sosial menemukan dan
+          membukanya di <strong>Cari orang</strong>.
+          {isWithoutMinistry &&
+            ' Yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN sekarang terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
+          {impor.terdaftar_sejak === null &&
+            !isWithoutMinistry &&
+            ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
+        </p>
+      )}
+    </>
+  )
+}
+
+/** What happens with a file that is not stored whole. A script shows by itself how far that is. */
+function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
+  const { impor_id, kursor, jumlah, tahap } = impor
+  if (isLeft)
+    return (
+      <p class="govuk-body">
+        Yang mengirim berkas ini tidak lagi bertugas. Yang sudah disimpan tetap ada.{' '}
+        <a class="govuk-link" href={`${IMPOR}/handOverImpor?impor_id=${impor_id}`}>
+          Pilih siapa yang meneruskan
+        </a>
+        , lalu sisanya disimpan.
+      </p>
+    )
+  return (
+    <p class="govuk-body" data-follow="">
+      {tahap === 'diperiksa' && jumlah > 0 && `${formatAngka('id', jumlah)} baris sudah dibaca. `}
+      {tahap === 'disimpan' && (
+        <>
+          <progress value={kursor} max={jumlah} aria-label="Kemajuan" />{' '}
+          {`${formatAngka('id', kursor)} dari ${formatAngka('id', jumlah)} baris. `}
+        </>
+      )}
+      Berkas Anda sudah aman. Halaman ini boleh ditutup.{' '}
+      <a class="govuk-link" href={`${IMPOR}/${impor_id}`}>
+        Lihat kemajuannya
+      </a>
+    </p>
+  )
+}
+
+/** When more than this share of a file can't be stored, something is wrong with the whole file. */
+const MANY = 0.1
+
+/** What storing the file would do; nothing is stored before an officer says so. */
+function ApproveText({ impor, isForOther }: { impor: Impor; isForOther: boolean }) {
+  const { impor_id, tujuan, terdaftar_sejak, jumlah, jumlah_ditolak } = impor
+  return (
+    <InsetText>
+      {jumlah_ditolak > jumlah * MANY && (
+        <p class="govuk-body">
+          {`${formatAngka('id', jumlah_ditolak)} dari ${formatAngka('id', jumlah)} baris belum bisa disimpan. Bila Anda tidak menduganya, berkasnya mungkin rusak: bandingkan dahulu dengan aslinya.`}
+        </p>
+      )}
+      <p class="govuk-body">
+        {tujuan === 'register'
+          ? 'Belum ada yang disimpan. Bila temuannya wajar, orang-orang ini masuk register; yang sudah tercatat hanya dilengkapi datanya.'
+          : 'Belum ada yang disimpan. Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.'}
+        {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
+        {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
+      </p>
+      {!isForOther && (
+        <p class="govuk-body">
+          <a class="govuk-button" href={`${IMPOR}/approveImpor?impor_id=${impor_id}`}>
+            Simpan ke register
+          </a>
+        </p>
+      )}
+    </InsetText>
+  )
+}
+
+function RefusalText({ penolakan: { pesan, langkah, kolom, baris } }: { penolakan: Refusal }) {
+  const place = [kolom && `kolom ${kolom}`, baris && `baris ${baris}`].filter(Boolean).join(', ')
+  return (
+    <InsetText>
+      <p class="govuk-body">{place === '' ? pesan : `${pesan} (${place})`}</p>
+      <p class="govuk-body">{langkah}</p>
+      <p class="govuk-body">
+        Tidak ada yang disimpan dari berkas ini.{' '}
+        <a class="govuk-link" href={`${IMPOR}/contoh.xlsx`} download>
+          Unduh berkas contoh
+        </a>
+      </p>
+    </InsetText>
+  )
+}

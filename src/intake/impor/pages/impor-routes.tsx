@@ -1,0 +1,300 @@
+import { Readable } from 'node:stream'
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { runAct } from '../../../platform/audit/act.ts'
+import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { Periode, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { readCell } from '../../../core/penduduk/cell.ts'
+import { groupFindings, readRow } from '../findings.ts'
+import { type Column, COLUMNS } from '../read/header.ts'
+import { enqueueImpor } from '../impor-jobs.ts'
+import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
+import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
+import { findImpor, findLeftImpor, type Impor, listImpor } from '../store/impor-store.ts'
+import { mendRow } from '../mend-row.ts'
+import { readUpload } from './read-upload.ts'
+import { RegisterPage } from './register-page.tsx'
+import { resultCsv } from '../result.ts'
+import { openResult, requireHandedOver } from '../result-store.ts'
+import { RowPage } from './row-page.tsx'
+import { type ImporInput, mayImport, openKept, refusalOf, startImpor } from '../run-impor.ts'
+import { addSusunanPage } from './susunan-routes.tsx'
+import { settleSusunan } from '../susunan/settle-susunan.ts'
+import { templateXlsx } from '../read/template.ts'
+import { villagesOf } from './village-field.tsx'
+import { resultXlsx } from '../write-result.ts'
+
+const UPLOAD_BYTES_MAX = 500_000_000
+const CSV = 'text/csv'
+const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream', 'multipart/form-data']
+const SAFE_NAME = /[^\p{L}\p{N} ._()-]/gu
+const LISTED = 20
+
+const ImporQuery = Type.Object({
+  nama_berkas: Type.Optional(Type.String({ maxLength: 200 })),
+  tanggal: Type.Optional(Tanggal),
+  kamus: Type.Optional(Type.Union([Type.Literal('siak'), Type.Literal('dtks')])),
+  tujuan: Type.Optional(Type.Enum(['register', 'desil'])),
+  asal: Type.Optional(Type.String()),
+  terdaftar_sejak: Type.Optional(Type.String()),
+})
+const Params = Type.Object({ impor_id: Uuid })
+/** A new file can't be in these stages yet: the officer has sent it before. */
+const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
+const Sent = Type.Object({ lagi: Type.Optional(Type.Literal('ya')) })
+/** The signature for a file that somebody else sent. */
+const Signed = Type.Object({ tanda: Type.Optional(Uuid) })
+const RowParams = Type.Object({ impor_id: Uuid, baris: Type.Integer({ minimum: 1 }) })
+const Cell = Type.Optional(Type.String({ maxLength: 8_000 }))
+const Purpose = Type.Object({
+  asal: Type.String({ minLength: 2, maxLength: 40 }),
+  tanggal: Tanggal,
+  terdaftar_sejak: Type.Union([Periode, Type.Null()]),
+})
+const RowBody = Type.Object({
+  kali: Type.String({ pattern: '^[0-9]{1,6}$' }),
+  ...(Object.fromEntries(COLUMNS.map((kolom) => [kolom, Cell])) as Record<Column, typeof Cell>),
+})
+
+/**
+ * For programs: POST /impor/usulan takes a CSV or XLSX as the request body and answers 202 once the file is stored
+ * and its job is enqueued (impor-jobs.ts); GET /impor/:impor_id returns the progress. For people: the same with a
+ * form and pages under /petugas/impor. Both offer the result for download, to the uploader and to the regency's
+ * administrator.
+ */
+export function imporRoutes(deps: ImporDeps): (app: FastifyInstance) => void {
+  return (app) => {
+    addIndonesianOnly(app, IMPOR)
+    app.register(async (scope) => {
+      scope.addContentTypeParser(UPLOAD_TYPES, (_, payload, done) => done(null, payload))
+      addUpload(scope, deps)
+      addPages(scope, deps)
+      addRowPage(scope, deps)
+      addSusunanPage(scope, IMPOR, (request, impor_id) => openRun(deps, request, impor_id))
+      addDownloads(scope, deps, '/impor')
+      addDownloads(scope, deps, IMPOR)
+    })
+  }
+}
+
+function addUpload(app: FastifyInstance, deps: ImporDeps): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const schema = { querystring: ImporQuery }
+  routes.post('/impor/usulan', { bodyLimit: UPLOAD_BYTES_MAX, schema }, async (request, reply) => {
+    const { nama_berkas = 'usulan', tujuan: _, asal: __, terdaftar_sejak: ___, ...input } = request.query
+    const purpose = readPurpose(new Map(Object.entries(request.query)))
+    const impor = await take(deps, request, { ...input, nama_berkas, ...purpose, chunks: bodyOf(request) })
+    reply.header('location', `/impor/${impor.impor_id}`)
+    return sendAnswer(reply, jsonAnswer(answerOf(impor), 202))
+  })
+  routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
+    const { fields, ...file } = await readUpload(request.headers['content-type'] ?? '', bodyOf(request))
+    const kamus = fields.get('kamus') === 'dtks' ? 'dtks' : 'siak'
+    const impor = await take(deps, request, { ...file, kamus, ...readPurpose(fields) })
+    const next = impor.tahap === 'disusun' ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''
+    return sendAnswer(reply, redirectAnswer(`${IMPOR}/${impor.impor_id}${next}`))
+  })
+}
+
+/** What a file is for, when it is none of proposals. Problem masukan.tidak_sah. */
+function readPurpose(fields: ReadonlyMap<string, string>): Partial<ImporInput> {
+  const tujuan = (['register', 'desil'] as const).find((one) => one === fields.get('tujuan'))
+  if (!tujuan) return {}
+  const text = (name: string) => fields.get(name)?.trim() || null
+  const purpose = { asal: text('asal'), tanggal: text('tanggal'), terdaftar_sejak: text('terdaftar_sejak') }
+  if (!Value.Check(Purpose, purpose)) throw new Problem('masukan.tidak_sah', { isian: 'asal' })
+  return { ...purpose, tujuan }
+}
+
+function bodyOf({ body }: FastifyRequest): AsyncIterable<Buffer> {
+  if (!(body instanceof Readable)) throw new Problem('masukan.tidak_sah', { isian: 'berkas' })
+  return limitBytes(body)
+}
+
+async function* limitBytes(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let bytes = 0
+  for await (const chunk of body) {
+    bytes += chunk.length
+    if (bytes > UPLOAD_BYTES_MAX) throw new Problem('impor.berkas_terlalu_besar')
+    yield chunk
+  }
+}
+
+/** Stores the encrypted file, and enqueues its job. */
+async function take(deps: ImporDeps, request: FastifyRequest, input: ImporInput): Promise<Impor> {
+  const actor = requireActor(request)
+  const nama_berkas = input.nama_berkas.replace(SAFE_NAME, '_').slice(0, 200)
+  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const started = await startImpor(deps, actor, { ...input, nama_berkas })
+  const impor = await settleSusunan(run, started, await openKept(run, started))
+  if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun')
+    await runAct(deps, actor, (act) => enqueueImpor(act, impor))
+  return impor
+}
+
+function addPages(app: FastifyInstance, deps: ImporDeps): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const schema = { params: Params }
+  routes.get('/impor/:impor_id', { schema }, async (request, reply) => {
+    const { impor } = await openRun(deps, request, request.params.impor_id)
+    return sendAnswer(reply, jsonAnswer(answerOf(impor)))
+  })
+  routes.get(IMPOR, async (request, reply) => {
+    const actor = requireActor(request)
+    if (!mayRead(actor)) throw new Problem('sesi.peran_salah')
+    const [baris, left] = await runAct(deps, actor, async (act) => [
+      await listImpor(act, LISTED),
+      await findLeftImpor(act),
+    ])
+    const props = {
+      ...{ context: pageContext(request), baris, left },
+      maySend: mayImport(actor),
+      mayRegister: mayImport(actor, 'register'),
+    }
+    return sendAnswer(reply, htmlAnswer(renderPage(<DaftarImporPage {...props} />)))
+  })
+  routes.get(`${IMPOR}/contoh.xlsx`, async (request, reply) => {
+    requireActor(request)
+    return sendFile(reply, XLSX_TYPE, 'usulan.xlsx').send(Readable.from(templateXlsx()))
+  })
+  routes.get(`${IMPOR}/register`, async (request, reply) => {
+    const actor = requireActor(request)
+    if (!mayImport(actor, 'register')) throw new Problem('sesi.peran_salah')
+    const hari = dateOf(await runAct(deps, actor, async ({ now }) => now))
+    const mayList = actor.peran === 'pusdatin'
+    const villages = villagesOf(deps.wilayah, actor)
+    const props = { context: pageContext(request), at: IMPOR, hari, mayList, villages }
+    return sendAnswer(reply, htmlAnswer(renderPage(<RegisterPage {...props} />)))
+  })
+  routes.get(`${IMPOR}/:impor_id`, { schema: { ...schema, querystring: Sent } }, async (request, reply) => {
+    const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
+    const groups = ['ditinjau', 'selesai'].includes(impor.tahap) ? await groupFindings(run, impor) : null
+    const may = {
+      mayMend: mayImport(actor) && impor.tujuan === 'usulan',
+      mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
+      isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
+      isAgain: request.query.lagi !== undefined,
+      isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
+      isForOther: impor.terdaftar_sejak !== null && impor.petugas_id === actor.petugas_id,
+    }
+    const props = { context: pageContext(request), impor, penolakan: refusalOf(impor), groups, ...may }
+    return sendAnswer(reply, htmlAnswer(renderPage(<ImporPage {...props} />)))
+  })
+}
+
+/** The page of one row in a finished import, and the form to correct it. */
+function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const schema = { params: RowParams }
+  routes.get(`${IMPOR}/:impor_id/baris/:baris`, { schema }, async (request, reply) => {
+    const { impor_id, baris } = request.params
+    const { run, impor } = await openRun(deps, request, impor_id)
+    if (!mayImport(requireActor(request)) || impor.tujuan !== 'usulan') throw new Problem('sesi.peran_salah')
+    requireFinished(impor)
+    const row = await readRow(run, impor, baris)
+    if (!row) throw new Problem('impor.tidak_ada')
+    const cells = Object.fromEntries(
+      COLUMNS.map((kolom) => [kolom, readCell(row.cells[row.header[kolom]] ?? '')]),
+    )
+    const props = { context: pageContext(request), at: `${IMPOR}/${impor_id}`, baris, penolakan: null }
+    return sendAnswer(reply, htmlAnswer(renderPage(<RowPage {...{ ...row, ...props, cells }} />)))
+  })
+  routes.post(
+    `${IMPOR}/:impor_id/baris/:baris`,
+    { schema: { ...schema, body: RowBody } },
+    async (request, reply) => {
+      const { impor_id, baris } = request.params
+      const { impor } = await openRun(deps, request, impor_id)
+      if (impor.tujuan !== 'usulan') throw new Problem('sesi.peran_salah')
+      requireFinished(impor)
+      const { kali: before, ...cells } = request.body
+      const kali = Number(before)
+      const at = `${IMPOR}/${impor_id}`
+      const penolakan = refusalOf(await mendRow(deps, requireActor(request), impor, { baris, kali, cells }))
+      if (!penolakan) return sendAnswer(reply, redirectAnswer(at))
+      const props = { context: pageContext(request), at, baris, kali, cells, galat: [], penolakan }
+      return sendAnswer(reply, htmlAnswer(renderPage(<RowPage {...props} />), 422))
+    },
+  )
+}
+
+/** Problems: impor.ditarik, impor.belum_diperiksa. */
+function requireFinished({ tahap }: Impor): void {
+  if (tahap !== 'selesai') throw new Problem(tahap === 'ditarik' ? 'impor.ditarik' : 'impor.belum_diperiksa')
+}
+
+function addDownloads(app: FastifyInstance, deps: ImporDeps, at: string): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const schema = { params: Params, querystring: Signed }
+  /** Null: the officer must sign first, which people do on a page. */
+  const open = async (request: FastifyRequest, impor_id: string, tanda?: string) => {
+    const { run, impor } = await openRun(deps, request, impor_id)
+    try {
+      await run.act((act) => requireHandedOver(act, impor, tanda ?? uuid7(act.now)))
+    } catch (problem) {
+      if (at === IMPOR && problem instanceof Problem && problem.code === 'petugas.perlu_tanda') return null
+      throw problem
+    }
+    return openResult(run, impor)
+  }
+  const askFirst = (reply: FastifyReply, impor_id: string, nama: string) =>
+    sendAnswer(reply, redirectAnswer(`${IMPOR}/${impor_id}/tanda/${nama}`))
+  routes.get(`${at}/:impor_id/hasil.csv`, { schema }, async (request, reply) => {
+    const { impor_id } = request.params
+    const result = await open(request, impor_id, request.query.tanda)
+    if (!result) return askFirst(reply, impor_id, 'hasil.csv')
+    return sendFile(reply, `${CSV}; charset=utf-8`, 'hasil.csv').send(
+      Readable.from(withMark(resultCsv(result))),
+    )
+  })
+  routes.get(`${at}/:impor_id/hasil.xlsx`, { schema }, async (request, reply) => {
+    const { impor_id } = request.params
+    const result = await open(request, impor_id, request.query.tanda)
+    if (!result) return askFirst(reply, impor_id, 'hasil.xlsx')
+    return sendFile(reply, XLSX_TYPE, 'hasil.xlsx').send(Readable.from(resultXlsx(result)))
+  })
+}
+
+function sendFile(reply: FastifyReply, type: string, name: string): FastifyReply {
+  reply.header('content-disposition', `attachment; filename="${name}"`)
+  return reply.type(type).header('cache-control', 'no-store')
+}
+
+/** Problem impor.tidak_ada when it does not exist, or this session may not see it. */
+async function openRun(
+  deps: ImporDeps,
+  request: FastifyRequest,
+  impor_id: string,
+): Promise<{ run: ImporRun; impor: Impor; actor: ReturnType<typeof requireActor> }> {
+  const actor = requireActor(request)
+  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const impor = await run.act((act) => findImpor(act, impor_id))
+  if (!impor) throw new Problem('impor.tidak_ada')
+  return { run, impor, actor }
+}
+
+function answerOf(impor: Impor) {
+  const { impor_id, nama_berkas, tahap, tanggal, kamus, kursor } = impor
+  const { jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak } = impor
+  return {
+    ...{ impor_id, nama_berkas, tahap, tanggal, kamus, kursor },
+    ...{ jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak },
+    ...refusalOf(impor),
+  }
+}
+
+/** Spreadsheets recognise a CSV as UTF-8 only when it begins with a byte order mark. */
+async function* withMark(pieces: AsyncIterable<string>): AsyncGenerator<string> {
+  yield '\ufeff'
+  yield* pieces
+}

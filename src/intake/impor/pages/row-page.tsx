@@ -1,0 +1,58 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
+import { Input } from '../../../platform/web/components/input/input.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import type { Galat } from '../check/finding.ts'
+import { columnWords } from './findings-section.tsx'
+import { COLUMNS, type Column } from '../read/header.ts'
+import type { Refusal } from '../read/refusal.ts'
+
+interface RowPageProps {
+  context: PageContext
+  /** The path of the import's page. */
+  at: string
+  baris: number
+  kali: number
+  cells: Readonly<Partial<Record<Column, string>>>
+  galat: readonly Galat[]
+  /** Set when the typed values can't be read as a row. */
+  penolakan: Refusal | null
+}
+
+/** One row of a file, to correct: each column with its value and its findings. */
+export function RowPage({ context, at, baris, kali, cells, galat, penolakan }: RowPageProps) {
+  const judul = `Perbaiki baris ${baris}`
+  const isFound = (kolom: Column) => galat.some((one) => one.kolom === kolom)
+  return (
+    <Page context={context} judul={judul} kembali={at}>
+      {penolakan && (
+        <ErrorSummary
+          title="Baris ini belum disimpan"
+          list={[{ text: penolakan.pesan, href: `#${penolakan.kolom ?? COLUMNS[0]}` }]}
+        />
+      )}
+      <h1 class="govuk-heading-l">{judul}</h1>
+      <p class="govuk-body">
+        Ubah yang keliru saja. Yang dikosongkan tidak menghapus data yang sudah tersimpan. Usulannya tetap
+        satu.
+      </p>
+      <form method="post" action={`${at}/baris/${baris}`} autocomplete="off" novalidate>
+        <input type="hidden" name="kali" value={kali} />
+        {COLUMNS.toSorted((a, b) => Number(isFound(b)) - Number(isFound(a))).map((kolom) => {
+          const said = galat.filter((one) => one.kolom === kolom)
+          const hint = said.map(({ expected, tindakan }) => `${expected} ${tindakan}`).join(' ')
+          return (
+            <Input
+              label={{ children: columnWords(kolom), ...(said.length > 0 && { classes: 'govuk-label--s' }) }}
+              name={kolom}
+              value={cells[kolom]}
+              {...(hint !== '' && { hint: { text: hint } })}
+              spellcheck={false}
+            />
+          )
+        })}
+        <Button>Simpan dan periksa lagi</Button>
+      </form>
+    </Page>
+  )
+}

@@ -1,0 +1,11 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+
+/** The button that sends a file. A script shows how much of it has arrived: a village's line may be slow. */
+export function SendFile({ children }: { children: string }) {
+  return (
+    <>
+      <progress hidden aria-label="Berkas sedang dikirim" />
+      <Button>{children}</Button>
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+import { type Column, COLUMNS } from './header.ts'
+
+/** Columns that only a file of the existing register has: where somebody lives by name, aid, dwelling, rank. */
+export const REGISTER_COLUMNS = [
+  'nama_kabkota',
+  'nama_kecamatan',
+  'nama_desa',
+  'status_dasar',
+  'desil',
+  'bpnt',
+  'pkh',
+  'bst',
+  'blt_desa',
+  'pbi',
+  'pip',
+  'lantai',
+  'dinding',
+  'atap',
+  'air',
+  'penerangan',
+  'daya',
+  'jamban',
+  'luas_lantai',
+] as const
+
+/** What a column of any file can be for us. */
+export type Kolom = Column | (typeof REGISTER_COLUMNS)[number]
+export const KOLOM: readonly Kolom[] = [...COLUMNS, ...REGISTER_COLUMNS]
+
+/** How SIKS-NG, OpenSID, older DTKS exports, the civil registry and villages name the same columns, without spaces. */
+const NAMES: Readonly<Record<Kolom, string>> = {
+  nik: 'nonik nomornik nikktp noktp nomorktp nikanggota nikart nikpenerima nikpm nikpenduduk',
+  no_kk: 'nokk nomorkk nokartukeluarga nomorkartukeluarga nkk',
+  nama_lengkap:
+    'nama namalgkp namaart namaanggota namaanggotakeluarga namaanggotarumahtangga namapenerima namapm namapenduduk namawarga',
+  tempat_lahir: 'tempatlahir tmptlhr tmptlahir tmplahir tempatlhr',
+  tanggal_lahir: 'tanggallahir tgllahir tgllhr tanggallhr tgllahirart',
+  jenis_kelamin: 'jk jnskelamin jenisklmin jeniskel jenkel kelamin sex gender lp',
+  nama_ibu_kandung: 'namaibu ibukandung namagadisibukandung namagadisibu namalgkpibu namalengkapibu',
+  hubungan_keluarga:
+    'hubkeluarga hubungan shdk stathbkel kklevel hubungandalamkeluarga statushubungandalamkeluarga statushubungan hubungandengankepalakeluarga hubkepalakeluarga hubkrt',
+  status_kawin: 'statusperkawinan statkawin kawin statusnikah statuspernikahan',
+  pendidikan: 'pendidikanterakhir pddkakh pendidikankkid pendidikandlmkk pendidikandalamkk',
+  pekerjaan: 'jenispekerjaan jenispkrjn pekerjaanid',
+  alamat: 'alamatlengkap alamatrumah alamattinggal alamatdomisili alamatsekarang',
+  rt: 'nort',
+  rw: 'norw',
+  kode_desa:
+    'kodekelurahan kodekel kodewilayah kodedesakelurahan kodekelurahandesa kodekemendagri idkelurahan',
+  program_usulan: 'program programbansos jenisbansos',
+  alasan: 'alasanusulan',
+  sumber_usulan: '',
+  disabilitas: 'cacat cacatid jeniscacat pnydngcct jenisdisabilitas ragamdisabilitas kecacatan',
+  hamil: 'statushamil',
+  telepon: 'nohp hp nomorhp notelp notelepon nomortelepon nomorhandphone telp',
+  nama_kabkota: 'kabupaten kabupatenkota kabkota nmkab namakab namakabupaten',
+  nama_kecamatan: 'kecamatan nmkec namakec kec',
+  nama_desa: 'desa kelurahan desakelurahan kelurahandesa namakelurahan nmkel namakel nmdesa',
+  status_dasar: 'statuspenduduk statushidup',
+  desil: 'desilkesejahteraan desilnasional',
+  bpnt: 'sembako programsembako penerimabpnt bpntsembako',
+  pkh: 'penerimapkh',
+  bst: 'penerimabst',
+  blt_desa: 'bltdesa bltdd bltdanadesa',
+  pbi: 'pbijk pbijkn penerimapbi pbiapbn',
+  pip: 'penerimapip kip',
+  lantai: 'jenislantai jenislantaiterluas',
+  dinding: 'jenisdinding jenisdindingterluas',
+  atap: 'jenisatap jenisatapterluas',
+  air: 'sumberair sumberairminum',
+  penerangan: 'sumberpenerangan',
+  daya: 'dayalistrik dayaterpasang',
+  jamban: 'fasilitasbab fasilitastempatbab',
+  luas_lantai: 'luaslantai',
+}
+
+const KOLOM_OF: ReadonlyMap<string, Kolom> = new Map(
+  KOLOM.flatMap((kolom) =>
+    [squeeze(kolom), ...NAMES[kolom].split(' ')].filter((name) => name !== '').map((name) => [name, kolom]),
+  ),
+)
+
+/** The column that this text names, or ''. Any case; spaces, dots and underscores don't matter. */
+export function findKolom(judul: string): Kolom | '' {
+  return KOLOM_OF.get(squeeze(judul)) ?? ''
+}
+
+/** Is this one of our own names, and not another word for it? */
+export function isOwnName(judul: string): boolean {
+  const kolom = findKolom(judul)
+  return kolom !== '' && squeeze(judul) === squeeze(kolom)
+}
+
+/** Columns that say where somebody lives by name. */
+export const PLACES: readonly (Kolom | '')[] = ['nama_kabkota', 'nama_kecamatan', 'nama_desa']
+
+/** What the columns of a file can be, by its purpose. */
+export function kolomOf(tujuan: 'usulan' | 'register' | 'desil'): readonly Kolom[] {
+  if (tujuan === 'register')
+    return KOLOM.filter((kolom) => !['program_usulan', 'alasan', 'sumber_usulan'].includes(kolom))
+  if (tujuan === 'desil') return ['nik', 'no_kk', 'nama_lengkap', 'desil', 'kode_desa']
+  return [...COLUMNS, 'nama_kabkota', 'nama_kecamatan', 'nama_desa', 'status_dasar']
+}
+
+function squeeze(judul: string): string {
+  return judul
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, '')
+}

@@ -1,0 +1,41 @@
+import { readOptionalCell, wordKey } from '../../../core/penduduk/cell.ts'
+import { findKolom, REGISTER_COLUMNS } from './column-names.ts'
+
+type ExtraColumn = (typeof REGISTER_COLUMNS)[number]
+
+/** Where the columns stand that only a file of an existing register has. */
+export type ExtraColumns = ReadonlyMap<ExtraColumn, number>
+
+export function readExtraColumns(head: readonly string[]): ExtraColumns {
+  const names = head.map(findKolom)
+  return new Map(
+    REGISTER_COLUMNS.flatMap((kolom) => (names.includes(kolom) ? [[kolom, names.indexOf(kolom)]] : [])),
+  )
+}
+
+/** The text of one of these columns; '' when the file does not have it. */
+export function readExtra(cells: readonly string[], extra: ExtraColumns, kolom: ExtraColumn): string {
+  const at = extra.get(kolom)
+  return at === undefined ? '' : wordKey(readOptionalCell(cells[at]))
+}
+
+/** Died, moved away, missing, left, not valid: in words and in the numbers of OpenSID. */
+const GONE = new Set([
+  '2',
+  'mati',
+  'meninggal',
+  'meninggal dunia',
+  '3',
+  'pindah',
+  '4',
+  'hilang',
+  '6',
+  'pergi',
+  '9',
+  'tidak valid',
+])
+
+/** Does the file say that this person is alive and lives here? Without such a column, yes. */
+export function isResident(cells: readonly string[], extra: ExtraColumns): boolean {
+  return extra.size === 0 || !GONE.has(readExtra(cells, extra, 'status_dasar'))
+}

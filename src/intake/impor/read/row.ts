@@ -1,0 +1,80 @@
+import {
+  isSixteenDigits,
+  isWellFormed,
+  nikBirth,
+  type NikBirth,
+  readDigits,
+} from '../../../platform/lib/nik.ts'
+import { readTanggal } from '../../../platform/lib/date.ts'
+import { readCell, readOptionalCell } from '../../../core/penduduk/cell.ts'
+import type { Header } from './header.ts'
+import {
+  pregnancyReader,
+  hubunganReader,
+  jenisKelaminReader,
+  type RelationCodes,
+  marriageReader,
+  occupationReader,
+  educationReader,
+} from '../../../core/penduduk/code-tables.ts'
+
+/** One record as the rules see it; numbers as in `code-tables.ts`, dates as in `lib/tanggal.ts`. */
+export interface Baris {
+  nik: string
+  nik_well_formed: boolean
+  /** Null unless nik has sixteen digits with a possible day. */
+  nik_birth: NikBirth | null
+  no_kk: string
+  no_kk_well_formed: boolean
+  nama_lengkap: string
+  nama_ibu_kandung: string
+  tanggal_lahir: number
+  jenis_kelamin: number
+  hubungan_keluarga: number
+  status_kawin: number
+  pendidikan: number
+  pekerjaan: number
+  hamil: boolean
+  kode_desa: string
+}
+
+export type BarisReader = (cells: readonly string[]) => Baris
+
+/**
+ * Creates the reader for the records of one file (KODE.md "Reading a cell").
+ * @param thisYear the year of the import: a single number above it is not accepted as a year of birth.
+ */
+export function barisReader(header: Header, kamus: RelationCodes, thisYear: number): BarisReader {
+  const readJenisKelamin = jenisKelaminReader()
+  const readHubungan = hubunganReader(kamus)
+  const readMarriage = marriageReader()
+  const readEducation = educationReader()
+  const readOccupation = occupationReader()
+  const readPregnancy = pregnancyReader()
+  return (cells) => {
+    const nik = readDigits(readOptionalCell(cells[header.nik]))
+    const no_kk = readDigits(readOptionalCell(cells[header.no_kk]))
+    return {
+      nik,
+      nik_well_formed: isWellFormed(nik),
+      nik_birth: isSixteenDigits(nik) ? nikBirth(nik) : null,
+      no_kk,
+      no_kk_well_formed: isWellFormed(no_kk),
+      nama_lengkap: readOptionalCell(cells[header.nama_lengkap]),
+      nama_ibu_kandung: readCell(cells[header.nama_ibu_kandung] ?? ''),
+      tanggal_lahir: readTanggal(readOptionalCell(cells[header.tanggal_lahir]), thisYear),
+      jenis_kelamin: readJenisKelamin(readOptionalCell(cells[header.jenis_kelamin])),
+      hubungan_keluarga: readHubungan(readOptionalCell(cells[header.hubungan_keluarga])),
+      status_kawin: readMarriage(readOptionalCell(cells[header.status_kawin])),
+      pendidikan: readEducation(readOptionalCell(cells[header.pendidikan])),
+      pekerjaan: readOccupation(readOptionalCell(cells[header.pekerjaan])),
+      hamil: readPregnancy(readOptionalCell(cells[header.hamil])) === 1,
+      kode_desa: readDigits(readOptionalCell(cells[header.kode_desa])),
+    }
+  }
+}
+
+/** A record with only empty cells, including unknown columns: it counts as a row but is not written. */
+export function isEmptyRecord(cells: readonly string[]): boolean {
+  return cells.every((cell) => readOptionalCell(cell) === '')
+}

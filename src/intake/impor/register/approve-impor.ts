@@ -1,0 +1,38 @@
+import { sql } from 'kysely'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { enqueueImpor } from '../impor-jobs.ts'
+import { findImpor, lockImpor } from '../store/impor-store.ts'
+
+/**
+ * An officer who has seen the findings lets the people of an existing register, or their welfare tenths, be stored. When the
+ * file also says who is on the ministry's list, this must be another officer than the one who sent it. Problems:
+ * impor.tidak_ada, impor.belum_diperiksa, perkara.orang_sama.
+ */
+export const approveImpor = defineOfficeAct('impor', 'approveImpor', {
+  oleh: ['admin_kabkota', 'pusdatin'],
+  fields: { impor_id: Uuid },
+  async run(act, { impor_id }) {
+    const impor = await findImpor(act, impor_id)
+    if (!impor || impor.tujuan === 'usulan') throw new Problem('impor.tidak_ada')
+    const { tahap } = await lockImpor(act, impor)
+    if (tahap === 'disimpan' || tahap === 'selesai') return
+    if (tahap !== 'ditinjau') throw new Problem('impor.belum_diperiksa')
+    const { petugas_id } = act.actor
+    const { terdaftar_sejak, kode_kabkota } = impor
+    if (terdaftar_sejak !== null && petugas_id === impor.petugas_id) throw new Problem('perkara.orang_sama')
+    // the officer's own signature: the import can't name anybody else
+    const signed = { impor_id, petugas_id, waktu: act.now, kode_kabkota }
+    await insertRows(act.tx, 'impor_setuju', [signed], sql`do nothing`)
+    await sql`update impor set tahap = 'disimpan', disetujui_oleh = ${petugas_id}
+      where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    await recordAudit(act, {
+      ...{ jenis: 'impor.approve_impor', kode_kabkota, subject_id: null },
+      isi: { impor_id, tujuan: impor.tujuan, asal: impor.asal, terdaftar_sejak },
+    })
+    await enqueueImpor(act, impor)
+  },
+})

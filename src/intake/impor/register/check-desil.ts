@@ -1,0 +1,49 @@
+import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { type DesilCode, maskOf } from '../read/codes.ts'
+import type { FileKeys } from '../check/file-keys.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import type { CheckCounts, Impor } from '../store/impor-store.ts'
+import { readBatches } from '../store/read-batches.ts'
+import { readDesil } from './desil.ts'
+import { findRanked } from './store-desil.ts'
+
+/**
+ * Checks a file of welfare tenths against the register, row by row and in the way in which it would be stored: whose family a
+ * row means, and which tenth. Sets the masks of `keys`. `tercatat` counts families. Memory: about 100 bytes a family.
+ */
+export async function checkDesil(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  keys: FileKeys,
+): Promise<CheckCounts> {
+  const [baris, mask] = [keys.column('baris'), keys.column('mask')]
+  const ranks = new Map<string, number | null>()
+  let [at, ditolak] = [0, 0]
+  for await (const { extra, list } of readBatches(run, impor, source)) {
+    const familyOf = await run.act((act) => findRanked(act, list))
+    for (const row of list) {
+      while (at < keys.count && baris[at] !== row.baris) at += 1
+      const desil = readDesil(row.cells, extra, impor)
+      const kode = judge(row.read, desil, familyOf.get(row)?.keluarga_id, ranks)
+      if (kode !== null) mask[at] = maskOf([kode], 'desil')
+      if (kode !== null && kode !== 'DESIL_BEDA') ditolak += 1
+    }
+  }
+  return { jumlah: keys.count, ditolak, tercatat: ranks.size }
+}
+
+/** What is wrong with a row; null for nothing. `ranks`: the tenth of each family so far. */
+function judge(
+  read: { nik_well_formed: boolean; no_kk_well_formed: boolean },
+  desil: { desil: number | null } | null,
+  keluarga_id: string | undefined,
+  ranks: Map<string, number | null>,
+): DesilCode | null {
+  if (!read.nik_well_formed && !read.no_kk_well_formed) return 'TANPA_NOMOR'
+  if (!desil) return 'DESIL_TAK_DIKENAL'
+  if (keluarga_id === undefined) return 'KELUARGA_TAK_ADA'
+  const before = ranks.get(keluarga_id) ?? null
+  if (before === null) ranks.set(keluarga_id, desil.desil)
+  return before === null || desil.desil === null || before === desil.desil ? null : 'DESIL_BEDA'
+}

@@ -1,0 +1,62 @@
+import { runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { readChunks } from '../../../platform/lib/formats/csv-file.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { getImpor, type Impor } from '../store/impor-store.ts'
+import {
+  type ImporUsulanInput,
+  type ImporUsulanReport,
+  type Register,
+  refused,
+  takeOrTellColumns,
+} from '../impor-usulan.ts'
+import { openResult } from '../result-store.ts'
+import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
+import { writeResult } from '../write-result.ts'
+import { approveImpor } from './approve-impor.ts'
+
+export interface ImporRegisterInput extends ImporUsulanInput {
+  tujuan: 'register' | 'desil'
+  asal: string
+  terdaftar_sejak: string | null
+  /** Who has seen the findings and lets them be stored; null: only check. */
+  approver: Actor | null
+}
+
+/** `setara impor register FILE --petugas X`: checks an existing register; with `--simpan` also stores it. */
+export async function imporRegister(
+  input: ImporRegisterInput,
+  { deps, actor }: Register,
+): Promise<ImporUsulanReport> {
+  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const begun = await runImpor(deps, actor, { ...input, chunks: readChunks(input.path) }, input.onProgress)
+  const columns = await takeOrTellColumns(run, actor, begun, input.acceptsColumns)
+  if (Array.isArray(columns)) return { kode_keluar: 2, laporan: columns }
+  const checked = await resumeImpor(deps, actor, columns, input.onProgress)
+  const penolakan = refusalOf(checked)
+  if (penolakan) return refused(penolakan)
+  if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, checked))
+  if (checked.tahap === 'ditinjau' && input.approver === null)
+    return {
+      kode_keluar: 0,
+      laporan: [...tell(checked), 'Belum ada yang disimpan. Bila temuannya wajar, ulangi dengan --simpan.'],
+    }
+  if (checked.tahap === 'ditinjau' && input.approver) {
+    const { impor_id } = checked
+    await runAct(deps, input.approver, (act) =>
+      approveImpor.run(act, { peristiwa_id: uuidFrom(impor_id), impor_id }, null),
+    )
+  }
+  const approved = await run.act((act) => getImpor(act, checked.impor_id))
+  return { kode_keluar: 0, laporan: tell(await resumeImpor(deps, actor, approved, input.onProgress)) }
+}
+
+function tell(impor: Impor): string[] {
+  const { jumlah, jumlah_tercatat, jumlah_ditolak, jumlah_tersimpan, jumlah_diperbarui } = impor
+  const read = `${jumlah} baris dibaca, ${jumlah_ditolak} belum bisa disimpan.`
+  if (impor.tahap === 'ditinjau')
+    return [read, `${jumlah_tercatat} orang sudah tercatat menurut NIK dan nama.`]
+  if (impor.tujuan === 'desil') return [read, `Desil ${jumlah_tersimpan} keluarga dicatat.`]
+  return [read, `${jumlah_tersimpan} orang baru, ${jumlah_diperbarui} sudah tercatat dan dilengkapi.`]
+}

@@ -1,0 +1,92 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { requireTanda } from '../../core/petugas/tanda-kunci.ts'
+import type { ImporRun } from './store/impor-run.ts'
+import { findMasks, findUpdated, type Impor } from './store/impor-store.ts'
+import { openUsulanFile } from './read/open-file.ts'
+import type { ResultInput } from './result.ts'
+import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
+import { openKept } from './run-impor.ts'
+
+/** Everybody whose name is in the file reads that it was opened. */
+const PURPOSE: Keperluan = 'berkas'
+
+/**
+ * Opens the result of an import: the original file, the stored codes, and the tickets. Each access is logged, because
+ * it shows NIKs and mothers' names. Problem impor.belum_diperiksa before the check has finished.
+ */
+export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInput> {
+  if (['disusun', 'diperiksa', 'ditolak'].includes(impor.tahap)) throw new Problem('impor.belum_diperiksa')
+  const { impor_id, kode_kabkota, kamus, tanggal, tujuan } = impor
+  await run.act((act) =>
+    recordAudit(act, {
+      jenis: 'impor.open',
+      kode_kabkota,
+      subject_id: impor_id,
+      isi: { keperluan: PURPOSE },
+    }),
+  )
+  if (tujuan === 'register') await run.act((act) => noteForPeople(act, impor))
+  const records = await openUsulanFile(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
+  if (records === 'xls_lama') throw new Problem('impor.belum_diperiksa')
+  const perkaraOf = await run.act((act) => findPerkara(act, impor))
+  return {
+    ...{ records, kamus, tanggal, tujuan, wilayah: run.wilayah },
+    masksOf: (first, last) => run.act((act) => findMasks(act, impor, first, last)),
+    tiketOf: (first, last) => run.act((act) => findTiket(act, { first, last, perkaraOf })),
+  }
+}
+
+/** An entry in each regency with people of this file. They find it by their own ids, or by `impor_orang`. */
+async function noteForPeople(act: Act, { sidik_bi }: Impor): Promise<void> {
+  const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select kode_kabkota from individu where individu_id between ${from} and ${to}
+    union select kode_kabkota from impor_orang where berkas = ${berkasOf(from)}`.execute(act.tx)
+  for (const { kode_kabkota } of rows) {
+    const subject_id = fileOf(from, kode_kabkota)
+    if (!(await openSubjectKeys(act, [subject_id])).has(subject_id))
+      await createSubjectKeys(act, [{ subject_id, kode_kabkota }])
+    await recordAudit(act, { jenis: 'impor.open', kode_kabkota, subject_id, isi: { keperluan: PURPOSE } })
+  }
+}
+
+/**
+ * Who sent a file may have it back. Anybody else gets the data of many people, and signs that with their passkey first.
+ * Problem petugas.perlu_tanda.
+ */
+export async function requireHandedOver(act: Act, impor: Impor, peristiwa_id: string): Promise<void> {
+  if (act.actor.petugas_id === impor.petugas_id) return
+  const content = { peristiwa_id, tindakan: 'export', impor_id: impor.impor_id }
+  await requireTanda(act, content)
+}
+
+/** The case that each record belongs to. */
+async function findPerkara(act: Act, impor: Impor): Promise<(baris: number) => string> {
+  const updated = new Map(
+    [...(await findUpdated(act, impor))].map(([perkara_id, baris]) => [baris, perkara_id]),
+  )
+  return (baris) => updated.get(baris) ?? idsOf(impor.sidik_bi, baris).perkara_id
+}
+
+/**
+ * The tickets of these records' cases, if the officer may see them. The ticket of a citizen's own proposal is not
+ * included.
+ */
+async function findTiket(
+  act: Act,
+  { first, last, perkaraOf }: { first: number; last: number; perkaraOf: (baris: number) => string },
+): Promise<Map<number, string>> {
+  const barisList = Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  const { rows } = await sql<{ perkara_id: string; tiket: string }>`
+    select t.perkara_id, t.tiket from tiket t
+    join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
+    where t.perkara_id = any(${barisList.map(perkaraOf)}::uuid[]) and t.sebagai = 'pembuat' and p.kanal = 'impor'
+  `.execute(act.tx)
+  const tiketOf = new Map(rows.map((row) => [row.perkara_id, row.tiket]))
+  return new Map(barisList.map((baris) => [baris, tiketOf.get(perkaraOf(baris)) ?? '']))
+}

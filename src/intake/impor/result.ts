@@ -1,0 +1,80 @@
+import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
+import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { barisReader, isEmptyRecord } from './read/row.ts'
+import { describeFinding, type Galat, placeColumns } from './check/finding.ts'
+import { readHeader } from './read/header.ts'
+import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
+import { kodeCells, readMask } from './read/codes.ts'
+import type { Tujuan } from './store/impor-store.ts'
+import type { ReadRecords } from './read/open-file.ts'
+
+export interface ResultInput {
+  records: ReadRecords
+  kamus: RelationCodes
+  /** What the file is for; by default proposals. */
+  tujuan?: Tujuan
+  /** The date of the check, 'YYYY-MM-DD'. */
+  tanggal: string
+  wilayah: Pick<WilayahList, 'read'>
+  /** The codes of the records from `first` to `last` as bits, by record number. */
+  masksOf(first: number, last: number): Promise<ReadonlyMap<number, number>>
+  /** For a stored import: the tickets of its records, to be given to the people. */
+  tiketOf?(first: number, last: number): Promise<ReadonlyMap<number, string>>
+}
+
+/**
+ * The original file, record by record, with additional columns in front: `baris, kode, temuan, penjelasan`, and the
+ * ticket if it was stored. Yields batches of rows; the first row is the header.
+ */
+export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]> {
+  let describe: ((mask: number, cells: readonly string[]) => Galat[]) | null = null
+  for await (const batch of input.records()) {
+    const rows: string[][] = []
+    const [first, last] = [batch[0]?.baris ?? 0, batch.at(-1)?.baris ?? 0]
+    const masks = await input.masksOf(first, last)
+    const tiket = await input.tiketOf?.(first, last)
+    for (const record of batch) {
+      if (isEmptyRecord(record.cells)) continue
+      if (describe) {
+        const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input.tujuan)
+        rows.push([...front, ...(tiket ? [tiket.get(record.baris) ?? ''] : []), ...record.cells])
+        continue
+      }
+      describe = describer(record.cells, input)
+      const tiketHead = tiket ? ['tiket'] : []
+      rows.push(['baris', 'kode', 'temuan', 'penjelasan', ...tiketHead, ...record.cells])
+    }
+    yield rows
+  }
+}
+
+/** The same as CSV text for a spreadsheet. Row number and codes are not quoted, as in KODE.md "Output". */
+export async function* resultCsv(input: ResultInput): AsyncGenerator<string> {
+  for await (const rows of resultRows(input))
+    yield rows
+      .map(([baris, kode, temuan, ...cells]) => `${baris},${kode},${temuan},${csvLine(cells)}`)
+      .join('')
+}
+
+function resultFront(
+  { baris, cells }: FileRecord,
+  mask: number,
+  describe: (mask: number, cells: readonly string[]) => Galat[],
+  tujuan: Tujuan = 'usulan',
+): string[] {
+  const { kode, temuan } = kodeCells(readMask(mask, tujuan))
+  return [String(baris), kode, temuan, mask === 0 ? '' : describe(mask, cells).map(sentence).join(' ')]
+}
+
+function sentence({ kode, kolom, expected, tindakan }: Galat): string {
+  return `[${kode}] ${kolom}: ${expected} ${tindakan}`
+}
+
+function describer(head: readonly string[], { kamus, tanggal, wilayah, tujuan = 'usulan' }: ResultInput) {
+  const header = readHeader(head)
+  if (!header) return () => []
+  const read = barisReader(header, kamus, Number(tanggal.slice(0, 4)))
+  const context = { places: placeColumns(head, header), tujuan, wilayah }
+  return (mask: number, cells: readonly string[]) => describeFinding(mask, read(cells), cells, context)
+}

@@ -1,0 +1,218 @@
+import { randomUUID } from 'node:crypto'
+import { type Act, runAct } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { getSubjectKey, keepSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { rememberBlindIndex } from '../../platform/keys/remember-blind-index.ts'
+import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { usulan } from '../usulan/steps.ts'
+import { servedScopeOf } from '../../core/wilayah/scope.ts'
+import { checkRecords, summarize } from './check/check-usulan-file.ts'
+import { NOT_STORED } from './read/codes.ts'
+import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
+import type { FileKeys } from './check/file-keys.ts'
+import type { ImporDeps, ImporRun } from './store/impor-run.ts'
+import {
+  beginImpor,
+  type CheckCounts,
+  getImpor,
+  type Impor,
+  type Tujuan,
+  lockImpor,
+  markChecked,
+  markDone,
+  markRefused,
+  noteRead,
+} from './store/impor-store.ts'
+import { enqueueRecipients } from './register/list-recipients.ts'
+import { kabkotaOf, wilayahOf } from './import-regency.ts'
+import { type Refusal, refuse } from './read/refusal.ts'
+import { checkDesil } from './register/check-desil.ts'
+import { saveCodes } from './store/save-codes.ts'
+import { storeRecords } from './store-records.ts'
+import { storedOf } from './store/stored-store.ts'
+import { settleSusunan } from './susunan/settle-susunan.ts'
+
+export interface ImporInput {
+  /** The file's bytes; the stream is read once. */
+  chunks: AsyncIterable<Buffer>
+  nama_berkas: string
+  /** The date of the check; by default today in Jakarta. A later run of the same file keeps the first date. */
+  tanggal?: string | undefined
+  kamus?: RelationCodes | undefined
+  /** What the file is for; by default proposals. */
+  tujuan?: Tujuan
+  asal?: string
+  terdaftar_sejak?: string | null
+  /** The row that this file corrects. */
+  mengganti?: { mengganti_id: string; mengganti_baris: number }
+}
+
+/** Called with the progress of storing. */
+export type Progress = (kursor: number, jumlah: number) => void
+
+/** Officers who may bring an existing register in. */
+export const REGISTER_ROLES: readonly string[] = ['admin_kabkota', 'pusdatin']
+
+/** Only officers who may submit a proposal may import proposals, because an import submits many. */
+export function mayImport({ petugas_id, peran }: Actor, tujuan: Tujuan = 'usulan'): boolean {
+  if (tujuan !== 'usulan') return petugas_id !== null && REGISTER_ROLES.includes(peran)
+  return (
+    petugas_id !== null &&
+    usulan.steps.some((step) => step.tindakan === 'submitUsulan' && step.peran === peran)
+  )
+}
+
+/**
+ * Imports a file of proposals: first checks the whole file, then stores it in batches, each with the new cursor in
+ * one transaction. Idempotent: the same file from the same officer is the same import. After a crash it continues;
+ * after the end nothing changes. Rows that are refused, duplicate or outside the officer's region are only in the
+ * result.
+ */
+export async function runImpor(
+  deps: ImporDeps,
+  actor: Actor,
+  input: ImporInput,
+  onProgress?: Progress,
+): Promise<Impor> {
+  return resumeImpor(deps, actor, await startImpor(deps, actor, input), onProgress)
+}
+
+/** Stores the encrypted file and the row of the import. From then on, the import can be resumed. */
+export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInput): Promise<Impor> {
+  const { petugas_id, peran } = actor
+  if (petugas_id === null) throw new Problem('sesi.tidak_ada')
+  const { tujuan = 'usulan', asal = null, terdaftar_sejak = null } = input
+  const mayList = terdaftar_sejak === null || peran === 'pusdatin'
+  if (!mayImport(actor, tujuan) || !mayList) throw new Problem('sesi.peran_salah')
+  const impor_id = randomUUID()
+  const [made] = deps.keystore.newSubjectKeys(1)
+  if (!made) throw new Error('no key was made')
+  const hash = await deps.files.keep(impor_id, made.key, input.chunks)
+  const kode_kabkota = kabkotaOf(actor)
+  const impor = await runAct(deps, actor, async (act) => {
+    const begun = await beginImpor(act, {
+      ...{ impor_id, petugas_id, peran, kode_kabkota, kode_wilayah: wilayahOf(actor) },
+      // the same file may be sent for another purpose
+      sidik_bi: deps.keystore.blindIndex(
+        'berkas',
+        (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex'),
+      ),
+      ...{ tujuan, asal, terdaftar_sejak },
+      ...{ nama_berkas: input.nama_berkas, kamus: input.kamus ?? 'siak' },
+      tanggal: input.tanggal ?? dateOf(act.now),
+      ...{ mengganti_id: null, mengganti_baris: null, ...input.mengganti },
+    })
+    if (begun.impor_id === impor_id)
+      await keepSubjectKeys(act, [{ ...made, subject_id: impor_id, kode_kabkota }])
+    return begun
+  })
+  if (impor.impor_id !== impor_id) await deps.files.remove(impor_id)
+  return impor
+}
+
+/** Continues an import from the stored file: after an upload, or after a crash. */
+export async function resumeImpor(
+  given: ImporDeps,
+  actor: Actor,
+  begun: Impor,
+  onProgress?: Progress,
+): Promise<Impor> {
+  const deps = { ...given, keystore: rememberBlindIndex(given.keystore) }
+  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const reread = () => run.act((act) => getImpor(act, begun.impor_id))
+  const source = await openKept(run, begun)
+  const settled = await settleSusunan(run, begun, source)
+  if (settled.tahap === 'disusun') return settled
+  if (settled.tahap === 'diperiksa') await checkStep(run, actor, settled, source)
+  const checked = await reread()
+  if (checked.tahap === 'ditinjau') return checked
+  await storeRecords(run, checked, source, onProgress)
+  await run.act(async (act) => {
+    if (!(await markDone(act, begun))) return
+    await recordDone(act, begun)
+    if (begun.tujuan === 'register') await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
+  })
+  return reread()
+}
+
+/** The original file of an import. */
+export async function openKept({ files, act }: ImporRun, { impor_id }: Impor): Promise<FileSource> {
+  const key = await act((own) => getSubjectKey(own, impor_id))
+  return files.read(impor_id, key)
+}
+
+async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: FileSource): Promise<void> {
+  const check = await checkRecords({
+    ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
+    stored: storedOf((fn) => run.act(fn), run.keystore),
+    isInScope: await run.act(async ({ layanan }) => servedScopeOf({ actor, layanan })),
+    ...{ kode_wilayah: impor.kode_wilayah, susunan: impor.susunan, tujuan: impor.tujuan },
+    onRead: tellRead(run, impor),
+  })
+  if (check.penolakan) {
+    await run.act((act) => markRefused(act, impor, check.penolakan))
+    return
+  }
+  const { keys } = check
+  await saveCheck(run, impor, keys, await countRecords(run, impor, source, keys))
+}
+
+/** After so many records, the page of the import says how far the check is. */
+const TOLD_EVERY = 10_000
+
+function tellRead(run: ImporRun, impor: Impor): (count: number) => Promise<void> {
+  let told = 0
+  return async (count) => {
+    if (count < told + TOLD_EVERY) return
+    told = count
+    await run.act((act) => noteRead(act, impor, count))
+  }
+}
+
+/** Of an existing register each record is counted once: as new, as known, or as refused. */
+async function countRecords(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  keys: FileKeys,
+): Promise<CheckCounts> {
+  if (impor.tujuan === 'desil') return checkDesil(run, impor, source, keys)
+  return summarize(keys, impor.tujuan === 'register' ? NOT_STORED : undefined)
+}
+
+/**
+ * Saves all codes and the new stage in one transaction, so that after a crash there is either no check or a complete
+ * one.
+ */
+async function saveCheck(run: ImporRun, impor: Impor, keys: FileKeys, counts: CheckCounts): Promise<void> {
+  await run.act(async (act) => {
+    if ((await lockImpor(act, impor)).tahap !== 'diperiksa') return
+    await saveCodes(act, impor, keys)
+    await markChecked(act, impor, counts)
+  })
+}
+
+async function recordDone(act: Act, { impor_id, kode_kabkota, sidik_bi }: Impor): Promise<void> {
+  const { jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak } = await getImpor(act, impor_id)
+  await recordAudit(act, {
+    ...{ jenis: 'impor.finish', kode_kabkota, subject_id: null },
+    isi: {
+      sidik: sidik_bi.toString('hex'),
+      ...{ jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak },
+    },
+  })
+}
+
+/** The reason why the whole file was refused, as text; null when it was not. */
+export function refusalOf({ penolakan, penolakan_kolom, penolakan_baris }: Impor): Refusal | null {
+  return (
+    penolakan &&
+    refuse(penolakan, {
+      ...(penolakan_kolom !== null && { kolom: penolakan_kolom }),
+      ...(penolakan_baris !== null && { baris: penolakan_baris }),
+    })
+  )
+}

@@ -1,0 +1,107 @@
+import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
+import { BIT, NOT_STORED } from './read/codes.ts'
+import { type RowToStore, individuOf } from './read/facts.ts'
+import { findMended } from './store/findings-store.ts'
+import type { ImporRun } from './store/impor-run.ts'
+import { findMasks, findUpdated, getImpor, type Impor, lockImpor, moveCursor } from './store/impor-store.ts'
+import { Lanes, splitTaken } from './store/lanes.ts'
+import { readBatches, type Unmasked } from './store/read-batches.ts'
+import type { Progress } from './run-impor.ts'
+import { storeDesil } from './register/store-desil.ts'
+import { storePeople } from './register/store-people.ts'
+import { storeBatch } from './store/store-batch.ts'
+
+const LANES = 2
+const TRIES = 5
+/** Errors when another process stores the same import: an existing row, a deadlock, a serialization failure. */
+const CONTENDED = new Set(['23505', '40P01', '40001'])
+
+/** Another process has moved the cursor, so this batch does not start there any more. */
+class CursorMoved extends Error {}
+
+/** What becomes of a file's records. */
+const STORES = { usulan: storeBatch, register: storePeople, desil: storeDesil } as const
+
+/**
+ * Second pass: stores the records after the cursor in batches. Each batch stores its records and moves the cursor in
+ * one transaction. Batches run in parallel and commit in order. Rows that share a person or a family with a running
+ * batch wait for it.
+ *
+ * Two processes with the same import are safe: the slower one continues after the faster one.
+ */
+export async function storeRecords(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  onProgress: Progress = () => {},
+): Promise<void> {
+  let from = impor
+  let tries = TRIES
+  while (from.tahap === 'disimpan')
+    try {
+      return await storeAfter(run, from, source, onProgress)
+    } catch (error) {
+      if (tries === 1 || !isContended(error)) throw error
+      const now = await run.act((act) => getImpor(act, impor.impor_id))
+      // beside a second importer of the same people there are many collisions, and each round gets further
+      tries = now.kursor > from.kursor ? TRIES : tries - 1
+      from = now
+    }
+}
+
+function isContended(error: unknown): boolean {
+  if (error instanceof CursorMoved) return true
+  return error instanceof Error && 'code' in error && CONTENDED.has(String(error.code))
+}
+
+async function storeAfter(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  onProgress: Progress,
+): Promise<void> {
+  const lanes = new Lanes(LANES)
+  const store = STORES[impor.tujuan]
+  // a second row about a person proposes nobody, but in a register it may say more, such as another aid
+  const skipped = impor.tujuan === 'usulan' ? NOT_STORED | BIT.GANDA : NOT_STORED
+  const taken = await run.act((act) => findUpdated(act, impor))
+  const mended = await run.act((act) => findMended(act, impor))
+  let kursor = impor.kursor
+  for await (const { header, extra, list } of readBatches(run, impor, source)) {
+    const first = kursor
+    const last = list.at(-1)?.baris ?? first
+    kursor = last
+    const context = { impor, header, extra, taken, mended }
+    await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
+      await run.act(async (act) => {
+        const masks = await findMasks(act, impor, first + 1, last)
+        const due = list.flatMap((unmasked): RowToStore[] => {
+          const simpan = { ...unmasked, mask: masks.get(unmasked.baris) ?? 0 }
+          return simpan.mask & skipped
+            ? []
+            : [{ ...simpan, fakta: individuOf(simpan, header, impor.tanggal) }]
+        })
+        const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
+        const stored = await store(act, free, context)
+        await before
+        if (lanes.hasFailed || (await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
+        // Only now are the records of earlier batches visible.
+        const rest = await store(act, waiting, context)
+        await moveCursor(act, impor, last, {
+          tersimpan: stored.tersimpan + rest.tersimpan,
+          diperbarui: stored.diperbarui + rest.diperbarui,
+        })
+      })
+      onProgress(last, impor.jumlah)
+    })
+  }
+  await lanes.end()
+}
+
+/** Keys that connect rows: NIK for a person, card number for a family. Malformed numbers connect nothing. */
+function keysOf({ read }: Pick<Unmasked, 'read'>): string[] {
+  return [
+    ...(read.nik_well_formed ? [`nik/${read.nik}`] : []),
+    ...(read.no_kk_well_formed ? [`no_kk/${read.no_kk}`] : []),
+  ]
+}

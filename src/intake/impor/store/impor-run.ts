@@ -1,0 +1,17 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Database } from '../../../platform/db/pool.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { ImporFiles } from './impor-files.ts'
+
+export interface ImporDeps {
+  db: Database
+  keystore: Keystore
+  wilayah: WilayahList
+  files: ImporFiles
+}
+
+/** Shared by the steps of an import: each `act` is one transaction of the officer who imports. */
+export interface ImporRun extends ImporDeps {
+  act<T>(fn: (act: Act) => Promise<T>): Promise<T>
+}

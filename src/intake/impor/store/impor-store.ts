@@ -1,0 +1,228 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { inForce } from '../../../core/petugas/petugas-store.ts'
+import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import { maskOf } from '../read/codes.ts'
+import type { Susunan } from '../read/susunan.ts'
+import type { RefusalReason, Refusal } from '../read/refusal.ts'
+
+export type Stage = 'disusun' | 'diperiksa' | 'ditinjau' | 'disimpan' | 'selesai' | 'ditolak' | 'ditarik'
+
+/** What a file is for: proposals, people who are registered already, or their welfare tenths. */
+export type Tujuan = 'usulan' | 'register' | 'desil'
+
+export interface Impor {
+  impor_id: string
+  /** Keyed hash of the file. All ids of its rows are derived from it. */
+  sidik_bi: Buffer
+  nama_berkas: string
+  tujuan: Tujuan
+  /** Which register the data are from; null for proposals. */
+  asal: string | null
+  /** Since which month the people are on the ministry's list; null: the file does not say so. */
+  terdaftar_sejak: string | null
+  kamus: RelationCodes
+  /** The date of the check. */
+  tanggal: string
+  tahap: Stage
+  /** The last stored record. */
+  kursor: number
+  /** Its records; while the file is being checked, those that were read so far. */
+  jumlah: number
+  jumlah_tersimpan: number
+  jumlah_diperbarui: number
+  jumlah_ditolak: number
+  /** People who were in the register before, by NIK and name. */
+  jumlah_tercatat: number
+  penolakan: RefusalReason | null
+  penolakan_kolom: string | null
+  penolakan_baris: number | null
+  /** The row of another import that this one corrects; null for a normal file. */
+  mengganti_id: string | null
+  mengganti_baris: number | null
+  petugas_id: string
+  peran: string
+  created_at: Date
+  /** How the columns of the file are arranged; null for a file with our own names. */
+  susunan: Susunan | null
+  kode_wilayah: string
+  kode_kabkota: string
+}
+
+export type NewImpor = Pick<
+  Impor,
+  | 'impor_id'
+  | 'sidik_bi'
+  | 'nama_berkas'
+  | 'tujuan'
+  | 'asal'
+  | 'terdaftar_sejak'
+  | 'kamus'
+  | 'tanggal'
+  | 'mengganti_id'
+  | 'mengganti_baris'
+  | 'petugas_id'
+  | 'peran'
+  | 'kode_wilayah'
+  | 'kode_kabkota'
+>
+
+/** Starts an import, or finds the one that this officer started with the same file. */
+export async function beginImpor(act: Act, baru: NewImpor): Promise<Impor> {
+  const { rows } = await sql<Impor>`select * from impor
+    where petugas_id = ${baru.petugas_id} and sidik_bi = ${baru.sidik_bi} and kode_wilayah = ${baru.kode_wilayah}
+      and kode_kabkota = ${baru.kode_kabkota}`.execute(act.tx)
+  const [begun] = rows
+  // a file whose import was taken back starts a new one, and one of ranks too: more families may be here by now
+  if (begun?.tahap === 'ditarik' || (begun?.tahap === 'selesai' && begun.tujuan === 'desil'))
+    return beginImpor(act, { ...baru, sidik_bi: act.keystore.blindIndex('berkas', begun.impor_id) })
+  if (begun) return begun
+  await insertRows(act.tx, 'impor', [baru])
+  return getImpor(act, baru.impor_id)
+}
+
+/** The import with this id, if the session may see it; else null. */
+export async function findImpor(act: Act, impor_id: string): Promise<Impor | null> {
+  const { rows } = await sql<Impor>`select * from impor where impor_id = ${impor_id}`.execute(act.tx)
+  return rows[0] ?? null
+}
+
+export async function getImpor(act: Act, impor_id: string): Promise<Impor> {
+  const impor = await findImpor(act, impor_id)
+  if (!impor) throw new Error('the import is not there, or out of scope')
+  return impor
+}
+
+/** The newest imports that the session may see. */
+export async function listImpor(act: Act, jumlah: number): Promise<Impor[]> {
+  const { rows } = await sql<Impor>`
+    select * from impor where mengganti_id is null order by created_at desc, impor_id limit ${jumlah}`.execute(
+    act.tx,
+  )
+  return rows
+}
+
+/** Does the program still have to work on it, without an officer? */
+export function isOpen({ tahap }: Pick<Impor, 'tahap'>): boolean {
+  return tahap === 'diperiksa' || tahap === 'disimpan'
+}
+
+/** These imports, oldest first. `is_left`: whoever sent the file has that role no longer, so it can't be continued. */
+export async function findOpenImpor(act: Act): Promise<(Impor & { is_left: boolean })[]> {
+  const { rows } = await sql<Impor & { is_left: boolean }>`
+    select i.*, not exists (select from penugasan g
+      where g.petugas_id = i.petugas_id and g.peran = i.peran and ${inForce('g')}) as is_left
+    from impor i where i.tahap in ('diperiksa', 'disimpan') order by i.created_at, i.impor_id`.execute(act.tx)
+  return rows
+}
+
+/** The imports that wait for a colleague. */
+export async function findLeftImpor(act: Act): Promise<string[]> {
+  return (await findOpenImpor(act)).filter((one) => one.is_left).map(({ impor_id }) => impor_id)
+}
+
+/** Files that were read and wait until this officer has them stored. Who is in the register is not said by one officer alone. */
+export async function countReadImpor({ tx, actor }: Act): Promise<number> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select count(*)::int as jumlah from impor
+    where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})`.execute(tx)
+  return rows[0]?.jumlah ?? 0
+}
+
+/** Which of these imports exist. */
+export async function findKnownImpor(act: Act, impor_ids: readonly string[]): Promise<Set<string>> {
+  const { rows } = await sql<Pick<Impor, 'impor_id'>>`
+    select impor_id from impor where impor_id = any (${impor_ids}::uuid[])`.execute(act.tx)
+  return new Set(rows.map((row) => row.impor_id))
+}
+
+/** Locks the import for this transaction and returns its current stage and cursor. */
+export async function lockImpor(act: Act, impor: Impor): Promise<Pick<Impor, 'tahap' | 'kursor'>> {
+  const { rows } = await sql<Pick<Impor, 'tahap' | 'kursor'>>`select tahap, kursor from impor
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota} for update`.execute(act.tx)
+  if (!rows[0]) throw new Error('the import is out of scope')
+  return rows[0]
+}
+
+/** The result of storing a batch: numbers of new and updated proposals. */
+export interface Stored {
+  tersimpan: number
+  diperbarui: number
+}
+
+/** Moves the cursor, in the same transaction as the records before it. */
+export async function moveCursor(act: Act, impor: Impor, kursor: number, stored: Stored): Promise<void> {
+  await sql`update impor set kursor = ${kursor}, jumlah_tersimpan = jumlah_tersimpan + ${stored.tersimpan},
+      jumlah_diperbarui = jumlah_diperbarui + ${stored.diperbarui}
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
+}
+
+/** How many records of a file the check has read so far. */
+export async function noteRead(act: Act, impor: Impor, jumlah: number): Promise<void> {
+  await sql`update impor set jumlah = ${jumlah} where impor_id = ${impor.impor_id}
+    and kode_kabkota = ${impor.kode_kabkota} and tahap = 'diperiksa'`.execute(act.tx)
+}
+
+/** What the check of a file has counted: its records, those that can't be stored, and people or families known already. */
+export interface CheckCounts {
+  jumlah: number
+  ditolak: number
+  tercatat: number
+}
+
+/**
+ * Marks the check as finished, after its codes are stored. Proposals are stored next; people of an existing register
+ * only when an officer has seen the findings.
+ */
+export async function markChecked(
+  act: Act,
+  impor: Impor,
+  { jumlah, ditolak, tercatat }: CheckCounts,
+): Promise<void> {
+  const tahap = impor.tujuan === 'usulan' ? 'disimpan' : 'ditinjau'
+  await sql`update impor set tahap = ${tahap}, jumlah = ${jumlah}, jumlah_ditolak = ${ditolak},
+      jumlah_tercatat = ${tercatat}
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
+}
+
+export async function markRefused(act: Act, impor: Impor, { alasan, kolom, baris }: Refusal): Promise<void> {
+  await sql`update impor set tahap = 'ditolak', penolakan = ${alasan}, penolakan_kolom = ${kolom ?? null},
+      penolakan_baris = ${baris ?? null}, selesai_at = jam()
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
+}
+
+/** Its proposals are withdrawn. */
+export async function markTakenBack(act: Act, { impor_id, kode_kabkota }: Impor): Promise<void> {
+  await sql`update impor set tahap = 'ditarik'
+    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+}
+
+/** Returns true only for the call that finishes the import. */
+export async function markDone(act: Act, impor: Impor): Promise<boolean> {
+  const { numAffectedRows } = await sql`update impor set tahap = 'selesai', selesai_at = jam()
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota} and tahap = 'disimpan'
+  `.execute(act.tx)
+  return numAffectedRows === 1n
+}
+
+/** The codes of the records from `first` to `last`, as bits. */
+export async function findMasks(
+  act: Act,
+  impor: Impor,
+  first: number,
+  last: number,
+): Promise<Map<number, number>> {
+  const { rows } = await sql<{ baris: number; kode: string }>`select baris, kode from impor_baris
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}
+      and baris between ${first} and ${last}`.execute(act.tx)
+  return new Map(rows.map(({ baris, kode }) => [baris, maskOf(kode.split(' '), impor.tujuan)]))
+}
+
+/** Proposals that this import has updated, with the record that did it. */
+export async function findUpdated(act: Act, impor: Impor): Promise<Map<string, number>> {
+  const { rows } = await sql<{ baris: number; perkara_id: string }>`select baris, perkara_id from impor_baris
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota} and perkara_id is not null
+  `.execute(act.tx)
+  return new Map(rows.map((row) => [row.perkara_id, row.baris]))
+}

@@ -1,0 +1,116 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findAkarBulk, findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
+import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
+import { idRange, MOST_ROWS } from './row-ids.ts'
+
+/** The person who has claimed a NIK, as far as this officer may see them. */
+export interface Known {
+  /** If the claiming record was merged into another one, this is the other one (docs/keputusan/0008). */
+  individu_id: string
+  kode_kabkota: string
+  /** Null for people outside the officer's scope, and for sealed people. */
+  nama_lengkap: string | null
+  tanggal_lahir: string | null
+}
+
+/** The people who have claimed these NIKs: NIK → person, with the name under which it was claimed. */
+export async function findKnown(act: Act, nikList: readonly string[]): Promise<Map<string, Known>> {
+  const holders = await findNikOwners(act, nikList)
+  if (holders.size === 0) return new Map()
+  const ids = [...holders.values()].map((holder) => holder.individu_id)
+  const { rows } = await sql<Omit<Known, 'kode_kabkota'>>`
+    select individu_id, nama_lengkap, tanggal_lahir from individu where individu_id = any(${ids}::uuid[])`.execute(
+    act.tx,
+  )
+  const rowOf = new Map(rows.map((row) => [row.individu_id, row]))
+  const akarOf = await findAkarBulk(act, ids)
+  return new Map(
+    [...holders].map(([nik, { individu_id, kode_kabkota }]) => [
+      nik,
+      {
+        individu_id: akarOf.get(individu_id) ?? individu_id,
+        ...{ kode_kabkota, nama_lengkap: rowOf.get(individu_id)?.nama_lengkap ?? null },
+        tanggal_lahir: rowOf.get(individu_id)?.tanggal_lahir ?? null,
+      },
+    ]),
+  )
+}
+
+/** An open proposal to add a person to the register. */
+export interface OpenUsulan {
+  perkara_id: string
+  individu_id: string
+  kode_kabkota: string
+  /** The import that created it. */
+  impor_id: string | null
+}
+
+/** The oldest open proposal of each of these people, including all their merged records. */
+export async function findOpenUsulan(
+  act: Act,
+  individu_ids: readonly string[],
+): Promise<ReadonlyMap<string, OpenUsulan>> {
+  if (individu_ids.length === 0) return new Map()
+  const seorang = await findSeorangBulk(act, individu_ids)
+  const { rows } = await sql<OpenUsulan>`select p.perkara_id, p.individu_id, p.kode_kabkota, u.impor_id
+    from perkara p
+    join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.individu_id = any(${[...seorang.values()].flat()}::uuid[]) and p.jenis = 'usulan' and p.tenggat is not null
+      and u.jenis_usulan = 'masuk_dtks'
+    order by p.created_at desc, p.perkara_id desc`.execute(act.tx)
+  const byRecord = new Map(rows.map((row) => [row.individu_id, row]))
+  return new Map(
+    [...seorang].flatMap(([id, records]) => {
+      const open = records.flatMap((record) => byRecord.get(record) ?? [])[0]
+      return open ? [[id, open]] : []
+    }),
+  )
+}
+
+/** The oldest open one of these proposals. */
+export async function findOpenAmong(act: Act, perkara_ids: readonly string[]): Promise<OpenUsulan | null> {
+  const { rows } = await sql<OpenUsulan>`select p.perkara_id, p.individu_id, p.kode_kabkota, u.impor_id
+    from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.perkara_id = any (${perkara_ids}::uuid[]) and p.tenggat is not null
+    order by p.created_at, p.perkara_id limit 1`.execute(act.tx)
+  return rows[0] ?? null
+}
+
+/** A person's village and normalised name. */
+export interface Named {
+  kode_desa: string
+  nama_norm: string
+}
+
+/**
+ * People with one of these names in one of these villages, without those created from the same file. The caller picks
+ * the pairs: with a join, the planner expects one person, since it can't estimate the policies, and compares everybody
+ * with everybody.
+ */
+export async function findNamesakes(
+  act: Act,
+  people: readonly Named[],
+  sidik_bi: Buffer,
+): Promise<(Named & { individu_id: string })[]> {
+  const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
+  const villages = [...new Set(people.map((one) => one.kode_desa))]
+  const names = [...new Set(people.map((one) => one.nama_norm))]
+  const { rows } = await sql<Named & { individu_id: string }>`
+    select individu_id, kode_desa, nama_norm from individu
+    where kode_desa = any (${villages}::text[]) and nama_norm collate "C" = any (${names}::text[])
+      and digabung is null and not individu_id between ${from} and ${to}`.execute(act.tx)
+  return rows
+}
+
+/** Which of these people are in a family now, including all their merged records. */
+export async function findWithFamily(act: Act, individu_ids: readonly string[]): Promise<Set<string>> {
+  if (individu_ids.length === 0) return new Set()
+  const seorang = await findSeorangBulk(act, individu_ids)
+  const { rows } = await sql<{ individu_id: string }>`select individu_id from anggota_keluarga
+    where individu_id = any(${[...seorang.values()].flat()}::uuid[]) and sampai is null`.execute(act.tx)
+  const members = new Set(rows.map((row) => row.individu_id))
+  return new Set(
+    [...seorang].flatMap(([id, records]) => (records.some((one) => members.has(one)) ? [id] : [])),
+  )
+}

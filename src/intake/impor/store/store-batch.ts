@@ -1,0 +1,159 @@
+import { sql } from 'kysely'
+import { type Act, requireDuty } from '../../../platform/audit/act.ts'
+import type { NewIndividu } from '../../../core/penduduk/individu.ts'
+import type { NewAnggota, NewKeluarga } from '../../../core/penduduk/keluarga.ts'
+import {
+  addAnggotaBulk,
+  createKeluargaBulk,
+  findKeluargaOfCards,
+} from '../../../core/penduduk/keluarga-store.ts'
+import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
+import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
+import { submitUsulan } from '../../usulan/submit-usulan.ts'
+import { BIT } from '../read/codes.ts'
+import { type RowToStore, hubunganOf, usulanOf } from '../read/facts.ts'
+import type { Header } from '../read/header.ts'
+import type { Stored } from './impor-store.ts'
+import { findWithFamily } from './known-store.ts'
+import { type Fresh, type MatchContext, type Matched, matchRows } from './match-rows.ts'
+import type { ExtraColumns } from '../read/extra-columns.ts'
+import { recordAnomaliBulk } from '../check/record-anomali.ts'
+import { idRange, idsOf } from './row-ids.ts'
+import { updateUsulan } from './update-usulan.ts'
+
+export interface BatchContext extends MatchContext {
+  header: Header
+  /** Columns that only a file of the existing register has. */
+  extra: ExtraColumns
+}
+
+/**
+ * Stores a batch of records: people, families, proposals and anomalies, in a fixed number of statements. A record
+ * about a person with an open proposal updates it. The caller has already removed rows that are refused, duplicate or
+ * out of the region, and moves the cursor in the same transaction.
+ */
+export async function storeBatch(
+  act: Act,
+  list: readonly RowToStore[],
+  context: BatchContext,
+): Promise<Stored> {
+  const due = await withoutStored(act, list, context)
+  if (due.length === 0) return { tersimpan: 0, diperbarui: 0 }
+  for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
+  const { fresh, again, later, holders } = await matchRows(act, due, context)
+  const keluargaOf = await placeFamilies(act, { fresh, again }, context)
+  await storeFresh(act, fresh, { ...context, keluargaOf })
+  await updateUsulan(act, again, { ...context, keluargaOf, holders })
+  const more = await storeBatch(act, later, context)
+  return { tersimpan: fresh.length + more.tersimpan, diperbarui: again.length + more.diperbarui }
+}
+
+export function kabkotaOf({ kode_desa }: RowToStore): string {
+  return kode_desa.slice(0, 4)
+}
+
+/** Removes records that another officer has already stored from the same file. */
+async function withoutStored(
+  act: Act,
+  list: readonly RowToStore[],
+  { impor: { sidik_bi } }: BatchContext,
+): Promise<readonly RowToStore[]> {
+  const [first, last] = [list[0], list.at(-1)]
+  if (!first || !last) return []
+  const [from, to] = idRange(sidik_bi, first.baris, last.baris)
+  const { rows } = await sql<{ perkara_id: string }>`
+    select perkara_id from perkara where perkara_id between ${from} and ${to}`.execute(act.tx)
+  if (rows.length === 0) return list
+  const stored = new Set(rows.map((row) => row.perkara_id))
+  return list.filter(({ baris }) => !stored.has(idsOf(sidik_bi, baris).perkara_id))
+}
+
+/** The family of each record's person. */
+export type KeluargaOf = ReadonlyMap<RowToStore, string>
+
+/**
+ * Finds or creates the family of each record. A record without a valid card number gets a family without a card, but
+ * people who already have a family stay in it.
+ */
+export async function placeFamilies(
+  act: Act,
+  { fresh, again }: Pick<Matched, 'fresh' | 'again'>,
+  { impor }: Pick<BatchContext, 'impor'>,
+): Promise<KeluargaOf> {
+  const cards = [...fresh, ...again].filter(({ simpan }) => simpan.read.no_kk_well_formed)
+  const found = await findKeluargaOfCards(
+    act,
+    cards.map(({ simpan }) => simpan.read.no_kk),
+  )
+  const families = new Map(found.map((row) => [`${row.no_kk}/${row.kode_kabkota}`, row.keluarga_id]))
+  const made: NewKeluarga[] = []
+  const keluargaOf = new Map<RowToStore, string>()
+  for (const { simpan } of [...cards, ...fresh.filter(({ simpan: { read } }) => !read.no_kk_well_formed)]) {
+    const { read, baris, kode_desa } = simpan
+    const key = read.no_kk_well_formed ? `${read.no_kk}/${kabkotaOf(simpan)}` : `${baris}`
+    const keluarga_id = families.get(key) ?? idsOf(impor.sidik_bi, baris).keluarga_id
+    keluargaOf.set(simpan, keluarga_id)
+    if (families.has(key)) continue
+    families.set(key, keluarga_id)
+    made.push({ keluarga_id, no_kk: read.no_kk || null, kode_desa, sumber: 'impor' })
+  }
+  await createKeluargaBulk(act, made)
+  return keluargaOf
+}
+
+async function storeFresh(
+  act: Act,
+  fresh: readonly Fresh[],
+  context: BatchContext & { keluargaOf: KeluargaOf },
+): Promise<void> {
+  if (fresh.length === 0) return
+  const claimedBefore = await createIndividuBulk(act, fresh.filter(({ isNew }) => isNew).map(personOf))
+  await addAnggotaBulk(act, await newMembers(act, fresh, context))
+  await submitUsulan.take(
+    act,
+    fresh.map((one) => submissionOf(act, one, context)),
+  )
+  await recordAnomaliBulk(
+    act,
+    fresh.map(({ perkara_id, individu_id, simpan }) => ({
+      ...{ perkara_id, kode_kabkota: kabkotaOf(simpan) },
+      mask: simpan.mask | (claimedBefore.has(individu_id) ? BIT.NIK_DI_TEMPAT_LAIN : 0),
+    })),
+  )
+  await enqueueKlaim(act, [...claimedBefore.keys()])
+}
+
+export function personOf({ individu_id, simpan: { fakta, mask } }: Fresh): NewIndividu {
+  return { ...fakta, individu_id, nik_diragukan: (mask & BIT.A04) !== 0 }
+}
+
+/** A person is in one family at a time: people who already are in one stay there. */
+export async function newMembers(
+  act: Act,
+  fresh: readonly Fresh[],
+  { impor, keluargaOf }: Pick<BatchContext, 'impor'> & { keluargaOf: KeluargaOf },
+): Promise<NewAnggota[]> {
+  const known = fresh.filter(({ isNew }) => !isNew).map(({ individu_id }) => individu_id)
+  const taken = await findWithFamily(act, known)
+  return fresh
+    .filter(({ individu_id }) => !taken.has(individu_id))
+    .map(({ simpan, individu_id, keluarga_id }) => ({
+      ...{ individu_id, keluarga_id: keluargaOf.get(simpan) ?? keluarga_id },
+      ...{ hubungan_keluarga: hubunganOf(simpan.read), dari: impor.tanggal, kode_kabkota: kabkotaOf(simpan) },
+    }))
+}
+
+function submissionOf(
+  act: Act,
+  { simpan, perkara_id, individu_id, keluarga_id }: Fresh,
+  { impor, header, keluargaOf }: BatchContext & { keluargaOf: KeluargaOf },
+) {
+  return {
+    ...usulanOf(simpan, header, act.actor.peran),
+    ...{ perkara_id, peristiwa_id: perkara_id, ke: 'diajukan' as const, kanal: 'impor' as const },
+    ...{ individu_id, keluarga_id: keluargaOf.get(simpan) ?? keluarga_id, kode_desa: simpan.kode_desa },
+    ...{ impor_id: impor.impor_id, baris: simpan.baris },
+    // the village hands out the ticket; a PIN is created when the person first asks for it
+    pin: null,
+  }
+}

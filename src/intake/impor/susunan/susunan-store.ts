@@ -1,0 +1,42 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import type { Impor } from '../store/impor-store.ts'
+import type { Susunan } from '../read/susunan.ts'
+
+/** An arrangement with the list by which bare numbers are read. */
+export interface Confirmed {
+  susunan: Susunan
+  kamus: RelationCodes
+}
+
+/** What officers of this region last confirmed for a file with these names of columns; null when nobody did. */
+export async function findConfirmed(act: Act, impor: Impor, judul_bi: Buffer): Promise<Confirmed | null> {
+  const { rows } = await sql<Confirmed>`select isi as susunan, kamus from susunan
+    where judul_bi = ${judul_bi} and kode_wilayah = ${impor.kode_wilayah} and kode_kabkota = ${impor.kode_kabkota}
+    order by waktu desc, susunan_id limit 1`.execute(act.tx)
+  return rows[0] ?? null
+}
+
+export async function rememberConfirmed(
+  act: Act,
+  impor: Impor,
+  row: Confirmed & { susunan_id: string; judul_bi: Buffer; petugas_id: string },
+): Promise<void> {
+  const { susunan: isi, ...rest } = row
+  const { kode_wilayah, kode_kabkota } = impor
+  await insertRows(act.tx, 'susunan', [{ ...rest, isi, waktu: act.now, kode_wilayah, kode_kabkota }])
+}
+
+/** Sets how the file is read. `disusun`: it waits for an officer; `diperiksa`: its check can begin. */
+export async function saveSusunan(
+  act: Act,
+  { impor_id, kode_kabkota }: Impor,
+  { susunan, kamus }: Confirmed,
+  tahap: 'disusun' | 'diperiksa',
+): Promise<void> {
+  await sql`update impor set tahap = ${tahap}, kamus = ${kamus}, susunan = ${JSON.stringify(susunan)}::jsonb
+    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and tahap in ('disusun', 'diperiksa')
+      and kursor = 0`.execute(act.tx)
+}

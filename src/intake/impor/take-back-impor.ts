@@ -1,0 +1,62 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { withdrawUsulan } from '../usulan/small-acts.ts'
+import { findImpor, type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
+import { idRange, MOST_ROWS } from './store/row-ids.ts'
+
+/**
+ * The operator withdraws a whole import, because it was the wrong file or a damaged one. All proposals that it
+ * created are withdrawn, and each person gets a notice. Older cases that the import only updated stay. When one of
+ * its proposals has already moved on, the others must be withdrawn one by one. Problems: impor.tidak_ada,
+ * impor.belum_diperiksa, impor.sudah_berjalan.
+ */
+export const takeBackImpor = defineOfficeAct('impor', 'takeBackImpor', {
+  oleh: ['operator_desa'],
+  fields: { impor_id: Uuid },
+  hands: Type.Object({ ditarik: Type.Integer() }),
+  async run(act, { peristiwa_id, impor_id }) {
+    const impor = await findImpor(act, impor_id)
+    if (!impor || impor.mengganti_id !== null) throw new Problem('impor.tidak_ada')
+    const { tahap } = await lockImpor(act, impor)
+    if (tahap === 'ditarik') return { ditarik: impor.jumlah_tersimpan }
+    if (tahap !== 'selesai') throw new Problem('impor.belum_diperiksa')
+    const { kode_kabkota } = impor
+    const rows = await findMade(act, impor)
+    if (rows.some(({ status }) => status !== 'diajukan')) throw new Problem('impor.sudah_berjalan')
+    await withdrawUsulan.take(
+      act,
+      rows.map(({ perkara_id }) => ({
+        ...{ perkara_id, peristiwa_id: uuidFrom(peristiwa_id, perkara_id), ke: 'ditarik' },
+      })),
+    )
+    await markTakenBack(act, impor)
+    const isi = { impor_id, ditarik: rows.length }
+    await recordAudit(act, { jenis: 'impor.take_back_impor', kode_kabkota, subject_id: null, isi })
+    return { ditarik: rows.length }
+  },
+})
+
+/**
+ * The proposals that an import and the corrections of its rows created, without those already withdrawn. Found by
+ * their id ranges.
+ */
+async function findMade(act: Act, { impor_id, kode_kabkota }: Impor) {
+  const { rows: files } = await sql<Pick<Impor, 'impor_id' | 'sidik_bi'>>`select impor_id, sidik_bi from impor
+    where kode_kabkota = ${kode_kabkota} and ${impor_id} in (impor_id, mengganti_id)`.execute(act.tx)
+  const ranges = files.map(({ sidik_bi }) => {
+    const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
+    return sql`p.perkara_id between ${from} and ${to}`
+  })
+  const { rows } = await sql<{ perkara_id: string; status: string }>`
+    select p.perkara_id, p.status from perkara p
+    join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where (${sql.join(ranges, sql` or `)}) and u.impor_id = any (${files.map((file) => file.impor_id)}::uuid[])
+      and p.status <> 'ditarik' order by p.perkara_id`.execute(act.tx)
+  return rows
+}

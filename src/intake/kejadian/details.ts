@@ -1,0 +1,25 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+
+export const JENIS_KEJADIAN = ['bencana', 'tanpa_tempat_tinggal', 'adat_terpencil'] as const
+
+/** Fields that only events have. */
+export interface Kejadian {
+  nomor_kejadian: string
+  jenis_kejadian: (typeof JENIS_KEJADIAN)[number]
+  nama: string
+  dasar: string
+  /** YYYY-MM-DD. */
+  berlaku_sampai: string
+  /** How many people are on its list. */
+  jumlah: number
+}
+
+export async function readKejadian(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Kejadian>> {
+  const { rows } = await sql<Kejadian & { perkara_id: string }>`
+    select k.perkara_id, k.nomor_kejadian, k.jenis_kejadian, k.nama, k.dasar, k.berlaku_sampai,
+      (select count(*)::int from kejadian_orang o
+        where o.kejadian_id = k.perkara_id and o.kode_kabkota = k.kode_kabkota) as jumlah
+    from kejadian k where k.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
+  return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
+}

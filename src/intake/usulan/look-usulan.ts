@@ -1,0 +1,216 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
+import { isWellFormed } from '../../platform/lib/nik.ts'
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findFaktaBulk, findFaktaRiwayat, openIndividu } from '../../core/penduduk/open-individu.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { dateOf, monthOf } from '../../core/periode/wib.ts'
+import { type Catatan, findCatatan } from '../../core/perkara/catatan.ts'
+import type { Cell, Identity, Look, Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { subjectOf } from '../../core/perkara/write-steps.ts'
+import { ALASAN_TIDAK_LAYAK } from './alasan.ts'
+import type { Usulan } from './details.ts'
+import { PERAN_FOTO } from './foto.ts'
+import { listFoto } from './foto-store.ts'
+import { KODE } from './record-nik-elsewhere.ts'
+import { usulan } from './steps.ts'
+import { messageCell } from './submit-usulan.ts'
+
+/** The purpose of opening the data; the person can read it. */
+const PURPOSE: Keperluan = 'usulan'
+
+/**
+ * Roles that decide on what others have said and found. Officers who visit or interview must not see it first, so that
+ * they form their own opinion.
+ */
+export const DECIDERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
+
+/** Reads a stored form: its questions and answers in words, and who it says the person is. */
+export interface ReadPernyataan {
+  tell(isi: string): readonly { tanya: string; jawab: string }[]
+  /** `today`: the day on which it was sent. Null for a text that is not a form. */
+  declaredIn(isi: string, today: string): Identity | null
+}
+
+/**
+ * What officers see of a proposal: the person, the request and the maker's statements. Only officers who visit or
+ * decide see everything. Others see only the person: village officers, because they are neighbours, and interviewers,
+ * because they must not know earlier findings.
+ */
+export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataan): Promise<Look> {
+  const fakta = await openIndividu(act, subjectOf(usulan, perkara), PURPOSE, perkara.perkara_id)
+  const isDecider = DECIDERS.includes(act.actor.peran)
+  const rinci = perkara.rinci as Usulan
+  const isOffice = isDecider || act.actor.peran === 'operator_desa'
+  const listed = isOffice && rinci.jenis_usulan === 'masuk_dtks' ? await findListed(act, perkara) : null
+  const nik = (await findMergedNik(act, fakta.individu_id)) ?? fakta.nik
+  const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
+  if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(NIK_ELSEWHERE)
+  if (perkara.jalur === 'khusus') person[0]?.rows.push(REACH)
+  const look = { title: fakta.nama_lengkap, words: WORDS }
+  if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
+  const catatan = await findCatatan(act, usulan, perkara)
+  return {
+    ...look,
+    sections: [...person, ...(await readSaid(act, perkara, catatan, read))],
+    ...(isDecider && { declared: await findDeclared(act, perkara, catatan, read) }),
+  }
+}
+
+/**
+ * Somebody who asks to be sealed gets a record of their own, so an earlier one may still show their name. Only whoever decides can
+ * bring the two together.
+ */
+const NIK_ELSEWHERE: readonly Cell[] = [
+  'NIK ini dipakai juga di catatan lain',
+  {
+    text: 'Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.',
+    href: '/petugas/cari',
+    tag: 'Periksa',
+    tone: 'warn',
+  },
+]
+
+/** The register may have the telephone of somebody from whom the person hides. */
+const REACH: readonly Cell[] = [
+  'Menghubunginya',
+  {
+    text: 'Hanya dengan nomor dan cara pada formulirnya. Nomor di atas bisa milik keluarganya.',
+    tag: 'Jalur khusus',
+    tone: 'warn',
+  },
+]
+
+async function isNikElsewhere({ tx }: Act, { perkara_id, kode_kabkota }: Perkara): Promise<boolean> {
+  const { rows } =
+    await sql`select from anomali where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
+    and kode = ${KODE} and status = 'terbuka' limit 1`.execute(tx)
+  return rows.length > 0
+}
+
+/** Who the person is, as the form says. Without a form, as it was typed into the register with the proposal. */
+async function findDeclared(
+  act: Act,
+  perkara: Perkara,
+  catatan: readonly Catatan[],
+  { declaredIn }: ReadPernyataan,
+): Promise<Identity> {
+  const { created_at } = perkara
+  const form = catatan.find(({ jenis }) => jenis === 'pernyataan')
+  const declared = form && declaredIn(form.isi, dateOf(form.waktu))
+  if (declared) return declared
+  const versions = await findFaktaRiwayat(act, subjectOf(usulan, perkara))
+  const first = versions.findLast(({ sampai }) => sampai === null || sampai >= created_at)
+  if (!first) throw new Error('a person without facts')
+  return { ...first, no_kk: null }
+}
+
+/** The suggested text for the person, by reason. */
+export const WORDS = Object.fromEntries(
+  Object.entries(ALASAN_TIDAK_LAYAK).map(([kode, { kata }]) => [kode, kata]),
+)
+
+const JENIS: Readonly<Record<Usulan['jenis_usulan'], string>> = {
+  masuk_dtks: 'Masuk DTKS',
+  bansos: 'Program bantuan',
+}
+
+/** The month since which the person is listed, perhaps under the record that theirs was merged into; null if they are not. */
+async function findListed({ tx }: Act, { individu_id, kode_kabkota }: Perkara): Promise<string | null> {
+  const { rows } = await sql<{ sejak: string | null }>`
+    select coalesce(r.terdaftar_sejak, i.terdaftar_sejak) as sejak from individu i
+    left join individu r on r.individu_id = i.digabung_ke and r.kode_kabkota = i.kode_kabkota
+    where i.individu_id = ${individu_id} and i.kode_kabkota = ${kode_kabkota}`.execute(tx)
+  return rows[0]?.sejak ?? null
+}
+
+/** The NIK in the record that the person's own was merged into, if it was. */
+async function findMergedNik(act: Act, individu_id: string): Promise<string | null> {
+  const akar_id = (await findAkarBulk(act, [individu_id])).get(individu_id)
+  return akar_id === undefined ? null : ((await findFaktaBulk(act, [akar_id])).get(akar_id)?.nik ?? null)
+}
+
+/** `isCompared`: who the person is stands beside the registers (`declared`). */
+function tellPerson(
+  fakta: IndividuVersi,
+  { jenis_usulan, program, kembaran }: Usulan,
+  { isCompared, listed }: { isCompared: boolean; listed: string | null },
+): Section & { rows: (readonly Cell[])[] } {
+  const unknown = 'belum diketahui'
+  const twin = { text: `Buka ${kodeOf(kembaran ?? '')}`, href: `/petugas/kasus/${kembaran}` }
+  const who = [
+    ['NIK', tellNik(fakta.nik)],
+    ['Lahir', birthOf(fakta) ?? unknown],
+    ['Jenis kelamin', { L: 'Laki-laki', P: 'Perempuan', '': unknown }[fakta.jenis_kelamin ?? '']],
+  ]
+  return {
+    title: 'Orangnya',
+    rows: [
+      ['Diusulkan', [JENIS[jenis_usulan], program].filter(Boolean).join(': ')],
+      ...(listed === null ? [] : [['Sudah terdaftar', `sejak ${formatPeriode(monthOf(listed))}`]]),
+      ...(isCompared ? [] : who),
+      ['Alamat', fakta.alamat ?? unknown],
+      ['Telepon', fakta.telepon ?? unknown],
+      ...(kembaran === null ? [] : [['Usulan lain yang sama dan masih terbuka', twin]]),
+    ],
+  }
+}
+
+/** A NIK that can't be one was stored as it was written. */
+function tellNik(nik: string | null): string {
+  if (nik === null) return 'belum ada'
+  return isWellFormed(nik) ? nik : `belum ada; tertulis ${nik}`
+}
+
+async function readSaid(
+  act: Act,
+  perkara: Perkara,
+  catatan: readonly Catatan[],
+  { tell }: ReadPernyataan,
+): Promise<Section[]> {
+  const pesan = await readMessage(act, perkara)
+  const said: Cell[][] = [
+    ...(pesan === null ? [] : [['Pesan', pesan]]),
+    ...catatan.flatMap((one) => tellCatatan(one, tell)),
+  ]
+  const foto = await listFoto(act, perkara.perkara_id)
+  const pictures = foto.map(({ foto_id, isAda, hasSmall }, n): Cell[] => [
+    `Foto ${n + 1}`,
+    isAda
+      ? {
+          text: 'Lihat',
+          href: `/petugas/foto/${foto_id}`,
+          ...(hasSmall && { image: `/petugas/foto/${foto_id}?kecil=ya` }),
+        }
+      : 'gambarnya sudah dihapus',
+  ])
+  return [{ title: 'Yang disampaikan', rows: [...said, ...pictures] }].filter(({ rows }) => rows.length > 0)
+}
+
+async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {
+  const { perkara_id, kode_kabkota } = perkara
+  const { rows } = await sql<{ pesan_enc: Buffer | null }>`
+    select pesan_enc from usulan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  const pesan_enc = rows[0]?.pesan_enc
+  const key = openedSubjectKey(act, subjectOf(usulan, perkara))
+  return pesan_enc ? act.keystore.decryptField(key, messageCell(perkara_id), pesan_enc) : null
+}
+
+const JENIS_CATATAN: Readonly<Record<Catatan['jenis'], string>> = {
+  pernyataan: 'Formulir',
+  jawaban: 'Jawaban atas yang ditanyakan',
+  bukti: 'Keterangan tambahan',
+  belum_selesai: 'Menurut pengusul, ini belum selesai',
+}
+
+function tellCatatan({ jenis, isi }: Catatan, tell: ReadPernyataan['tell']): Cell[][] {
+  if (jenis !== 'pernyataan') return [[JENIS_CATATAN[jenis], isi]]
+  return tell(isi).map(({ tanya, jawab }) => [tanya, jawab])
+}

@@ -1,0 +1,49 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+
+/**
+ * Job for people whose NIK already belonged to somebody else. If the two people live in different regencies, both
+ * regencies are informed.
+ */
+export const PEMADANAN_KLAIM = 'pemadanan.klaim'
+
+/** The anomaly of a case whose NIK already belongs to somebody else. */
+export const KODE = 'NIK_DI_TEMPAT_LAIN'
+
+/**
+ * Records that the NIK already belongs to somebody else, anywhere in the nation. An officer must check the case, and
+ * a job informs the regency of the other person.
+ */
+export async function recordNikElsewhere(
+  act: Act,
+  list: readonly { perkara_id: string; individu_id: string; kode_kabkota: string }[],
+): Promise<void> {
+  const rows = list.map(({ perkara_id, kode_kabkota }) => ({
+    ...{
+      anomali_id: uuidFrom(perkara_id, 'anomali', KODE),
+      perkara_id,
+      kode: KODE,
+      kolom: 'nik',
+      keras: false,
+    },
+    ...{ sumber: 'warga', kode_kabkota },
+  }))
+  await insertRows(act.tx, 'anomali', rows, sql`do nothing`)
+  await enqueueKlaim(
+    act,
+    list.map(({ individu_id }) => individu_id),
+  )
+}
+
+/**
+ * Adds the job that finds out where the NIKs of these people are registered. It is part of the act's transaction, and
+ * its data contains no NIK.
+ */
+export async function enqueueKlaim(act: Act, individuIds: readonly string[]): Promise<void> {
+  if (individuIds.length === 0) return
+  const individu = individuIds.join()
+  await enqueue(act.tx, { nama: PEMADANAN_KLAIM, isi: { individu }, key: uuidFrom('klaim', individu) })
+}

@@ -1,0 +1,43 @@
+import { connect } from 'node:net'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import type { Scan } from '../../platform/keys/file-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+
+const LONGEST_MS = 30_000
+/** One chunk: its length in four bytes, then the bytes. A length of zero ends the file. */
+const END = Buffer.alloc(4)
+
+/**
+ * Asks ClamAV (`clamd`, command INSTREAM) about a file that somebody uploaded. Problems: berkas.berbahaya;
+ * berkas.belum_diperiksa when it does not answer: the file is then not taken, and the sender keeps it.
+ */
+export function openScanner(address: string): Scan | undefined {
+  if (address === '') return undefined
+  const [, host, port] = /^([\w.:-]+):(\d{1,5})$/.exec(address) ?? []
+  if (!host || !port)
+    throw new LaunchProblem(
+      'Isi SETARA_CLAMD tidak sah.',
+      'Isi dengan host:porta, misalnya 127.0.0.1:3310, atau kosongkan. Lihat docs/konfigurasi.md.',
+    )
+  return async (bytes) => {
+    const said = await ask({ host, port: Number(port) }, bytes).catch((cause: unknown) => {
+      throw new Problem('berkas.belum_diperiksa', {}, cause)
+    })
+    if (said === 'stream: OK') return
+    throw new Problem(said.endsWith(' FOUND') ? 'berkas.berbahaya' : 'berkas.belum_diperiksa')
+  }
+}
+
+function ask(at: { host: string; port: number }, bytes: Uint8Array): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const socket = connect(at)
+    let said = ''
+    socket.setTimeout(LONGEST_MS, () => socket.destroy(new Error('clamd is silent')))
+    socket.on('data', (chunk) => (said += chunk.toString('latin1')))
+    socket.on('error', reject)
+    socket.on('close', () => resolve(said.replace(/\0$/, '')))
+    const length = Buffer.alloc(4)
+    length.writeUInt32BE(bytes.length)
+    socket.write(Buffer.concat([Buffer.from('zINSTREAM\0'), length, bytes, END]))
+  })
+}

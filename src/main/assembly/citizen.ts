@@ -1,0 +1,49 @@
+import { SharedCounts } from '../../platform/http/shared-count.ts'
+import { createCountExchange } from '../../platform/http/shared-count-store.ts'
+import { type CaseDesk, createCaseDesk } from '../../channels/citizen/case/case-desk.ts'
+import { openTicket } from '../../channels/citizen/case/holder.ts'
+import { TICKET_LIMITS, TicketLock } from '../../channels/citizen/case/ticket-lock.ts'
+import { CHECK_LIMITS, CheckLimits } from '../../channels/citizen/check/check-limits.ts'
+import { StatusCheck } from '../../channels/citizen/check/check-store.ts'
+import type { CaseAct } from '../../core/perkara/act.ts'
+import { CariDesa } from '../../core/wilayah/village-search.ts'
+import { loadWilayah, type WilayahList } from '../../core/wilayah/wilayah.ts'
+import { ACTS } from './acts.ts'
+import type { Setara } from './setara.ts'
+
+/** The acts on all kinds of case: they define what the page of a ticket can show and do. */
+export const CASE_ACTS: readonly CaseAct[] = ACTS.filter((act): act is CaseAct => 'kind' in act)
+
+/** Shared by web pages and SMS: the same query, the same limits, and the same lock on tickets. */
+export interface PublicParts {
+  wilayah: WilayahList
+  desa: CariDesa
+  status: StatusCheck
+  batas: CheckLimits
+  lock: TicketLock
+  desk: CaseDesk
+  /** Counts that all processes share; they are exchanged only while the web server is running. */
+  sharedCounts: SharedCounts
+}
+
+export function createPublicParts(setara: Pick<Setara, 'db' | 'keystore' | 'log'>): PublicParts {
+  const sharedCounts = createSharedCounts(setara)
+  const wilayah = loadWilayah()
+  return {
+    wilayah,
+    desa: new CariDesa(wilayah),
+    status: new StatusCheck(setara.db.publik, setara.keystore),
+    batas: new CheckLimits(CHECK_LIMITS, sharedCounts),
+    lock: new TicketLock((tiket, pin) => openTicket(setara, tiket, pin), TICKET_LIMITS, sharedCounts),
+    desk: createCaseDesk(setara, CASE_ACTS),
+    sharedCounts,
+  }
+}
+
+function createSharedCounts({ db, keystore, log }: Pick<Setara, 'db' | 'keystore' | 'log'>): SharedCounts {
+  return new SharedCounts({
+    secret: keystore.blindIndex('limit', 'counts').toString('base64'),
+    exchange: createCountExchange(db.publik),
+    onEvent: (event, err) => (err === undefined ? log.info(event) : log.warn({ err }, event)),
+  })
+}

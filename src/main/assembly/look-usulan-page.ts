@@ -1,0 +1,34 @@
+import { declaredIn } from '../../channels/citizen/propose/declared-in.ts'
+import { tellStatement } from '../../channels/citizen/propose/tell-statement.ts'
+import { lookGanda } from '../../records/ganda/look-ganda.ts'
+import { lookHealth } from '../../records/individu/look-health.ts'
+import { lookPemadanan } from '../../records/padan/look-pemadanan.ts'
+import { lookKeluarga } from '../../benefits/penetapan/look-keluarga.ts'
+import type { LookCase } from '../../core/perkara/look.ts'
+import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
+import { usulan } from '../../intake/usulan/steps.ts'
+import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
+import { startVisit } from '../../benefits/verifikasi/start-visit.ts'
+
+/**
+ * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
+ * and the civil registry.
+ */
+export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
+  const look = await lookUsulan(act, perkara, {
+    tell: (isi) => tellStatement(isi, wilayah),
+    declaredIn,
+  })
+  const [person, ...said] = look.sections
+  const found = [
+    ...(await lookVerifikasi(act, usulan, perkara)),
+    ...(await lookPemadanan(act, perkara)),
+    ...(await lookGanda(act, perkara)),
+    ...(await lookKeluarga(act, perkara)),
+  ]
+  const isVisitor = act.actor.peran === 'petugas_lapangan'
+  const visit = isVisitor ? await startVisit(act, perkara) : null
+  const asked = isVisitor ? await lookHealth(act, perkara.individu_id) : []
+  const sections = [...(person ? [person] : []), ...(visit?.sections ?? []), ...found, ...said, ...asked]
+  return { ...look, values: visit?.values ?? {}, sections }
+}

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict'
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { type TProperties, type TSchema, Type } from 'typebox'
+import { isUuid, kindsOf, officeActsOf } from '../../channels/office/frame/office.ts'
+import { findWords } from '../../channels/office/frame/words.ts'
+import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
+import { ACTS } from './acts.ts'
+import { root } from './setara.ts'
+
+const kinds = kindsOf(ACTS)
+const office = officeActsOf(ACTS)
+
+/** Every catalogue key that the form and API of an act need. An option has a text of its own, or that of its value. */
+function keysOf(fields: TProperties): string[] {
+  return Object.entries(fields).flatMap(([name, schema]: [string, TSchema]) => {
+    const items = Type.IsArray(schema) ? schema.items : schema
+    const values = Type.IsEnum(items) ? items.enum.map((value) => optionKey(name, String(value))) : []
+    return [name, ...values, ...(Type.IsObject(items) ? keysOf(items.properties) : [])]
+  })
+}
+
+/** Pages show no hashes. */
+const HASHES: readonly string[] = ['akar', 'surat_hash']
+
+/** What an act hands to people. They never see ids. */
+function resultsOf(hands: TSchema | undefined): string[] {
+  const properties: TProperties = Type.IsObject(hands) ? hands.properties : {}
+  return Object.entries(properties).flatMap(([name, schema]) =>
+    isUuid(schema) || HASHES.includes(name) ? [] : name,
+  )
+}
+
+function optionKey(name: string, value: string): string {
+  return findWords(`${name}.${value}`) === undefined && findWords(value) ? value : `${name}.${value}`
+}
+
+test('every act, result, field, option, status and role has a text', () => {
+  const acts = [...kinds.flatMap((one) => one.acts), ...office]
+  const keys = [
+    ...acts.flatMap(({ tindakan, ke, fields, hands }) => [
+      tindakan,
+      ...keysOf(fields),
+      ...resultsOf(hands),
+      ...Object.entries(ke).flatMap(([one, own]) => [
+        ...(Object.keys(ke).length > 1 ? [`${tindakan}.${one}`] : []),
+        ...keysOf(own),
+      ]),
+    ]),
+    ...kinds.flatMap(({ kind }) => [
+      `jenis.${kind.jenis}`,
+      ...kind.steps.flatMap(({ tindakan, ke }) => [tindakan, `status.${ke}`]),
+    ]),
+    ...office.map(({ noun }) => `noun.${noun}`),
+    ...PERAN_PETUGAS.flatMap((peran) => [`peran.${peran}`, `nanti.${peran}`]),
+  ]
+  assert.deepEqual([...new Set(keys)].filter((key) => findWords(key) === undefined).toSorted(), [])
+})
+
+test('every text used by the officers’ pages is in the catalogue', () => {
+  const cwd = join(root, 'src', 'channels', 'office')
+  const named = globSync('**/*.{ts,tsx}', { cwd }).flatMap((file) =>
+    [...readFileSync(join(cwd, file), 'utf8').matchAll(/\bsay\(\s*'([\w.]+)'/g)].map(([, key = '']) => key),
+  )
+  assert.ok(named.length > 50)
+  assert.deepEqual([...new Set(named)].filter((key) => findWords(key) === undefined).toSorted(), [])
+})
+
+test('no text is written twice: the second one would silently replace the first', () => {
+  const file = readFileSync(join(root, 'src', 'channels', 'office', 'frame', 'words.json'), 'utf8')
+  const keys = [...file.matchAll(/^ {2}"([^"]+)": /gm)].map(([, key]) => key)
+  assert.ok(keys.length > 1000)
+  assert.deepEqual(
+    keys.filter((key, n) => keys.indexOf(key) !== n),
+    [],
+  )
+})
+
+/** These limits don't change which control a field gets. */
+const NARROWING = /^(minLength|maxLength|pattern)$/
+
+test('a field name has the same meaning in all acts of a kind, because their forms share the control', () => {
+  for (const { acts } of kinds) {
+    const meanings = new Map<string, string>()
+    for (const { tindakan, fields, ke } of acts)
+      for (const [name, schema] of [fields, ...Object.values(ke)].flatMap((one) => Object.entries(one))) {
+        const meaning = JSON.stringify(schema, (key, value) => (NARROWING.test(key) ? undefined : value))
+        assert.equal(meanings.get(name) ?? meaning, meaning, `${tindakan}: ${name}`)
+        assert.ok(!['langkah', 'urutan', 'tindakan', 'peristiwa_id', 'perkara_id', 'ke'].includes(name), name)
+        meanings.set(name, meaning)
+      }
+  }
+})

@@ -1,0 +1,53 @@
+import type { ActDeps } from '../../platform/audit/act.ts'
+import type { Practice } from '../../demo/latihan/practice.ts'
+import { describeDci } from '../../benefits/mitra/dci/describe-dci.ts'
+import type { RegistryDoor } from '../../records/padan/registry-door.ts'
+import type { OfficeDeps } from '../../channels/office/frame/office.ts'
+import { describeMitraLists } from '../../benefits/pembayaran/describe-mitra-lists.ts'
+import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
+import { lineKejadian } from '../../intake/kejadian/look-kejadian.ts'
+import { lineOrang, lineRujukan } from '../../benefits/verifikasi/line-orang.ts'
+import { lineUsulan } from '../../benefits/verifikasi/line-usulan.ts'
+import { ACTS } from './acts.ts'
+import { OFFICE_SECTIONS } from './bagian-petugas.ts'
+import { KINDS } from './kinds.ts'
+import { CHOICES, NOUN_LOOKS } from './looks.ts'
+
+interface PracticeLinks {
+  /** This register is one to practise in. */
+  practice: Practice | null
+  /** The address of another register to practise in, or ''. */
+  latihan: string
+}
+
+const PRACTICE_LINK = {
+  nama: 'Latihan',
+  keterangan: 'Coba semua pekerjaan dengan orang buatan. Di sini tidak ada yang berubah.',
+  peran: PERAN_PETUGAS,
+  count: null,
+}
+
+/** Everything that the officers' pages and API are derived from. */
+export function createOfficeDeps(
+  deps: ActDeps & { registry?: RegistryDoor },
+  wilayah: WilayahList,
+  { practice, latihan }: PracticeLinks = { practice: null, latihan: '' },
+): OfficeDeps {
+  return {
+    ...deps,
+    acts: ACTS,
+    cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
+    lines: {
+      ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),
+      ...{ usulan: lineUsulan, kejadian: lineKejadian, rujukan: lineRujukan },
+    },
+    nouns: NOUN_LOOKS,
+    choices: CHOICES,
+    others: { ...describeDci(), ...describeMitraLists() },
+    sections: latihan === '' ? OFFICE_SECTIONS : [...OFFICE_SECTIONS, { ...PRACTICE_LINK, path: latihan }],
+    wilayah,
+    ...(practice && { findCoach: (actor) => practice.findCoach(actor) }),
+  }
+}

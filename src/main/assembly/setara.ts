@@ -1,0 +1,93 @@
+import { join } from 'node:path'
+import { startEmbedded } from '../../platform/db/embedded.ts'
+import { readMigrations } from '../../platform/db/migrate.ts'
+import { type Database, openDatabase } from '../../platform/db/pool.ts'
+import {
+  prepareDatabase,
+  type Purpose,
+  type RoleUrls,
+  withClient,
+} from '../../platform/db/prepare-database.ts'
+import { findOpenLogSettings } from '../../platform/db/server-log.ts'
+import type { Keystore } from '../../platform/keys/keys.ts'
+import { type Config, keyDir } from '../settings/config.ts'
+import { createLog, type Log, logDestination } from '../adapters/log.ts'
+import { loadReference } from './load-reference.ts'
+import { openFittingKeys } from '../adapters/open-kunci.ts'
+
+/** The dependencies that every command and every request share. */
+export interface Setara {
+  config: Config
+  log: Log
+  db: Database
+  keystore: Keystore
+  /** What the register was made for. */
+  purpose: Purpose
+  /** Connection URLs by role. The owner's is only for migrations, the demo clock and tools, never for requests. */
+  urls: RoleUrls
+  close(): Promise<void>
+}
+
+export const root = join(import.meta.dirname, '..', '..', '..')
+
+/**
+ * Starts and migrates the database, loads the regions and opens the keys. Throws LaunchProblem with a text for the
+ * operator.
+ */
+export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Promise<Setara> {
+  const log = createLog(config.log, logDestination(join(config.data, 'program.log')))
+  const server = await openServer(config, () => log.warn('basis_data.dinyalakan_lagi'))
+  try {
+    const urls = await prepareDatabase({
+      adminUrl: server.adminUrl,
+      database: server.database,
+      keyDir: keyDir(config),
+      purpose,
+      migrations: readMigrations(join(root, 'migrations')),
+      loadReference,
+    })
+    if (config.database_url !== '') await warnOfServerLog(urls.setara_migrasi, log)
+    const sizes = { petugas: config.pool_petugas, pekerja: config.pool_pekerja, publik: config.pool_publik }
+    const db = openDatabase(urls, sizes, (err) => log.error({ err }, 'basis_data.sambungan_putus'))
+    const close = async () => {
+      await db.close()
+      await server.close()
+    }
+    const keystore = await openFittingKeys(db, keyDir(config)).catch(async (error: unknown) => {
+      await db.close()
+      throw error
+    })
+    return { config, log, db, keystore, purpose: await findPurpose(db), urls, close }
+  } catch (error) {
+    await server.close()
+    throw error
+  }
+}
+
+async function findPurpose(db: Database): Promise<Purpose> {
+  const { rows } = await db.publik.query<{ jenis: Purpose }>('select jenis from installation')
+  return rows[0]?.jenis ?? 'nyata'
+}
+
+// An external PostgreSQL server may log personal data, so its settings are checked; our own is started with the right
+// ones.
+async function warnOfServerLog(url: string, log: Log): Promise<void> {
+  for (const kode of await withClient(url, findOpenLogSettings))
+    log.warn({ kode }, 'basis_data.catatan_terbuka')
+}
+
+export interface Server {
+  adminUrl: string
+  database: string
+  close(): Promise<void>
+}
+
+/** Starts our own PostgreSQL server, or uses the one of DATABASE_URL. No database is opened. */
+export async function openServer(config: Config, onRevived = () => {}): Promise<Server> {
+  if (config.database_url !== '') {
+    const database = new URL(config.database_url).pathname.slice(1) || 'setara'
+    return { adminUrl: config.database_url, database, close: async () => {} }
+  }
+  const { adminUrl, close } = await startEmbedded({ home: config.data, port: config.pg_port, onRevived })
+  return { adminUrl, database: 'setara', close }
+}

@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createCase } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createMailServer } from '../../../test/support/mail-server.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { askAgain } from '../../../test/support/pbi.ts'
+import { drainQueue } from '../../../test/support/queue.ts'
+import { act, actor, createCitizen, createRegency } from '../../../test/support/regency.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { REMIND_JOB } from '../../channels/office/queue/remind-officers.ts'
+import { changeSurel } from '../../core/petugas/surel.ts'
+import { readConfig } from '../settings/config.ts'
+import { createSurelJobs } from './surel-jobs.ts'
+import { taskListOf } from '../worker/worker.ts'
+
+const testDb = await createTestDatabase()
+const mail = await createMailServer()
+after(async () => {
+  mail.close()
+  await testDb.close()
+})
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const config = readConfig({ SETARA_SUREL: mail.url, SETARA_SUREL_DARI: 'Setara <setara@example.go.id>' })
+const work = () =>
+  drainQueue(testDb, taskListOf(createSurelJobs({ ...regency.setara, config }, actor('sistem'))))
+const send = (path: string, body: object) => ask('agus', 'POST', `/api/v1/${path}`, body)
+const idOf = (n: number) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`
+const plain = (html: string) => html.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+const stateOf = async () =>
+  /Layanan luar (.*) Uji/.exec(plain((await ask('agus', 'GET', '/petugas/kantor')).body))?.[1]
+
+test('an invitation also goes by e-mail, and the queue does not show to whom', async () => {
+  const answer = await send('petugas/invitePetugas', {
+    ...{ peristiwa_id: idOf(1), nama: 'Wati', peran: 'verifikator', kode_wilayah: '3201' },
+    ...{ mulai: '2026-11-01', dasar: 'SK 1/2026', surel: 'wati@example.go.id' },
+  })
+  assert.equal(answer.statusCode, 200, answer.body)
+  const { rows } = await testDb.owner.query('select payload::text from graphile_worker._private_jobs')
+  assert.doesNotMatch(JSON.stringify(rows), /wati|undangan/)
+  await work()
+  const [message = ''] = mail.taken.splice(0)
+  assert.match(message, /^To: wati@example\.go\.id$/m)
+  const { undangan } = answer.json().hasil
+  assert.ok(message.replaceAll('=\n', '').replaceAll('=3D', '=').includes(undangan))
+})
+
+test('three days and one day before a window ends, who wants it learns what still waits for them', async () => {
+  await createCase(regency, 'Siti Aminah', 'terverifikasi_lapangan')
+  await act(regency, 'budi', (a) => changeSurel(a, 'budi@example.go.id'))
+  const told: string[] = []
+  for (const day of [13, 14, 15, 16, 17]) {
+    await testDb.setJam(`2026-11-${day}T08:00:00+07:00`)
+    await act(regency, 'sistem', ({ tx }) => enqueue(tx, { nama: REMIND_JOB, isi: {}, key: String(day) }))
+    await work()
+    const own = mail.taken.splice(0).filter((message) => message.includes('To: budi@'))
+    for (const message of own) told.push(`${day} ${/^Subject: (.*)$/m.exec(message)?.[1]}`)
+  }
+  assert.deepEqual(told, [
+    '14 1 pekerjaan menunggu Anda sampai 17 November 2026',
+    '16 1 pekerjaan menunggu Anda sampai 17 November 2026',
+  ])
+})
+
+test('an emergency is told at once, also at night, to who can decide it, and never about whom', async () => {
+  await testDb.setJam('2026-11-21T22:10:00+07:00')
+  const request = async (nama: string, keperluan: 'kronis' | 'darurat') => {
+    await askAgain(regency, await createCitizen(regency, nama), keperluan)
+    await work()
+    return mail.taken.splice(0)
+  }
+  await act(regency, 'warni', (a) => changeSurel(a, 'warni@example.go.id'))
+  assert.deepEqual(await request('Pak Karto', 'kronis'), [])
+  const told = await request('Bu Sariyem', 'darurat')
+  const deciders = told.map((message) => /^To: (\w+)@/m.exec(message)?.[1])
+  assert.deepEqual(deciders.sort(), ['budi', 'wati'])
+  const [message = ''] = told
+  assert.match(message, /^Subject: Darurat: putuskan sebelum 22 November 2026 pukul 22\.10 WIB$/m)
+  assert.doesNotMatch(message, /Sariyem/)
+})
+
+test('an officer changes only their own address', async () => {
+  await act(regency, 'sri', (a) => changeSurel(a, 'sri@example.go.id'))
+  const { rows } = await testDb.owner.query('select nama from petugas where surel is not null order by nama')
+  assert.deepEqual(
+    rows.map(({ nama }) => nama),
+    ['Wati', 'budi', 'sri', 'warni'],
+  )
+})
+
+test('an administrator tries each service and sees how it answered', async () => {
+  await testDb.setJam(null)
+  const press = async (sambungan: string, n: number, tujuan_uji?: string) => {
+    const body = { peristiwa_id: idOf(n), sambungan, ...(tujuan_uji && { tujuan_uji }) }
+    assert.equal((await send('sambungan/testSambungan', body)).statusCode, 200)
+    await work()
+  }
+  await press('surel', 10)
+  assert.equal(mail.taken.length, 0, 'without an address nothing is sent')
+  assert.match((await stateOf()) ?? '', /Surel lancar/)
+  await press('surel', 11, 'agus@example.go.id')
+  assert.match(mail.taken[0] ?? '', /Subject: Pesan uji/)
+  await press('sms', 12)
+  assert.match((await stateOf()) ?? '', /SMS belum diatur di mesinnya/)
+  mail.isDown = true
+  await press('surel', 13)
+  assert.match((await stateOf()) ?? '', /Surel \w+ terganggu/)
+})

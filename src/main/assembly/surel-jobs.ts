@@ -1,0 +1,63 @@
+import { Value } from 'typebox/value'
+import type { ActDeps } from '../../platform/audit/act.ts'
+import { callNoted, noteSambungan } from '../../platform/db/sambungan.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { openJob, type SealedJob } from '../../platform/keys/sealed-job.ts'
+import { kindsOf } from '../../channels/office/frame/office.ts'
+import { REMIND_JOB, remindOfficers } from '../../channels/office/queue/remind-officers.ts'
+import { tellUrgent } from '../../channels/office/queue/tell-urgent.ts'
+import { TEST_JOB, TestInput } from '../../channels/office/kantor/sambungan-acts.ts'
+import { URGENT_JOB } from '../../core/perkara/write-steps.ts'
+import { Surel, SUREL_JOB } from '../../core/petugas/surel.ts'
+import { openSurel } from '../../core/petugas/surel-link.ts'
+import { ACTS } from './acts.ts'
+import type { Job } from './job-list.ts'
+import { readOrigin } from '../settings/origin.ts'
+import type { Setara } from './setara.ts'
+import { trySambungan } from './try-sambungan.ts'
+
+type Deps = ActDeps & Pick<Setara, 'config'>
+
+/** E-mail to officers, and trying the services that this installation calls. */
+export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<string, Job>> {
+  const { config, db, keystore } = setara
+  const link = config.surel === '' ? null : openSurel({ alamat: config.surel, dari: config.surel_dari })
+  const kirim: Job = {
+    run: async (isi) => {
+      if (!link) return
+      const job = readSealed(isi)
+      const surel = Value.Parse(Surel, openJob(keystore, job))
+      await callNoted(db.pools.pekerja, 'surel', () => link.send({ ...surel, id: job.id }))
+    },
+  }
+  const asal = readOrigin(config)
+  const acts = kindsOf(ACTS).flatMap((one) => one.acts)
+  const ingat: Job = {
+    // at 08:00 in Jakarta
+    cron: '0 1 * * *',
+    run: async () => {
+      if (link) await remindOfficers({ ...setara, asal }, sistem, acts)
+    },
+  }
+  const darurat: Job = {
+    run: async (isi) => {
+      if (link) await tellUrgent({ ...setara, asal }, sistem, acts, String(Object(isi).perkara_id))
+    },
+  }
+  const uji: Job = {
+    run: async (isi) => {
+      const job = readSealed(isi)
+      const { sambungan, tujuan_uji } = Value.Parse(TestInput, openJob(keystore, job))
+      const test = () => trySambungan(config, sambungan, { id: job.id, ke: tujuan_uji })
+      // the page shows what went wrong; trying again is for who pressed the button
+      const isSetUp = await callNoted(db.pools.pekerja, sambungan, test).catch(() => true)
+      if (!isSetUp) await noteSambungan(db.pools.pekerja, sambungan, 'belum_diatur')
+    },
+  }
+  return { [SUREL_JOB]: kirim, [REMIND_JOB]: ingat, [URGENT_JOB]: darurat, [TEST_JOB]: uji }
+}
+
+function readSealed(isi: unknown): SealedJob {
+  const { id, isi: sealed } = Object(isi)
+  return { id: String(id), isi: String(sealed) }
+}

@@ -1,0 +1,37 @@
+import { SmppLink } from '../../channels/citizen/sms/smpp-link.ts'
+import type { Sambungan } from '../../platform/db/sambungan.ts'
+import { say } from '../../channels/office/frame/words.ts'
+import { openSurel } from '../../core/petugas/surel-link.ts'
+import type { Config } from '../settings/config.ts'
+import { tryDukcapil } from '../adapters/padan-deps.ts'
+import { smppOf } from './sms.ts'
+
+/**
+ * Connects to a service and signs in; returns false when it is not set up. Only with `ke` a message is sent. Throws when
+ * the service does not answer well.
+ */
+export async function trySambungan(
+  config: Config,
+  sambungan: Sambungan,
+  { id, ke } = { id: '', ke: '' },
+): Promise<boolean> {
+  const text = { judul: say('surel.uji.judul'), teks: say('surel.uji') }
+  if (sambungan === 'dukcapil') {
+    if (config.dukcapil_url === '') return false
+    await tryDukcapil(config)
+  } else if (sambungan === 'surel') {
+    if (config.surel === '') return false
+    const surel = openSurel({ alamat: config.surel, dari: config.surel_dari })
+    await (ke === '' ? surel.check() : surel.send({ id, ke, ...text }))
+  } else {
+    const smpp = smppOf(config)
+    if (!smpp) return false
+    const link = await SmppLink.open('transmitter', smpp)
+    try {
+      if (ke !== '') await link.submit(ke, text.teks)
+    } finally {
+      await link.close()
+    }
+  }
+  return true
+}

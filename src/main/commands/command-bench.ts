@@ -1,0 +1,14 @@
+import { BENCH_NAMES, findBenches, runBenches } from '../../../bench/run.ts'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import type { CommandInput } from './command.ts'
+import { readNumber } from './option.ts'
+
+const MOST = 140_000_000
+
+export async function run({ options, arguments: [name] }: CommandInput): Promise<void> {
+  if (name !== undefined && findBenches(name).length === 0) {
+    throw new LaunchProblem(`Tidak ada ukuran bernama ${name}.`, `Yang ada: ${BENCH_NAMES.join(', ')}.`)
+  }
+  const jumlah = options['jumlah'] === undefined ? undefined : readNumber(options, 'jumlah', 1, MOST)
+  await runBenches(name, jumlah)
+}

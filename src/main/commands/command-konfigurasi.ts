@@ -1,0 +1,16 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { type CommandInput, printCommandTable } from './command.ts'
+import { COMMANDS } from './command-list.ts'
+import { printConfig } from '../settings/config.ts'
+import { root } from '../assembly/setara.ts'
+
+export async function run({ switches }: CommandInput): Promise<void> {
+  if (switches.has('tulis')) writeFileSync(join(root, 'docs', 'konfigurasi.md'), printDocument())
+  else console.log(printDocument())
+}
+
+/** The text of docs/konfigurasi.md: every setting, every command. */
+export function printDocument(): string {
+  return `${printConfig()}\n${printCommandTable(COMMANDS)}`
+}

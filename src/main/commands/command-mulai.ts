@@ -1,0 +1,65 @@
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { createPublicParts } from '../assembly/citizen.ts'
+import type { CommandInput } from './command.ts'
+import { type Demo, planLastMonths, requireDemo, startDemo } from '../demo/demo.ts'
+import type { DemoNotes } from '../demo/demo-notes.ts'
+import { formatTryOuts } from '../demo/format-try-outs.ts'
+import { createSetaraApp } from '../server/public-app.ts'
+import { listen, serveUntilStopped } from '../server/server.ts'
+import { openSetara, type Setara } from '../assembly/setara.ts'
+import { startSms } from '../assembly/sms.ts'
+
+/** `npm start`: opens the site first, and creates the people and plays the months of the demo regency in the background. */
+export async function run({ config }: CommandInput): Promise<void> {
+  const setara = await openSetara(config, 'contoh')
+  try {
+    requireDemo(setara)
+    await serve(setara)
+  } finally {
+    await setara.close()
+  }
+}
+
+async function serve(setara: Setara): Promise<void> {
+  const publik = createPublicParts(setara)
+  let day: string | null = null
+  let played: DemoNotes | null = null
+  let registry: Demo['registry'] = null
+  const app = createSetaraApp(setara, publik, {
+    day: () => day,
+    tryOuts: () => played?.tryOuts ?? [],
+    stories: () => played?.stories ?? {},
+    registry: () => registry,
+  })
+  const address = await listen(setara, app)
+  console.log(`Setara berjalan di ${address} (semua orang di dalamnya buatan). Hentikan dengan Ctrl+C.`)
+  const plan = await planLastMonths(setara.config, dateOf(new Date()))
+  const demo = await startDemo(setara, address, plan, ({ hari, nama }) => {
+    if (day === null)
+      console.log(`Tiga bulan sejak ${plan.periode} dimainkan di belakangnya oleh petugas contoh:`)
+    console.log(`  ${hari}  ${nama}`)
+    day = hari
+  })
+  registry = demo.registry
+  void tellEnd(setara, address, demo).then((found) => {
+    day = null
+    played = found
+  })
+  await serveUntilStopped(setara, app, demo, startSms(setara, publik))
+}
+
+/** The site keeps running when a month fails, so that the finished part can be looked at. */
+async function tellEnd(setara: Setara, address: string, demo: Demo): Promise<DemoNotes | null> {
+  try {
+    const notes = await demo.played
+    console.log(`\n${formatTryOuts(address, notes, loadWilayah(), setara.purpose)}`)
+    return notes
+  } catch (err) {
+    setara.log.error({ err }, 'contoh.terputus')
+    if (err instanceof LaunchProblem) console.error(err.message)
+    console.error('Bulan contoh terputus. Situs tetap berjalan; mulai lagi untuk meneruskannya (npm start).')
+    return null
+  }
+}

@@ -1,0 +1,20 @@
+import { runAct } from '../../platform/audit/act.ts'
+import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import type { CommandInput } from './command.ts'
+import { openSetara } from '../assembly/setara.ts'
+
+/** Erases a person. It takes the id from the address of the person's page: a NIK would stay in the shell's history. */
+export async function run({ config, options, arguments: [individu_id = ''] }: CommandInput): Promise<void> {
+  const setara = await openSetara(config)
+  try {
+    const dasar = options['dasar'] ?? ''
+    const sistem = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar }
+    const { kunci } = await runAct(setara, sistem, (act) => eraseIndividu(act, individu_id))
+    console.log(`Datanya sudah dihapus: ${kunci} kunci dihancurkan. Tidak ada yang bisa membacanya lagi.`)
+    console.log(
+      'Cadangan folder dan tabel kunci yang lebih lama masih bisa membukanya: hapus menurut jadwalnya.',
+    )
+  } finally {
+    await setara.close()
+  }
+}

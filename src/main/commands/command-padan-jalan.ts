@@ -1,0 +1,72 @@
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { groupPadan, KELOMPOK_PADAN } from '../../records/padan/report.ts'
+import type { Putaran } from '../../records/padan/round-store.ts'
+import { runPutaran } from '../../records/padan/run-round.ts'
+import type { CommandInput } from './command.ts'
+import { readKabkota } from './option.ts'
+import { createPadanDeps } from '../adapters/padan-deps.ts'
+import { openSetara } from '../assembly/setara.ts'
+
+/**
+ * Exit code 0 when all due people were asked about; 1 when the registry was down. The same command then continues the
+ * round.
+ */
+export async function run({ config, options, switches }: CommandInput): Promise<number> {
+  const kode_kabkota = readKabkota(options, 'kabkota')
+  if (config.dukcapil_url === '') {
+    throw new LaunchProblem(
+      'Alamat layanan Dukcapil belum diatur.',
+      'Isi SETARA_DUKCAPIL_URL. Untuk mencoba: npm run setara -- dukcapil',
+    )
+  }
+  const setara = await openSetara(config)
+  try {
+    const deps = createPadanDeps(setara)
+    if (!deps) throw new Error('no civil registry')
+    const sistem: Actor = {
+      petugas_id: null,
+      peran: 'sistem',
+      tugas: [],
+      kabkota: kode_kabkota,
+      desa: '',
+      dasar: config.dasar,
+    }
+    const semua = switches.has('semua')
+    const ask = () =>
+      runPutaran(deps, sistem, {
+        putaran_id: uuid7(new Date()),
+        kode_kabkota,
+        jenis: 'permintaan',
+        semua,
+        onProgress: showProgress,
+      })
+    let { putaran, postponed } = await ask()
+    // this call may have finished an older, smaller round; now start the requested one
+    if (!postponed && semua && !putaran.semua) ({ putaran, postponed } = await ask())
+    for (const line of formatPutaran(putaran, postponed)) console.log(line)
+    return postponed ? 1 : 0
+  } finally {
+    await setara.close()
+  }
+}
+
+function showProgress({ kursor_desa, hitungan }: Putaran): void {
+  console.error(`${countOf(hitungan).toLocaleString('id')} orang ditanyakan, sampai desa ${kursor_desa}`)
+}
+
+function countOf(hitungan: Putaran['hitungan']): number {
+  return Object.values(hitungan).reduce((sum, jumlah) => sum + jumlah, 0)
+}
+
+function formatPutaran({ putaran_id, hitungan }: Putaran, postponed: boolean): string[] {
+  const groups = groupPadan(hitungan)
+  return [
+    `Putaran ${putaran_id}: ${countOf(hitungan).toLocaleString('id')} orang ditanyakan.`,
+    ...KELOMPOK_PADAN.map((nama) => `${groups[nama].toLocaleString('id').padStart(12)}  ${nama}`),
+    postponed
+      ? 'Layanan Dukcapil sedang terganggu. Tidak dihitung melawan siapa pun. Ulangi perintah ini untuk meneruskan.'
+      : 'Selesai. Yang berselisih menjadi tugas petugas; tidak ada yang dikeluarkan.',
+  ]
+}

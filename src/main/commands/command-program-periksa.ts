@@ -1,0 +1,45 @@
+import { basename, join, resolve } from 'node:path'
+import { periodeOf } from '../../core/periode/wib.ts'
+import type { Cell } from '../../core/perkara/look.ts'
+import { lookProgram } from '../../benefits/program/look-program.ts'
+import { ownPrograms } from '../../benefits/program/own-programs.ts'
+import { findClashes, readFolders } from '../../benefits/program/program-folder.ts'
+import { isFaulty, readProgram, tellFault } from '../../benefits/program/read-program.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import type { CommandInput } from './command.ts'
+import { readNamedFile } from './option.ts'
+
+/** Checks files of programmes and prints each as its page shows it. The exit code is 1 when something is wrong. */
+export async function run({ config, arguments: files }: CommandInput): Promise<number> {
+  const wilayah = loadWilayah()
+  const { programs } = readFolders()
+  let exitCode = 0
+  for (const file of files) {
+    // a draft takes the place of the office's file with the same name
+    const replaced = join(ownPrograms(config.data), basename(file))
+    const others = new Map([...programs].filter(([path]) => path !== replaced))
+    const read = readProgram(readNamedFile(file))
+    const faults = isFaulty(read)
+      ? read.map((fault) => tellFault(file, fault))
+      : [
+          ...findClashes(resolve(file), read, others),
+          ...(read.file.wilayah ?? [])
+            .filter((kode) => !wilayah.find(kode))
+            .map((kode) => `${file}: tidak ada wilayah dengan kode ${kode}`),
+        ]
+    for (const fault of faults) console.error(fault)
+    if (faults.length > 0) exitCode = 1
+    if (isFaulty(read)) continue
+    console.log(`${read.nama}: ${read.kata}`)
+    for (const { title, rows } of lookProgram(read, periodeOf(new Date()), (kode) => wilayah.nama(kode))) {
+      console.log(`\n${title}`)
+      for (const row of rows) console.log(`- ${row.map(tellCell).filter(Boolean).join(' | ')}`)
+    }
+    console.log('')
+  }
+  return exitCode
+}
+
+function tellCell(cell: Cell): string {
+  return typeof cell === 'string' ? cell : [cell.text.trim(), cell.tag].filter(Boolean).join(': ')
+}

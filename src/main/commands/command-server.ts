@@ -1,0 +1,55 @@
+import type { Purpose } from '../../platform/db/prepare-database.ts'
+import type { CommandInput } from './command.ts'
+import { createSetaraApp } from '../server/public-app.ts'
+import { createPublicParts } from '../assembly/citizen.ts'
+import { FIRST_START, openFirstStart } from '../install/first-start.tsx'
+import { openModelIndividu } from '../assembly/model-individu.ts'
+import { listen, serveUntilStopped } from '../server/server.ts'
+import { openSetara, type Setara } from '../assembly/setara.ts'
+import { startSms } from '../assembly/sms.ts'
+import { untilNeeded } from '../adapters/until-stopped.ts'
+import { startWorker } from '../worker/worker.ts'
+
+const KINDS: Readonly<Record<Purpose, string>> = {
+  nyata: 'Register orang sungguhan.',
+  latihan: 'Register latihan.',
+  contoh: 'Register contoh.',
+}
+
+export async function run({ config, switches }: CommandInput): Promise<void> {
+  const setara = await openSetara(config)
+  try {
+    const publik = createPublicParts(setara)
+    const app = createSetaraApp(setara, publik)
+    const code = await openFirstStart(setara, app)
+    if (switches.has('pengganti')) {
+      openModelIndividu()
+      await app.ready()
+      if (!(await untilNeeded())) return await app.close()
+    }
+    const address = await listen(setara, app)
+    const worker = switches.has('pekerja') ? await startWorker(setara) : null
+    console.log(`${KINDS[setara.purpose]} Situs menyala di ${address}. Tekan Ctrl+C untuk berhenti.`)
+    if (await isClockBack(setara))
+      console.log('Jam mesin ini lebih awal daripada hari versi ini dipasang. Periksa sekarang: timedatectl')
+    if (code)
+      console.log(`Register ini belum dipasang. Buka ${address}${FIRST_START}, dan ketik kode ini: ${code}`)
+    else process.send?.('melayani')
+    await serveUntilStopped(setara, app, worker, startSms(setara, publik))
+  } finally {
+    await setara.close()
+  }
+}
+
+/**
+ * Is it earlier than the last migration? After a power cut a machine may wake up years ago, and every deadline would be
+ * wrong. The site serves all the same: the clock may have been wrong on that day.
+ */
+async function isClockBack({ db, log, purpose }: Setara): Promise<boolean> {
+  const { rows } = await db.pools.pekerja.query<{ mundur: boolean }>(
+    'select max(diterapkan_at) > now() as mundur from migrasi',
+  )
+  const isBack = purpose === 'nyata' && rows[0]?.mundur === true
+  if (isBack) log.warn('jam.mundur')
+  return isBack
+}

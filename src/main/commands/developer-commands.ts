@@ -1,0 +1,42 @@
+import type { Command } from './command.ts'
+
+/** Commands for people who change or measure the program. They come last in --help. */
+export const DEVELOPER_COMMANDS: readonly Command[] = [
+  {
+    nama: 'pemadanan ukur',
+    ringkas: 'Latih dan ukur mesin pemadanan pada satu set yang kebenarannya diketahui.',
+    opsi: {
+      set: { nilai: 'BERKAS', wajib: true, arti: 'Keterangan set: BERKAS.set.json (data/README.md)' },
+      json: { arti: 'Cetak satu baris JSON' },
+      model: { nilai: 'BERKAS', arti: 'Tulis model ke berkas ini' },
+      memakai: { nilai: 'BERKAS', arti: 'Nilai dengan model dari berkas ini, tanpa melatih' },
+    },
+    load: () => import('./command-padan-ukur.ts'),
+  },
+  {
+    nama: 'bench',
+    ringkas: 'Ukur kecepatan dan tulis ke docs/bench.md; dengan nama: satu ukuran saja.',
+    argumen: ['[NAMA]'],
+    opsi: {
+      jumlah: { nilai: 'JUMLAH', arti: 'Begitu banyak orang (antrean: kasus), untuk ukuran yang memakainya' },
+    },
+    load: () => import('./command-bench.ts'),
+  },
+  {
+    nama: 'konfigurasi',
+    ringkas: 'Cetak semua pengaturan dan perintah.',
+    opsi: { tulis: { arti: 'Tulis ke docs/konfigurasi.md' } },
+    load: () => import('./command-konfigurasi.ts'),
+  },
+  {
+    nama: 'tabel',
+    ringkas:
+      'Tulis src/platform/db/tables.ts, src/platform/db/columns.ts, dan docs/schema.sql dari skema basis data uji.',
+    load: () => import('./command-tabel.ts'),
+  },
+  {
+    nama: 'suara',
+    ringkas: 'Buat lagi suara halaman bantuan dan pertanyaan di data/suara (perlu espeak-ng dan opus-tools).',
+    load: () => import('./command-suara.ts'),
+  },
+]

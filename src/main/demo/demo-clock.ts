@@ -1,0 +1,90 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import pg from 'pg'
+import { setClock } from '../../platform/db/clock.ts'
+import { withClient } from '../../platform/db/prepare-database.ts'
+import type { Clock } from '../../demo/simulasi/month/month.ts'
+import { createJobs, type Job } from '../assembly/job-list.ts'
+import type { Setara } from '../assembly/setara.ts'
+
+/**
+ * The day in Jakarta begins at 17:00 UTC. This matches the cron lines of jobs at the start of a day; the next one
+ * matches jobs that run every hour.
+ */
+const AT_DAYBREAK = /^\d+ 17 /
+const ALL_DAY = /^[\d*/]+ \* /
+const POLL_MS = 100
+
+/** Sets the clock before anything has happened. */
+export async function startClock({ urls }: Pick<Setara, 'urls'>, at: string): Promise<void> {
+  await withClient(urls.setara_migrasi, (owner) => moveClock(owner, jakarta(at)))
+}
+
+/**
+ * The clock of a register for a demo or for practice. Changing the time also runs the jobs that would have run in
+ * between. `stop` returns to the real time.
+ */
+export async function openDemoClock(setara: Setara): Promise<Clock & { stop(): Promise<void> }> {
+  const owner = new pg.Client({ connectionString: setara.urls.setara_migrasi })
+  owner.on('error', () => {})
+  await owner.connect()
+  const jobs = Object.values(createJobs(setara))
+  const set = (at: string) => moveClock(owner, jakarta(at))
+  let today = ''
+  return {
+    async turnTo(at) {
+      await emptyQueue(owner)
+      const day = at.slice(0, 10)
+      for (const next of daysBetween(today, day)) {
+        await set(`${next} 00:06`)
+        await runAll(jobs, AT_DAYBREAK)
+        await emptyQueue(owner)
+      }
+      today = day
+      await set(at)
+      // twice, because the first run may create work for other jobs
+      for (const _ of [1, 2]) await runAll(jobs, ALL_DAY)
+      await emptyQueue(owner)
+    },
+    async stop() {
+      await moveClock(owner, 'now()')
+      await owner.end()
+    },
+  }
+}
+
+const jakarta = (at: string) => `${pg.escapeLiteral(at)}::timestamp at time zone 'Asia/Jakarta'`
+
+/** Sessions move along: who tries the demo while its months are played stays signed in. */
+async function moveClock(owner: pg.Client, expression: string): Promise<void> {
+  const { rows } = await owner.query<{ jarak: string }>(`select (${expression} - jam())::text as jarak`)
+  const moved = (column: string) =>
+    `${column} = (${column} at time zone 'UTC' + $1::interval) at time zone 'UTC'`
+  await owner.query(`update petugas_sesi set ${moved('created_at')}, ${moved('dipakai_pada')}`, [
+    rows[0]?.jarak,
+  ])
+  await setClock(owner, expression)
+}
+
+async function runAll(jobs: readonly Job[], when: RegExp): Promise<void> {
+  const due = jobs.filter(({ cron }) => cron !== undefined && when.test(cron))
+  for (const [n, job] of due.entries()) await job.run({}, String(n))
+}
+
+/** The days after `from` up to and including `to`; none when `from` is empty, before the first day of the demo. */
+function* daysBetween(from: string, to: string): Generator<string> {
+  if (from === '') return
+  for (let at = Date.parse(from) + 86_400_000; at <= Date.parse(to); at += 86_400_000)
+    yield new Date(at).toISOString().slice(0, 10)
+}
+
+/** Waits until the worker has finished all queued jobs, so that the clock never changes during a job. */
+async function emptyQueue(owner: pg.Client): Promise<void> {
+  for (;;) {
+    const { rows } = await owner.query<{ jumlah: number }>(
+      `select count(*)::int as jumlah from graphile_worker._private_jobs
+       where run_at < now() + interval '1 minute' and attempts < max_attempts`,
+    )
+    if (rows[0]?.jumlah === 0) return
+    await sleep(POLL_MS)
+  }
+}

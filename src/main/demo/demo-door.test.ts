@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createRegency } from '../../../test/support/regency.ts'
+import { createWholeApp } from '../../../test/support/whole-app.ts'
+import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
+import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
+import { addPetugas } from '../../core/petugas/petugas-command.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { demoDoorRoutes, doorOf } from './demo-door.tsx'
+import type { DemoNotes } from './demo-notes.ts'
+import { formatTryOuts } from './format-try-outs.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+after(() => testDb.close())
+
+for (const purpose of ['nyata', 'latihan'] as const)
+  test(`a register created as ${purpose} does not allow signing in without a token, also not by a direct request`, async () => {
+    // the demo's officers exist here by name, but still nobody can sign in
+    const { nama, peran } = OFFICERS.verifikator
+    await addPetugas(regency.setara, { nama, peran, wilayah: '3201', dasar: 'SK Uji', mulai: '2022-01-01' })
+    const { app, whole, routes } = createWholeApp(regency, purpose)
+    const front = await app.inject('/')
+    assert.doesNotMatch(front.body, /Coba sebagai|\/coba/)
+    assert.deepEqual(
+      routes.filter((route) => route.includes(' /coba')),
+      [],
+    )
+    for (const one of PERAN_PETUGAS)
+      for (const method of ['GET', 'POST'] as const) {
+        const answer = await app.inject({
+          method,
+          url: doorOf(one),
+          headers: { origin: 'http://localhost:80' },
+        })
+        assert.deepEqual([answer.statusCode, answer.cookies], [404, []], `${method} ${one}`)
+      }
+    assert.throws(() => demoDoorRoutes(whole))
+    await app.close()
+  })
+
+test('by SMS, without an operator: the page answers like the real number, and the conversation goes on', async () => {
+  const { app } = createWholeApp(regency, 'contoh')
+  assert.match((await app.inject('/')).body, /SMS.{1,40}081100000000/)
+  const send = async (body: Record<string, string | string[]>) => {
+    const payload = new URLSearchParams(
+      Object.entries(body).flatMap(([name, all]) => [all].flat().map((one) => [name, one])),
+    ).toString()
+    const headers = { 'content-type': 'application/x-www-form-urlencoded' }
+    return (await app.inject({ method: 'POST', url: '/coba/sms', payload, headers })).body
+  }
+  const first = await send({ nomor: '089900000001', kata: 'CEK' })
+  assert.match(first, /Di desa mana tinggal sekarang/)
+  const next = await send({
+    nomor: '089900000001',
+    pesan: 'Pondok Rajeg Cibinong',
+    dari: ['CEK', 'Di desa mana?'],
+  })
+  assert.match(next, /Anda:<\/strong> CEK.*Setara:<\/strong> Di desa mana\?.*Siapa nama lengkapnya/s)
+  await app.close()
+})
+
+test('the demo’s front page lists the people to try; before the officers exist it asks the reader to wait', async () => {
+  const { app } = createWholeApp(regency, 'contoh')
+  const front = await app.inject('/')
+  for (const peran of PERAN_PETUGAS) assert.ok(front.body.includes(`href="${doorOf(peran)}"`), peran)
+  const tokens = Object.fromEntries(Object.keys(OFFICERS).map((name) => [name, ''])) as DemoNotes['tokens']
+  const notes = { tokens, stories: {}, done: 0, fates: [], receipts: [] }
+  const printed = formatTryOuts('http://contoh.test', notes, loadWilayah(), 'contoh')
+  const addresses = [...printed.matchAll(/http:\/\/contoh\.test(\S+)/g)].map(([, path = '']) => path)
+  assert.deepEqual(
+    addresses,
+    PERAN_PETUGAS.map((peran) => doorOf(peran)),
+    'the terminal names the same',
+  )
+  for (const url of addresses) assert.ok([303, 503].includes((await app.inject(url)).statusCode), url)
+  const entered = await app.inject(doorOf('verifikator'))
+  assert.deepEqual([entered.statusCode, entered.headers.location], [303, '/petugas'])
+  const early = await app.inject({ url: doorOf('menteri'), headers: { accept: 'text/html' } })
+  assert.equal(early.statusCode, 503)
+  assert.match(early.body, /masih disiapkan/)
+  await app.close()
+})

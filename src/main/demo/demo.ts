@@ -1,0 +1,200 @@
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { runAct } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { GANDA_JOB } from '../../records/ganda/ganda-jobs.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import type { PadanDeps } from '../../records/padan/match-usulan.ts'
+import { getRow } from '../../core/perkara/perkara-store.ts'
+import { handTiket } from '../../core/perkara/tiket.ts'
+import { addPetugas, tokenPetugas } from '../../core/petugas/petugas-command.ts'
+import { chooseCast } from '../../demo/simulasi/cast.ts'
+import { createDemoRegister, DEMO_REGISTER, type Example } from '../../demo/simulasi/contoh.ts'
+import { loadPopulation } from '../../demo/simulasi/load.ts'
+import { pickTryOuts } from '../../demo/simulasi/month/citizens.ts'
+import { firstMonthOf, scenesUntil } from '../../demo/simulasi/month/last-months.ts'
+import { type Day, playScenes, scenesOfMonth } from '../../demo/simulasi/month/month.ts'
+import { appointTeam, FIRST, OFFICERS, signIn } from '../../demo/simulasi/month/officers.ts'
+import type { Saga, Stage } from '../../demo/simulasi/month/stage.ts'
+import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
+import { spawnDukcapil } from '../../demo/simulasi/spawn-dukcapil.ts'
+import type { Config } from '../settings/config.ts'
+import { writeOldAngka } from './demo-angka.ts'
+import { openDemoClock, startClock } from './demo-clock.ts'
+import { type DemoNotes, readNotes, writeNotes } from './demo-notes.ts'
+import { createPadanDeps } from '../adapters/padan-deps.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { startWorker, type Worker } from '../worker/worker.ts'
+
+export interface DemoPlan {
+  kode_kabkota: string
+  periode: string
+  keluarga: number
+  seed: number
+  /** Files of proposals to use instead of generated ones. */
+  files?: readonly string[]
+  /** Goes on until this day, YYYY-MM-DD, in the third month, and tells the stories of some people. */
+  today?: string
+}
+
+/** Three months until today; a demo that was begun earlier keeps its months. */
+export async function planLastMonths({ data }: Pick<Config, 'data'>, today: string): Promise<DemoPlan> {
+  const begun = await readdir(join(data, 'contoh')).catch(() => [])
+  const known = begun.find((name) => name.startsWith(`${DEMO_REGISTER.kode_kabkota}-`))
+  return { ...DEMO_REGISTER, today, periode: known?.slice(5) ?? firstMonthOf(today) }
+}
+
+/** Prevents that generated people, visits and decisions are written into a real register. */
+export function requireDemo({ purpose }: Pick<Setara, 'purpose'>): void {
+  if (purpose !== 'nyata') return
+  throw new LaunchProblem(
+    'Register ini dibuat untuk orang sungguhan. Contoh dan latihan tidak dijalankan di sini; tidak ada yang diubah.',
+    'Pakai folder data lain, misalnya: SETARA_DATA=.setara-contoh npm start',
+  )
+}
+
+/** The background part of the demo: the fake civil registry, a worker, and the months that are played. */
+export interface Demo {
+  /** Resolves when everything is played, with tickets and tokens to try. */
+  played: Promise<DemoNotes>
+  /** The fake civil registry. */
+  registry: PadanDeps | null
+  stop(): Promise<void>
+}
+
+/**
+ * Fills a demo register with the people of a generated regency, and plays its months through the site at `address`:
+ * officers sign in and use the API, and citizens fill in the public forms. After a stop it continues where it was.
+ */
+export async function startDemo(
+  setara: Setara,
+  address: string,
+  plan: DemoPlan,
+  onDay: (day: Day) => void,
+): Promise<Demo> {
+  requireDemo(setara)
+  const dir = join(setara.config.data, 'contoh', `${plan.kode_kabkota}-${plan.periode}`)
+  const notes = await readNotes(dir)
+  const contoh = await createDemoRegister(plan, dir)
+  const dukcapil = await spawnDukcapil(contoh.dukcapilFile)
+  // in so small a regency the usual sample would often be empty: half of the cases never are
+  const config = { ...setara.config, dukcapil_url: dukcapil.url, sampel_per_10000: 5_000 }
+  const withRegistry = { ...setara, config }
+  let worker: Worker | null = null
+  const play = async () => {
+    if (!notes) {
+      // whoever asks for an earlier day finds the people who were there when the first month began
+      await startClock(setara, `${plan.periode}-01 00:00`)
+      await loadPopulation(setara, { ...SISTEM, kabkota: plan.kode_kabkota }, contoh.terdaftar)
+      if (plan.today !== undefined)
+        await runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
+          writeOldAngka(act, plan.kode_kabkota, plan.periode),
+        )
+    }
+    worker = await startWorker(withRegistry)
+    return notes?.tryOuts ? notes : playOn(withRegistry, { address, plan, contoh, dir, notes, onDay })
+  }
+  return {
+    played: play(),
+    registry: createPadanDeps(withRegistry),
+    async stop() {
+      await worker?.stop()
+      await dukcapil.stop()
+    },
+  }
+}
+
+const DASAR = 'SK Contoh 1/2026'
+const SISTEM = { ...{ petugas_id: null, peran: 'sistem', tugas: [], desa: '' }, dasar: DASAR }
+
+interface Scene {
+  address: string
+  plan: DemoPlan
+  contoh: Example
+  dir: string
+  notes: DemoNotes | null
+  onDay(day: Day): void
+}
+
+async function playOn(
+  setara: Setara,
+  { address, plan, contoh, dir, onDay, ...begun }: Scene,
+): Promise<DemoNotes> {
+  const { kode_kabkota, periode, files = contoh.fileList } = plan
+  const clock = await openDemoClock(setara)
+  try {
+    const notes = begun.notes ?? (await beginNotes(setara, clock, address, plan))
+    const stage: Stage = {
+      ...{ address, kode_kabkota, periode, hari: '', files, team: signIn(address, notes.tokens) },
+      ...{ residents: contoh.warga, truth: contoh.kebenaran },
+      ...{ fates: new Map(notes.fates), receipts: notes.receipts },
+    }
+    const keep = (done: number) => writeNotes(dir, { ...notes, done, fates: [...stage.fates] })
+    const progress = { done: notes.done, onDay, onDone: keep }
+    if (notes.today === undefined) await playScenes(stage, scenesOfMonth(periode), clock, progress)
+    else {
+      const { kemudian, terdaftar, newcomers } = contoh
+      const readLetter = (perkara_id: string) => openLetter(setara, perkara_id)
+      const people = { cast: chooseCast(terdaftar), newcomers, stories: notes.stories }
+      const saga: Saga = { ...stage, ...people, kemudian, readLetter }
+      await playScenes(saga, scenesUntil(notes.today), clock, progress)
+      await findTwice(setara, { kode_kabkota, malam: `${notes.today.slice(0, 7)}-01` })
+    }
+    const played = { ...notes, tryOuts: await pickTryOuts(stage) }
+    await writeNotes(dir, played)
+    return played
+  } finally {
+    await clock.stop()
+  }
+}
+
+/** The demo skips the nights' searches. The one of the first night of a month compares everybody, here in the background. */
+async function findTwice(setara: Setara, isi: { kode_kabkota: string; malam: string }): Promise<void> {
+  await runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
+    enqueue(act.tx, { nama: GANDA_JOB, isi, key: isi.kode_kabkota }),
+  )
+}
+
+/** Ticket and PIN on the letter that proposes the end of somebody's aid. */
+async function openLetter(setara: Setara, perkara_id: string): Promise<Receipt> {
+  const sistem = { ...SISTEM, kabkota: '*' }
+  const [found] = await runAct(setara, sistem, async (act) => {
+    const { kode_kabkota } = await getRow(act, perkara_id)
+    const kiriman_id = uuidFrom(perkara_id, 'subjek')
+    return handTiket(act, [{ perkara_id, kode_kabkota, kiriman_id, sebagai: 'subjek' }])
+  })
+  return { tiket: found?.tiket ?? '', pin: found?.pin ?? '' }
+}
+
+/** Creates the first two officers, as the command line does in a new installation; they appoint the others. */
+async function beginNotes(
+  setara: Setara,
+  clock: { turnTo(at: string): Promise<void> },
+  address: string,
+  { kode_kabkota, periode, keluarga, today }: DemoPlan,
+): Promise<DemoNotes> {
+  await clock.turnTo(`${periode}-01 09:00`)
+  const first = new Map<string, string>()
+  for (const name of FIRST) {
+    const { nama, peran } = OFFICERS[name]
+    const wilayah = peran === 'pusdatin' ? '' : kode_kabkota
+    await addPetugas(setara, { nama, peran, wilayah, dasar: DASAR, mulai: `${periode}-01` })
+    first.set(name, await tokenPetugas(setara, nama, TOKEN_DAYS))
+  }
+  const tokens = await appointTeam(address, kode_kabkota, periode, first)
+  const jumlah_penduduk = keluarga * FAMILY_SIZE
+  const places = loadWilayah().children(kode_kabkota)
+  const rows = places.map(({ kode }) => `${kode},${Math.round(jumlah_penduduk / places.length)}`)
+  await signIn(address, tokens).admin.act('jumlah_penduduk', 'recordPenduduk', kode_kabkota, {
+    ...{ kode_kabkota, tahun: Number(periode.slice(0, 4)) - 1, jumlah_penduduk },
+    sumber_penduduk: 'perkiraan untuk contoh ini',
+    tabel_penduduk: ['kode_wilayah,jumlah', ...rows].join('\n'),
+  })
+  return { tokens, done: 0, fates: [], receipts: [], stories: {}, ...(today && { today }) }
+}
+
+const TOKEN_DAYS = 366
+/** About how many people a made-up family has. */
+const FAMILY_SIZE = 4

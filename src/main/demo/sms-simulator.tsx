@@ -1,0 +1,129 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import type { SmsDesk } from '../../channels/citizen/sms/answer-sms.ts'
+import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { pageContext } from '../../platform/http/page-context.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { Button } from '../../platform/web/components/button/button.tsx'
+import { Input } from '../../platform/web/components/input/input.tsx'
+import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
+
+export const SMS_PATH = '/coba/sms'
+/** In a demo nobody reads this number: messages to it are tried on the page. */
+export const DEMO_SMS = '081100000000'
+
+/** What the page keeps of the conversation, and how much of it. */
+const MOST_KEPT = 12
+const WORDS = ['INFO', 'CEK', 'USUL', 'STATUS'] as const
+
+interface Message {
+  text: string
+  isOurs: boolean
+}
+
+const Body = Type.Object({
+  nomor: Type.String({ maxLength: 20 }),
+  kata: Type.Optional(Type.String({ maxLength: 20 })),
+  pesan: Type.Optional(Type.String({ maxLength: 500 })),
+  dari: Type.Optional(
+    Type.Union([Type.String({ maxLength: 1000 }), Type.Array(Type.String({ maxLength: 1000 }))]),
+  ),
+})
+
+/**
+ * GET and POST /coba/sms: a telephone on a page, so that the conversation by SMS can be tried without an operator. Real messages get
+ * the same answers, with the same limits. The conversation so far is in the page itself.
+ */
+export function smsSimulatorRoutes(desk: SmsDesk): (app: FastifyInstance) => void {
+  return (app) => {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get(SMS_PATH, async (request, reply) =>
+      sendAnswer(
+        reply,
+        htmlAnswer(renderPage(<SmsPage context={pageContext(request)} nomor={newNumber()} messages={[]} />)),
+      ),
+    )
+    routes.post(SMS_PATH, { schema: { body: Body } }, async (request, reply) => {
+      const { nomor, kata, pesan = '', dari = [] } = request.body
+      const before = [dari].flat().map((text, at): Message => ({ text, isOurs: at % 2 === 1 }))
+      const text = kata ?? pesan
+      const sender = readPhoneNumber(nomor) ?? nomor
+      const answer =
+        text === '' ? null : await desk.answer({ nomor: sender, text, pesan_id: uuid7(new Date()) })
+      const said =
+        text === ''
+          ? []
+          : [
+              { text, isOurs: false },
+              { text: answer ?? '(tidak dijawab)', isOurs: true },
+            ]
+      const messages = [...before, ...said].slice(-MOST_KEPT)
+      const page = <SmsPage context={pageContext(request)} nomor={nomor} messages={messages} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
+  }
+}
+
+/** Each visitor has a telephone of their own, because a conversation belongs to its number. */
+function newNumber(): string {
+  return `0899${String(Math.floor(Math.random() * 1e8)).padStart(8, '0')}`
+}
+
+function SmsPage({
+  context,
+  nomor,
+  messages,
+}: {
+  context: PageContext
+  nomor: string
+  messages: readonly Message[]
+}) {
+  return (
+    <Page context={{ ...context, path: '/' }} judul="Coba lewat SMS" kembali="/">
+      <h1 class="govuk-heading-l">Coba lewat SMS</h1>
+      <p class="govuk-body">
+        Halaman ini pengganti HP tanpa internet. Jawabannya sama dengan jawaban SMS sungguhan. Tidak ada SMS
+        yang terkirim.
+      </p>
+      <ol class="govuk-list" aria-live="polite">
+        {messages.map(({ text, isOurs }) => (
+          <li>
+            <strong>{isOurs ? 'Setara' : 'Anda'}:</strong> {text}
+            {isOurs && <small>{` (${text.length} huruf)`}</small>}
+          </li>
+        ))}
+      </ol>
+      <form method="post" action={SMS_PATH} novalidate>
+        {messages.map(({ text }) => (
+          <input type="hidden" name="dari" value={text} />
+        ))}
+        <Input
+          id="pesan"
+          name="pesan"
+          label={{ children: 'Pesan Anda', classes: 'govuk-label--s' }}
+          autocomplete="off"
+        />
+        <Button>Kirim</Button>
+        <p class="govuk-body">
+          Atau mulai dengan salah satu kata ini:{' '}
+          {WORDS.map((kata) => (
+            <>
+              <button class="govuk-button tombol-kedua" name="kata" value={kata}>
+                {kata}
+              </button>{' '}
+            </>
+          ))}
+        </p>
+        <Input
+          id="nomor"
+          name="nomor"
+          label={{ children: 'Nomor HP pengirim' }}
+          value={nomor}
+          classes="govuk-input--width-20"
+        />
+      </form>
+    </Page>
+  )
+}

@@ -1,0 +1,97 @@
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { withClient } from '../../platform/db/prepare-database.ts'
+import { addPetugas, invitePetugas } from '../../core/petugas/petugas-command.ts'
+import { findRegency } from '../../core/wilayah/find-regency.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { type CheckedAddress, checkAddress } from '../settings/check-address.ts'
+import type { Config } from '../settings/config.ts'
+import { readOrigin } from '../settings/origin.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { writeSettings } from '../settings/settings-file.ts'
+
+/** Whose register this is, and whom officers call when the machine has a problem. */
+export interface Installation {
+  kode_wilayah: string | null
+  pengelola: string | null
+  kontak: string | null
+}
+
+/** What somebody answers to set up a register, and how each answer is read. They throw LaunchProblem. */
+export const ANSWERS = {
+  wilayah: (typed: string) => findRegency(loadWilayah(), typed),
+  pengelola: lineReader(/\S{2}/, 'Tulis nama orang atau bagiannya, misalnya Deni, Diskominfo.'),
+  kontak: lineReader(/^([+\d][\d ()-]{7,}|\S+@\S+\.\S+)$/, 'Contoh: 0812 3456 7890'),
+  alamat: checkAddress,
+  nama: lineReader(/^\D{3,}$/, 'Tulis nama lengkapnya.'),
+  dasar: lineReader(/\d/, 'Contoh: SK 821/1/2026'),
+} as const
+
+function lineReader(shape: RegExp, example: string): (typed: string) => string {
+  return (typed) => {
+    if (shape.test(typed)) return typed
+    throw new LaunchProblem('Belum bisa dibaca.', example)
+  }
+}
+
+export async function readInstallation({ urls }: Pick<Setara, 'urls'>): Promise<Installation> {
+  return withClient(urls.setara_migrasi, async (owner) => {
+    const { rows } = await owner.query<Installation>(
+      'select kode_wilayah, pengelola, kontak from installation',
+    )
+    return rows[0] ?? { kode_wilayah: null, pengelola: null, kontak: null }
+  })
+}
+
+export async function recordInstallation(
+  { urls }: Pick<Setara, 'urls'>,
+  { kode_wilayah, pengelola, kontak }: Installation,
+): Promise<void> {
+  await withClient(urls.setara_migrasi, (owner) =>
+    owner.query('update installation set kode_wilayah = $1, pengelola = $2, kontak = $3', [
+      ...[kode_wilayah, pengelola, kontak],
+    ]),
+  )
+}
+
+/** Stores what the next start needs to know. */
+export function storeAddress(config: Config, { alamat }: CheckedAddress): void {
+  writeSettings(config.data, {
+    SETARA_ALAMAT: alamat,
+    SETARA_PROXY: alamat.startsWith('https:') ? 'ya' : 'tidak',
+    ...(config.database_url !== '' && { DATABASE_URL: config.database_url }),
+    ...(config.port !== 8080 && { SETARA_PORT: String(config.port) }),
+  })
+}
+
+/** An administrator of the regency, if it has one; rather one who has signed in and chosen a key. */
+export async function findAdmin(
+  { urls }: Pick<Setara, 'urls'>,
+  kode: string,
+): Promise<{ petugas_id: string; hasKey: boolean } | undefined> {
+  const { rows } = await withClient(urls.setara_migrasi, (owner) =>
+    owner.query<{ petugas_id: string; hasKey: boolean }>(
+      `select petugas_id, exists (select from petugas_kunci k where k.petugas_id = g.petugas_id) as "hasKey"
+       from penugasan g where peran = 'admin_kabkota' and kode_wilayah = $1 order by 2 desc limit 1`,
+      [kode],
+    ),
+  )
+  return rows[0]
+}
+
+/** Appoints the first administrator. Returns the link with which they sign in. */
+export async function appointAdmin(
+  setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
+  { nama, dasar, wilayah, alamat }: { nama: string; dasar: string; wilayah: string; alamat: string },
+): Promise<string> {
+  const petugas_id = await addPetugas(setara, { nama, peran: 'admin_kabkota', wilayah, dasar })
+  return inviteAdmin(setara, petugas_id, alamat)
+}
+
+/** A new link for an administrator; earlier ones stop working. */
+export async function inviteAdmin(
+  setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
+  petugas_id: string,
+  alamat: string,
+): Promise<string> {
+  return readOrigin({ ...setara.config, alamat }).origin + (await invitePetugas(setara, petugas_id))
+}

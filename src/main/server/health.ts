@@ -1,0 +1,43 @@
+import { statfs } from 'node:fs/promises'
+import { join } from 'node:path'
+import { readMigrations } from '../../platform/db/migrate.ts'
+import type { Health } from '../../platform/http/health.ts'
+import { root, type Setara } from '../assembly/setara.ts'
+
+/** For GET /sehat: the database answers, and all migrations of this program version are applied. */
+export function createHealthCheck(setara: Pick<Setara, 'db' | 'config'>): () => Promise<Health> {
+  const names = readMigrations(join(root, 'migrations')).map((migration) => migration.nama)
+  return async () => {
+    const { rows } = await setara.db.publik.query<{ lengkap: boolean }>(
+      'select count(*) = $2 as lengkap from migrasi where nama = any ($1)',
+      [names, names.length],
+    )
+    return { basis_data: true, migrasi: rows[0]?.lengkap === true, ruang: await hasRoom(setara) }
+  }
+}
+
+/** Below this, the next import could fill the disk. */
+const LEAST_BYTES = 256 * 1024 * 1024
+
+/** Is there room for our own files, and can the database write? */
+async function hasRoom({ db, config }: Pick<Setara, 'db' | 'config'>): Promise<boolean> {
+  const { bavail, bsize } = await statfs(config.data)
+  if (bavail * bsize < LEAST_BYTES) return false
+  const client = await db.publik.connect()
+  try {
+    await client.query("begin; set local work_mem = '64kB'")
+    await client.query(WRITE)
+    return true
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && NO_ROOM.includes(String(error.code))) return false
+    throw error
+  } finally {
+    await client.query('rollback')
+    client.release()
+  }
+}
+
+/** The disk is full, or the server's limit for temporary files is reached. */
+const NO_ROOM = ['53100', '53400']
+/** Sorts more than fits into work_mem, so that the database writes a temporary file to its disk. */
+const WRITE = 'select (array_agg(n order by -n))[1] from generate_series(1, 20000) n'

@@ -1,0 +1,52 @@
+import type { FastifyInstance } from 'fastify'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import type { SmsDoor } from '../../channels/citizen/sms/smpp.ts'
+import { openModelIndividu } from '../assembly/model-individu.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { untilStopped } from '../adapters/until-stopped.ts'
+import type { Worker } from '../worker/worker.ts'
+
+const STOP_LIMIT_MS = 20_000
+
+/** Starts listening and returns the address. Throws LaunchProblem when another program uses the port. */
+export async function listen(setara: Pick<Setara, 'config' | 'log'>, app: FastifyInstance): Promise<string> {
+  const { host, port } = setara.config
+  openModelIndividu()
+  try {
+    const address = await app.listen({ host, port })
+    setara.log.info({ port: Number(new URL(address).port) }, 'server.siap')
+    return address
+  } catch (error) {
+    throw explainPort(error, host, port, `SETARA_PORT=${port + 1}`)
+  }
+}
+
+/** Converts the error of an unavailable port to a LaunchProblem; returns any other error unchanged. */
+export function explainPort(error: unknown, host: string, port: number, pilihan: string): unknown {
+  const code = error instanceof Error && 'code' in error ? error.code : ''
+  if (code !== 'EADDRINUSE' && code !== 'EACCES') return error
+  return new LaunchProblem(
+    `Porta ${port} di ${host} ${code === 'EACCES' ? 'tidak boleh dipakai pengguna ini' : 'sedang dipakai program lain'}.`,
+    `Hentikan program itu, atau pilih porta lain: ${pilihan}`,
+    error,
+  )
+}
+
+/**
+ * Runs server and worker until asked to stop, then lets running work finish. It gives up after 20 s, which loses
+ * nothing: confirmed data are committed, and an interrupted job is retried. The caller closes the database.
+ */
+export async function serveUntilStopped(
+  { log }: Pick<Setara, 'log'>,
+  app: FastifyInstance | null,
+  worker: Worker | null,
+  sms: SmsDoor | null = null,
+): Promise<void> {
+  await untilStopped()
+  log.info('server.berhenti')
+  setTimeout(() => {
+    log.error('server.berhenti_paksa')
+    process.exit(1)
+  }, STOP_LIMIT_MS).unref()
+  await Promise.all([app?.close(), worker?.stop(), sms?.stop()])
+}

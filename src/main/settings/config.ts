@@ -1,0 +1,289 @@
+import { join } from 'node:path'
+import type { BackupPlan } from '../../platform/cadangan/run-cadangan.ts'
+import { dataFolder } from '../../platform/lib/data-folder.ts'
+import { SAMPLE_PER_10_000 } from '../../benefits/penetapan/sampel.ts'
+import { ownPrograms } from '../../benefits/program/own-programs.ts'
+import { settingsIn } from './settings-file.ts'
+import { addressSetting, choiceSetting, numberSetting, type Setting, textSetting } from './setting.ts'
+
+/** All settings. docs/konfigurasi.md is generated from this list. */
+const SETTINGS = {
+  data: textSetting(
+    'SETARA_DATA',
+    '.setara',
+    'Folder semua yang disimpan program: `pg/`, `kunci/`, `cetak/`; dan `program/`, tempat program buatan Anda sendiri.',
+  ),
+  database_url: addressSetting(
+    'DATABASE_URL',
+    'Server PostgreSQL 15 sampai 18 sebagai pengganti basis data bawaan, misalnya `postgres://nama:sandi@host/setara`. Penggunanya boleh membuat peran, atau perannya sudah dibuatkan.',
+    ['postgres:', 'postgresql:'],
+  ),
+  cadangan: textSetting(
+    'SETARA_CADANGAN',
+    '',
+    'Folder cadangan data, sebaiknya di disk atau mesin lain. Kosong: `SETARA_DATA/cadangan`.',
+  ),
+  cadangan_kunci: textSetting(
+    'SETARA_CADANGAN_KUNCI',
+    '',
+    'Folder cadangan kunci, di tempat lain lagi. Kosong: `SETARA_DATA/cadangan-kunci`.',
+  ),
+  pg_port: numberSetting('SETARA_PG_PORT', 0, 'Porta basis data bawaan; 0: sembarang yang kosong', 0, 65535),
+  host: textSetting('SETARA_HOST', '127.0.0.1', 'Alamat tempat server web mendengar.'),
+  port: numberSetting('SETARA_PORT', 8080, 'Porta server web; 0: sembarang yang kosong', 0, 65535),
+  alamat: textSetting(
+    'SETARA_ALAMAT',
+    'http://127.0.0.1:8080',
+    'Alamat situs yang dilihat warga; dicetak pada surat, kode QR, dan pemberitahuan. Kunci sandi pendamping berlaku untuk nama host ini saja; 127.0.0.1 dibaca localhost.',
+  ),
+  latihan: textSetting(
+    'SETARA_LATIHAN',
+    '',
+    'Alamat register latihan (`npm run setara -- latihan`) yang ditawarkan di menu petugas. Kosong: tidak ditawarkan.',
+  ),
+  log: choiceSetting(
+    'SETARA_LOG',
+    'info',
+    'Seberapa banyak yang dicatat; di terminal ke `SETARA_DATA/program.log`, selain itu ke keluaran',
+    ['debug', 'info', 'warn', 'error', 'silent'],
+  ),
+  dasar: textSetting(
+    'SETARA_DASAR',
+    'Kepmensos 150/HUK/2022',
+    'Nomor keputusan yang menjadi dasar tindakan mesin (pekerjaan latar); tertulis pada tiap tindakannya.',
+  ),
+  akar_psre: textSetting(
+    'SETARA_AKAR_PSRE',
+    '',
+    'Berkas PEM berisi sertifikat akar penyelenggara sertifikasi elektronik (PSrE) yang diakui, misalnya BSrE. Ambil langsung dari penyelenggaranya, jangan dari surat yang ditandatangani. Kosong: surat pengesahan hanya diterima dengan tanda tangan basah.',
+  ),
+  clamd: textSetting(
+    'SETARA_CLAMD',
+    '',
+    'Alamat ClamAV (`clamd`), misalnya `127.0.0.1:3310`. Pindaian dan surat yang diunggah petugas lalu diperiksa dari virus; selama ClamAV diam, berkas belum diterima. Kosong: tidak diperiksa.',
+  ),
+  oidc_penerbit: textSetting(
+    'SETARA_OIDC_PENERBIT',
+    '',
+    'Layanan masuk (OpenID Connect) instansi petugas, misalnya `https://akun.kemensos.go.id/realms/pegawai`. Kosong: petugas masuk dengan kunci sandi atau sandi saja. Daftarkan di sana alamat kembali `SETARA_ALAMAT/petugas/masuk/instansi/kembali`.',
+  ),
+  oidc_nama: textSetting(
+    'SETARA_OIDC_NAMA',
+    'instansi',
+    'Nama akun itu di tombolnya: "Masuk dengan akun ..."',
+  ),
+  oidc_klien: textSetting('SETARA_OIDC_KLIEN', 'setara', 'Nama program ini (client_id) pada layanan itu.'),
+  oidc_rahasia: textSetting('SETARA_OIDC_RAHASIA', '', 'Rahasianya (client_secret) pada layanan itu.'),
+  oidc_acr: textSetting(
+    'SETARA_OIDC_ACR',
+    '',
+    'Nilai `acr` yang berarti dua faktor pada layanan itu, dipisah spasi; diminta dan harus dijawab. Kosong: `amr` harus memuat `mfa`. Tanpa faktor kedua tidak ada yang masuk.',
+  ),
+  dukcapil_url: addressSetting(
+    'SETARA_DUKCAPIL_URL',
+    'Alamat layanan Dukcapil, dengan nama pengguna dan sandinya bila ada: `https://nama:sandi@host`. Kosong: tanpa Dukcapil; `mulai` dan `bulan` menjalankan tiruannya sendiri.',
+    ['http:', 'https:'],
+  ),
+  dukcapil_sertifikat: textSetting(
+    'SETARA_DUKCAPIL_SERTIFIKAT',
+    '',
+    'Berkas PEM berisi sertifikat yang diberikan Dukcapil kepada kantor ini dan kuncinya (mutual TLS). Bila sertifikat layanannya dari penerbit yang tidak dikenal peramban, tambahkan sertifikat penerbit itu ke berkas yang sama. Kosong: tanpa sertifikat.',
+  ),
+  dukcapil_ms: numberSetting(
+    'SETARA_DUKCAPIL_MS',
+    5_000,
+    'Batas tunggu satu panggilan Dukcapil, milidetik',
+    100,
+    60_000,
+  ),
+  dukcapil_kontrak: choiceSetting(
+    'SETARA_DUKCAPIL_KONTRAK',
+    'data',
+    'Apa yang dijawab Dukcapil. `data`: NIK dikirim, data orangnya dijawab. `cocok`: data kita dikirim, hanya cocok atau tidak yang dijawab; pakai ini bila tersedia',
+    ['data', 'cocok'],
+  ),
+  dukcapil_sekaligus: numberSetting(
+    'SETARA_DUKCAPIL_SEKALIGUS',
+    100,
+    'Orang dalam satu panggilan Dukcapil menurut perjanjian; 1 bila layanannya tidak mengenal kumpulan',
+    1,
+    1_000,
+  ),
+  dukcapil_serentak: numberSetting(
+    'SETARA_DUKCAPIL_SERENTAK',
+    4,
+    'Panggilan Dukcapil yang boleh berjalan bersamaan menurut perjanjian',
+    1,
+    64,
+  ),
+  dukcapil_per_detik: numberSetting(
+    'SETARA_DUKCAPIL_PER_DETIK',
+    20,
+    'Panggilan Dukcapil per detik menurut perjanjian',
+    1,
+    1_000,
+  ),
+  dukcapil_coba: numberSetting(
+    'SETARA_DUKCAPIL_COBA',
+    4,
+    'Berapa kali satu panggilan Dukcapil dicoba, dengan jeda acak yang makin panjang',
+    1,
+    10,
+  ),
+  sampel_per_10000: numberSetting(
+    'SETARA_SAMPEL_PER_10000',
+    SAMPLE_PER_10_000,
+    'Dari 10.000 usulan yang cocok dengan catatan sipil, berapa yang diwawancara ulang perguruan tinggi',
+    1,
+    10_000,
+  ),
+  dukcapil_padan_hari: numberSetting(
+    'SETARA_DUKCAPIL_PADAN_HARI',
+    30,
+    'Berapa hari jawaban padan berlaku sebelum ditanyakan lagi',
+    1,
+    366,
+  ),
+  dukcapil_selisih_hari: numberSetting(
+    'SETARA_DUKCAPIL_SELISIH_HARI',
+    3,
+    'Berapa hari sampai orang yang datanya berselisih ditanyakan lagi',
+    1,
+    90,
+  ),
+  smpp_alamat: addressSetting(
+    'SETARA_SMPP_ALAMAT',
+    'Alamat SMPP operator seluler, `smpp://host:porta` atau `ssmpp://host:porta` (TLS). Kosong: tanpa SMS.',
+    ['smpp:', 'ssmpp:'],
+  ),
+  smpp_pengguna: textSetting('SETARA_SMPP_PENGGUNA', 'setara', 'Nama pengguna (system_id) pada operator.'),
+  smpp_sandi: textSetting('SETARA_SMPP_SANDI', '', 'Sandi pada operator.'),
+  smpp_nomor: textSetting('SETARA_SMPP_NOMOR', '', 'Nomor yang dikirimi SMS oleh warga.'),
+  smpp_per_detik: numberSetting(
+    'SETARA_SMPP_PER_DETIK',
+    10,
+    'SMS keluar per detik menurut perjanjian, untuk tiap sambungan',
+    1,
+    1_000,
+  ),
+  smpp_ms: numberSetting(
+    'SETARA_SMPP_MS',
+    10_000,
+    'Batas tunggu satu jawaban operator, milidetik',
+    100,
+    60_000,
+  ),
+  surel: addressSetting(
+    'SETARA_SUREL',
+    'Server surel untuk undangan dan pengingat bagi petugas, misalnya `smtps://nama:sandi@surel.bogorkab.go.id` atau `smtp://nama:sandi@host:587` (STARTTLS). Kosong: tanpa surel.',
+    ['smtp:', 'smtps:'],
+  ),
+  surel_dari: textSetting(
+    'SETARA_SUREL_DARI',
+    'Setara <setara@localhost>',
+    'Pengirim yang tertulis pada surel itu.',
+  ),
+  pool_petugas: numberSetting('SETARA_POOL_PETUGAS', 10, 'Sambungan basis data untuk petugas', 1, 90),
+  pool_pekerja: numberSetting('SETARA_POOL_PEKERJA', 8, 'Sambungan basis data untuk pekerjaan latar', 1, 90),
+  pool_publik: numberSetting('SETARA_POOL_PUBLIK', 8, 'Sambungan basis data untuk halaman publik', 1, 90),
+  proxy: choiceSetting(
+    'SETARA_PROXY',
+    'tidak',
+    'Apakah di depan server web ada proxy yang dipercaya; `dua` bila di depan proxy itu ada satu lagi, misalnya milik pusat data',
+    ['tidak', 'ya', 'dua'],
+  ),
+  otlp: addressSetting(
+    'SETARA_OTLP',
+    'Penerima OpenTelemetry (OTLP lewat HTTP), misalnya `http://127.0.0.1:4318`: ke sana dikirim berapa lama tiap permintaan, tindakan, pekerjaan latar, dan transaksi, tanpa data orang. Kosong: tidak dikirim.',
+    ['http:', 'https:'],
+  ),
+} as const
+
+export type Config = { readonly [K in keyof typeof SETTINGS]: ReturnType<(typeof SETTINGS)[K]['read']> }
+
+/** Reads the environment once. Throws LaunchProblem for an invalid value. */
+export function readConfig(env: Readonly<Record<string, string | undefined>>): Config {
+  const read = <T>(setting: Setting<T>): T => setting.read(env[setting.nama]?.trim() || setting.fallback)
+  return {
+    data: dataFolder(env),
+    database_url: read(SETTINGS.database_url),
+    cadangan: read(SETTINGS.cadangan),
+    cadangan_kunci: read(SETTINGS.cadangan_kunci),
+    pg_port: read(SETTINGS.pg_port),
+    host: read(SETTINGS.host),
+    port: read(SETTINGS.port),
+    alamat: read(SETTINGS.alamat),
+    log: read(SETTINGS.log),
+    dasar: read(SETTINGS.dasar),
+    akar_psre: read(SETTINGS.akar_psre),
+    clamd: read(SETTINGS.clamd),
+    oidc_penerbit: read(SETTINGS.oidc_penerbit),
+    oidc_nama: read(SETTINGS.oidc_nama),
+    oidc_klien: read(SETTINGS.oidc_klien),
+    oidc_rahasia: read(SETTINGS.oidc_rahasia),
+    oidc_acr: read(SETTINGS.oidc_acr),
+    dukcapil_url: read(SETTINGS.dukcapil_url),
+    dukcapil_sertifikat: read(SETTINGS.dukcapil_sertifikat),
+    dukcapil_ms: read(SETTINGS.dukcapil_ms),
+    dukcapil_kontrak: read(SETTINGS.dukcapil_kontrak),
+    dukcapil_sekaligus: read(SETTINGS.dukcapil_sekaligus),
+    dukcapil_serentak: read(SETTINGS.dukcapil_serentak),
+    dukcapil_per_detik: read(SETTINGS.dukcapil_per_detik),
+    dukcapil_coba: read(SETTINGS.dukcapil_coba),
+    sampel_per_10000: read(SETTINGS.sampel_per_10000),
+    dukcapil_padan_hari: read(SETTINGS.dukcapil_padan_hari),
+    dukcapil_selisih_hari: read(SETTINGS.dukcapil_selisih_hari),
+    latihan: read(SETTINGS.latihan),
+    smpp_alamat: read(SETTINGS.smpp_alamat),
+    smpp_pengguna: read(SETTINGS.smpp_pengguna),
+    smpp_sandi: read(SETTINGS.smpp_sandi),
+    smpp_nomor: read(SETTINGS.smpp_nomor),
+    smpp_per_detik: read(SETTINGS.smpp_per_detik),
+    smpp_ms: read(SETTINGS.smpp_ms),
+    surel: read(SETTINGS.surel),
+    surel_dari: read(SETTINGS.surel_dari),
+    pool_petugas: read(SETTINGS.pool_petugas),
+    pool_pekerja: read(SETTINGS.pool_pekerja),
+    pool_publik: read(SETTINGS.pool_publik),
+    proxy: read(SETTINGS.proxy),
+    otlp: read(SETTINGS.otlp),
+  }
+}
+
+/** Folder of the encryption keys. Never put it in a backup together with the data. */
+export function keyDir(config: Config): string {
+  return join(config.data, 'kunci')
+}
+
+/** What a backup contains, and where it goes. */
+export function planCadangan(config: Config, ownerUrl: string): BackupPlan {
+  const folders = {
+    data: config.cadangan || join(config.data, 'cadangan'),
+    kunci: config.cadangan_kunci || join(config.data, 'cadangan-kunci'),
+  }
+  const home = config.data
+  const [settings, program] = [settingsIn(home), ownPrograms(home)]
+  return { home, ownerUrl, keyDir: keyDir(config), settings, program, folders }
+}
+
+/** The settings as a Markdown document. */
+export function printConfig(): string {
+  const rows = Object.values(SETTINGS).map(
+    ({ nama, fallback, arti }) =>
+      `| \`${nama}\` | ${fallback === '' ? '(kosong)' : `\`${fallback}\``} | ${arti} |`,
+  )
+  return [
+    '# Konfigurasi',
+    '',
+    'Dicetak oleh `npm run setara -- konfigurasi --tulis`. Semua pengaturan dibaca sekali dari lingkungan saat program mulai.',
+    '',
+    '| nama | bawaan | arti |',
+    '|---|---|---|',
+    ...rows,
+    '',
+    'Basis data bawaan berjalan sebagai pengguna biasa. Bila program dijalankan oleh root dan folder `SETARA_DATA` tidak bisa dimasuki pengguna itu (misalnya di bawah `/root`), data PostgreSQL disimpan di `/var/lib/setara/`, dalam folder bernama sidik jalur `SETARA_DATA`.',
+    '',
+    'Bila memakai `DATABASE_URL`, atur servernya supaya catatannya tidak memuat data orang: `log_min_messages = log`, `log_min_error_statement = panic`, `log_error_verbosity = terse`, `log_parameter_max_length = 0`, `log_parameter_max_length_on_error = 0`, `log_statement = none`. Yang belum diatur disebut saat mulai (`basis_data.catatan_terbuka`).',
+    '',
+  ].join('\n')
+}

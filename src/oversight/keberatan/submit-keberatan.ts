@@ -1,0 +1,100 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import type { Decided } from '../../benefits/penetapan/find-aid.ts'
+import { Kata, Uuid } from '../../core/perkara/fields.ts'
+import { getRow, type PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import { subjectOf } from '../../core/perkara/write-steps.ts'
+import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { findProgramsOf } from '../../benefits/program/daerah.ts'
+import { isDecidedMonthly, SERVED } from '../../benefits/program/load-programs.ts'
+import { findRefused, lastDayFrom } from './contest-aid.ts'
+import { findRemedy } from './grant-keberatan.ts'
+import { keberatan } from './steps.ts'
+
+/** Programmes about which a month decides. */
+const DECIDED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
+
+/**
+ * The person contests the current decision of their case, or that the newest month did not give them a programme, through any
+ * channel, once per decision. The case itself does not change. Problems: perkara.langkah_salah when there is no such decision, keberatan.lewat_waktu,
+ * keberatan.sudah_ada (with the id of the first appeal).
+ */
+export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
+  ke: { diajukan: {} },
+  fields: {
+    /** The decided case. */
+    akar_id: Uuid,
+    kanal: Type.Enum(['web', 'kertas', 'sms', 'loket', 'suara', 'pendamping']),
+    isi: Kata,
+    program: Type.Optional(Type.Enum(DECIDED)),
+  },
+  async begin(act, { akar_id, kanal, program }) {
+    const decided = await getRow(act, akar_id)
+    const { jalur, status, individu_id, keluarga_id, kode_desa } = decided
+    const remedy = program ? await findRefused(act, decided, program) : await findRemedy(act, decided)
+    if (!remedy) throw new Problem('perkara.langkah_salah', { status, tindakan: 'submitKeberatan' })
+    const isMinistrys =
+      'waktu' in remedy
+        ? !(await findProgramsOf(act, decided.kode_kabkota)).includes(remedy.program)
+        : ['pusdatin', 'luar'].includes(remedy.peran)
+    return {
+      ...{ akar_id, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal },
+      jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
+    }
+  },
+  async check(act, { input: { akar_id, program } }) {
+    const decided = await getRow(act, akar_id)
+    const month = program ? await findRefused(act, decided, program) : null
+    const first = await findFirst(act, decided, month)
+    if (first !== null) throw new Problem('keberatan.sudah_ada', { perkara_id: first })
+    const told = month ? month.waktu : await findTold(act, decided)
+    if (told !== null && dateOf(act.now) > lastDayFrom(told)) throw new Problem('keberatan.lewat_waktu')
+  },
+  async write(act, cases) {
+    for (const { perkara, input } of cases) {
+      const { perkara_id, akar_id, kode_kabkota } = perkara
+      const decided = await getRow(act, akar_id)
+      const { urutan: atas_urutan, status: atas } = decided
+      const month = input.program ? await findRefused(act, decided, input.program) : null
+      const about = { program: month?.program ?? null, periode: month?.periode ?? null }
+      const key = await getSubjectKey(act, subjectOf(keberatan, perkara))
+      const isi_enc = act.keystore.encryptField(key, textCell(perkara_id), input.isi)
+      const row = { perkara_id, akar_id, atas_urutan, atas, ...about, isi_enc, kode_kabkota }
+      await insertRows(act.tx, 'keberatan', [row])
+    }
+  },
+})
+
+/** The existing appeal against the current decision of a case; a withdrawn appeal does not count. */
+async function findFirst(
+  act: Act,
+  { perkara_id, urutan }: PerkaraRow,
+  month: Decided | null,
+): Promise<string | null> {
+  const { rows } = await sql<{ perkara_id: string }>`
+    select perkara_id from keberatan
+    where akar_id = ${perkara_id} and atas_urutan = ${urutan} and berlaku
+      and program is not distinct from ${month?.program ?? null} and periode is not distinct from ${month?.periode ?? null}`.execute(
+    act.tx,
+  )
+  return rows[0]?.perkara_id ?? null
+}
+
+/** When the decision reached the person. Null when this is not known, so the deadline has not started. */
+export async function findTold(act: Act, { perkara_id, individu_id }: PerkaraRow): Promise<Date | null> {
+  const { rows } = await sql<{ sampai_pada: Date | null }>`
+    select sampai_pada from kabar where individu_id = ${individu_id}::uuid and perkara_id = ${perkara_id}
+      and status <> 'batal'
+    order by created_at desc limit 1`.execute(act.tx)
+  return rows[0]?.sampai_pada ?? null
+}
+
+/** Names the encrypted field with the person's own words. */
+export function textCell(perkara_id: string) {
+  return { table: 'keberatan', column: 'isi_enc', id: perkara_id }
+}

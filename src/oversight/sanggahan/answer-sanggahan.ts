@@ -1,0 +1,61 @@
+import { Type } from 'typebox'
+import { sql } from 'kysely'
+import { reachKabar } from '../../core/kabar/kabar-store.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import { Kata } from '../../core/perkara/fields.ts'
+import { handTiket } from '../../core/perkara/tiket.ts'
+import { ANSWER_DAYS } from './limits.ts'
+import { sanggahan } from './steps.ts'
+
+/**
+ * Asks the person objected to for an answer. They are told the reason but not who objected, and get their own ticket
+ * and PIN. They have at least seven days, counted from the day on which they are told.
+ */
+export const askAnswer = defineAct(sanggahan, 'askAnswer', {
+  ke: { menunggu_jawaban: {} },
+  fields: { jawab_hari: Type.Optional(Type.Integer({ minimum: ANSWER_DAYS, maximum: 60 })) },
+  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  kabar: 'sanggahan.jawab',
+  blocked: ({ individu_id }) => (individu_id === null ? 'sanggahan.belum_dikenal' : null),
+  async write(act, cases) {
+    for (const [hari, same] of Map.groupBy(cases, ({ input }) => input.jawab_hari ?? ANSWER_DAYS))
+      await sql`update sanggahan set jawab_hari = ${hari}
+        where perkara_id = any (${same.map(({ perkara }) => perkara.perkara_id)}::uuid[])`.execute(act.tx)
+  },
+  hand: (act, cases) =>
+    handTiket(
+      act,
+      cases.map(({ perkara: { perkara_id, kode_kabkota }, input: { peristiwa_id } }) => {
+        return { perkara_id, kode_kabkota, kiriman_id: peristiwa_id, sebagai: 'subjek' }
+      }),
+    ),
+})
+
+/** The person has received the letter with the ticket: the time to answer starts today. */
+export const recordTold = defineAct(sanggahan, 'recordTold', {
+  ke: { menunggu_jawaban: {} },
+  blocked: ({ rinci }) => (rinci.jawab_sampai === null ? null : 'sanggahan.sudah_diberi_tahu'),
+  write: (act, cases) =>
+    reachKabar(
+      act,
+      cases.map(({ perkara }) => perkara),
+    ),
+})
+
+/**
+ * The person's answer, through any channel: with their ticket, or to the officer who brings the letter. They may
+ * answer several times.
+ */
+export const answerSanggahan = defineAct(sanggahan, 'answerSanggahan', {
+  ke: { menunggu_kunjungan: { kata: Kata } },
+  aside: true,
+})
+
+/**
+ * The time to answer has ended. No answer only means that an officer visits; the person is told about the visit and
+ * may still answer.
+ */
+export const endAnswerTime = defineAct(sanggahan, 'endAnswerTime', {
+  ke: { menunggu_kunjungan: {} },
+  kabar: 'sanggahan.kunjungan',
+})

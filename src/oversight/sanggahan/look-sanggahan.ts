@@ -1,0 +1,107 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { recordShown } from '../../records/ganda/search/search-candidates.ts'
+import { normalizeNama } from '../../platform/lib/text/name.ts'
+import { openIndividu } from '../../core/penduduk/open-individu.ts'
+import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { alasanOf } from './alasan.ts'
+import type { Sanggahan } from './details.ts'
+import { type Told, readTexts } from './isi.ts'
+import { SERIES_DAYS, SERIES_COUNT } from './limits.ts'
+
+/**
+ * Roles that examine an objection. The village office types in objections that come on paper, but can't read them
+ * afterwards, because they are neighbours of both people.
+ */
+const READERS: readonly string[] = ['verifikator', 'petugas_lapangan']
+/** What the person whose data it is about reads. */
+const PURPOSE: Keperluan = 'diperiksa'
+
+/** What an officer sees of an objection besides its steps: never the objector, nor the channel. */
+export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
+  if (!READERS.includes(act.actor.peran)) return { sections: [] }
+  const { perkara_id, kode_kabkota, individu_id, status } = perkara
+  const followers = await findFollowers(act, perkara)
+  const [isi, ...others] = await readTexts(act, [perkara_id, ...followers])
+  if (!isi) return { sections: [] }
+  await recordAudit(act, {
+    jenis: 'sanggahan.open',
+    kode_kabkota,
+    perkara_id,
+    subject_id: perkara_id,
+    isi: {},
+  })
+  if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE)
+  const alsoSaid = others.flatMap(({ cerita }) =>
+    cerita?.trim() ? [['Disampaikan orang lain', cerita]] : [],
+  )
+  return {
+    title: isi.sasaran.nama_lengkap,
+    sections: [
+      {
+        title: 'Yang disampaikan',
+        rows: [...sayText(perkara, isi), ...alsoSaid, ...(await warnOfMany(act, perkara))],
+      },
+    ],
+    ...(individu_id === null &&
+      status === 'diajukan' && { choices: { individu_id: await findNamesakes(act, isi.sasaran) } }),
+  }
+}
+
+function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told): Cell[][] {
+  const { alasan_sanggahan, jawab_sampai } = rinci as Sanggahan
+  return [
+    ['Sebab', alasanOf(alasan_sanggahan).nama],
+    ['Lahir', sasaran.tanggal_lahir ?? 'tidak disebut'],
+    ['Dikenali dalam data', individu_id === null ? 'belum' : 'ya'],
+    ['Cerita', cerita.trim() === '' ? 'Hanya sebabnya yang dipilih.' : cerita],
+    ...(jawab_sampai === null ? [] : [['Boleh menjawab sampai', jawab_sampai]]),
+  ]
+}
+
+const MOST_FOLLOWERS = 20
+
+/** Objections that wait for the result of this one. */
+async function findFollowers(act: Act, { perkara_id, kode_kabkota }: Perkara): Promise<string[]> {
+  const { rows } = await sql<{ perkara_id: string }>`
+    select perkara_id from sanggahan
+    where induk_id = ${perkara_id} and nomor is not null and kode_kabkota = ${kode_kabkota}
+    order by perkara_id limit ${MOST_FOLLOWERS}`.execute(act.tx)
+  return rows.map((row) => row.perkara_id)
+}
+
+/**
+ * Many objections to one person within a few days may be an attack. The officer gets a warning; nothing else changes.
+ */
+async function warnOfMany(act: Act, { individu_id }: Perkara): Promise<Cell[][]> {
+  const { rows } = await sql<{ n: number }>`
+    select count(*)::int as n from perkara
+    where individu_id = ${individu_id}::uuid and jenis = 'sanggahan'
+      and created_at > jam() - make_interval(days => ${SERIES_DAYS}::int)`.execute(act.tx)
+  if ((rows[0]?.n ?? 0) < SERIES_COUNT) return []
+  const text = `Orang ini disanggah ${SERIES_COUNT} kali atau lebih dalam ${SERIES_DAYS} hari. Banyaknya bukan bukti.`
+  return [['Perhatian', { text, tag: 'beruntun', tone: 'warn' }]]
+}
+
+const MOST_CHOICES = 8
+
+/** People with this name in the village, without sealed people and merged records. */
+async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasaran']): Promise<Choice[]> {
+  const { rows } = await sql<{ individu_id: string; nama_lengkap: string; tanggal_lahir: string | null }>`
+    select individu_id, nama_lengkap, tanggal_lahir from individu
+    where kode_desa = ${kode_desa} and nama_norm collate "C" = ${normalizeNama(nama_lengkap).norm}
+      and protection_level = 'biasa' and digabung_ke is null
+    order by tanggal_lahir, individu_id limit ${MOST_CHOICES}`.execute(act.tx)
+  await recordShown(
+    act,
+    rows.map(({ individu_id }) => ({ individu_id, kode_desa })),
+    'cari',
+  )
+  return rows.map((row) => ({
+    value: row.individu_id,
+    text: `${row.nama_lengkap}, lahir ${row.tanggal_lahir ?? 'tidak diketahui'}`,
+  }))
+}

@@ -1,0 +1,7 @@
+import { conform, content } from '../../../../../test/support/conformance.tsx'
+import { fieldset } from '../../../../../test/support/fixture-field.tsx'
+import { Fieldset } from './fieldset.tsx'
+
+conform('fieldset', (o) => <Fieldset {...fieldset(o)}>{content({ html: o['html'] })}</Fieldset>, {
+  role: 'only the role that a form uses, group',
+})

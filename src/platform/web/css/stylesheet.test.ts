@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { buildStyle } from './build.ts'
+import { STYLE, minifyCss } from './stylesheet.ts'
+import { parseCss, pickRules, writeCss } from './pick.ts'
+
+test('govuk.css is what build.ts makes from the current pages', () => {
+  const kept = readFileSync(new URL('govuk.css', import.meta.url), 'utf8')
+  assert.ok(tight(kept) === tight(buildStyle()), 'run: node src/platform/web/css/build.ts')
+})
+
+test('no crown, no third-party font, no third-party address', () => {
+  assert.doesNotMatch(STYLE.css, /GDS Transport|@font-face|url\(|@import|crown/i)
+})
+
+test('a rule is kept when all its classes are used; unused selectors are removed from a list', () => {
+  const rules = parseCss(
+    '.a,.b{color:red}.a .c{top:0}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}p{top:1px}',
+  )
+  assert.equal(writeCss(pickRules(rules, new Set(['b']))), '.b{color:red}@media (min-width:1em){.b{left:0}}')
+  assert.equal(
+    writeCss(pickRules(rules, new Set(['a']))),
+    '.a{color:red}@media (min-width:1em){.a:not(.b){right:0}}',
+  )
+  assert.equal(
+    writeCss(pickRules(rules, new Set(['a', 'b']))),
+    '.a,.b{color:red}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}',
+  )
+})
+
+/** Removes all whitespace, so that the layout of the file does not matter. */
+function tight(css: string): string {
+  return minifyCss(css).replace(/\s/g, '')
+}

@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { formatAngka, formatTanggalOf, formatPeriode, formatRentang, formatTanggal } from './format.ts'
+import { addressOf, BAHASA, type Bahasa, bahasaOf, fill, wordsIn, textOf } from './words.ts'
+
+const MAX_WORDS = 15
+
+/** A catalogue as it is in its file, which is what a translator works on. */
+const read = (bahasa: Bahasa): Readonly<Record<string, string>> =>
+  JSON.parse(readFileSync(new URL(`${bahasa}.json`, import.meta.url), 'utf8'))
+
+const ID = read('id')
+const placesOf = (text = '') => [...text.matchAll(/\{(\w*)\}/g)].map(([, name]) => name).toSorted()
+
+test('each language has every text, no extra text, and no empty text', () => {
+  for (const bahasa of BAHASA) {
+    const catalogue = read(bahasa)
+    assert.deepEqual(Object.keys(catalogue), Object.keys(ID), `${bahasa}: the same names in the same order`)
+    for (const [key, text] of Object.entries(catalogue)) assert.ok(text.trim(), `${bahasa} ${key}`)
+  }
+})
+
+test('no name stands twice in a catalogue, where the later text would win unseen', () => {
+  for (const file of [
+    ...BAHASA.map((bahasa) => `${bahasa}.json`),
+    '../../../channels/office/frame/words.json',
+  ]) {
+    const names = readFileSync(new URL(file, import.meta.url), 'utf8').match(/^ {2}"[^"]+":/gm) ?? []
+    const twice = Object.entries(Object.groupBy(names, String)).filter(([, all = []]) => all.length > 1)
+    assert.deepEqual(twice, [], file)
+  }
+})
+
+test('each translation has the same placeholders as the Indonesian text', () => {
+  for (const bahasa of BAHASA)
+    for (const [key, text] of Object.entries(read(bahasa)))
+      assert.deepEqual(placesOf(text), placesOf(ID[key]), `${bahasa} ${key}`)
+  assert.equal(fill('{bulan}: {wilayah}', { bulan: 'Mei', wilayah: 'Bogor' }), 'Mei: Bogor')
+  assert.throws(() => fill('{bulan}: {wilayah}', { bulan: 'Mei' }), RangeError)
+})
+
+test('a text is found by its full name and by the parts of its name; numbered texts are a list', () => {
+  assert.equal(wordsIn('jv').umum.lewati, textOf('jv', 'umum.lewati'))
+  const { keberatanCara } = wordsIn('en').kasus
+  assert.deepEqual(keberatanCara.slice(0, 2), [
+    textOf('en', 'kasus.keberatanCara.0'),
+    textOf('en', 'kasus.keberatanCara.1'),
+  ])
+})
+
+test('Indonesian sentences have at most fifteen words', () => {
+  const long = Object.entries(ID)
+    .filter(([key]) => !/^(alasan|masalah)/.test(key)) // test/readability.test.ts checks the texts of rules
+    .flatMap(([key, text]) =>
+      text
+        .split(/(?<=[.?!:]) /)
+        .filter((sentence) => sentence.split(/\s+/).length > MAX_WORDS)
+        .map((sentence) => `${key}: ${sentence}`),
+    )
+  assert.deepEqual(long, [])
+})
+
+test('no text blames the reader or sounds final', () => {
+  const harsh =
+    /\b(salah Anda|kesalahan Anda|Anda salah|Anda gagal|gagal|ditolak sistem|tidak berhak|invalid|error)\b/i
+  assert.deepEqual(
+    Object.entries(ID).filter(([, text]) => harsh.test(text)),
+    [],
+  )
+})
+
+test('the path gives the language, and the language gives the path', () => {
+  for (const bahasa of BAHASA)
+    for (const path of ['/', '/cek', '/bulan/2026-11'])
+      assert.equal(bahasaOf(addressOf(bahasa, path)), bahasa)
+  for (const path of ['/', '/cek?wilayah=su', '/enam', '/english', '/id/cek', '/jvx'])
+    assert.equal(bahasaOf(path), 'id')
+  assert.equal(bahasaOf('/su?x=1'), 'su')
+})
+
+test('dates and numbers in the format of each language, with the day in WIB', () => {
+  assert.equal(formatRentang('id', '2026-11-01', '2026-11-17'), '1–17 November 2026')
+  assert.equal(formatTanggal('en', '2026-08-17'), '17 August 2026')
+  assert.equal(formatPeriode('jv', '2026-11'), 'November 2026')
+  assert.equal(formatTanggalOf('id', new Date('2026-11-20T17:00:00Z')), '21 November 2026')
+  assert.equal(formatTanggalOf('id', new Date('2026-11-20T16:59:59Z')), '20 November 2026')
+  assert.deepEqual(
+    BAHASA.map((bahasa) => formatAngka(bahasa, 1234567)),
+    ['1.234.567', '1,234,567', '1.234.567', '1.234.567'],
+  )
+})

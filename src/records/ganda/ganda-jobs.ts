@@ -1,0 +1,36 @@
+import { Value } from 'typebox/value'
+import { Type } from 'typebox'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { runAct } from '../../platform/audit/act.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { findDuplicates, type GandaDeps } from './find-ganda.ts'
+import { findPopulatedKabkota } from '../padan/round-store.ts'
+
+export const GANDA_JOB = 'pemadanan.ganda'
+
+const JobInput = Type.Object({ kode_kabkota: Type.String(), malam: Type.String() })
+/** Two days instead of one, so that a failed night is covered by the next one. */
+const SEJAK_HARI = 2
+
+/**
+ * Job pemadanan.ganda: finds people who are registered twice in a regency, among those with new facts in the last two
+ * days; on the first day of a month among all people. Without a regency it starts one job for each regency that has
+ * people.
+ */
+export async function runGanda(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (!Value.Check(JobInput, isi)) return spread(deps, sistem)
+  const { kode_kabkota, malam } = isi
+  const isFirst = malam.endsWith('-01')
+  const sejak = isFirst ? null : new Date(Date.parse(`${malam}T00:00:00+07:00`) - SEJAK_HARI * 86_400_000)
+  await findDuplicates(deps, sistem, { kode_kabkota, sejak, benih: `${kode_kabkota}/${malam}` })
+}
+
+async function spread(deps: GandaDeps, sistem: Actor): Promise<void> {
+  await runAct(deps, sistem, async (act) => {
+    for (const kode_kabkota of await findPopulatedKabkota(act)) {
+      const isi = { kode_kabkota, malam: dateOf(act.now) }
+      await enqueue(act.tx, { nama: GANDA_JOB, isi, key: kode_kabkota })
+    }
+  })
+}

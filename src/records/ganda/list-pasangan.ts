@@ -1,0 +1,70 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { PasanganRow } from './pasangan-store.ts'
+
+export const FILTERS = ['terbuka', 'kedua', 'ragu', 'contoh', 'pindah', 'beda', 'digabung'] as const
+/**
+ * `kedua`: waits for a second opinion, which this officer may not give if the first one was theirs; `contoh`: an open
+ * pair of the random sample; `pindah`: judged to be one person by two officers, in two regencies, which are asked
+ * where the person lives.
+ */
+export type Filter = (typeof FILTERS)[number]
+
+export interface BarisPasangan
+  extends Pick<PasanganRow, 'pasangan_id' | 'asal' | 'bobot' | 'status' | 'created_at'> {
+  /** The villages of both records. */
+  desa: string[]
+}
+
+export const PER_PAGE = 25
+
+/** The pairs in the session's scope, and the number of pairs of each kind. Pairs with merged records are left out. */
+export async function listPasangan(
+  act: Act,
+  saringan: Filter,
+  halaman: number,
+): Promise<{ jumlah: Readonly<Record<Filter, number>>; baris: BarisPasangan[] }> {
+  const counted = await sql<{ saringan: Filter; jumlah: number }>`
+    ${pairs(act)} select saringan, count(*)::int as jumlah from daftar group by saringan`.execute(act.tx)
+  const jumlah = { terbuka: 0, kedua: 0, ragu: 0, contoh: 0, pindah: 0, beda: 0, digabung: 0 }
+  for (const row of counted.rows) jumlah[row.saringan] = row.jumlah
+  // highest score first; pairs with the same score in whole bits are sorted by waiting time
+  const { rows } = await sql<BarisPasangan>`
+    ${pairs(act)} select pasangan_id, asal, bobot, status, created_at, desa from daftar
+    where saringan = ${saringan}
+    order by floor(bobot) desc, created_at, pasangan_id
+    limit ${PER_PAGE} offset ${(halaman - 1) * PER_PAGE}`.execute(act.tx)
+  return { jumlah, baris: rows }
+}
+
+/** How many pairs wait for this officer's judgement. */
+export async function countPasangan(act: Act): Promise<number> {
+  const { rows } = await sql<{ n: number }>`
+    ${pairs(act)} select count(*)::int as n from daftar where saringan in ('terbuka', 'kedua')`.execute(
+    act.tx,
+  )
+  return rows[0]?.n ?? 0
+}
+
+/** `materialized`, because the two records of a pair may be on different machines of a Citus cluster. */
+function pairs(act: Act) {
+  return sql`
+    with p as materialized (
+      select p.*, t.putusan, t.petugas_id from pasangan p
+      left join telaah t on t.pasangan_id = p.pasangan_id and t.urutan = p.urutan and t.kode_kabkota = p.kode_kabkota),
+    orang as materialized (
+      select individu_id, kode_desa, nik_bi, digabung_ke, protection_level from individu
+      where individu_id in (select individu_id from p union all select individu_id_lain from p)),
+    daftar as (
+      select p.pasangan_id, p.asal, p.bobot, p.status, p.created_at, array[a.kode_desa, b.kode_desa] as desa,
+        case when p.status = 'sama' then case when p.lintas then 'pindah' else 'digabung' end
+          when p.status in ('beda', 'ragu') then p.status
+          when p.putusan = 'sama' and p.petugas_id <> ${act.actor.petugas_id} then 'kedua'
+          when p.benih is not null then 'contoh' else 'terbuka' end as saringan
+      from p join orang a on a.individu_id = p.individu_id join orang b on b.individu_id = p.individu_id_lain
+      where case when p.lintas then a.protection_level = 'biasa' and b.protection_level = 'biasa'
+          and a.digabung_ke is null and b.digabung_ke is null
+          -- the NIK that two people shared was corrected in one regency: nothing is left to judge
+          and (p.asal <> 'nik' or a.nik_bi = b.nik_bi or p.status <> 'terbuka')
+        else p.status = 'sama' or (a.digabung_ke is null and b.digabung_ke is null) end)`
+}

@@ -1,0 +1,23 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { PERAN_TELAAH } from './telaah.ts'
+
+/**
+ * Records that may be the same person as in this case, for officers who judge pairs. Each links to its comparison.
+ */
+export async function lookGanda(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<Section[]> {
+  if (!PERAN_TELAAH.some((peran) => peran === act.actor.peran)) return []
+  const { rows } = await sql<{ pasangan_id: string }>`
+    select pasangan_id from pasangan
+    where (individu_id = ${individu_id} or individu_id_lain = ${individu_id}) and kode_kabkota = ${kode_kabkota}
+      and status in ('terbuka', 'ragu')
+    order by bobot desc, pasangan_id`.execute(act.tx)
+  if (rows.length === 0) return []
+  const links = rows.map(({ pasangan_id }, n) => [
+    `Catatan ${n + 1}`,
+    { text: 'Bandingkan', href: `/petugas/telaah/${pasangan_id}` },
+  ])
+  return [{ title: 'Mungkin sudah tercatat', rows: links }]
+}

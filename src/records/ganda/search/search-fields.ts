@@ -1,0 +1,79 @@
+import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import type { CariInput } from './search-individu.ts'
+
+/** The search form as it was typed. */
+export interface CariIsian {
+  nama: string
+  lahir: string
+  wilayah: string
+  /** A village or a district in the regency; empty for the whole regency. */
+  tempat: string
+}
+
+export type SearchErrors = Partial<Record<keyof CariIsian, string>>
+
+/** Roles that may search for people by name: officers who meet, visit or check them. */
+export const PERAN_CARI: readonly string[] = [
+  'operator_desa',
+  'petugas_lapangan',
+  'verifikator',
+  'kepala_opd',
+  'pusdatin',
+]
+
+/**
+ * Up to this many villages are searched by village keys. A session with more villages uses the keys of the regency.
+ */
+const MAX_VILLAGES = 40
+const YEAR = /^(1[89]|20)\d\d$/
+const DATE = /^(\d{1,2})[\s./-](\d{1,2})[\s./-]((?:1[89]|20)\d\d)$/
+
+/** The places that a session may search. */
+export interface CariDaerah {
+  kabkota: readonly { kode: string }[]
+  /** The villages of a regency that this session may see; empty when it may see all of them. */
+  ownOf(kode_kabkota: string): readonly string[]
+  /** The villages of a regency that match a typed place. */
+  findWithin(kode_kabkota: string, typed: string): readonly string[]
+}
+
+/** Validates the search form. Returns the search, or an error message for each wrong field. */
+export function readCari(isian: CariIsian, daerah: CariDaerah): CariInput | { galat: SearchErrors } {
+  const lahir = readLahir(isian.lahir.trim())
+  const letters = normalizeNama(isian.nama).norm.replace(/[^a-z]/g, '').length
+  const wilayah = daerah.kabkota.find(({ kode }) => kode === isian.wilayah)
+  const tempat = wilayah && readPlace(isian.tempat.trim(), wilayah.kode, daerah)
+  const galat: SearchErrors = {
+    ...(letters < 2 && { nama: 'Tulis nama, paling sedikit dua huruf, atau NIK orang di wilayah Anda' }),
+    ...(lahir === undefined && { lahir: 'Tulis tahun seperti 1961, atau tanggal seperti 17-8-1961' }),
+    ...(!wilayah && { wilayah: 'Pilih satu kabupaten atau kota' }),
+    ...(tempat && 'galat' in tempat && { tempat: tempat.galat }),
+  }
+  if (Object.keys(galat).length > 0 || !tempat || 'galat' in tempat || lahir === undefined) return { galat }
+  return { kode_kabkota: wilayah.kode, desa: tempat.desa, nama: isian.nama, lahir }
+}
+
+/** The villages to search; empty for the whole regency. */
+function readPlace(
+  typed: string,
+  kode_kabkota: string,
+  { ownOf, findWithin }: CariDaerah,
+): { desa: readonly string[] } | { galat: string } {
+  const own = ownOf(kode_kabkota)
+  if (typed === '') return { desa: own.length <= MAX_VILLAGES ? own : [] }
+  const meant = findWithin(kode_kabkota, typed).filter((kode) => own.length === 0 || own.includes(kode))
+  if (meant.length === 0) return { galat: 'Di wilayah Anda belum ada desa atau kecamatan dengan nama itu' }
+  if (meant.length > MAX_VILLAGES) return { galat: 'Tulis nama desa atau kecamatan lebih lengkap' }
+  return { desa: meant }
+}
+
+/** Null: not given; undefined: neither a year nor a valid date. */
+function readLahir(typed: string): string | null | undefined {
+  if (typed === '') return null
+  if (YEAR.test(typed)) return typed
+  const [, day = '', month = '', year = ''] = DATE.exec(typed) ?? []
+  const date = new Date(Date.UTC(Number(year), Number(month) - 1, Number(day)))
+  const text = Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(0, 10)
+  const isReal = text === `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
+  return year !== '' && isReal ? text : undefined
+}

@@ -1,0 +1,124 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Keperluan } from '../../../platform/audit/keperluan.ts'
+import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { kunciCari, readWords } from '../../../core/penduduk/search-keys.ts'
+import {
+  type SearchCandidate,
+  followAkar,
+  lookUpCandidates,
+  rankCandidates,
+  recordShown,
+} from './search-candidates.ts'
+import { SEBUTAN_NAMA } from '../../linkage/nickname-tables.ts'
+import type { OpenModel, LinkRecord } from '../../linkage/score-online.ts'
+
+/** A search within one regency of the session's scope. */
+export interface CariInput {
+  kode_kabkota: string
+  /** The villages to search; empty for the whole regency. */
+  desa: readonly string[]
+  nama: string
+  /** YYYY-MM-DD, or only a year; null when it is not known. */
+  lahir: string | null
+}
+
+/** A person as the search result shows them. */
+export interface Found extends Omit<SearchCandidate, 'digabung_ke'> {
+  /** How well the person fits, in bits of the model. */
+  bobot: number
+}
+
+export interface SearchResult {
+  temuan: Found[]
+  /** More people have similar names than were compared, so the user should add another detail. */
+  isTooMany: boolean
+}
+
+export const MAX_FOUND = 10
+/** Maximum number of people that the model compares per step of keys. */
+const WEIGHED = 800
+/** If a step finds this many people and the year of birth is known, no further step is needed. */
+const ENOUGH = 30
+/** The purpose of showing a person's name; the person can read it. */
+const PURPOSE: Keperluan = 'cari'
+
+/**
+ * Finds the people in a regency who most probably have this name, however it was written, at most ten. Each person
+ * who is shown gets an audit entry that they can read. Sealed people are never found. Throws the database error 42501
+ * for a regency out of scope.
+ */
+export async function cariIndividu(act: Act, padan: OpenModel, input: CariInput): Promise<SearchResult> {
+  const { calon, isTooMany } = await findCandidates(act, input)
+  const temuan = rankFound(padan, await followAkar(act, calon), input).slice(0, MAX_FOUND)
+  await recordShown(act, temuan, PURPOSE)
+  return { temuan, isTooMany }
+}
+
+/** People who share a search key with the typed name. */
+async function findCandidates(
+  act: Act,
+  input: CariInput,
+): Promise<{ calon: SearchCandidate[]; isTooMany: boolean }> {
+  const { kode_kabkota, desa, nama, lahir } = input
+  const year = lahir === null ? null : Number(lahir.slice(0, 4))
+  const kata = wordsIn(nama)
+  const steps = kunciCari({
+    ...{ kode_kabkota, desa, kata },
+    tahun: year === null ? [] : [year - 1, year, year + 1],
+  })
+  const rankBy = steps.flat()
+  const found = new Map<string, SearchCandidate>()
+  let isTooMany = false
+  for (const [at, keys] of steps.entries()) {
+    // without a year, also run the step that uses the beginning of another word; a single typed word may be two words
+    if (found.size >= ENOUGH && kata.length > 1 && (year !== null || at > 1)) break
+    const { calon, isFull } = await lookUpCandidates(act, kode_kabkota, { keys, rankBy }, WEIGHED)
+    for (const one of calon)
+      if (desa.length === 0 || desa.includes(one.kode_desa)) found.set(one.individu_id, one)
+    isTooMany ||= isFull
+  }
+  return { calon: [...found.values()], isTooMany }
+}
+
+/** Each typed word, and the names that it may be short for. */
+function wordsIn(nama: string) {
+  return normalizeNama(nama).tokens.map((word) =>
+    [word, ...(SEBUTAN_OF.get(word) ?? [])].flatMap((meant) => readWords(meant)),
+  )
+}
+
+const SEBUTAN_OF: ReadonlyMap<string, readonly string[]> = readSebutan()
+
+function readSebutan(): Map<string, string[]> {
+  const found = new Map<string, string[]>()
+  for (const [a, b] of SEBUTAN_NAMA)
+    for (const [from, to] of [
+      [a, b],
+      [b, a],
+    ] as const)
+      found.set(from, [...(found.get(from) ?? []), to])
+  return found
+}
+
+function rankFound(padan: OpenModel, calon: readonly SearchCandidate[], { nama, lahir }: CariInput): Found[] {
+  const asked = encodeNama(padan, nama, lahir?.length === 10 ? lahir : null)
+  const ranked = rankCandidates(calon, ({ nama_lengkap, tanggal_lahir }) => {
+    const record = encodeNama(padan, nama_lengkap, tanggal_lahir)
+    return padan.score(asked, record).bits + yearBits(lahir, tanggal_lahir)
+  })
+  return ranked.map(({ one: { digabung_ke: _akar, ...one }, bits }) => ({ ...one, bobot: bits }))
+}
+
+function encodeNama(padan: OpenModel, nama_lengkap: string, tanggal_lahir: string | null): LinkRecord {
+  return padan.encode({ nama_lengkap, tanggal_lahir })
+}
+
+/**
+ * Score for a typed year without a date, because the model compares only whole dates. An equal year gives about as
+ * many bits as it would in the model, a difference of one year a little less.
+ */
+function yearBits(lahir: string | null, tanggal_lahir: string | null): number {
+  if (lahir === null || lahir.length === 10 || tanggal_lahir === null) return 0
+  const off = Math.abs(Number(lahir) - Number(tanggal_lahir.slice(0, 4)))
+  return off === 0 ? 5 : off === 1 ? 2 : off === 10 ? -1 : -4
+}

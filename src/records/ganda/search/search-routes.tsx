@@ -1,0 +1,101 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import type { Database } from '../../../platform/db/pool.ts'
+import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findByNumber, findByTicket } from '../../../core/perkara/find-by-number.ts'
+import { cariIndividu } from './search-individu.ts'
+import { type CariIsian, PERAN_CARI, readCari } from './search-fields.ts'
+import { CARI, CariPage } from './search-pages.tsx'
+import type { OpenModel } from '../../linkage/score-online.ts'
+
+export interface SearchDeps {
+  db: Database
+  keystore: Keystore
+  wilayah: WilayahList
+  padan: () => OpenModel
+}
+
+const Body = Type.Object({
+  nama: Type.Optional(Type.String({ maxLength: 200 })),
+  lahir: Type.Optional(Type.String({ maxLength: 20 })),
+  wilayah: Type.Optional(Type.String({ maxLength: 4 })),
+  tempat: Type.Optional(Type.String({ maxLength: 100 })),
+})
+/** More villages than this mean that the typed text was no village's name. */
+const MAX_PLACES = 5
+const EMPTY: CariIsian = { nama: '', lahir: '', wilayah: '', tempat: '' }
+
+/**
+ * GET /petugas/cari (the form) and POST (the search), for officers who meet or check people. Returns a page, or JSON
+ * for clients that accept only that: `{ temuan: Found[], isTooMany }`. It uses POST so that no name is in an address.
+ */
+export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
+  const desa = new CariDesa(deps.wilayah)
+  return (app) => {
+    addIndonesianOnly(app, CARI)
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get(CARI, async (request, reply) => {
+      const props = propsOf(deps, request, EMPTY)
+      return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} />)))
+    })
+    routes.post(CARI, { schema: { body: Body } }, async (request, reply) => {
+      const props = propsOf(deps, request, { ...EMPTY, ...request.body })
+      const only = isJson(request)
+        ? null
+        : await runAct(deps, props.actor, (act) => findOnly(act, props.isian.nama))
+      if (only !== null) return sendAnswer(reply, redirectAnswer(only))
+      const read = readCari(props.isian, {
+        kabkota: props.kabkota,
+        ownOf: (kode) => listDesa(props.actor, kode, deps.wilayah),
+        findWithin: (kode, typed) => desa.findWithin(kode, typed),
+      })
+      if ('galat' in read) {
+        if (isJson(request)) throw new Problem('masukan.tidak_sah', { isian: Object.keys(read.galat).join() })
+        return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} galat={read.galat} />), 422))
+      }
+      const hasil = await runAct(deps, props.actor, (act) => cariIndividu(act, deps.padan(), read))
+      const named = desa.findWithin(read.kode_kabkota, props.isian.nama)
+      if (isJson(request)) return sendAnswer(reply, jsonAnswer(hasil))
+      const places = named.length <= MAX_PLACES ? named : []
+      return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} hasil={hasil} places={places} />)))
+    })
+  }
+}
+
+/** The page of the only case or person that a typed ticket or number can mean. */
+async function findOnly(act: Act, typed: string): Promise<string | null> {
+  const perkara_id = await findByTicket(act, typed)
+  if (perkara_id !== null) return `/petugas/kasus/${perkara_id}`
+  const individu_id = await findByNumber(act, typed)
+  return individu_id === null ? null : `/petugas/individu/${individu_id}`
+}
+
+function propsOf(deps: SearchDeps, request: FastifyRequest, typed: CariIsian) {
+  const actor = requireActor(request)
+  if (!PERAN_CARI.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+  const kabkota = listKabkota(actor, deps.wilayah)
+  // The search field at the top of each page sends only the name.
+  const isian = { ...typed, wilayah: typed.wilayah || (kabkota.length === 1 ? (kabkota[0]?.kode ?? '') : '') }
+  return {
+    actor,
+    context: pageContext(request),
+    isian,
+    kabkota,
+    namaDesa: (kode: string) => deps.wilayah.nama(kode),
+  }
+}
+
+function isJson(request: FastifyRequest): boolean {
+  return request.headers.accept === 'application/json'
+}

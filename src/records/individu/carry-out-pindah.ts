@@ -1,0 +1,225 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { hideRecords } from '../../core/penduduk/hide-records.ts'
+import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import {
+  addAnggotaBulk,
+  createKeluargaBulk,
+  endAnggota,
+  findNoKkBulk,
+} from '../../core/penduduk/keluarga-store.ts'
+import { findFaktaBulk, type IndividuRow, lockIndividuBulk } from '../../core/penduduk/open-individu.ts'
+import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { findMembers, passHead } from '../../core/penduduk/head-keluarga.ts'
+import { findKeluarga } from './enter-keluarga.ts'
+import { bringAid, leaveAid } from './bring-aid.ts'
+import { bringEvents } from './bring-events.ts'
+import { copyDesil } from './copy-desil.ts'
+import { findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
+import { findPerson, type Person } from './open-person.ts'
+
+/** People who have moved together, with their old records and the new one. */
+export interface Moved {
+  /** The regencies. */
+  from: string
+  to: string
+  /** The new regency is not on this installation, so they have no new records. */
+  isOutside?: true
+  people: readonly { records: readonly string[]; individu_id: string }[]
+}
+
+/**
+ * Carries out the moves that both regencies have agreed on. Each is one transaction, so nobody is ever in both or in none.
+ * `follow`: moves in the same transaction what is stored elsewhere about the people.
+ */
+export async function carryOutPindah(
+  deps: ActDeps,
+  sistem: Actor,
+  follow: (act: Act, moved: Moved) => Promise<void>,
+): Promise<void> {
+  const moves = await runAct(deps, sistem, findOpenPindah)
+  for (const words of moves) {
+    const agreed = words.find(({ sisi }) => sisi === 'tujuan')
+    if (words.length === 2 && agreed) await runAct(deps, sistem, (act) => carryOut(act, agreed, follow))
+    else if (words[0]?.isRecorded && words.length === 1) {
+      const { pindah_id } = words[0]
+      await runAct(deps, sistem, (act) => carryOutRecorded(act, pindah_id, follow))
+    }
+  }
+}
+
+/** Ends a move that its own regency has taken back, unless the other one has answered meanwhile. */
+export async function endWithdrawn(act: Act, pindah_id: string): Promise<void> {
+  if ((await findPindah(act, pindah_id)).length === 1) await end(act, pindah_id)
+}
+
+async function end(act: Act, pindah_id: string): Promise<void> {
+  await sql`update pindah set selesai_pada = ${act.now} where pindah_id = ${pindah_id} and selesai_pada is null`.execute(
+    act.tx,
+  )
+}
+
+/** The people who move together, and the family that they leave. */
+interface Movers {
+  people: readonly Person[]
+  relations: ReadonlyMap<string, number | null>
+  keluarga_id: string | null
+  no_kk: string | null
+}
+
+/**
+ * A move waits while one of its people has an open case, which is decided in the regency where it began. Help to get a
+ * NIK may take months, so nobody waits for that.
+ */
+async function carryOut(
+  act: Act,
+  pindah: Pindah,
+  follow: (act: Act, moved: Moved) => Promise<void>,
+): Promise<void> {
+  const movers = await findMovers(act, pindah)
+  if (movers.people.length > 0) {
+    const records = movers.people.flatMap((one) => one.records)
+    const rows = await lockIndividuBulk(act, records)
+    if (await hasOpenCase(act, records)) return
+    await arrive(act, pindah, movers, await leave(act, pindah, movers, [...rows.values()]))
+    const moved = movedOf(pindah, movers)
+    await bringAid(act, moved, movers.keluarga_id, newIdOf(pindah, 'keluarga'))
+    await bringEvents(act, moved, pindah.kode_desa ?? '')
+    await follow(act, moved)
+  }
+  await end(act, pindah.pindah_id)
+}
+
+/** Who has left for a regency elsewhere leaves the register; who came from one has a record here already. */
+async function carryOutRecorded(
+  act: Act,
+  pindah_id: string,
+  follow: (act: Act, moved: Moved) => Promise<void>,
+): Promise<void> {
+  const [pindah] = await findPindah(act, pindah_id)
+  if (!pindah || pindah.selesai_pada) return
+  const movers = pindah.sisi === 'asal' ? await findMovers(act, pindah) : null
+  const records = movers?.people.flatMap((one) => one.records) ?? []
+  if (movers && records.length > 0) {
+    const rows = await lockIndividuBulk(act, records)
+    if (await hasOpenCase(act, records)) return
+    await leave(act, pindah, movers, [...rows.values()])
+    const moved: Moved = { ...movedOf(pindah, movers), isOutside: true }
+    await leaveAid(act, moved, movers.keluarga_id)
+    await follow(act, moved)
+    // proposals from before, which nobody could answer
+    for (const [one, answer] of await findOpenPindah(act))
+      if (one && !answer && records.includes(one.individu_id)) await end(act, one.pindah_id)
+  }
+  await end(act, pindah_id)
+}
+
+function newIdOf({ pindah_id }: Pindah, id: string): string {
+  return uuidFrom('pindah', pindah_id, id)
+}
+
+function movedOf(pindah: Pindah, { people }: Movers): Moved {
+  return {
+    ...{ from: pindah.kode_kabkota_asal, to: pindah.kode_kabkota_tujuan },
+    people: people.map(({ records, individu_id }) => ({
+      records,
+      individu_id: newIdOf(pindah, individu_id),
+    })),
+  }
+}
+
+/** Nobody who has died or moved since the proposal. */
+async function findMovers(act: Act, { individu_id, sekeluarga }: Pindah): Promise<Movers> {
+  const first = await findPerson(act, individu_id)
+  const keluarga_id = await findKeluarga(act, first)
+  const family = keluarga_id && sekeluarga ? await findMembers(act, keluarga_id, first.kode_kabkota) : []
+  const people = new Map([[first.individu_id, first]])
+  for (const { individu_id: id } of family) {
+    const person = await findPerson(act, id)
+    people.set(person.individu_id, person)
+  }
+  const noKkOf = sekeluarga ? await findNoKkBulk(act, first.records) : new Map<string, string>()
+  return {
+    people:
+      first.status_hidup === 'hidup'
+        ? [...people.values()].filter((one) => one.status_hidup === 'hidup')
+        : [],
+    relations: new Map(family.map((one) => [one.individu_id, one.hubungan_keluarga])),
+    keluarga_id,
+    no_kk: [...noKkOf.values()][0] ?? null,
+  }
+}
+
+async function hasOpenCase({ tx }: Act, records: readonly string[]): Promise<boolean> {
+  const { rows } = await sql`
+    select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis <> 'rujukan' limit 1`.execute(
+    tx,
+  )
+  return rows.length > 0
+}
+
+/**
+ * The old records stay with their history, but they are no longer found by name, hold no NIK, and count as moved away. Returns the
+ * facts as they were known.
+ */
+async function leave(act: Act, { pindah_id }: Pindah, movers: Movers, rows: readonly IndividuRow[]) {
+  const ids = rows.map((row) => row.individu_id)
+  const facts = await findFaktaBulk(act, ids)
+  await hideRecords(act, rows)
+  await sql`update individu set pindah_id = ${pindah_id} where individu_id = any (${ids}::uuid[])`.execute(
+    act.tx,
+  )
+  const today = dateOf(act.now)
+  for (const id of ids) await endAnggota(act, id, today)
+  const kode_kabkota = movers.people[0]?.kode_kabkota ?? ''
+  if (movers.keluarga_id) await passHead(act, movers.keluarga_id, kode_kabkota, today)
+  return facts
+}
+
+/** New records in the new regency, with the listing, the family and its welfare rank, so that aid goes on. The person is told. */
+async function arrive(
+  act: Act,
+  pindah: Pindah,
+  { people, relations, no_kk, keluarga_id: old }: Movers,
+  facts: Awaited<ReturnType<typeof leave>>,
+): Promise<void> {
+  const { pindah_id, mulai, kode_desa } = pindah
+  if (kode_desa === null) throw new Error('the destination has named no village')
+  const kode_kabkota = kode_desa.slice(0, 4)
+  const place = { kode_desa, sumber: 'daerah_asal' }
+  const newOf = (id: string) => newIdOf(pindah, id)
+  const arrivals = people.flatMap(({ individu_id, records, isSealed, terdaftar_sejak }) => {
+    const fakta = facts.get(individu_id)
+    if (!fakta) return []
+    const nik = fakta.nik ?? records.map((id) => facts.get(id)?.nik).find(Boolean) ?? null
+    const known = { ...fakta, ...place, nik, alamat: null, tanggal_sumber: mulai, terdaftar_sejak }
+    return [
+      {
+        ...known,
+        individu_id: newOf(individu_id),
+        protection_level: isSealed ? 'tersegel' : 'biasa',
+      } as const,
+    ]
+  })
+  await createIndividuBulk(act, arrivals)
+  const keluarga_id = newOf('keluarga')
+  await createKeluargaBulk(act, [{ ...place, keluarga_id, no_kk }])
+  const members = people.map(({ individu_id }) => ({
+    ...{ keluarga_id, individu_id: newOf(individu_id), dari: dateOf(act.now), kode_kabkota },
+    hubungan_keluarga: people.length === 1 ? HUBUNGAN.kepala_keluarga : (relations.get(individu_id) ?? null),
+  }))
+  await addAnggotaBulk(act, members)
+  await copyDesil(act, old, { keluarga_id, kode_kabkota })
+  const entries = members.map(({ individu_id: subject_id }) => ({
+    ...{ jenis: 'individu.arrive', kode_kabkota, subject_id, isi: { pindah_id } },
+  }))
+  await recordAuditBulk(act, entries)
+  const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: periodeOf(act.now) } as const
+  const [first] = members
+  if (first) await insertKabar(act, [{ ...notice, individu_id: first.individu_id, kode_desa, kode_kabkota }])
+}

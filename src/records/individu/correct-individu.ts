@@ -1,0 +1,92 @@
+import { type Static, Type } from 'typebox'
+import { Value } from 'typebox/value'
+import type { Act } from '../../platform/audit/act.ts'
+import { tellPhone } from '../../core/kabar/follow-phone.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import type { IndividuFakta } from '../../core/penduduk/individu.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Kata, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { NEIGHBOURS } from './case-team.ts'
+import { findPerson } from './open-person.ts'
+import { recordPeristiwa } from './peristiwa-penting.ts'
+import { requirePast } from './require-past.ts'
+import { isMissing } from './tell-facts.ts'
+
+const Text = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
+const codes = (maximum: number) => Type.Integer({ minimum: 1, maximum })
+
+/** Facts that the village office may correct alone. */
+const SMALL = {
+  telepon: Type.Optional(Type.String({ pattern: '^[0-9+][0-9 -]{5,18}$' })),
+  alamat: Type.Optional(Text),
+  pendidikan: Type.Optional(codes(10)),
+  pekerjaan: Type.Optional(codes(89)),
+}
+/** Facts that identify a person: a verifikator corrects them. */
+const IDENTITY = {
+  nama_lengkap: Type.Optional(Text),
+  nik: Type.Optional(Type.String({ pattern: '^[0-9]{16}$' })),
+  tempat_lahir: Type.Optional(Text),
+  tanggal_lahir: Type.Optional(Tanggal),
+  jenis_kelamin: Type.Optional(Type.Enum(['L', 'P'])),
+  nama_ibu_kandung: Type.Optional(Text),
+  status_kawin: Type.Optional(codes(4)),
+}
+const FACTS = Type.Object({ ...SMALL, ...IDENTITY })
+const CLEARABLE = [
+  ...['telepon', 'alamat', 'pendidikan', 'pekerjaan', 'nik', 'tempat_lahir', 'tanggal_lahir'],
+  ...['jenis_kelamin', 'nama_ibu_kandung', 'status_kawin'],
+] as const
+
+/**
+ * Corrects facts about a person, who is told. Only the fields that were sent change, and those in `kosongkan` become unknown; the
+ * earlier values stay in the history, and it can be undone. Problems: individu.tidak_ada, individu.perlu_verifikator,
+ * individu.nik_dipakai.
+ */
+export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
+  oleh: ['operator_desa', 'petugas_lapangan', 'verifikator'],
+  fields: {
+    individu_id: Uuid,
+    menurut: Type.Enum(['warga', 'dokumen', 'kunjungan']),
+    bukti: Kata,
+    mulai: Tanggal,
+    ...SMALL,
+    ...IDENTITY,
+    kosongkan: Type.Optional(Type.Array(Type.Enum([...CLEARABLE]))),
+  },
+  async run(act, { peristiwa_id, individu_id, menurut, bukti, mulai, kosongkan = [], ...sent }) {
+    const told = Value.Clean(FACTS, { ...sent }) as Static<typeof FACTS>
+    const cleared: Partial<IndividuFakta> = Object.fromEntries(kosongkan.map((name) => [name, null]))
+    const fakta: Partial<IndividuFakta> = { ...cleared, ...told }
+    const person = await findPerson(act, individu_id)
+    requirePast(act, mulai)
+    if (Object.keys(fakta).length === 0)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { nama_lengkap: 'galat.satu_isian' })
+    await requireAllowed(act, person.individu_id, Object.keys(fakta))
+    const event = { peristiwa_penting_id: peristiwa_id, jenis: 'perbaikan', mulai, bukti } as const
+    await recordPeristiwa(act, [person], event, async () => {
+      const source = { sumber: menurut, tanggal_sumber: mulai, bukti }
+      const change = { ...fakta, ...precisionOf(fakta) }
+      await changeIndividu(act, { ...source, individu_id: person.individu_id, fakta: change })
+      await tellPhone(act, person.individu_id, fakta)
+    })
+  },
+})
+
+/** Who visits a person writes down an identity that is unknown, but does not change a known one. */
+async function requireAllowed(act: Act, individu_id: string, names: readonly string[]): Promise<void> {
+  const { peran } = act.actor
+  const identity = names.filter((name) => name in IDENTITY) as (keyof typeof IDENTITY)[]
+  if (identity.length === 0 || peran === 'verifikator') return
+  const known = await findFakta(act, individu_id)
+  if (NEIGHBOURS.includes(peran) || identity.some((name) => !isMissing(name, known)))
+    throw new Problem('individu.perlu_verifikator')
+}
+
+/** A birth date that somebody can show is known to the day. */
+function precisionOf({ tanggal_lahir }: Partial<IndividuFakta>): Partial<IndividuFakta> {
+  if (tanggal_lahir === undefined) return {}
+  return { presisi_tanggal: tanggal_lahir === null ? 'perkiraan' : 'hari' }
+}

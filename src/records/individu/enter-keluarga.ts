@@ -1,0 +1,57 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { lockKeluarga, type Membership, passHead } from '../../core/penduduk/head-keluarga.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import { createKeluargaBulk, endAnggota, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
+import { followDesil } from './copy-desil.ts'
+import type { Person } from './open-person.ts'
+
+/** The place of a person in a family, from a day on, and what shows it. */
+export interface Place {
+  keluarga_id: string
+  hubungan_keluarga: number
+  mulai: string
+  bukti: string
+}
+
+/** The family of today, or null. */
+export async function findKeluarga(act: Act, { records, kode_kabkota }: Person): Promise<string | null> {
+  const { rows } = await sql<Membership>`
+    select keluarga_id from anggota_keluarga
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and sampai is null
+    order by individu_id <> ${records[0]} limit 1`.execute(act.tx)
+  return rows[0]?.keluarga_id ?? null
+}
+
+/**
+ * Moves a person into a family. The family they leave gets a new head if it has lost its own. A second record of the same person
+ * leaves its family too, so that nobody is in two.
+ */
+export async function enterKeluarga(act: Act, person: Person, place: Place): Promise<void> {
+  const { individu_id, records, kode_kabkota } = person
+  const { keluarga_id, hubungan_keluarga, mulai, bukti } = place
+  const found = await findKeluarga(act, person)
+  await lockKeluarga(act, found === null ? [keluarga_id] : [found, keluarga_id], kode_kabkota)
+  // another office may have moved them while this one waited
+  const left = await findKeluarga(act, person)
+  for (const one of records) if (one !== individu_id) await endAnggota(act, one, mulai)
+  await moveAnggotaBulk(act, [{ keluarga_id, individu_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
+  if (left !== null && left !== keluarga_id) await passHead(act, left, kode_kabkota, mulai)
+  const isi = { keluarga_id, hubungan_keluarga, mulai, bukti }
+  await recordAudit(act, { jenis: 'individu.enter_keluarga', kode_kabkota, subject_id: individu_id, isi })
+}
+
+/** Gives a person a family of their own, whose head they are. It keeps the welfare rank of the family that they leave. */
+export async function createOwnKeluarga(
+  act: Act,
+  person: Person,
+  { keluarga_id, mulai, bukti }: Omit<Place, 'hubungan_keluarga'>,
+): Promise<void> {
+  const { kode_desa, kode_kabkota } = person
+  const asal_id = await findKeluarga(act, person)
+  await createKeluargaBulk(act, [{ keluarga_id, no_kk: null, kode_desa, sumber: 'petugas' }])
+  const hubungan_keluarga = HUBUNGAN.kepala_keluarga
+  await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti })
+  if (asal_id !== null) await followDesil(act, { asal_id, keluarga_id, kode_kabkota })
+}

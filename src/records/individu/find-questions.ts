@@ -1,0 +1,58 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { findKematian } from '../../core/penduduk/record-kematian.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { findAway, findPeristiwa, type Peristiwa } from './peristiwa-penting.ts'
+
+interface Member {
+  individu_id: string
+  keluarga_id: string
+}
+
+/**
+ * What a visitor asks these families: whether an expected child is born, somebody is home again, or a pupil still goes to school. By
+ * family, in words, with the ids of the people who are named in them.
+ */
+export async function findQuestions(
+  act: Act,
+  keluargaIds: readonly string[],
+  kode_kabkota: string,
+): Promise<ReadonlyMap<string, readonly { individu_id: string; text: string }[]>> {
+  const { rows } = await sql<Member>`
+    select a.individu_id, a.keluarga_id from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
+      and i.status_hidup = 'hidup' and i.protection_level = 'biasa'
+    order by a.hubungan_keluarga, a.individu_id`.execute(act.tx)
+  const records = rows.map((row) => row.individu_id)
+  const facts = await findFaktaBulk(act, records)
+  const eventsOf = Map.groupBy(await findPeristiwa(act, { records, kode_kabkota }), (one) => one.individu_id)
+  const today = dateOf(act.now)
+  const asked = []
+  for (const { individu_id, keluarga_id } of rows) {
+    const fakta = facts.get(individu_id)
+    if (!fakta) continue
+    const isBirthDue = (fakta.hamil_sampai ?? '') >= today && expectedBirth(fakta.hamil_sampai ?? '') <= today
+    const words = (await findKematian(act, individu_id)).at(-1)
+    const questions = [
+      isBirthDue && 'apakah anaknya sudah lahir?',
+      words?.arah === 'meninggal' && 'ada kabar duka yang belum pasti',
+      ...askEvents(eventsOf.get(individu_id) ?? [], today),
+    ]
+    for (const one of questions)
+      if (one) asked.push({ individu_id, keluarga_id, text: `${fakta.nama_lengkap}: ${one}` })
+  }
+  return Map.groupBy(asked, (one) => one.keluarga_id)
+}
+
+/** What was to be asked again by now. */
+function askEvents(events: readonly Peristiwa[], today: string): (string | false)[] {
+  const isDue = (one: Peristiwa | undefined) => (one?.tinjau_pada ?? '9') <= today
+  const school = events.find(({ jenis, dibatalkan }) => jenis === 'sekolah' && !dibatalkan)
+  return [
+    isDue(findAway(events)) && 'apakah sudah pulang?',
+    isDue(school) && 'apakah masih sekolah, dan di kelas berapa?',
+  ]
+}

@@ -1,0 +1,184 @@
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { DISABILITAS, RANAH } from '../../core/penduduk/disabilitas.ts'
+import { findMembers, makeHead } from '../../core/penduduk/head-keluarga.ts'
+import type { IndividuFakta } from '../../core/penduduk/individu.ts'
+import { pregnantUntil, requireMother } from '../../core/penduduk/kehamilan.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Tanggal } from '../../core/perkara/fields.ts'
+import { CHANGE } from './change-keluarga.ts'
+import { findKeluarga } from './enter-keluarga.ts'
+import { findPerson, type Person } from './open-person.ts'
+import { findAway, findPeristiwa, type NewPeristiwa, recordPeristiwa } from './peristiwa-penting.ts'
+import { requirePast } from './require-past.ts'
+import { LAST_CLASS, nextLevel, schoolYear } from './sekolah.ts'
+
+const OFFICES = ['operator_desa', 'verifikator'] as const
+/** Who meets people may write down what they are told about their health. */
+const VISITORS = ['petugas_lapangan', ...OFFICES] as const
+
+type Event = Pick<NewPeristiwa, 'mulai' | 'bukti' | 'tinjau_pada' | 'rincian'>
+const eventOf = (peristiwa_penting_id: string, jenis: NewPeristiwa['jenis'], said: Event) => ({
+  ...{ peristiwa_penting_id, jenis, ...said },
+})
+
+/**
+ * Somebody is away for long: in prison, or at work in another country. They stay in their family and in the register; if they were
+ * its head, somebody at home is head now, so that letters and aid reach the family.
+ */
+export const recordKepergian = defineOfficeAct('individu', 'recordKepergian', {
+  oleh: OFFICES,
+  fields: {
+    ...CHANGE,
+    kepergian: Type.Enum(['pekerja_migran', 'tahanan', 'lainnya']),
+    kembali_pada: Type.Optional(Tanggal),
+  },
+  async run(act, { peristiwa_id, individu_id, kepergian: rincian, kembali_pada = null, mulai, bukti }) {
+    requirePast(act, mulai)
+    if (kembali_pada !== null && kembali_pada < mulai)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { kembali_pada: 'galat.sesudah_pergi' })
+    const person = await findPerson(act, individu_id)
+    const said = { mulai, bukti, rincian, tinjau_pada: kembali_pada }
+    await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'kepergian', said), () =>
+      leaveHead(act, person, mulai),
+    )
+  },
+})
+
+/** The spouse or the oldest at home becomes head, and who is away is what they are to them. */
+async function leaveHead(
+  act: Act,
+  { records, kode_kabkota, ...person }: Person,
+  dari: string,
+): Promise<void> {
+  const keluarga_id = await findKeluarga(act, { ...person, records, kode_kabkota })
+  if (keluarga_id === null) return
+  const members = await findMembers(act, keluarga_id, kode_kabkota)
+  const own = members.find((one) => records.includes(one.individu_id))
+  const next = members.find((one) => !records.includes(one.individu_id))
+  if (!own || !next || own.hubungan_keluarga !== HUBUNGAN.kepala_keluarga) return
+  await makeHead(act, next, members, { dari, kode_kabkota })
+}
+
+/**
+ * They are home again. The family keeps the head that it has. Nobody is back before they left: then the day on which they left counts,
+ * without a word about it, because the village office does not read who is away.
+ */
+export const recordKepulangan = defineOfficeAct('individu', 'recordKepulangan', {
+  oleh: OFFICES,
+  fields: CHANGE,
+  async run(act, { peristiwa_id, individu_id, mulai, bukti }) {
+    requirePast(act, mulai)
+    const person = await findPerson(act, individu_id)
+    const left = findAway(await findPeristiwa(act, person))?.mulai ?? mulai
+    const said = { mulai: left > mulai ? left : mulai, bukti }
+    await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'kepulangan', said), nothing)
+  },
+})
+
+const nothing = () => Promise.resolve()
+
+/** The class of a pupil. Each July it is one higher by itself; somebody asks again when the kind of school changes. */
+export const recordSekolah = defineOfficeAct('individu', 'recordSekolah', {
+  oleh: VISITORS,
+  fields: { ...CHANGE, kelas_sekolah: Type.Integer({ minimum: 1, maximum: LAST_CLASS }) },
+  async run(act, { peristiwa_id, individu_id, kelas_sekolah, mulai, bukti }) {
+    requirePast(act, mulai)
+    const person = await findPerson(act, individu_id)
+    const tinjau_pada = nextLevel(kelas_sekolah, mulai)
+    const said = { mulai, bukti, rincian: String(kelas_sekolah), tinjau_pada }
+    const mulai_sekolah = schoolYear(mulai) - kelas_sekolah + 1
+    await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'sekolah', said), () =>
+      changeFacts(act, person, { mulai_sekolah }, bukti),
+    )
+  },
+})
+
+/**
+ * A pregnancy, with the day on which the child is expected: from then on the family is on the list of visits (due-families.ts).
+ * Problem peristiwa.bukan_ibu.
+ */
+export const recordKehamilan = defineOfficeAct('individu', 'recordKehamilan', {
+  oleh: VISITORS,
+  fields: { individu_id: CHANGE.individu_id, perkiraan_lahir: Tanggal, bukti: CHANGE.bukti },
+  async run(act, { peristiwa_id, individu_id, perkiraan_lahir, bukti }) {
+    const today = dateOf(act.now)
+    const hamil_sampai = pregnantUntil(perkiraan_lahir, today)
+    if (hamil_sampai === null)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { perkiraan_lahir: 'galat.perkiraan_lahir' })
+    const person = await findPerson(act, individu_id)
+    requireMother(person, today)
+    if ((await findFakta(act, person.individu_id)).hamil_sampai === hamil_sampai) return
+    const said = { mulai: today, bukti }
+    await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'kehamilan', said), () =>
+      changeFacts(act, person, { hamil_sampai }, bukti),
+    )
+  },
+})
+
+const Kesulitan = Type.Optional(Type.Enum(['tidak_bisa', 'sulit_sekali', 'agak_sulit', 'tidak_sulit']))
+
+/**
+ * What is difficult for a person, in nine domains of functioning and not by diagnosis. A domain counts as a disability when it is very
+ * difficult or impossible (Washington Group). No paper is needed. What was not asked this time stays as it is.
+ */
+export const recordDisabilitas = defineOfficeAct('individu', 'recordDisabilitas', {
+  oleh: VISITORS,
+  fields: { ...CHANGE, kesulitan: Type.Object(Object.fromEntries(RANAH.map((one) => [one, Kesulitan]))) },
+  async run(act, { peristiwa_id, individu_id, kesulitan, mulai, bukti }) {
+    requirePast(act, mulai)
+    const person = await findPerson(act, individu_id)
+    if (!RANAH.some((one) => one in kesulitan))
+      throw new Problem('masukan.tidak_sah', {}, undefined, { kesulitan: 'galat.required' })
+    const said = { mulai, bukti, rincian: JSON.stringify(kesulitan) }
+    await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'disabilitas', said), async () => {
+      const known = await findFakta(act, person.individu_id)
+      await changeFacts(act, person, addAnswers(known, await findAnswers(act, person), kesulitan), bukti)
+    })
+  },
+})
+
+type Answers = Readonly<Record<string, unknown>>
+
+/** What was answered about a person so far, the newest answer of each domain. */
+async function findAnswers(act: Act, person: Person): Promise<Answers> {
+  const events = (await findPeristiwa(act, person)).filter(
+    ({ jenis, dibatalkan }) => jenis === 'disabilitas' && !dibatalkan,
+  )
+  return Object.assign({}, ...events.toReversed().map(({ rincian }): unknown => JSON.parse(rincian ?? '{}')))
+}
+
+/** The facts after new answers. What came from elsewhere, without a word on how difficult it is, stays too. */
+function addAnswers(
+  { disabilitas: known, disabilitas_berat = null }: IndividuFakta,
+  earlier: Answers,
+  now: Answers,
+): Pick<IndividuFakta, 'disabilitas' | 'disabilitas_berat'> {
+  const all = { ...earlier, ...now }
+  const kept = (known ?? []).filter((one) => now[one] === undefined)
+  const found: readonly string[] = RANAH.filter(
+    (one) => now[one] === 'tidak_bisa' || now[one] === 'sulit_sekali',
+  )
+  const disabilitas = DISABILITAS.filter((one) => [...kept, ...found].includes(one))
+  // nobody has said "none" before all nine were asked
+  if (disabilitas.length === 0 && known === null && !RANAH.every((one) => all[one]))
+    return { disabilitas: null, disabilitas_berat: null }
+  const isSevere = disabilitas.some((one) => all[one] === 'tidak_bisa')
+  const isOpen = disabilitas.some((one) => all[one] === undefined)
+  return { disabilitas, disabilitas_berat: isSevere || (isOpen ? disabilitas_berat : false) }
+}
+
+async function changeFacts(
+  act: Act,
+  { individu_id }: Person,
+  fakta: Partial<IndividuFakta>,
+  bukti: string,
+): Promise<void> {
+  const tanggal_sumber = dateOf(act.now)
+  await changeIndividu(act, { individu_id, fakta, sumber: 'petugas', tanggal_sumber, bukti })
+}

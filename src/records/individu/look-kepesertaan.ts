@@ -1,0 +1,83 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
+import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import type { Cell, FindChoices, Section, Tone } from '../../core/perkara/look.ts'
+import { tellSource } from './tell-facts.ts'
+
+/** A person with all their records, and their family. */
+interface Recipients {
+  records: readonly string[]
+  keluarga_id: string | undefined
+  /** Other families in the same dwelling. */
+  serumah: readonly string[]
+  kode_kabkota: string
+}
+
+const COLUMNS = ['Program', 'Untuk', 'Keadaan', 'Menurut', 'Pada']
+const STATUS: Readonly<Record<Receives['status'], { text: string; tone: Tone }>> = {
+  ikut: { text: 'menerima', tone: 'good' },
+  berhenti: { text: 'berhenti', tone: 'info' },
+  menolak: { text: 'tidak mau menerima', tone: 'info' },
+}
+
+/**
+ * The aid of a person, their family, its other members and the families that live with them, from every programme, as the register
+ * has it, or had it before an instant.
+ */
+export async function lookKepesertaan(
+  act: Act,
+  { records, keluarga_id, serumah, kode_kabkota }: Recipients,
+  before: Date | null = null,
+): Promise<Section[]> {
+  const own = keluarga_id === undefined ? [] : [keluarga_id]
+  const keluargaIds = [...own, ...serumah]
+  const members = await findOthers(act, own, records)
+  const others = [...members, ...(await findOthers(act, serumah, records))]
+  const individuIds = [...records, ...others]
+  const found = await findReceives(act, { individuIds, keluargaIds, kode_kabkota, before })
+  if (found.length === 0) return []
+  // they stand by name in the family too, where each can read that they were opened
+  const facts = await findFaktaBulk(act, members)
+  const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
+    if (individu_id === null) return of === keluarga_id ? 'keluarganya' : 'keluarga lain di rumahnya'
+    if (records.includes(individu_id)) return 'orangnya'
+    return facts.get(individu_id)?.nama_lengkap ?? 'keluarga lain di rumahnya'
+  }
+  return [
+    {
+      title: 'Bantuan menurut catatan',
+      columns: COLUMNS,
+      rows: found.map((row) => tellRow(row, whoOf(row))),
+    },
+  ]
+}
+
+/** The other members of these families today, without protected people. */
+async function findOthers(
+  { tx }: Act,
+  families: readonly string[],
+  records: readonly string[],
+): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select a.individu_id from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${families}::uuid[]) and a.sampai is null and i.protection_level = 'biasa'
+      and a.individu_id <> all (${records}::uuid[])`.execute(tx)
+  return rows.map((row) => row.individu_id)
+}
+
+function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
+  const { text, tone } = STATUS[status]
+  return [
+    isProgramBantuan(program) ? PROGRAM_BANTUAN[program].nama : program,
+    who,
+    { text: '', tag: text, tone },
+    tellSource(sumber),
+    tanggal_sumber ?? 'belum dipastikan',
+  ]
+}
+
+export const chooseProgram: FindChoices = async () =>
+  Object.entries(PROGRAM_BANTUAN).map(([value, { nama: text }]) => ({ value, text }))

@@ -1,0 +1,97 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
+import { endOfDate } from '../../core/periode/wib.ts'
+import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { lookHunian } from './look-hunian.ts'
+import { NEIGHBOURS } from './case-team.ts'
+import { lookKepesertaan } from './look-kepesertaan.ts'
+import type { Person } from './open-person.ts'
+import { lookPeristiwa } from './look-peristiwa.ts'
+import { MEMBER_COLUMNS, readMembers } from './read-members.ts'
+import { findSerumah, lookSerumah } from './share-hunian.ts'
+import { type FactName, FACTS, tellFact, tellSource } from './tell-facts.ts'
+
+/**
+ * What the register held about a person at the end of a day: each fact with who said it first and when it was true, the family, and
+ * the dwelling, which neighbours in the village office don't read.
+ */
+export async function lookPerson(
+  act: Act,
+  person: Person,
+  hari: string,
+  wilayah: WilayahList,
+): Promise<Look> {
+  const before = endOfDate(hari)
+  const versions = await findFaktaRiwayat(act, person.individu_id)
+  const title = versions[0]?.nama_lengkap ?? ''
+  const held = versions.filter((_, n) => (versions[n + 1]?.sampai ?? person.created_at) < before)
+  if (held.length === 0)
+    return { title, sections: [{ title: 'Pada hari itu orang ini belum tercatat', rows: [] }] }
+  const family = await lookFamily(act, person, hari, before)
+  const events = await lookPeristiwa(act, person, hari, before)
+  const isPregnant = (held[0]?.hamil_sampai ?? '') >= hari
+  const names = (Object.keys(FACTS) as FactName[]).filter(
+    (name) =>
+      (!NEIGHBOURS.includes(act.actor.peran) || !PRIVATE.includes(name)) &&
+      (name !== 'hamil_sampai' || isPregnant),
+  )
+  return { title, sections: [lookFacts(held, names, wilayah), ...family, ...events] }
+}
+
+/** What neighbours in the village office don't read, even when one of them wrote it down. */
+const PRIVATE: readonly FactName[] = ['disabilitas', 'hamil_sampai']
+
+/**
+ * The facts of the newest of these versions. Each has the source and the day of the oldest version since which it has not changed.
+ * What is not known stands together in the last row.
+ */
+function lookFacts(
+  versions: readonly IndividuVersi[],
+  names: readonly FactName[],
+  wilayah: WilayahList,
+): Section {
+  const namaDesa = (kode: string) => wilayah.path(kode).slice(-2).toReversed().join(', ')
+  const [newest] = versions
+  const unknown = names.filter((name) => !newest?.[name])
+  const rows = names.flatMap((name): Cell[][] => {
+    if (!newest || unknown.includes(name)) return []
+    const tell = (version: IndividuVersi) => tellFact(name, version, namaDesa)
+    const change = versions.findIndex((version) => tell(version) !== tell(newest))
+    const { sumber, tanggal_sumber } = versions.at(change === -1 ? -1 : change - 1) ?? newest
+    return [[FACTS[name], tell(newest), tellSource(sumber), tanggal_sumber]]
+  })
+  const rest = unknown.map((name) => FACTS[name].toLowerCase().replace('nik', 'NIK')).join(', ')
+  const last = unknown.length > 0 ? [['Belum diketahui', rest, '', '']] : []
+  return { title: 'Data orangnya', columns: ['Data', 'Isi', 'Menurut', 'Sejak'], rows: [...rows, ...last] }
+}
+
+async function lookFamily(act: Act, person: Person, hari: string, before: Date): Promise<Section[]> {
+  const { individu_id, records, kode_kabkota } = person
+  // who has died is shown with the family that they left
+  const isDead = person.status_hidup === 'meninggal'
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from anggota_keluarga
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and dari <= ${hari}::date and (sampai is null or sampai > ${hari}::date or ${isDead})
+    order by coalesce(sampai <= ${hari}::date, false), individu_id <> ${individu_id}, dari desc limit 1`.execute(
+    act.tx,
+  )
+  const keluarga_id = rows[0]?.keluarga_id
+  const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
+  // who lives there too is known for today only
+  const isPast = before <= act.now
+  const serumah = keluarga_id && !isPast ? await findSerumah(act, { keluarga_id, kode_kabkota }) : []
+  const whose = { records, keluarga_id, serumah, kode_kabkota }
+  const aid = isNeighbour ? [] : await lookKepesertaan(act, whose, before)
+  if (keluarga_id === undefined)
+    return [{ title: 'Pada hari itu belum tercatat dalam keluarga', rows: [] }, ...aid]
+  const members = await readMembers(act, { keluarga_id, individu_id, kode_kabkota }, hari)
+  const columns = isNeighbour ? MEMBER_COLUMNS.filter((one) => one !== 'Disabilitas') : MEMBER_COLUMNS
+  const family = { title: `Keluarga: ${members.length} orang`, columns, rows: members }
+  const others = await lookSerumah(act, serumah, kode_kabkota)
+  if (isNeighbour) return [family, ...others]
+  return [family, ...others, ...aid, ...(await lookHunian(act, { keluarga_id, kode_kabkota }, before))]
+}

@@ -1,0 +1,31 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { findAlike } from '../../core/penduduk/find-alike.ts'
+import type { Choice, Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+
+/**
+ * A request whose sender was not found in the register: what they wrote about themselves, and who of their village it may be. The officer
+ * chooses the person with the step that they take. Logged with the case.
+ */
+export async function lookUnknown(
+  act: Act,
+  { perkara_id, jenis, kode_desa, kode_kabkota }: Perkara,
+  { nama_lengkap, tanggal_lahir }: { nama_lengkap: string; tanggal_lahir: string | null },
+  keperluan: Keperluan,
+): Promise<{ section: Section; choices: { individu_id: readonly Choice[] } }> {
+  const about = { kode_kabkota, perkara_id, subject_id: perkara_id }
+  await recordAudit(act, { jenis: `${jenis}.open`, ...about, isi: { keperluan } })
+  const found = await findAlike(act, { kode_desa, nama_lengkap, tanggal_lahir })
+  const next =
+    found.length > 0
+      ? 'Pilih orangnya di samping.'
+      : { text: 'Belum ada yang mirip di desanya. Cari orangnya.', href: '/petugas/cari' }
+  const rows = [
+    ['Nama', nama_lengkap],
+    ['Lahir', tanggal_lahir ?? 'tidak disebut'],
+    ['Selanjutnya', next],
+  ]
+  return { section: { title: 'Belum dikenali dalam daftar', rows }, choices: { individu_id: found } }
+}

@@ -1,0 +1,75 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { caresFor, NEIGHBOURS } from './case-team.ts'
+
+/** A person of the register, under the record that all others of the same person point to. */
+export interface Person {
+  individu_id: string
+  /** All records of this person, this one included. */
+  records: readonly string[]
+  kode_desa: string
+  kode_kabkota: string
+  nomor_sementara: string | null
+  status_hidup: string
+  jenis_kelamin: 'L' | 'P' | null
+  tanggal_lahir: string | null
+  terdaftar_sejak: string | null
+  isSealed: boolean
+  created_at: Date
+}
+
+/** A person whom this officer may open. Problem individu.tidak_ada: out of their region, or sealed and not in their care. */
+export async function findPerson(act: Act, individu_id: string): Promise<Person> {
+  const person = await findRecord(act, individu_id)
+  if (!(await mayOpen(act, person))) throw new Problem('individu.tidak_ada')
+  return person
+}
+
+/** Nobody but their case team opens a protected person, or reads their name in a list. */
+export async function mayOpen(act: Act, person: Person): Promise<boolean> {
+  return !person.isSealed || isInTeam(act, person)
+}
+
+/** A person of this region, sealed or not. Show nothing of it without `findPerson`. Problem individu.tidak_ada. */
+export async function findRecord(act: Act, individu_id: string): Promise<Person> {
+  const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? []
+  const { rows } = await sql<Person>`
+    select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir, terdaftar_sejak,
+      protection_level = 'tersegel' as "isSealed", created_at
+    from individu where individu_id = any (${records}::uuid[]) and digabung_ke is null`.execute(act.tx)
+  const [row] = rows
+  if (!row) throw new Problem('individu.tidak_ada')
+  return { ...row, records }
+}
+
+/** Opens a person's page: an entry that the person can read says who did, and why. Problem individu.tidak_ada. */
+export async function openPerson(act: Act, individu_id: string, keperluan: Keperluan): Promise<Person> {
+  const person = await findPerson(act, individu_id)
+  const { individu_id: subject_id, kode_kabkota } = person
+  await recordAudit(act, { jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan } })
+  return person
+}
+
+/** Who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move. */
+async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
+  const { tx, actor } = act
+  if (actor.peran === 'sistem') return true
+  if (NEIGHBOURS.includes(actor.peran)) return false
+  const { rows } = await sql`
+    select 1 from individu i
+    where i.individu_id = any (${records}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${caresFor(act)}
+    union all
+    select 1 from bukaan_darurat
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and petugas_pertama = ${actor.petugas_id}
+    union all
+    select 1 from usul_tindakan
+    where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
+    limit 1`.execute(tx)
+  return rows.length > 0
+}

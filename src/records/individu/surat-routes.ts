@@ -1,0 +1,29 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { pdfAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireActor } from '../../platform/http/session.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { openPerson } from './open-person.ts'
+import { printSurat } from './print-surat-terdaftar.ts'
+import { createSuratTerdaftar, giveSurat } from './surat-terdaftar.ts'
+
+/** GET /petugas/individu/:individu_id/surat.pdf: the valid letter of a person in the register, for the counter. */
+export function suratRoutes(deps: ActDeps & { alamat: string }): (app: FastifyInstance) => void {
+  const schema = { params: Type.Object({ individu_id: Uuid }) }
+  return (app) => {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    routes.get('/petugas/individu/:individu_id/surat.pdf', { schema }, async (request, reply) => {
+      const actor = requireActor(request)
+      if (!createSuratTerdaftar.oleh.some((peran) => peran === actor.peran))
+        throw new Problem('sesi.peran_salah')
+      const surat = await runAct(deps, actor, async (act) => {
+        const { individu_id } = await openPerson(act, request.params.individu_id, 'dilayani')
+        return giveSurat(act, individu_id, { isNew: false })
+      })
+      return sendAnswer(reply, pdfAnswer(await printSurat(surat, deps), 'surat-terdaftar'))
+    })
+  }
+}

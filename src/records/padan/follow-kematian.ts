@@ -1,0 +1,40 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { isDead, type NewKeterangan, recordKematian } from '../../core/penduduk/record-kematian.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+
+interface Survivor {
+  individu_id: string
+  kode_desa: string
+  kode_kabkota: string
+}
+
+/**
+ * Records a statement about a death. When it makes the death take effect, the family is told: false reports happen, and one word of
+ * theirs puts everything back. Returns whether the person counts as living.
+ */
+export async function followKematian(act: Act, said: NewKeterangan): Promise<'hidup' | 'meninggal'> {
+  const before = await isDead(act, said.individu_id)
+  const status = await recordKematian(act, said)
+  if (status === 'hidup' || before) return status
+  const notice = { kode: 'individu.kabar_duka', pembawa: 'desa', periode: periodeOf(act.now) } as const
+  await insertKabar(
+    act,
+    (await findHead(act, said.individu_id)).map((one) => ({ ...one, ...notice })),
+  )
+  return status
+}
+
+/** The head of the family that the dead person has left; for somebody who lived alone, the letter goes to their own home. */
+async function findHead({ tx }: Act, individu_id: string): Promise<Survivor[]> {
+  const { rows } = await sql<Survivor>`
+    with terakhir as (
+      select keluarga_id, kode_kabkota from anggota_keluarga where individu_id = ${individu_id} order by dari desc limit 1)
+    select i.individu_id, i.kode_desa, i.kode_kabkota from individu i
+    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+    where i.individu_id = ${individu_id}
+      or (a.hubungan_keluarga = 1 and a.keluarga_id = (select keluarga_id from terakhir))
+    order by i.individu_id = ${individu_id} limit 1`.execute(tx)
+  return rows
+}

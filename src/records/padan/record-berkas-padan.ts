@@ -1,0 +1,79 @@
+import { sql } from 'kysely'
+import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { FileField } from '../../core/perkara/fields.ts'
+import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
+import { FILE_JOB } from './enqueue-padan.ts'
+import { joinCurrent } from './pemadanan-store.ts'
+import { type FileAnswer, type PlacedRow, placeAnswers } from './place-answers.ts'
+import { ANSWER_FIELD, type AnswerSheet, readAnswerFile, wrongFile } from './read-answer-file.ts'
+import { tellAnswerFile } from './tell-answer-file.ts'
+
+interface SentFile {
+  peristiwa_id: string
+  berkas_padan: string
+  tanggal_dokumen: string
+}
+
+/**
+ * Two officers record the file in which the local civil registry office answers a list. Both see first how it was understood.
+ * The answers that the head has confirmed are kept, and a job gives them their effect (apply-berkas-padan.ts). Problems:
+ * pemadanan.berkas_sudah, pemadanan.tanpa_jawaban.
+ */
+export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
+  pihak: 'dukcapil',
+  fields: { [ANSWER_FIELD]: FileField(`text/csv,.csv,${XLSX_TYPE},.xlsx`) },
+  // who signs sees the preview with it, and signs these very answers
+  tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),
+  async preview(act, input) {
+    const { sheets, placed, answers } = await readSent(act, input)
+    return tellAnswerFile(sheets, placed, await countUnanswered(act, answers))
+  },
+  async run(act, input) {
+    const { peristiwa_id: pencatatan_id, berkas_padan: berkas } = input
+    const kode_kabkota = act.actor.kabkota.slice(0, 4)
+    if ((await findRecorded(act, berkas)) === pencatatan_id) return
+    const { answers } = await readSent(act, input)
+    if (answers.length === 0) throw new Problem('pemadanan.tanpa_jawaban')
+    const row = { pencatatan_id, berkas, jawaban: answers, jumlah: answers.length, kode_kabkota }
+    await insertRows(act.tx, 'padan_berkas', [row])
+    await enqueue(act.tx, { nama: FILE_JOB, isi: { pencatatan_id, kode_kabkota }, key: pencatatan_id })
+  },
+})
+
+async function readSent(
+  act: Act,
+  { peristiwa_id, berkas_padan, tanggal_dokumen: tanggal }: SentFile,
+): Promise<{ sheets: AnswerSheet[]; placed: PlacedRow[]; answers: FileAnswer[] }> {
+  const recorded = await findRecorded(act, berkas_padan)
+  if (recorded !== null && recorded !== peristiwa_id) throw new Problem('pemadanan.berkas_sudah')
+  const bytes = await getFileStore(act).get(berkas_padan)
+  if (!bytes) throw wrongFile('galat.padan_kolom')
+  const sheets = await readAnswerFile(bytes)
+  if (sheets.every(({ columns }) => columns.length === 0)) throw wrongFile('galat.padan_kolom')
+  const placed = await placeAnswers(act, sheets, { kode_kabkota: act.actor.kabkota.slice(0, 4), tanggal })
+  const answers = placed.flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : [outcome]))
+  return { sheets, placed, answers }
+}
+
+/** The record that this file came with, or null. */
+async function findRecorded({ tx }: Act, berkas: string): Promise<string | null> {
+  const { rows } = await sql<{ pencatatan_id: string }>`
+    select pencatatan_id from padan_berkas where berkas = ${berkas}`.execute(tx)
+  return rows[0]?.pencatatan_id ?? null
+}
+
+/** People of the newest list about whom neither this file nor an earlier one says anything. A cut-off file shows here. */
+async function countUnanswered({ tx, actor }: Act, answers: readonly FileAnswer[]): Promise<number> {
+  const kode_kabkota = actor.kabkota.slice(0, 4)
+  const { rows } = await sql<{ individu_id: string }>`
+    select distinct d.individu_id from padan_daftar d
+    ${joinCurrent('d')}
+    where d.kode_kabkota = ${kode_kabkota} and (s.diperiksa_pada is null or s.diperiksa_pada < d.waktu)
+      and d.waktu = (select max(waktu) from padan_daftar where kode_kabkota = ${kode_kabkota})`.execute(tx)
+  const answered = new Set(answers.map(({ individu_id }) => individu_id))
+  return rows.filter(({ individu_id }) => !answered.has(individu_id)).length
+}

@@ -1,0 +1,68 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { getSubjectKey, openedSubjectKey } from '../../platform/keys/keys-store.ts'
+import type { KolomPerubahan } from './kolom.ts'
+
+/** Fields that only a correction has. */
+export interface Perubahan {
+  kolom: KolomPerubahan
+}
+
+/** Reads the correction-specific fields for several cases at once. */
+export async function readPerubahan(
+  act: Act,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, Perubahan>> {
+  const { rows } = await sql<Perubahan & { perkara_id: string }>`
+    select perkara_id, kolom from perubahan where perkara_id = any (${ids}::uuid[])`.execute(act.tx)
+  return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
+}
+
+/** What somebody asks to be corrected, in their own words. */
+export interface Wish {
+  /** The person, as they write themselves. */
+  nama_lengkap: string
+  tanggal_lahir: string | null
+  /** What stands there now, as far as they know; or ''. */
+  salah: string
+  /** What is right; '' when nothing should stand there. */
+  benar: string
+  /** What shows it; may be ''. */
+  bukti: string
+}
+
+/** Encrypts the words with the key of the case, which must be open. */
+export function sealWish(act: Act, perkara_id: string, said: Wish): Buffer {
+  const { nama_lengkap, tanggal_lahir, salah, benar, bukti } = said
+  const text = JSON.stringify({ nama_lengkap, tanggal_lahir, salah, benar, bukti })
+  return act.keystore.encryptField(openedSubjectKey(act, perkara_id), cell(perkara_id, 'isi_enc'), text)
+}
+
+/** The words of the request, and what stands in the register since it was settled. */
+export async function openWish(act: Act, perkara_id: string): Promise<Wish & { hasil: string | null }> {
+  const { rows } = await sql<{ isi_enc: Buffer; hasil_enc: Buffer | null }>`
+    select isi_enc, hasil_enc from perubahan where perkara_id = ${perkara_id}`.execute(act.tx)
+  const [row] = rows
+  if (!row) throw new Error('a correction without its words')
+  const key = await getSubjectKey(act, perkara_id)
+  const open = (name: 'isi_enc' | 'hasil_enc', value: Buffer) =>
+    act.keystore.decryptField(key, cell(perkara_id, name), value)
+  const said: Wish = JSON.parse(open('isi_enc', row.isi_enc))
+  return { ...said, hasil: row.hasil_enc && open('hasil_enc', row.hasil_enc) }
+}
+
+/** Stores what the register says now, for the person's page. */
+export async function saveResult(
+  act: Act,
+  { perkara_id, kode_kabkota }: { perkara_id: string; kode_kabkota: string },
+  hasil: string,
+): Promise<void> {
+  const key = await getSubjectKey(act, perkara_id)
+  const hasil_enc = act.keystore.encryptField(key, cell(perkara_id, 'hasil_enc'), hasil)
+  await sql`update perubahan set hasil_enc = ${hasil_enc}
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+}
+
+function cell(id: string, column: 'isi_enc' | 'hasil_enc') {
+  return { table: 'perubahan', column, id }
+}

@@ -1,0 +1,89 @@
+import { wordKey } from '../../core/penduduk/cell.ts'
+import {
+  CODE_WORDS,
+  educationReader,
+  jenisKelaminReader,
+  marriageReader,
+  occupationReader,
+  type Reader,
+} from '../../core/penduduk/code-tables.ts'
+import { isFullTanggal, readTanggal, toIso } from '../../platform/lib/date.ts'
+import { normalizeNama } from '../../platform/lib/text/name.ts'
+import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import type { IndividuFakta } from '../../core/penduduk/individu.ts'
+
+/** What a person can say is wrong: a fact of the register, or something that an officer changes in another way. */
+export const KOLOM_PERUBAHAN = [
+  ...['nama_lengkap', 'tanggal_lahir', 'jenis_kelamin', 'nik', 'nama_ibu_kandung', 'alamat', 'telepon'],
+  ...['status_kawin', 'pendidikan', 'pekerjaan', 'keluarga', 'lainnya'],
+] as const satisfies readonly (keyof IndividuFakta | 'keluarga' | 'lainnya')[]
+export type KolomPerubahan = (typeof KOLOM_PERUBAHAN)[number]
+/** The ones that are a fact of the register. */
+export type KolomFakta = Exclude<KolomPerubahan, 'keluarga' | 'lainnya'>
+
+export function isFakta(kolom: KolomPerubahan): kolom is KolomFakta {
+  return kolom !== 'keluarga' && kolom !== 'lainnya'
+}
+
+const SMALL: readonly KolomPerubahan[] = ['alamat', 'telepon', 'pendidikan', 'pekerjaan']
+
+/**
+ * Is this a small difference, which the village settles alone? The address, the telephone, schooling and the job are; and a name
+ * that stays the same name by the rules for names (`Muhamad`, `Mohammad`).
+ */
+export function isSmall(kolom: KolomPerubahan, known: string | null, right: string): boolean {
+  if (kolom !== 'nama_lengkap') return SMALL.includes(kolom)
+  return known !== null && normalizeNama(known).norm === normalizeNama(right).norm
+}
+
+const CODES: Partial<Record<KolomFakta, Reader>> = {
+  status_kawin: marriageReader(),
+  pendidikan: educationReader(),
+  pekerjaan: occupationReader(),
+}
+const readSex = jenisKelaminReader()
+/** A number as people write it, with spaces or dashes. */
+const PHONE = /^[0-9+][0-9 -]{5,18}$/
+
+/**
+ * The fact that a person wrote, as the register stores it. An empty text clears it: nobody knows it, or it should not be there.
+ * Null when the text can't be read, or when this fact can't be empty. `today` is YYYY-MM-DD.
+ */
+export function readNilai(kolom: KolomFakta, text: string, today: string): Partial<IndividuFakta> | null {
+  const typed = text.trim()
+  if (typed === '') return clear(kolom)
+  const codes = CODES[kolom]
+  if (codes) return found(kolom, codes(wordKey(typed)))
+  if (kolom === 'tanggal_lahir') return readLahir(typed, today)
+  if (kolom === 'jenis_kelamin') {
+    const sex = readSex(typed)
+    return sex > 0 ? { jenis_kelamin: sex === 1 ? 'L' : 'P' } : null
+  }
+  if (kolom === 'nik') {
+    const nik = readDigits(typed).replaceAll(/\D/g, '')
+    return isWellFormed(nik) ? { nik } : null
+  }
+  if (kolom === 'nama_lengkap' && normalizeNama(typed).norm === '') return null
+  if (kolom === 'telepon' && !PHONE.test(typed)) return null
+  return { [kolom]: typed }
+}
+
+function clear(kolom: KolomFakta): Partial<IndividuFakta> | null {
+  if (kolom === 'nama_lengkap') return null
+  return { [kolom]: null, ...(kolom === 'tanggal_lahir' && { presisi_tanggal: 'perkiraan' }) }
+}
+
+function found(kolom: KolomFakta, code: number): Partial<IndividuFakta> | null {
+  return code > 0 ? { [kolom]: code } : null
+}
+
+function readLahir(typed: string, today: string): Partial<IndividuFakta> | null {
+  const tanggal = readTanggal(typed.replaceAll(/\s+/g, '-'), Number(today.slice(0, 4)))
+  if (tanggal <= 0 || toIso(tanggal) > today) return null
+  return { tanggal_lahir: toIso(tanggal), presisi_tanggal: isFullTanggal(tanggal) ? 'hari' : 'tahun' }
+}
+
+/** The words for a code, to choose from; undefined for a fact that is typed. */
+export function wordsOfKolom(kolom: KolomPerubahan): readonly string[] | undefined {
+  return kolom in CODE_WORDS ? CODE_WORDS[kolom as keyof typeof CODE_WORDS] : undefined
+}

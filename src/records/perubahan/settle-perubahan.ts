@@ -1,0 +1,136 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { findPerson } from '../individu/open-person.ts'
+import { tellFact } from '../individu/tell-facts.ts'
+import { tellPhone } from '../../core/kabar/follow-phone.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import { Kata, Uuid } from '../../core/perkara/fields.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { openWish, type Perubahan, saveResult } from './details.ts'
+import { isFakta, isSmall, readNilai } from './kolom.ts'
+import { perubahan } from './steps.ts'
+
+/** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
+const CHANGE = {
+  nilai: Type.Optional(Type.String({ minLength: 1, maxLength: 2000 })),
+  menurut: Type.Enum(['warga', 'dokumen', 'kunjungan']),
+  bukti: Kata,
+}
+/** Chosen from a list when the request did not find the person. */
+const WHO = { individu_id: Type.Optional(Uuid) }
+
+interface Settled {
+  perkara: Perkara<Perubahan>
+  input: {
+    individu_id?: string
+    nilai?: string
+    menurut?: 'warga' | 'dokumen' | 'kunjungan'
+    bukti?: string
+  }
+}
+
+/**
+ * The village settles a small difference, or passes on what it doubts. Problems: perubahan.bukan_kecil when the value would make it
+ * another name, masukan.tidak_sah when it can't be read.
+ */
+export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
+  ke: { diubah: CHANGE, diperiksa: {} },
+  async check(act, one) {
+    if (one.input.ke === 'diperiksa') return
+    const { kolom } = one.perkara.rinci
+    const known = await findFakta(act, await requireSubject(act, one))
+    const { nilai = (await openWish(act, one.perkara.perkara_id)).benar } = one.input
+    if (!isSmall(kolom, known.nama_lengkap, nilai)) throw new Problem('perubahan.bukan_kecil')
+    await requireReadable(act, one)
+  },
+  write: (act, cases) => changeAll(act, cases),
+})
+
+/**
+ * The Dinas Sosial corrects the fact; or lets the civil registry correct its own first; or proposes to refuse, which a second human
+ * confirms before the person hears of it.
+ */
+export const checkPerubahan = defineAct(perubahan, 'checkPerubahan', {
+  ke: { diubah: CHANGE, menunggu_dukcapil: { kata: Kata }, usul_ditolak: { kata: Kata } },
+  fields: WHO,
+  async admit(act, { individu_id }) {
+    if (individu_id !== undefined) await findPerson(act, individu_id)
+  },
+  async check(act, one) {
+    if (one.input.ke === 'diubah') await requireReadable(act, one)
+  },
+  write: (act, cases) => changeAll(act, cases),
+})
+
+async function changeAll(act: Act, cases: readonly (Settled & { input: { ke: string } })[]): Promise<void> {
+  for (const one of cases) if (one.input.ke === 'diubah') await change(act, one)
+}
+
+async function requireSubject(act: Act, { perkara }: Settled): Promise<string> {
+  if (perkara.individu_id === null)
+    throw new Problem('masukan.tidak_sah', {}, undefined, { individu_id: 'galat.required' })
+  const root = (await findAkarBulk(act, [perkara.individu_id])).get(perkara.individu_id)
+  return root ?? perkara.individu_id
+}
+
+async function requireReadable(act: Act, one: Settled): Promise<void> {
+  await requireSubject(act, one)
+  const { kolom } = one.perkara.rinci
+  const { nilai } = one.input
+  if (!isFakta(kolom)) {
+    if (nilai === undefined)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.yang_diubah' })
+    return
+  }
+  const { benar } = await openWish(act, one.perkara.perkara_id)
+  if (readNilai(kolom, nilai ?? benar, dateOf(act.now)) === null)
+    throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.pattern' })
+}
+
+/** Writes the new value as a new version of the person's facts, and what the person reads about it. */
+async function change(act: Act, one: Settled): Promise<void> {
+  const { perkara, input } = one
+  const { kolom } = perkara.rinci
+  const { benar, bukti } = await openWish(act, perkara.perkara_id)
+  const { nilai = benar, menurut = 'warga' } = input
+  if (!isFakta(kolom)) return saveResult(act, perkara, nilai)
+  const fakta = readNilai(kolom, nilai, dateOf(act.now))
+  if (fakta === null) throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.pattern' })
+  const individu_id = await requireSubject(act, one)
+  await changeIndividu(act, {
+    ...{ individu_id, fakta, sumber: menurut, tanggal_sumber: dateOf(act.now) },
+    bukti: input.bukti ?? (bukti || 'Keberatannya dikabulkan.'),
+  })
+  await tellPhone(act, individu_id, fakta)
+  const now = await findFakta(act, individu_id)
+  await saveResult(
+    act,
+    perkara,
+    tellFact(kolom, now, (kode) => kode),
+  )
+}
+
+/** Two humans who had no part in the refusal find that the person is right: the fact becomes what they asked for. */
+export const grantPerubahan = defineAct(perubahan, 'grantKeberatan', {
+  ke: { diubah: {} },
+  through: 'keberatan/decideKeberatan',
+  check: requireReadable,
+  write: (act, cases) => changeAll(act, cases),
+})
+
+/** Other open corrections of the same fact of the same person. */
+export async function findTwins(act: Act, { perkara_id, individu_id, rinci }: Perkara): Promise<string[]> {
+  const { rows } = await sql<{ perkara_id: string }>`
+    select p.perkara_id from perkara p
+    join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.individu_id = ${individu_id}::uuid and p.perkara_id <> ${perkara_id} and p.tenggat is not null
+      and u.kolom = ${(rinci as Perubahan).kolom}
+    order by p.created_at, p.perkara_id`.execute(act.tx)
+  return rows.map((row) => row.perkara_id)
+}

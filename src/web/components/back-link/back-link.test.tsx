@@ -1,8 +1,0 @@
-import { base, conform, content, string } from '../../../../test/support/conformance.tsx'
-import { BackLink } from './back-link.tsx'
-
-conform('back-link', (o) => (
-  <BackLink {...base(o)} href={string(o['href']) || '#'}>
-    {content(o) || 'Back'}
-  </BackLink>
-))

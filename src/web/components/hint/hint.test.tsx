@@ -1,8 +1,0 @@
-import { base, conform, content, string } from '../../../../test/support/conformance.tsx'
-import { Hint } from './hint.tsx'
-
-conform('hint', (o) => (
-  <Hint id={string(o['id'])} {...base(o)}>
-    {content(o)}
-  </Hint>
-))

@@ -1,8 +1,0 @@
-import { base, conform, content, string } from '../../../../test/support/conformance.tsx'
-import { InsetText } from './inset-text.tsx'
-
-conform('inset-text', (o) => (
-  <InsetText id={string(o['id'])} {...base(o)}>
-    {content(o)}
-  </InsetText>
-))

@@ -1,8 +1,0 @@
-import { base, conform, content, string } from '../../../../test/support/conformance.tsx'
-import { SkipLink } from './skip-link.tsx'
-
-conform('skip-link', (o) => (
-  <SkipLink {...base(o)} href={string(o['href']) ?? '#content'}>
-    {content(o)}
-  </SkipLink>
-))

@@ -1,4 +1,0 @@
-import { base, conform, content } from '../../../../test/support/conformance.tsx'
-import { Tag } from './tag.tsx'
-
-conform('tag', (o) => <Tag {...base(o)}>{content(o)}</Tag>)
