@@ -10,7 +10,7 @@ export function printRows(rows: readonly BenchRow[], at: Date): string {
 }
 
 /**
- * The text of docs/bench.md: the machine, the results and their dates. New results replace the same rows of the old
+ * The text of docs/reference/benchmarks.md: the machine, the results and their dates. New results replace the same rows of the old
  * text (`known`); other rows stay, with their date.
  */
 export function printReport(known: string, rows: readonly BenchRow[], postgres: string, at: Date): string {

@@ -1,5 +1,5 @@
 /**
- * One line of docs/bench.md: the test, its result, the technical limit (floor), the share of that limit, and the
+ * One line of docs/reference/benchmarks.md: the test, its result, the technical limit (floor), the share of that limit, and the
  * required value.
  */
 export interface BenchRow {

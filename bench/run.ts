@@ -35,7 +35,7 @@ export function findBenches(name: string): string[] {
 
 /**
  * Runs one benchmark, with `jumlah` people where it takes a number, or all of them; prints the results and writes
- * them to docs/bench.md. Uses its own PostgreSQL server, which is deleted at the end.
+ * them to docs/reference/benchmarks.md. Uses its own PostgreSQL server, which is deleted at the end.
  */
 export async function runBenches(only?: string, jumlah?: number): Promise<void> {
   const home = join(root, '.setara', `uji-${process.pid}`)
@@ -64,6 +64,6 @@ async function writeReport(url: string, rows: readonly BenchRow[]): Promise<void
     )
     return shown[0]?.versi ?? '?'
   })
-  const path = join(root, 'docs', 'bench.md')
+  const path = join(root, 'docs', 'reference', 'benchmarks.md')
   writeFileSync(path, printReport(readFileSync(path, 'utf8'), rows, postgres, new Date()))
 }

@@ -27,7 +27,7 @@ services:
   basis-data:
     image: docker.io/library/postgres:17
     restart: unless-stopped
-    # Nothing that people type may reach the log (docs/konfigurasi.md).
+    # Nothing that people type may reach the log (docs/operasi/konfigurasi.md).
     command:
       - postgres
       - -clog_min_messages=log

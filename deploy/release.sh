@@ -2,7 +2,7 @@
 # Builds a release from its tagged commit into dist/: the archive, the list of its packages (SBOM), and checksums.
 set -eu
 cd "$(dirname "$0")/.."
-# What was released is never changed: docs/keputusan/0018-perbarui.md
+# What was released is never changed: docs/decisions/0018-perbarui.md
 if ! sha256sum migrations/*.sql | cmp -s - deploy/dirilis.sha256; then
   echo "First: sha256sum migrations/*.sql >deploy/dirilis.sha256, and commit it." >&2
   exit 1

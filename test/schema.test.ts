@@ -254,7 +254,7 @@ test('each table stands in the glossary, and columns are not named by its synony
   const legal = tables.filter((table) => !MECHANICS.test(table.nama))
   assertNone(
     legal.map((table) => table.nama).filter((nama) => !terms.includes(nama)),
-    'not in docs/GLOSARIUM.md',
+    'not in docs/reference/glossary.md',
   )
   const banned = [...bannedAnywhere, ...bannedInData].filter((word) => word !== 'kk')
   const found = legal.flatMap(({ nama, kolom }) =>
@@ -263,7 +263,7 @@ test('each table stands in the glossary, and columns are not named by its synony
       return word === undefined ? [] : `${nama}: ${name} (${word})`
     }),
   )
-  assertNone(found, 'see docs/GLOSARIUM.md')
+  assertNone(found, 'see docs/reference/glossary.md')
   const bare = tables.flatMap((table) =>
     table.kolom.filter((kolom) => /(^|_)kk($|_)/.test(kolom) && !kolom.startsWith('no_kk')),
   )

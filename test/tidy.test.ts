@@ -15,7 +15,7 @@ import {
   type SourceFile,
 } from './support/source.ts'
 
-// A group imports only groups above it, and a folder only those to its left (docs/ARSITEKTUR.md).
+// A group imports only groups above it, and a folder only those to its left (docs/manual/architecture.md).
 const GROUPS: Readonly<Record<string, string>> = {
   platform: 'lib db web http keys audit cadangan',
   core: 'wilayah penduduk kepesertaan petugas periode kabar perkara',
@@ -158,7 +158,7 @@ test('names are words of the glossary, not their synonyms', () => {
       return word === undefined ? [] : `${file.path}: ${name} (${word})`
     })
   })
-  assertNone(found, 'banned words; see docs/GLOSARIUM.md')
+  assertNone(found, 'banned words; see docs/reference/glossary.md')
 })
 
 test('an Indonesian word in the name of a function, type or constant stands in the glossary', () => {
@@ -178,7 +178,7 @@ test('an Indonesian word in the name of a function, type or constant stands in t
       return odd === undefined ? [] : `${path}: ${name} (${odd})`
     }),
   )
-  assertNone(found, 'a word that is neither English nor in docs/GLOSARIUM.md')
+  assertNone(found, 'a word that is neither English nor in docs/reference/glossary.md')
 })
 
 test('types are not silenced', () => {
@@ -239,10 +239,10 @@ test('every dependency is wanted: few, exact, and with its reason', () => {
   const all = [...runtime, ...dev, ...Object.entries(manifest['optionalDependencies'] ?? {})]
   assert.ok(runtime.length <= MAX_RUNTIME, `${runtime.length} at run time`)
   assert.ok(dev.length <= MAX_DEV, `${dev.length} for development`)
-  const reasons = readFileSync(join(root, 'docs', 'dependencies.md'), 'utf8')
+  const reasons = readFileSync(join(root, 'docs', 'reference', 'dependencies.md'), 'utf8')
   assertNone(
     all.filter(([name]) => !reasons.includes(`\`${name}\``)).map(([name]) => name),
-    'without a reason in docs/dependencies.md',
+    'without a reason in docs/reference/dependencies.md',
   )
   assertNone(
     all.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version)).map(([name]) => name),

@@ -51,9 +51,9 @@ export async function measure(
 const NEAR_KB = 2
 const CELL = /(\d+) halaman, (\d+) kB/g
 
-/** Compares the table of docs/inklusi.md with what the journeys took, and gives the rows to put there. */
+/** Compares the table of docs/reference/accessibility.md with what the journeys took, and gives the rows to put there. */
 export function assertSaid(counted: ReadonlyMap<Person, readonly Count[]>): void {
-  const said = readFileSync(join(root, 'docs', 'inklusi.md'), 'utf8').split('\n')
+  const said = readFileSync(join(root, 'docs', 'reference', 'accessibility.md'), 'utf8').split('\n')
   const rows = [...counted].map(([{ siapa }, counts]) => {
     const cells = counts.map(({ pages, bytes }) => `${pages} halaman, ${Math.round(bytes / 1000)} kB`)
     const line = said.find((one) => one.startsWith(`| ${siapa} | `) && one.includes(' kB')) ?? ''
@@ -66,6 +66,6 @@ export function assertSaid(counted: ReadonlyMap<Person, readonly Count[]>): void
   })
   assert.ok(
     rows.every(({ isSaid }) => isSaid),
-    `put these rows into docs/inklusi.md:\n${rows.map(({ row }) => row).join('\n')}`,
+    `put these rows into docs/reference/accessibility.md:\n${rows.map(({ row }) => row).join('\n')}`,
   )
 }

@@ -12,7 +12,7 @@ import { assertSaid, type Count, measure, visitAll } from './count-journeys.ts'
 import { createListed, JOURNEYS, type Person, SWITCH, VISITORS } from './other-journeys.ts'
 import { submit } from './states.ts'
 
-// The eight people of docs/inklusi.md: each uses the program alone, without scripts, and gets a ticket.
+// The eight people of docs/reference/accessibility.md: each uses the program alone, without scripts, and gets a ticket.
 
 let testDb: TestDatabase
 let regency: Regency
@@ -291,7 +291,7 @@ test('check, objection and appeal: with a switch, only the keyboard', { timeout:
   counted.set(SWITCH, counts)
 })
 
-test('docs/inklusi.md says how many pages and bytes each of these journeys took', () => {
+test('docs/reference/accessibility.md says how many pages and bytes each of these journeys took', () => {
   assert.equal(counted.size, VISITORS.length + 1, 'a journey did not come to its end')
   assertSaid(counted)
 })

@@ -4,10 +4,10 @@ import { createCase } from '../support/cases.ts'
 import { createCitizen, listCitizen, type Regency } from '../support/regency.ts'
 import { fieldsOf, type Hands, mainOf, type SeenPage, textOf } from '../support/visitor.ts'
 
-// The eight people of docs/inklusi.md check a status, object to somebody's data, and appeal against a refusal.
+// The eight people of docs/reference/accessibility.md check a status, object to somebody's data, and appeal against a refusal.
 
 export interface Person {
-  /** The row of docs/inklusi.md. */
+  /** The row of docs/reference/accessibility.md. */
   siapa: string
   nama: string
   bahasa: Bahasa

@@ -1,4 +1,4 @@
-// Takes the pictures in docs/gambar of a running program: node --import ./bin/tsx-hook.mjs test/browser/pictures.ts
+// Takes the pictures in docs/panduan/gambar of a running program: node --import ./bin/tsx-hook.mjs test/browser/pictures.ts
 // [address] [ticket] [PIN]. Of a practice register (npm run setara -- latihan) it takes the officers' pages. Not a test: if
 // you change a page, run it, check the pictures and commit them with the change.
 import { join } from 'node:path'
@@ -150,6 +150,6 @@ async function takePractice(from: Browser): Promise<void> {
 
 async function save(page: Page, nama: string): Promise<void> {
   const size = page.viewportSize() ?? { width: 1280, height: 1000 }
-  const path = join(root, 'docs', 'gambar', `${nama}.png`)
+  const path = join(root, 'docs', 'panduan', 'gambar', `${nama}.png`)
   await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, ...size } })
 }

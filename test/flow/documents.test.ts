@@ -15,35 +15,35 @@ import { root } from '../support/cluster.ts'
 import { renderPadan } from './padan-table.ts'
 import { renderKind } from './step-table.ts'
 
-const read = (name: string) => readFileSync(join(root, 'docs', 'alur', name), 'utf8')
+const read = (name: string) => readFileSync(join(root, 'docs', 'panduan', name), 'utf8')
 
 for (const kind of [usulan, rujukan, kejadian])
-  test(`the table in docs/alur/${kind.jenis}.md is the one that the acts and the database use, row by row`, () => {
+  test(`the table in docs/panduan/${kind.jenis}.md is the one that the acts and the database use, row by row`, () => {
     const table = read(`${kind.jenis}.md`)
       .split('\n')
       .filter((line) => line.startsWith('|'))
       .join('\n')
     const wanted = renderKind(kind)
-    assert.equal(table, wanted, `put this table into docs/alur/${kind.jenis}.md:\n${wanted}`)
+    assert.equal(table, wanted, `put this table into docs/panduan/${kind.jenis}.md:\n${wanted}`)
   })
 
-test('the tables in docs/alur/pbi.md are those that the acts and the database use', () => {
+test('the tables in docs/panduan/pbi.md are those that the acts and the database use', () => {
   const table = read('pbi.md')
     .split('\n')
     .filter((line) => line.startsWith('|'))
     .join('\n')
   const wanted = renderKind(pbi)
-  assert.equal(table, wanted, `put these tables into docs/alur/pbi.md:\n${wanted}`)
+  assert.equal(table, wanted, `put these tables into docs/panduan/pbi.md:\n${wanted}`)
   assert.match(read('pbi.md'), new RegExp(`\\b${ANSWER_DAYS} hari`))
 })
 
-test('docs/alur/pemadanan.md has a line for each answer, with the responsible role and the deadline', () => {
+test('docs/panduan/pemadanan.md has a line for each answer, with the responsible role and the deadline', () => {
   const table = read('pemadanan.md')
     .split('\n')
     .filter((line) => line.startsWith('|'))
     .join('\n')
   const wanted = renderPadan()
-  assert.equal(table, wanted, `put this table into docs/alur/pemadanan.md:\n${wanted}`)
+  assert.equal(table, wanted, `put this table into docs/panduan/pemadanan.md:\n${wanted}`)
   assert.match(read('pemadanan.md'), new RegExp(`berlaku ${PADAN_VALIDITY.padan_hari} hari`))
   assert.match(read('pemadanan.md'), new RegExp(`lagi setelah ${PADAN_VALIDITY.selisih_hari} hari`))
 })

@@ -17,7 +17,7 @@ const ARTI: Readonly<Record<StatusPadan, string>> = {
   layanan_gangguan: 'layanan tidak menjawab',
 }
 
-/** The table in docs/alur/pemadanan.md, with one line for each answer. Made from the constant that the program uses. */
+/** The table in docs/panduan/pemadanan.md, with one line for each answer. Made from the constant that the program uses. */
 export function renderPadan(): string {
   const head = ['Jawaban', 'Artinya', 'Tugas siapa', 'Paling lama', 'Yang dilakukan']
   const lines = (Object.keys(TUGAS_PADAN) as StatusPadan[]).map((status) => {

@@ -17,7 +17,7 @@ import { sanggahan } from '../../src/oversight/sanggahan/steps.ts'
 import { root } from '../support/cluster.ts'
 import { renderKind } from './step-table.ts'
 
-const read = (name: string) => readFileSync(join(root, 'docs', 'alur', name), 'utf8')
+const read = (name: string) => readFileSync(join(root, 'docs', 'panduan', name), 'utf8')
 
 test('the documents about these kinds of case contain the step tables that the acts and the database use', () => {
   for (const kind of [sanggahan, keberatan, pengaduan, perubahan, kelayakan]) {
@@ -27,7 +27,7 @@ test('the documents about these kinds of case contain the step tables that the a
       .filter((line) => line.startsWith('|'))
       .join('\n')
     const wanted = renderKind(kind)
-    assert.equal(table, wanted, `put this into docs/alur/${name}:\n${wanted}`)
+    assert.equal(table, wanted, `put this into docs/panduan/${name}:\n${wanted}`)
   }
 })
 

@@ -1,7 +1,7 @@
 import { say } from '../../src/channels/office/frame/words.ts'
 import type { Kind, Row } from '../../src/core/perkara/steps.ts'
 
-/** The tables in docs/alur: every row of a kind's step table, and the deadline of each next step. */
+/** The tables in docs/panduan: every row of a kind's step table, and the deadline of each next step. */
 export function renderKind(kind: Kind): string {
   return `${renderSteps(kind)}\n${renderDue(kind)}`
 }

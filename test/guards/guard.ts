@@ -52,7 +52,7 @@ export async function direct(
  */
 export const AT_COMMIT = process.env['SETARA_CITUS_URL'] ? { skip: 'refused at a real commit only' } : {}
 
-/** Rights that only a Citus cluster gives to roles that serve requests (docs/basis-data.md). */
+/** Rights that only a Citus cluster gives to roles that serve requests (docs/manual/database.md). */
 export const CITUS_RIGHTS: readonly string[] = process.env['SETARA_CITUS_URL'] ? ['delete nik_indeks'] : []
 
 function roleOf({ peran }: Actor): Role {

@@ -10,9 +10,9 @@ export interface Glossary {
   terms: string[]
 }
 
-/** Reads the tables of docs/GLOSARIUM.md. */
+/** Reads the tables of docs/reference/glossary.md. */
 export function readGlossary(): Glossary {
-  const rows = readFileSync(join(root, 'docs', 'GLOSARIUM.md'), 'utf8')
+  const rows = readFileSync(join(root, 'docs', 'reference', 'glossary.md'), 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('| `'))
     .map((line) => line.split('|').map((cell) => cell.trim()))

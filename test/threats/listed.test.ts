@@ -26,8 +26,8 @@ test('each threat to the public pages has a row in SECURITY.md, and each file na
   }
 })
 
-test('each file that SECURITY.md and docs/asvs.md name as a test exists', () => {
-  for (const page of ['SECURITY.md', join('docs', 'asvs.md')]) {
+test('each file that SECURITY.md and docs/reference/asvs.md name as a test exists', () => {
+  for (const page of ['SECURITY.md', join('docs', 'reference', 'asvs.md')]) {
     const text = readFileSync(join(root, page), 'utf8')
     const named = [...text.matchAll(/`((?:src|test)\/[\w/.-]+\.tsx?)`/g)].map(([, path = '']) => path)
     assert.ok(named.length > 20, page)

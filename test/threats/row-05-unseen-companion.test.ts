@@ -198,8 +198,8 @@ test('withdrawing consent does not change the case’s status, and adds one entr
   assert.equal(rows[0].isi, null)
 })
 
-test('the parameters in docs/alur/pendamping.md are those of the program', () => {
-  const text = readFileSync(join(root, 'docs', 'alur', 'pendamping.md'), 'utf8')
+test('the parameters in docs/panduan/pendamping.md are those of the program', () => {
+  const text = readFileSync(join(root, 'docs', 'panduan', 'pendamping.md'), 'utf8')
   for (const line of [
     `usulan yang belum selesai | ${MOST_OPEN} |`,
     `usulan baru sehari (WIB) | ${MOST_A_DAY} |`,

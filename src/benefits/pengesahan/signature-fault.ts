@@ -28,7 +28,7 @@ export interface Trust {
 export type SignatureFault = 'orang_lain' | 'rusak' | 'tidak_dikenal' | 'kedaluwarsa'
 
 /**
- * Checks a signature; returns its fault or null. This is the first of two verifiers (docs/keputusan/0015). It accepts
+ * Checks a signature; returns its fault or null. This is the first of two verifiers (docs/decisions/0015). It accepts
  * only strict DER in the one structure that a signed PDF needs, and uses Node's OpenSSL for the cryptography.
  */
 export function findSignatureFault(parts: SignedParts, trust: Trust): SignatureFault | null {

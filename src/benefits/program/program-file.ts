@@ -102,7 +102,7 @@ const FILE = {
 }
 const Schema = object(FILE)
 
-/** A programme's file (docs/program.md), as it is written. */
+/** A programme's file (docs/panduan/aturan-program.md), as it is written. */
 export type ProgramFile = Static<typeof Schema>
 
 /** What is wrong in a file, in Indonesian, and where. Both numbers count from 1. */

@@ -1,6 +1,6 @@
 /** Activities that are open only on certain days of a month. */
 export const WINDOWED_KEGIATAN = ['pbi', 'usulan', 'pengesahan', 'kelayakan'] as const
-/** Activities that are always open (keadaan.md section 2; docs/alur). */
+/** Activities that are always open (keadaan.md section 2; docs/panduan). */
 export const FREE_KEGIATAN = ['draf', 'pengajuan', 'perbaikan', 'keberatan', 'kemensos'] as const
 
 export type WindowedKegiatan = (typeof WINDOWED_KEGIATAN)[number]

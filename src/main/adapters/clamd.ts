@@ -17,7 +17,7 @@ export function openScanner(address: string): Scan | undefined {
   if (!host || !port)
     throw new LaunchProblem(
       'Isi SETARA_CLAMD tidak sah.',
-      'Isi dengan host:porta, misalnya 127.0.0.1:3310, atau kosongkan. Lihat docs/konfigurasi.md.',
+      'Isi dengan host:porta, misalnya 127.0.0.1:3310, atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
     )
   return async (bytes) => {
     const said = await ask({ host, port: Number(port) }, bytes).catch((cause: unknown) => {

@@ -19,7 +19,7 @@ export function readInstansi(config: Config, keystore: Keystore): Instansi | nul
   if (!penerbit || !isSafe || rahasia === '')
     throw new LaunchProblem(
       'Isi SETARA_OIDC_PENERBIT atau SETARA_OIDC_RAHASIA tidak sah.',
-      'Isi dengan alamat https layanan masuk dan rahasia program ini di sana. Lihat docs/konfigurasi.md.',
+      'Isi dengan alamat https layanan masuk dan rahasia program ini di sana. Lihat docs/operasi/konfigurasi.md.',
     )
   const kembali = `${readOrigin(config).origin}${BACK_PATH}`
   const dua_faktor = oidc_acr.split(/\s+/).filter((value) => value !== '')

@@ -6,11 +6,11 @@ import { printConfig } from '../settings/config.ts'
 import { root } from '../assembly/setara.ts'
 
 export async function run({ switches }: CommandInput): Promise<void> {
-  if (switches.has('tulis')) writeFileSync(join(root, 'docs', 'konfigurasi.md'), printDocument())
+  if (switches.has('tulis')) writeFileSync(join(root, 'docs', 'operasi', 'konfigurasi.md'), printDocument())
   else console.log(printDocument())
 }
 
-/** The text of docs/konfigurasi.md: every setting, every command. */
+/** The text of docs/operasi/konfigurasi.md: every setting, every command. */
 export function printDocument(): string {
   return `${printConfig()}\n${printCommandTable(COMMANDS)}`
 }

@@ -24,7 +24,7 @@ const LIMIT_MS = 45_000
 /**
  * Replaces the running version by the one in this folder: backup, migrations, switch, check; and back to the old one
  * when the new one does not serve. With an archive, unpacks it beside this folder and goes on there. The old version
- * serves until the switch, and after going back: migrations only add (docs/keputusan/0018-perbarui.md).
+ * serves until the switch, and after going back: migrations only add (docs/decisions/0018-perbarui.md).
  */
 export async function run({ config, options, arguments: [archive] }: CommandInput): Promise<void> {
   if (archive !== undefined) return continueIn(unpack(resolve(archive)), options)

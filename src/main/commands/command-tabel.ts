@@ -23,7 +23,7 @@ export async function run({ config }: CommandInput): Promise<void> {
     await withClient(urls.setara_migrasi, async (owner) => {
       writeFileSync(join(root, 'src', 'platform', 'db', 'tables.ts'), await printTables(owner))
       writeFileSync(join(root, 'src', 'platform', 'db', 'columns.ts'), await printColumns(owner))
-      writeFileSync(join(root, 'docs', 'schema.sql'), await printSchema(owner))
+      writeFileSync(join(root, 'docs', 'reference', 'schema.sql'), await printSchema(owner))
     })
   } finally {
     await cluster.close()

@@ -109,7 +109,7 @@ export function printHelp(commands: readonly Command[]): string {
     '',
     ...lines,
     '',
-    'PERINTAH --help menjelaskan opsinya; --version menulis versi program. Pengaturan: docs/konfigurasi.md.',
+    'PERINTAH --help menjelaskan opsinya; --version menulis versi program. Pengaturan: docs/operasi/konfigurasi.md.',
   ].join('\n')
 }
 

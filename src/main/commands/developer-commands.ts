@@ -15,7 +15,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
   },
   {
     nama: 'bench',
-    ringkas: 'Ukur kecepatan dan tulis ke docs/bench.md; dengan nama: satu ukuran saja.',
+    ringkas: 'Ukur kecepatan dan tulis ke docs/reference/benchmarks.md; dengan nama: satu ukuran saja.',
     argumen: ['[NAMA]'],
     opsi: {
       jumlah: { nilai: 'JUMLAH', arti: 'Begitu banyak orang (antrean: kasus), untuk ukuran yang memakainya' },
@@ -25,13 +25,13 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
   {
     nama: 'konfigurasi',
     ringkas: 'Cetak semua pengaturan dan perintah.',
-    opsi: { tulis: { arti: 'Tulis ke docs/konfigurasi.md' } },
+    opsi: { tulis: { arti: 'Tulis ke docs/operasi/konfigurasi.md' } },
     load: () => import('./command-konfigurasi.ts'),
   },
   {
     nama: 'tabel',
     ringkas:
-      'Tulis src/platform/db/tables.ts, src/platform/db/columns.ts, dan docs/schema.sql dari skema basis data uji.',
+      'Tulis src/platform/db/tables.ts, src/platform/db/columns.ts, dan docs/reference/schema.sql dari skema basis data uji.',
     load: () => import('./command-tabel.ts'),
   },
   {

@@ -6,8 +6,11 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { printDocument } from '../commands/command-konfigurasi.ts'
 import { readConfig } from './config.ts'
 
-test('docs/konfigurasi.md is what the program prints (otherwise: npm run setara -- konfigurasi --tulis)', () => {
-  const written = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'konfigurasi.md'), 'utf8')
+test('docs/operasi/konfigurasi.md is what the program prints (otherwise: npm run setara -- konfigurasi --tulis)', () => {
+  const written = readFileSync(
+    join(import.meta.dirname, '..', '..', '..', 'docs', 'operasi', 'konfigurasi.md'),
+    'utf8',
+  )
   assert.equal(written, printDocument())
 })
 

@@ -6,7 +6,7 @@ import { ownPrograms } from '../../benefits/program/own-programs.ts'
 import { settingsIn } from './settings-file.ts'
 import { addressSetting, choiceSetting, numberSetting, type Setting, textSetting } from './setting.ts'
 
-/** All settings. docs/konfigurasi.md is generated from this list. */
+/** All settings. docs/operasi/konfigurasi.md is generated from this list. */
 const SETTINGS = {
   data: textSetting(
     'SETARA_DATA',

@@ -11,7 +11,7 @@ export function readOrigin({ alamat, port }: Pick<Config, 'alamat' | 'port'>): P
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new LaunchProblem(
       'Isi SETARA_ALAMAT tidak sah.',
-      'Isi dengan alamat situs, misalnya https://setara.example.go.id, atau kosongkan. Lihat docs/konfigurasi.md.',
+      'Isi dengan alamat situs, misalnya https://setara.example.go.id, atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
     )
   if (url.hostname !== '127.0.0.1') return { origin: url.origin, rpID: url.hostname }
   return { origin: `http://localhost:${port === 0 ? url.port || '80' : port}`, rpID: 'localhost' }

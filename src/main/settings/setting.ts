@@ -68,6 +68,6 @@ export function choiceSetting<const C extends string>(
 function wrong(nama: string, expected: string): LaunchProblem {
   return new LaunchProblem(
     `Isi ${nama} tidak sah.`,
-    `Isi dengan ${expected}, atau kosongkan. Lihat docs/konfigurasi.md.`,
+    `Isi dengan ${expected}, atau kosongkan. Lihat docs/operasi/konfigurasi.md.`,
   )
 }

@@ -94,7 +94,7 @@ function wrap(line: string, indent: string): string {
   return `${indent}${line.slice(0, at)}\n${wrap(line.slice(at).trim(), `${indent.slice(0, 2)}    `)}`
 }
 
-/** Generates the text of docs/schema.sql. */
+/** Generates the text of docs/reference/schema.sql. */
 export async function printSchema(owner: pg.Client): Promise<string> {
   const { rows: tables } = await owner.query<{
     id: number

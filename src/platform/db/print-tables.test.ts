@@ -16,7 +16,7 @@ after(() => testDb.close())
 const PRINTED = {
   'src/platform/db/tables.ts': printTables,
   'src/platform/db/columns.ts': printColumns,
-  'docs/schema.sql': printSchema,
+  'docs/reference/schema.sql': printSchema,
 }
 for (const [path, print] of Object.entries(PRINTED))
   test(`${path} matches the migrated schema (if not, run: npm run setara -- tabel)`, async () => {

@@ -14,7 +14,7 @@ import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and
- * readers follow it. No data is moved (docs/keputusan/0008): cases, family, NIK and history stay in their record. If
+ * readers follow it. No data is moved (docs/decisions/0008): cases, family, NIK and history stay in their record. If
  * one of the two is sealed, the other is sealed too. Problem penggabungan.lain_dulu when one of them is already
  * merged into another record.
  */

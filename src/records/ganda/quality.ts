@@ -59,7 +59,7 @@ export interface Ukuran {
 /** Differences above this many standard errors are reported. */
 const LIMIT_Z = 3
 /**
- * Maximum number of pairs for training a model (docs/pemadanan-model.md). It is the size of the second sample in the
+ * Maximum number of pairs for training a model (docs/reference/linkage-model.md). It is the size of the second sample in the
  * comparison.
  */
 const TRAINING = 300_000

@@ -14,7 +14,7 @@ import { findPerson } from './open-person.ts'
 
 /**
  * Somebody may see their own data (UU 27/2022 article 7), also when they have never asked for anything. Nothing waits in such a case: it
- * is what their ticket opens (docs/alur/orang.md).
+ * is what their ticket opens (docs/panduan/orang.md).
  */
 export const akses = defineKind('akses', {
   jalur: ['umum'],

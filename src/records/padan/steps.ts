@@ -9,7 +9,7 @@ const CHECKER = {
 
 /**
  * A task for an officer, because the civil registry's data about a person in the register differ
- * (docs/alur/pemadanan.md). The branch is the registry's answer. No step removes a person from the register. (When
+ * (docs/panduan/pemadanan.md). The branch is the registry's answer. No step removes a person from the register. (When
  * the person has a proposal that waits for a repair, the proposal itself is the task.)
  */
 export const perbaikan = defineKind('perbaikan', {

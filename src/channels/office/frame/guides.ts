@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { type Block, type Inline, readMarkdown } from '../../../platform/lib/formats/markdown.ts'
 import type { PeranPetugas } from '../../../core/petugas/petugas.ts'
 
-const ALUR = new URL('../../../../docs/alur/', import.meta.url)
-const PICTURES = new URL('../../../../docs/gambar/', import.meta.url)
+const ALUR = new URL('../../../../docs/panduan/', import.meta.url)
+const PICTURES = new URL('../../../../docs/panduan/gambar/', import.meta.url)
 
-/** The procedures of docs/alur, by name. */
+/** The procedures of docs/panduan, by name. */
 export const GUIDES: readonly string[] = readdirSync(ALUR)
   .filter((file) => file.endsWith('.md'))
   .map((file) => file.slice(0, -'.md'.length))

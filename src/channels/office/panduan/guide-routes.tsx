@@ -16,7 +16,7 @@ import { printGuide } from './print-guide.ts'
 const Name = { params: Type.Object({ panduan: Type.String({ pattern: '^[\\w.-]{1,60}$' }) }) }
 const HOUR_S = 3_600
 
-/** /petugas/panduan/:panduan: a procedure of docs/alur; .../cetak.pdf: the same to print. */
+/** /petugas/panduan/:panduan: a procedure of docs/panduan; .../cetak.pdf: the same to print. */
 export function addGuidePages(scope: FastifyInstance, deps: OfficeDeps): void {
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
   typed.get(`${PANDUAN}/:panduan`, { schema: Name }, async (request, reply) => {

@@ -1,4 +1,4 @@
-// Sebuah panduan dari docs/alur. All text comes in as data (src/channels/office/panduan/print-guide.ts), never as markup.
+// Sebuah panduan dari docs/panduan. All text comes in as data (src/channels/office/panduan/print-guide.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
 #let potong(parts) = for p in parts {

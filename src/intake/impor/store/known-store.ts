@@ -6,7 +6,7 @@ import { idRange, MOST_ROWS } from './row-ids.ts'
 
 /** The person who has claimed a NIK, as far as this officer may see them. */
 export interface Known {
-  /** If the claiming record was merged into another one, this is the other one (docs/keputusan/0008). */
+  /** If the claiming record was merged into another one, this is the other one (docs/decisions/0008). */
   individu_id: string
   kode_kabkota: string
   /** Null for people outside the officer's scope, and for sealed people. */
