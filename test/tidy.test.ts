@@ -253,7 +253,7 @@ test('every dependency is wanted: few, exact, and with its reason', () => {
 test('the checks of this file can fail', () => {
   const odd: SourceFile = {
     path: 'src/platform/lib/a.ts',
-    text: "import { x } from '../main/cli.ts'",
+    text: "import { x } from '../../main/cli.ts'",
     code: '',
   }
   assert.deepEqual(importsOf(odd), ['src/main/cli.ts'])

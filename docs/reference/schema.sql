@@ -671,7 +671,7 @@ grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, pre
 grant insert, select on individu to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, status_padan, terdaftar_sejak, kematian_id, pindah_id, batal_id, penggabungan_id,
+      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id,
       digabung_ke) on individu to setara_pekerja;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
@@ -4926,14 +4926,21 @@ create or replace function daftar_penerima(desa text, dari integer, paling_banya
 declare
   kabkota text := left(desa, 4);
   terbuka boolean := public.daftar_dasar(kabkota) is not null;
+  bulan text := to_char(public.jam() at time zone 'Asia/Jakarta', 'YYYY-MM');
   tercatat boolean := exists (select from public.pihak_luar where pihak = 'kementerian');
 begin
   return query
     with recursive daftar as materialized (
-      select p.program, p.periode, k.hari from public.penetapan_kabkota k
-      join public.penetapan_program p on p.periode = k.periode and p.kode_kabkota = k.kode_kabkota
-      where k.kode_kabkota = kabkota
-        and k.periode = (select max(t.periode) from public.penetapan_kabkota t where t.kode_kabkota = kabkota)),
+      select distinct on (s.program) s.program, s.periode, s.hari, s.berlaku, s.daerah from (
+        select p.program, p.periode, k.hari, true as berlaku, false as daerah from public.penetapan_kabkota k
+        join public.penetapan_program p on p.periode = k.periode and p.kode_kabkota = k.kode_kabkota
+        where k.kode_kabkota = kabkota
+          and k.periode = (select max(t.periode) from public.penetapan_kabkota t where t.kode_kabkota = kabkota)
+        union all
+        -- the regency's own lists (0046-daerah.sql)
+        select d.program, d.periode, d.hari, coalesce(d.sampai >= bulan, true), true from public.daftar_daerah d
+        where d.kode_kabkota = kabkota) s
+      order by s.program, s.daerah desc, s.periode desc),
     kata as materialized (
       select distinct on (b.program, b.keluarga_id) b.program, b.keluarga_id, b.status
       from public.keluarga k join public.kepesertaan b on b.keluarga_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota
@@ -4946,7 +4953,12 @@ begin
       select b.individu_id, b.keluarga_id, b.program from public.penetapan_butir b
       where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null and terbuka
         and b.periode = (select max(p.periode) from public.penetapan_kabkota p where p.kode_kabkota = kabkota)
+        and b.program not in (select l.program from daftar l where l.daerah)
         and (b.program, b.keluarga_id) not in (select w.program, w.keluarga_id from kata w)
+      union all
+      select b.individu_id, b.keluarga_id, b.program from daftar l
+      join public.penetapan_butir b on b.program = l.program and b.periode = l.periode
+      where b.kode_desa = desa and b.kode_kabkota = kabkota and b.nomor is not null and terbuka and l.daerah and l.berlaku
       union all
       (select distinct on (w.program, w.keluarga_id) a.individu_id, w.keluarga_id, w.program from kata w
       join public.anggota_keluarga a on a.keluarga_id = w.keluarga_id and a.kode_kabkota = kabkota and a.sampai is null
@@ -5129,6 +5141,29 @@ end $$;
 create or replace function perpanjangan_dicatat() returns boolean language sql stable
     return (exists (select from pihak_luar where (pihak_luar.pihak = 'kementerian')));
 -- may call it: everybody
+
+create or replace function daftarkan_penerima(orang uuid[], kabkota text)
+    returns integer language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  jumlah integer;
+begin
+  if not exists (select from public.pihak_luar where pihak = 'kementerian') then return 0; end if;
+  update public.individu i set terdaftar_sejak = r.sejak
+  from (
+    select b.individu_id, to_char(min(b.tanggal_sumber), 'YYYY-MM') as sejak, b.kode_kabkota from (
+      select k.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.kepesertaan k
+      where k.individu_id = any (orang) and k.kode_kabkota = kabkota
+      union all
+      select a.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.anggota_keluarga a
+      join public.kepesertaan k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
+      where a.individu_id = any (orang) and a.kode_kabkota = kabkota and a.sampai is null) b
+    where b.program in ('BPNT', 'PKH', 'PBI') and b.status = 'ikut' and b.sumber = 'impor'
+    group by b.individu_id, b.kode_kabkota) r
+  where i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and i.kode_kabkota = kabkota and i.terdaftar_sejak is null;
+  get diagnostics jumlah = row_count;
+  return jumlah;
+end $$;
+-- may call it: setara_pekerja
 
 create or replace function ikuti_jawaban(jawaban uuid, kabkota text, sesudah integer, sampai integer)
     returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
