@@ -30,7 +30,9 @@ test('final statuses: decided, withdrawn, merged, and the refusals that can be c
     const remedy = status.startsWith('tidak_') ? ['grantKeberatan'] : []
     const daerah = status === 'tidak_ditetapkan_daerah' ? ['determineDaerah'] : []
     const correction = status === 'tidak_ditetapkan' ? ['determine'] : daerah
-    assert.deepEqual(actsFrom(status, 'desa'), [...correction, ...remedy], status)
+    const recorded = ['ditetapkan', 'tidak_ditetapkan'].includes(status) ? ['takeBackDecision'] : []
+    const expected = [...correction, ...remedy, ...recorded]
+    assert.deepEqual(actsFrom(status, 'desa').toSorted(), expected.toSorted(), status)
   }
 })
 
@@ -109,8 +111,8 @@ test('the list of reasons is fixed, and each has a law, evidence, a text and a w
     'tidak_ditemukan',
     'upah_di_atas_ump',
   ])
-  // the ten twice, also as reasons for leaving the register, and the one of health insurance
-  assert.equal(Object.keys(ALASAN).length, 10 + Object.keys(ALASAN_PENETAPAN).length + 10 + 1)
+  // the ten twice, also as reasons for leaving the register, the one of health insurance, and four of a recorded answer
+  assert.equal(Object.keys(ALASAN).length, 10 + Object.keys(ALASAN_PENETAPAN).length + 10 + 1 + 4)
   for (const alasan of Object.values(ALASAN))
     for (const text of Object.values(alasan)) assert.ok(text.length > 10)
 })

@@ -6,6 +6,7 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { createCase } from '../../../../test/support/cases.ts'
 import { act, actor, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createPenerima } from '../../../../test/support/recipients.ts'
 import { countAngka } from './angka-store.ts'
 import { runAngka } from './angka-jobs.ts'
 import { recordPenduduk } from './record-penduduk.ts'
@@ -77,9 +78,16 @@ test('a case without a decision on day 60 counts in the month of that day', asyn
 })
 
 test('refusals are counted by reason, aid by programme and subdistrict, appeals by their result', async () => {
+  await testDb.setJam('2026-11-25T09:00:00+07:00')
+  await createPenerima(regency, '3201011001', '2026-11', [])
+  await testDb.setJam('2027-02-01T00:10:00+07:00')
+  await testDb.owner.query(
+    `insert into penetapan_program (periode, program, kuota, dipegang, penerima, kode_kabkota)
+     values ('2026-11', 'BLT_DESA', 12, 0, 12, '3201')`,
+  )
   await testDb.owner.query(
     `insert into penetapan_butir (keluarga_id, individu_id, nomor, baru, periode, sejak, program, alasan, kode_desa, kode_kabkota)
-     select gen_random_uuid(), gen_random_uuid(), case when n <= 12 then n end, true, '2026-11', '2026-11', 'BPNT',
+     select gen_random_uuid(), gen_random_uuid(), case when n <= 12 then n end, true, '2026-11', '2026-11', 'BLT_DESA',
        case when n <= 12 then 'program.masuk_kuota' else 'program.menunggu_nik' end, '3201011001', '3201'
      from generate_series(1, 15) n`,
   )
@@ -90,8 +98,8 @@ test('refusals are counted by reason, aid by programme and subdistrict, appeals 
   assert.deepEqual(
     program.toSorted((a, b) => b.jumlah - a.jumlah),
     [
-      { hal: 'penerima.BPNT', kode_wilayah: '3201011001', jumlah: 12 },
-      { hal: 'menunggu.BPNT', kode_wilayah: '3201011001', jumlah: 3 },
+      { hal: 'penerima.BLT_DESA', kode_wilayah: '3201011001', jumlah: 12 },
+      { hal: 'menunggu.BLT_DESA', kode_wilayah: '3201011001', jumlah: 3 },
     ],
   )
   assert.ok(desa.length > 400 && desa.includes('3201011001'))
