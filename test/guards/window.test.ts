@@ -50,8 +50,8 @@ async function attempt(perkara_id: string, step: Step, periode: string, forgedRo
 }
 
 /**
- * The first second of each window (WIB) and the first second after it, calculated by hand from the table in
- * keadaan.md.
+ * The first second of each window (WIB) and the first second after it, calculated by hand from the rules of
+ * each period (today's: docs/panduan/usulan.md).
  */
 const BOUNDARIES = [
   ['kemensos_2022_04', siti, freeze, '2022-05-01', '2022-05-27'],

@@ -18,7 +18,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
 
-// security.md section 8 row 5: for outsiders, and in the officers' lists, a case through a companion looks like any
+// For outsiders, and in the officers' lists, a case through a companion looks like any
 // other.
 const testDb = await createTestDatabase()
 after(() => testDb.close())

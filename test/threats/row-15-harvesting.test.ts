@@ -8,7 +8,7 @@ import { phoneticTokens, sortedNama } from '../../src/platform/lib/text/name.ts'
 import { Random } from '../../src/demo/simulasi/random.ts'
 import { createTestDatabase } from '../support/database.ts'
 
-// security.md section 8 row 15, P11: somebody collects data of a village for a day, with a thousand networks and all
+// Somebody collects data of a village for a day, with a thousand networks and all
 // its names.
 
 const JAM_MS = 3_600_000

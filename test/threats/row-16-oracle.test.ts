@@ -6,7 +6,7 @@ import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
 
-// security.md section 8 row 16: somebody uses the public check to verify stolen numbers. It does not ask for a NIK,
+// Somebody uses the public check to verify stolen numbers. It does not ask for a NIK,
 // so it can't confirm one.
 
 const LEAKED = 2_000

@@ -25,7 +25,7 @@ const TIMES_MEAN = 1.5
 const MONTHS = 6
 
 /**
- * The limits on leaving in one month (keadaan.md section 12). In a regency a wave is refused; in a village the head of
+ * The limits on leaving in one month (docs/panduan/kelayakan.md). In a regency a wave is refused; in a village the head of
  * the office has to say why so many leave. The table kelayakan_batas has the same limits as checks.
  */
 export function judgeLeaving({

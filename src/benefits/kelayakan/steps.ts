@@ -10,8 +10,8 @@ const MINISTRY = { luar: 'kementerian' } as const
 const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
 
 /**
- * Does somebody who is in the register, or who receives aid, still qualify? (keadaan.md section 12,
- * docs/panduan/kelayakan.md) The aid goes on until the month's decision takes it away, and that needs a notice that
+ * Does somebody who is in the register, or who receives aid, still qualify?
+ * (docs/panduan/kelayakan.md) The aid goes on until the month's decision takes it away, and that needs a notice that
  * reached the person, time to answer, a second officer and the regent's letter. The branch `keinginan_sendiri` is the
  * person's own wish to leave. Where the ministry is not on the installation, a stop in its recorded answer is a case of this kind
  * too: it begins at `dihentikan` (penghentian.ts).

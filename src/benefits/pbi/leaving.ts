@@ -24,7 +24,7 @@ export interface Village {
 }
 
 /**
- * The removals that must not go into this month's letter (keadaan.md section 12): all of them when more than 5 % of a
+ * The removals that must not go into this month's letter (docs/panduan/pbi.md): all of them when more than 5 % of a
  * regency's insured people would lose their insurance at once; and in a village those above 2 %, or above 1.5 times its
  * mean of six months. They wait, and the people stay insured. `removals`: those who wait longest come first.
  */

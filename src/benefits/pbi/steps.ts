@@ -11,7 +11,7 @@ const REFUSED = { usul_ditolak: 'alasan+kata' } as const
 const ANSWERS = { aktif: '', nonaktif: '', perlu_perbaikan: '' } as const
 
 /**
- * Health insurance paid by the state, PBI-JKN (keadaan.md section 13, docs/panduan/pbi.md): somebody is added, removed, or
+ * Health insurance paid by the state, PBI-JKN (docs/panduan/pbi.md): somebody is added, removed, or
  * insured again. Who may lose it stays insured until BPJS has confirmed the end.
  */
 export const pbi = defineKind('pbi', {

@@ -31,7 +31,7 @@ const GOLDEN_LEAVES = [
 const GOLDEN_ROOT = '37f98d1e1fb4d4b98a9977968a6d0048b99a3b775f582e595a53fc729f1066b2'
 const GOLDEN_CODE = '6ZWRT7GZF'
 
-// Expected values computed from keadaan.md section 3 by another program in another language.
+// Expected values computed by another program in another language.
 test('leaf, root and check code of three items never change', () => {
   assert.deepEqual(
     THREE.map((butir) => hashButir(butir).toString('hex')),

@@ -1,7 +1,7 @@
 import { wordKey } from './cell.ts'
 
 /**
- * Dictionaries of KODE.md and domain.md 4.5. A cell becomes its SIAK number; 0 means empty, UNKNOWN means an unknown
+ * Dictionaries of data/usulan/KODE.md. A cell becomes its SIAK number; 0 means empty, UNKNOWN means an unknown
  * word.
  */
 export const UNKNOWN = -1

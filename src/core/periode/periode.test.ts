@@ -23,7 +23,7 @@ import { dateOf } from './wib.ts'
 const wib = (date: string) => new Date(`${date}T00:00:00+07:00`)
 const second = (at: Date, by: number) => new Date(at.getTime() + by * 1000)
 
-// Written by hand from keadaan.md section 2 and the month table of domain.md 2.1: the first day, and the day after
+// Written out here, not computed by the code under test: the first day, and the day after
 // the last.
 const TABLE: readonly [string, WindowedKegiatan, string, string][] = [
   ['2022-04', 'pbi', '2022-04-01', '2022-04-12'],

@@ -1,6 +1,6 @@
 /** Activities that are open only on certain days of a month. */
 export const WINDOWED_KEGIATAN = ['pbi', 'usulan', 'pengesahan', 'kelayakan'] as const
-/** Activities that are always open (keadaan.md section 2; docs/panduan). */
+/** Activities that are always open (docs/panduan/usulan.md). */
 export const FREE_KEGIATAN = ['draf', 'pengajuan', 'perbaikan', 'keberatan', 'kemensos'] as const
 
 export type WindowedKegiatan = (typeof WINDOWED_KEGIATAN)[number]
@@ -44,7 +44,7 @@ const PBI = { hari_buka: 1, hari_tutup: 11 }
 const UNTIL_17 = { hari_buka: 1, hari_tutup: 17 }
 
 /**
- * Source: keadaan.md section 2. The tables `rezim` and `jendela_aturan` have the same rows; a test checks that they
+ *  The tables `rezim` and `jendela_aturan` have the same rows; a test checks that they
  * are equal.
  */
 export const REZIM: readonly Rezim[] = [

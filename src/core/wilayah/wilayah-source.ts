@@ -90,7 +90,7 @@ function toWilayah(code: string, name: string): Wilayah {
   }
 }
 
-// domain.md 4.3: regency numbers 71 to 99 are cities; a village number starts with 1 for a kelurahan, 2 for a desa, 3
+// Regency numbers 71 to 99 are cities; a village number starts with 1 for a kelurahan, 2 for a desa, 3
 // for a desa adat.
 function jenisOf(kode: string, tingkat: Tingkat): JenisWilayah {
   if (tingkat === 1) return 'provinsi'

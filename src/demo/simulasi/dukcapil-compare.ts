@@ -1,6 +1,6 @@
 /**
- * One person in the data of the civil registry, as a line of `dukcapil.jsonl` (`dukcapilLine`): fields of domain.md
- * 4.4, all text.
+ * One person in the data of the civil registry, as a line of `dukcapil.jsonl` (`dukcapilLine`): its fields are
+ * all text.
  */
 export type DukcapilRow = Record<string, string>
 

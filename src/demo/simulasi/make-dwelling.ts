@@ -15,7 +15,7 @@ export interface HunianInput {
   kepala_tidak_bekerja: boolean
 }
 
-/** Dwelling and answers of Kepmensos 262/HUK/2022 that loosely follow the welfare score. Codes: domain.md 4.6. */
+/** Dwelling and answers of Kepmensos 262/HUK/2022 that loosely follow the welfare score. */
 export function createHunian(random: Random, input: HunianInput): Fakta & Kriteria262 {
   const fakta = createFakta(random, input)
   const { welfare } = input

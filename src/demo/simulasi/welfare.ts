@@ -3,8 +3,7 @@ import type { JenisKelamin } from './age-pyramid.ts'
 import { UNMARRIED, MARRIED } from './population-plan.ts'
 
 /**
- * Education, occupation and other data that depend on a hidden welfare score. The numbers are SIAK codes (domain.md
- * 4.5).
+ * Education, occupation and other data that depend on a hidden welfare score. The numbers are SIAK codes.
  */
 
 export const PEKERJAAN = {

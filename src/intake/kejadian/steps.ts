@@ -9,7 +9,7 @@ const SISTEM = { sistem: 'sistem' } as const
 const UNTIL_REVIEW = 305
 
 /**
- * An event for which the ministry has people listed outside all windows (keadaan.md section 17, docs/panduan/kejadian.md): one
+ * An event for which the ministry has people listed outside all windows (docs/panduan/kejadian.md): one
  * case for each regency. Without the ministry the head does so, on the regent's emergency decree.
  */
 export const kejadian = defineKind('kejadian', {

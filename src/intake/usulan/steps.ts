@@ -24,7 +24,7 @@ const DISAHKAN_TO_LOLOS = [
 ] as const
 
 /**
- * The steps of a proposal (keadaan.md section 1, docs/panduan/usulan.md). Pages, acts, tests and the database use this
+ * The steps of a proposal (docs/panduan/usulan.md). Pages, acts, tests and the database use this
  * table; a step that is not in it is impossible.
  */
 export const usulan = defineKind('usulan', {

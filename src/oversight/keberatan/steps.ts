@@ -11,7 +11,7 @@ const MINISTRY = { luar: 'kementerian' } as const
 const PUTUSAN = { dikabulkan: 'kata', ditolak: 'kata' } as const
 
 /**
- * An appeal: the person does not accept a decision about themselves (keadaan.md section 11, docs/panduan/keberatan.md).
+ * An appeal: the person does not accept a decision about themselves (docs/panduan/keberatan.md).
  * It is a child of the decided case, so nobody who had a part in that case may review or decide the appeal. One against a
  * ministry that is not on the installation is reviewed here, sent there by letter, and ends with its recorded answer.
  */

@@ -5,8 +5,8 @@ const COMPLAINANT = { pembuat: 'pengisi' } as const
 const SUPERVISOR = { pengawas: 'pemeriksa' } as const
 
 /**
- * A complaint about a bribe, a cut in payments or an officer's conduct (keadaan.md section 14,
- * docs/panduan/pengaduan.md). Only the inspectorate can read it, not the office that it is about.
+ * A complaint about a bribe, a cut in payments or an officer's conduct
+ * (docs/panduan/pengaduan.md). Only the inspectorate can read it, not the office that it is about.
  */
 export const pengaduan = defineKind('pengaduan', {
   jalur: ['umum'],

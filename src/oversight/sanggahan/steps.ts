@@ -8,8 +8,8 @@ const RESULTS = { terbukti: 'kata', tidak_terbukti: 'kata', tidak_cukup_bukti: '
 const OPEN = ['diajukan', 'mengikuti', 'disaring', 'diverifikasi'] as const
 
 /**
- * An objection: somebody says that the data of another person are wrong (keadaan.md section 7,
- * docs/panduan/sanggahan.md). The branch gives the consequence if it is right: the person is not eligible
+ * An objection: somebody says that the data of another person are wrong
+ * (docs/panduan/sanggahan.md). The branch gives the consequence if it is right: the person is not eligible
  * (`tidak_layak`), or is (`layak`). An objection never changes the register; it ends in a recommendation.
  */
 export const sanggahan = defineKind('sanggahan', {

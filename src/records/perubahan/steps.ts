@@ -6,7 +6,7 @@ const CHECKER = { verifikator: 'pemeriksa' } as const
 const CHECKED = { diubah: '', menunggu_dukcapil: 'kata', usul_ditolak: 'kata' } as const
 
 /**
- * Somebody says that their data are wrong (keadaan.md section 16, docs/panduan/perubahan.md). The village settles small differences, on
+ * Somebody says that their data are wrong (docs/panduan/perubahan.md). The village settles small differences, on
  * the branch `desa`, and passes on what it doubts. Who is protected, or not found yet, goes to the Dinas Sosial at once.
  */
 export const perubahan = defineKind('perubahan', {

@@ -18,9 +18,9 @@ export interface CheckLimitOptions {
 }
 
 /**
- * From security.md 3.4: 20 an hour per network, 200 a day per village, 5 a day per person asked about. The limit of
+ * 20 an hour per network, 200 a day per village, 5 a day per person asked about. The limit of
  * 5 a day for one name in a village, and 5 for its first word alone, cover 0.03 % of about 29,000 birth dates. So nobody learns more than 0.1 % of a
- * village in a day, with any number of networks, names and processes (P11). The only gap is the second that processes
+ * village in a day, with any number of networks, names and processes. The only gap is the second that processes
  * need to share their counts (http/shared-count.ts).
  */
 export const CHECK_LIMITS: CheckLimitOptions = {

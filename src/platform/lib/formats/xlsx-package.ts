@@ -17,7 +17,7 @@ export interface XlsxPackage {
 }
 
 /**
- * Opens a .xlsx file and refuses the attacks listed in security.md section 6: zip bombs by ratio and size, names
+ * Opens a .xlsx file and refuses these attacks: zip bombs by ratio and size, names
  * outside the package (zip slip), encryption, too many entries. yauzl detects false sizes while reading.
  * @throws XlsxFault
  */

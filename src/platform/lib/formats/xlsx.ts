@@ -11,7 +11,7 @@ const LETTERS = 26
 /**
  * Reads the first visible sheet of a .xlsx as text, in batches. A number of sixteen digits keeps the text of the file
  * (it never becomes a JavaScript number); a date becomes YYYY-MM-DD. `baris` is the spreadsheet's row number; rows
- * that are missing in the file are skipped. Limits: security.md section 6.
+ * that are missing in the file are skipped. Limits: xlsx-package.ts.
  * @throws XlsxFault when the file is unsafe, too large or broken
  */
 export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {
