@@ -1,4 +1,4 @@
-// Uses the embedded server until its input ends. Started by launcher.test.ts, also as other system users.
+// Uses the embedded server until its input ends. Started by launcher.long.test.ts, also as other system users.
 import { startEmbedded } from '../../src/platform/db/embedded.ts'
 
 const [home = '', port = '0'] = process.argv.slice(2)

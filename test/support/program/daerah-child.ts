@@ -1,4 +1,4 @@
-// Tests of an office whose folder of programmes holds beras.yaml. Started by test/flow/daerah.test.ts.
+// Tests of an office whose folder of programmes holds beras.yaml. Started by test/flow/daerah.long.test.ts.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { leaveKeluarga } from '../../../src/records/individu/change-keluarga.ts'

@@ -16,7 +16,7 @@ import { freshHome } from './support/launch.ts'
 import { createRegency } from './support/regency.ts'
 import { openServer } from './support/server.ts'
 
-// A whole register is backed up and restored on another machine in install.test.ts.
+// A whole register is backed up and restored on another machine in install.long.test.ts.
 const paper = createRecoveryKey()
 const recipient = readRecipient(paper.publik)
 const identity = readRecoveryKey(paper.rahasia)

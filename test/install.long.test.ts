@@ -289,7 +289,7 @@ async function workForAMonth(setara: Setara): Promise<{ tiket: string; pin: stri
     const ticket = await act(regency, 'sistem', (a) =>
       issuePin(a, usulan, { perkara_id, individu_id: warga.individu_id, kode_kabkota: '3201' }),
     )
-    // The passkeys of the ministry are tested in test/browser/passkey.test.ts.
+    // The passkeys of the ministry are tested in test/browser/passkey.long.test.ts.
     await owner.query(`update installation set jenis = 'contoh'`)
     await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 210/2026', kuota: 2 })
     await owner.query(`update installation set jenis = 'nyata'`)
