@@ -44,7 +44,7 @@ const PBI = { hari_buka: 1, hari_tutup: 11 }
 const UNTIL_17 = { hari_buka: 1, hari_tutup: 17 }
 
 /**
- *  The tables `rezim` and `jendela_aturan` have the same rows; a test checks that they
+ * The tables `rezim` and `jendela_aturan` have the same rows; a test checks that they
  * are equal.
  */
 export const REZIM: readonly Rezim[] = [

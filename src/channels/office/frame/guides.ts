@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { type Block, type Inline, readMarkdown } from '../../../platform/lib/formats/markdown.ts'
+import { type Block, readMarkdown } from '../../../platform/lib/formats/markdown.ts'
 import type { PeranPetugas } from '../../../core/petugas/petugas.ts'
 
 const ALUR = new URL('../../../../docs/panduan/', import.meta.url)
@@ -66,42 +66,20 @@ export function findGuide(path: string, peran: string): string {
   return OF_ROLE[peran as PeranPetugas] ?? 'usulan'
 }
 
-/** A procedure without what is meant for the program's developers; null when there is none with this name. */
+/** A procedure; null when there is none with this name. */
 export function readGuide(name: string): Block[] | null {
   if (!GUIDES.includes(name)) return null
-  return cleanBlocks(readMarkdown(readFileSync(new URL(`${name}.md`, ALUR), 'utf8')))
+  return readMarkdown(readFileSync(new URL(`${name}.md`, ALUR), 'utf8'))
+}
+
+/** The procedure that a link names, with or without a heading; null for a file outside the handbook. */
+export function findLinkedGuide(href: string): string | null {
+  const [, name = ''] = /^([\w-]+)\.md(#.*)?$/.exec(href) ?? []
+  return GUIDES.includes(name) ? name : null
 }
 
 /** A picture of a procedure; null when there is none with this name. */
 export function readPicture(name: string): Buffer | null {
   const file = new URL(name, PICTURES)
   return /^[\w-]+\.png$/.test(name) && existsSync(file) ? readFileSync(file) : null
-}
-
-function cleanBlocks(blocks: readonly Block[]): Block[] {
-  return blocks.flatMap((block): Block[] => {
-    if (block.kind === 'list') return [{ ...block, items: block.items.map(cleanBlocks) }]
-    if (block.kind !== 'text') return [block]
-    const parts = splitSentences(block.parts).filter((sentence) => !sentence.some(isForDevelopers))
-    return parts.length > 0 ? [{ ...block, parts: parts.flat() }] : []
-  })
-}
-
-/** Files of the program, and the summary in English. */
-function isForDevelopers(part: Inline): boolean {
-  if (typeof part === 'string') return false
-  if (part.kind === 'code') return /^(src|test|migrations|bench)\//.test(part.text)
-  const [first] = part.kind === 'em' ? part.parts : []
-  return typeof first === 'string' && first.startsWith('(English:')
-}
-
-function splitSentences(parts: readonly Inline[]): Inline[][] {
-  const sentences: Inline[][] = [[]]
-  for (const part of parts) {
-    const [first = '', ...rest] = typeof part === 'string' ? part.split(/(?<=[.!?] )/) : [part]
-    sentences.at(-1)?.push(first)
-    for (const next of rest) sentences.push([next])
-    if (typeof part === 'string' && /[.!?] $/.test(part)) sentences.push([])
-  }
-  return sentences.filter((one) => one.length > 0)
 }

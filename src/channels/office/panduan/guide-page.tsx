@@ -1,7 +1,7 @@
 import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { findWords, say } from '../frame/words.ts'
-import { GUIDES } from '../frame/guides.ts'
+import { findLinkedGuide, GUIDES } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'
 
@@ -102,8 +102,8 @@ function Parts({ parts }: { parts: readonly Inline[] }) {
     if (part.kind === 'code') return <Code text={part.text} />
     const inner = <Parts parts={part.parts} />
     if (part.kind !== 'link') return part.kind === 'em' ? <em>{inner}</em> : <strong>{inner}</strong>
-    const [, name = ''] = /^([\w-]+)\.md$/.exec(part.href) ?? []
-    return GUIDES.includes(name) ? <a href={`${PANDUAN}/${name}`}>{inner}</a> : inner
+    const name = findLinkedGuide(part.href)
+    return name ? <a href={`${PANDUAN}/${name}`}>{inner}</a> : inner
   })
 }
 

@@ -4,7 +4,7 @@ import { ACTS } from '../../../main/assembly/acts.ts'
 import { OFFICE_SECTIONS } from '../../../main/assembly/bagian-petugas.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { kindsOf, officeActsOf } from '../frame/office.ts'
-import { findGuide, GUIDES, readGuide, readPicture } from '../frame/guides.ts'
+import { findGuide, findLinkedGuide, GUIDES, readGuide, readPicture } from '../frame/guides.ts'
 import { printGuide } from './print-guide.ts'
 
 const PATHS = [
@@ -28,6 +28,16 @@ test('officers read no file names of the program and no English, and find every 
     assert.doesNotMatch(text, /"(src|test)\/|\(English/, name)
     for (const [, picture = ''] of text.matchAll(/([\w-]+\.png)/g)) assert.ok(readPicture(picture), picture)
   }
+})
+
+test('a link to another procedure opens it, also when it names a heading; other files are not linked', () => {
+  assert.equal(findLinkedGuide('penetapan.md#isi-daftar'), 'penetapan')
+  assert.equal(findLinkedGuide('../operasi/pasang.md'), null)
+  const links = GUIDES.flatMap((name) => [
+    ...JSON.stringify(readGuide(name)).matchAll(/"([\w-]+\.md[^"]*)"/g),
+  ])
+  assert.ok(links.length > 0)
+  for (const [, href = ''] of links) assert.ok(findLinkedGuide(href), href)
 })
 
 test('a procedure is printed with its lists, tables and pictures; other files are out of reach', () => {
