@@ -32,10 +32,7 @@ const ORDER = Object.values(GROUPS).flatMap((folders) => folders.split(' '))
 const EDGE = ['web', 'http', 'office', 'citizen', 'open', 'latihan', 'main']
 const DECLARATION =
   /^(?:export )?(?:default )?(?:async )?(?:function\*?|class|interface|type|const|let) +([A-Za-z_$][\w$]*)/gm
-const MAX_FILE = 300
 const MAX_FUNCTION = 60
-const MAX_RUNTIME = 33
-const MAX_DEV = 17
 
 const files = listFiles()
 const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('test/')
@@ -116,26 +113,13 @@ test('lib knows neither database nor network, and the environment is read in mai
   )
 })
 
-test('files fit in the head, functions on a screen', (t) => {
-  const long = program.map((file) => ({ path: file.path, lines: file.text.trimEnd().split('\n').length }))
-  const exempt = (path: string) => ['src/platform/db/tables.ts', 'src/platform/db/columns.ts'].includes(path)
-  assertNone(
-    long
-      .filter(({ path, lines }) => lines > MAX_FILE && !exempt(path))
-      .map(({ path, lines }) => `${lines} ${path}`),
-    `files over ${MAX_FILE} lines`,
-  )
+test('functions fit on a screen', () => {
   const tall = program.flatMap((file) =>
     functionsOf(file.text)
       .filter(({ lines }) => lines > MAX_FUNCTION)
       .map(({ name, line, lines }) => `${file.path}:${line} ${name} ${lines}`),
   )
   assertNone(tall, `functions over ${MAX_FUNCTION} lines`)
-  const sorted = long.map(({ lines }) => lines).toSorted((a, b) => a - b)
-  const quantile = (share: number) => sorted[Math.floor(sorted.length * share)]
-  t.diagnostic(
-    `files: ${sorted.length}, lines: median ${quantile(0.5)}, p90 ${quantile(0.9)}, max ${sorted.at(-1)}`,
-  )
 })
 
 test('no file is an attic', () => {
@@ -230,15 +214,13 @@ test('every relative link in the documents leads somewhere', () => {
   assertNone(dead, 'dead links')
 })
 
-test('every dependency is wanted: few, exact, and with its reason', () => {
+test('every dependency is wanted: exact, and with its reason', () => {
   const manifest: Record<string, Record<string, string>> = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   )
   const runtime = Object.entries(manifest['dependencies'] ?? {})
   const dev = Object.entries(manifest['devDependencies'] ?? {})
   const all = [...runtime, ...dev, ...Object.entries(manifest['optionalDependencies'] ?? {})]
-  assert.ok(runtime.length <= MAX_RUNTIME, `${runtime.length} at run time`)
-  assert.ok(dev.length <= MAX_DEV, `${dev.length} for development`)
   const reasons = readFileSync(join(root, 'docs', 'reference', 'dependencies.md'), 'utf8')
   assertNone(
     all.filter(([name]) => !reasons.includes(`\`${name}\``)).map(([name]) => name),

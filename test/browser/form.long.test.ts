@@ -70,58 +70,54 @@ function countingKeys(page: Page) {
   return { keys, press, type }
 }
 
-test(
-  'a complete form with the keyboard alone, without scripts, takes clearly fewer keys than three minutes allow',
-  { timeout: 120_000 },
-  () =>
-    withPage({ javaScriptEnabled: false }, async (page) => {
-      await page.goto(`${base}/petugas/formulir`)
-      await page.locator('input:focus').waitFor() // the browser sets the focus with some delay
-      const { keys, press, type } = countingKeys(page)
-      const fill = async (text: string) => {
-        await type(text)
+test('a complete form with the keyboard alone, without scripts, takes clearly fewer keys than three minutes allow', () =>
+  withPage({ javaScriptEnabled: false }, async (page) => {
+    await page.goto(`${base}/petugas/formulir`)
+    await page.locator('input:focus').waitFor() // the browser sets the focus with some delay
+    const { keys, press, type } = countingKeys(page)
+    const fill = async (text: string) => {
+      await type(text)
+      await press('Tab')
+    }
+    const tick = async (ticks: readonly boolean[]) => {
+      for (const isTicked of ticks) {
+        if (isTicked) await press('Space')
         await press('Tab')
       }
-      const tick = async (ticks: readonly boolean[]) => {
-        for (const isTicked of ticks) {
-          if (isTicked) await press('Space')
-          await press('Tab')
-        }
-      }
-      await fill(createNomorFormulir()) // the first box has the focus
-      await tick([true]) // for herself: a group of radios is one Tab stop
-      await press('Tab') // the village is already filled in
-      await fill('Kp. Cipayung RT 02 RW 05, sebelah mushola Al-Ikhlas')
-      await fill('Siti Nurhaliza Kusumawardhani')
-      await fill('17')
-      await fill('08')
-      await fill('1975')
-      await tick([false])
-      await fill('3201015708750003')
-      await tick([false])
-      await fill('Ponirah Wiryosentono')
-      await tick([true, true, true, true, true, true, true, true, true])
-      await tick([false, false, false, true, false, false, false, false, false])
-      await press('Tab') // not pregnant
-      await tick([true, true, true, true])
-      await fill('0800000001234')
-      for (let box = 0; box < 3; box += 1) await press('Tab') // nothing to correct
-      await press('Space')
-      await Promise.all([page.waitForEvent('framenavigated'), press('Enter')])
-      assert.equal(await page.locator('h1').textContent(), 'Tanda terima')
-      const [tiket = '', pin = ''] = await page.locator('.tanda-terima dd').allTextContents()
-      const typed = [tiket.replaceAll(' ', ''), pin.replace(' ', '')] as const
-      assert.ok(await openTicket(regency.setara, ...typed))
-      const { rows } = await testDb.owner.query(
-        `select h.kriteria_262, p.jalur from tiket join perkara p using (perkara_id)
+    }
+    await fill(createNomorFormulir()) // the first box has the focus
+    await tick([true]) // for herself: a group of radios is one Tab stop
+    await press('Tab') // the village is already filled in
+    await fill('Kp. Cipayung RT 02 RW 05, sebelah mushola Al-Ikhlas')
+    await fill('Siti Nurhaliza Kusumawardhani')
+    await fill('17')
+    await fill('08')
+    await fill('1975')
+    await tick([false])
+    await fill('3201015708750003')
+    await tick([false])
+    await fill('Ponirah Wiryosentono')
+    await tick([true, true, true, true, true, true, true, true, true])
+    await tick([false, false, false, true, false, false, false, false, false])
+    await press('Tab') // not pregnant
+    await tick([true, true, true, true])
+    await fill('0800000001234')
+    for (let box = 0; box < 3; box += 1) await press('Tab') // nothing to correct
+    await press('Space')
+    await Promise.all([page.waitForEvent('framenavigated'), press('Enter')])
+    assert.equal(await page.locator('h1').textContent(), 'Tanda terima')
+    const [tiket = '', pin = ''] = await page.locator('.tanda-terima dd').allTextContents()
+    const typed = [tiket.replaceAll(' ', ''), pin.replace(' ', '')] as const
+    assert.ok(await openTicket(regency.setara, ...typed))
+    const { rows } = await testDb.owner.query(
+      `select h.kriteria_262, p.jalur from tiket join perkara p using (perkara_id)
          join hunian h on h.keluarga_id = p.keluarga_id where tiket = $1`,
-        [typed[0]],
-      )
-      assert.deepEqual(rows, [{ kriteria_262: 8, jalur: 'khusus' }])
-      assert.ok(keys.count <= KEYS_MAX, `${keys.count} keys`)
-      assert.ok(keys.count > 150, `the form was full: ${keys.count} keys`)
-    }),
-)
+      [typed[0]],
+    )
+    assert.deepEqual(rows, [{ kriteria_262: 8, jalur: 'khusus' }])
+    assert.ok(keys.count <= KEYS_MAX, `${keys.count} keys`)
+    assert.ok(keys.count > 150, `the form was full: ${keys.count} keys`)
+  }))
 
 test('a scanner ends with Enter: the number stays, no error is shown, and the next box gets the focus', () =>
   withPage({ javaScriptEnabled: false }, async (page) => {
@@ -134,9 +130,7 @@ test('a scanner ends with Enter: the number stays, no error is shown, and the ne
     assert.equal(await page.locator(':focus').getAttribute('name'), 'untuk')
   }))
 
-test('axe finds nothing on the form, its errors and its receipt, in each language; nothing scrolls sideways', {
-  timeout: 240_000,
-}, async () => {
+test('axe finds nothing on the form, its errors and its receipt, in each language; nothing scrolls sideways', async () => {
   for (const bahasa of BAHASA)
     await withPage({ viewport: { width: 320, height: 640 } }, async (page) => {
       const part = bahasa === 'id' ? 'html' : 'main'

@@ -63,52 +63,48 @@ async function receipt(page: Page) {
 /** The text that a screen reader reads in the main part, line by line. */
 const hear = async (page: Page) => (await page.locator('main').ariaSnapshot()).split('\n')
 
-test(
-  'a blind person: every page by its headings, labels and names alone, read in order',
-  { timeout: 120_000 },
-  () =>
-    withPage({}, async (page) => {
-      await page.goto(`${base}/usul`)
-      for (const [question, answer] of [
-        ['Siapa yang ingin Anda usulkan?', 'Saya sendiri'],
-        ['Apa yang Anda minta?', 'Masuk daftar calon penerima bantuan (DTKS)'],
-      ] as const)
-        await page.getByRole('group', { name: question }).getByRole('radio', { name: answer }).check()
-      await page.getByRole('button', { name: 'Mulai' }).click()
-      await page.getByLabel('Atau ketik nama desa').fill('Pondok Rajeg')
-      await page.getByRole('button', { name: 'Cari desa' }).click()
-      await page.getByRole('radio').first().check()
-      await page.getByRole('button', { name: 'Lanjut' }).click()
-      const heard = await hear(page)
-      const order = [
-        'heading "Di mana Anda tinggal sekarang?"',
-        'term: Desa',
-        'group "Apakah ada alamat tetap?"',
-        'textbox "Alamat',
-      ]
-      const places = order.map((part) => heard.findIndex((line) => line.includes(part)))
-      assert.ok(
-        places.every((place, at) => place > (places[at - 1] ?? -1)),
-        heard.join('\n'),
-      )
-      await page.getByRole('button', { name: 'Lanjut' }).click()
-      assert.match(await page.title(), /^Kesalahan: /, 'a fault is the first thing that is heard')
-      await page.getByRole('link', { name: 'Pilih salah satu' }).click()
-      await page.getByRole('radio', { name: 'Ya, ada alamat tetap' }).check()
-      await page.getByLabel('Siapa nama Anda?').fill('Rahmat Hidayat')
-      for (const [label, value] of [
-        ['Tanggal', '3'],
-        ['Bulan', '5'],
-        ['Tahun', '1970'],
-      ] as const)
-        await page.getByLabel(label, { exact: true }).fill(value)
-      await page.getByRole('button', { name: 'Lanjut' }).click()
-      await finish(page, { nik: '3201010305700001' })
-      const { usulan } = await receipt(page)
-      assert.equal(usulan.pengusul, 'diri')
-      assert.ok(usulan.nik_bi)
-    }),
-)
+test('a blind person: every page by its headings, labels and names alone, read in order', () =>
+  withPage({}, async (page) => {
+    await page.goto(`${base}/usul`)
+    for (const [question, answer] of [
+      ['Siapa yang ingin Anda usulkan?', 'Saya sendiri'],
+      ['Apa yang Anda minta?', 'Masuk daftar calon penerima bantuan (DTKS)'],
+    ] as const)
+      await page.getByRole('group', { name: question }).getByRole('radio', { name: answer }).check()
+    await page.getByRole('button', { name: 'Mulai' }).click()
+    await page.getByLabel('Atau ketik nama desa').fill('Pondok Rajeg')
+    await page.getByRole('button', { name: 'Cari desa' }).click()
+    await page.getByRole('radio').first().check()
+    await page.getByRole('button', { name: 'Lanjut' }).click()
+    const heard = await hear(page)
+    const order = [
+      'heading "Di mana Anda tinggal sekarang?"',
+      'term: Desa',
+      'group "Apakah ada alamat tetap?"',
+      'textbox "Alamat',
+    ]
+    const places = order.map((part) => heard.findIndex((line) => line.includes(part)))
+    assert.ok(
+      places.every((place, at) => place > (places[at - 1] ?? -1)),
+      heard.join('\n'),
+    )
+    await page.getByRole('button', { name: 'Lanjut' }).click()
+    assert.match(await page.title(), /^Kesalahan: /, 'a fault is the first thing that is heard')
+    await page.getByRole('link', { name: 'Pilih salah satu' }).click()
+    await page.getByRole('radio', { name: 'Ya, ada alamat tetap' }).check()
+    await page.getByLabel('Siapa nama Anda?').fill('Rahmat Hidayat')
+    for (const [label, value] of [
+      ['Tanggal', '3'],
+      ['Bulan', '5'],
+      ['Tahun', '1970'],
+    ] as const)
+      await page.getByLabel(label, { exact: true }).fill(value)
+    await page.getByRole('button', { name: 'Lanjut' }).click()
+    await finish(page, { nik: '3201010305700001' })
+    const { usulan } = await receipt(page)
+    assert.equal(usulan.pengusul, 'diri')
+    assert.ok(usulan.nik_bi)
+  }))
 
 /** Completes the form from the question about sex: with or without NIK, and with other boxes to tick. */
 async function finish(page: Page, options: { nik?: string; tick?: readonly string[] }): Promise<void> {
@@ -141,28 +137,24 @@ async function begin(page: Page, nama: string, bahasa = ''): Promise<void> {
   await next(page)
 }
 
-test(
-  'a deaf person: sign language is one of the choices, no telephone is needed, the case continues in writing',
-  { timeout: 120_000 },
-  () =>
-    withPage({}, async (page) => {
-      await begin(page, 'Laras Kusuma')
-      await finish(page, { tick: ['Panggilan video dengan bahasa isyarat'] })
-      const { tiket, pin, usulan } = await receipt(page)
-      assert.equal(usulan.jalur, 'khusus')
-      await page.goto(`${base}/kasus`)
-      await page.fill('#tiket', tiket)
-      await page.fill('#pin', pin)
-      await submit(page)
-      await page.click('summary:has-text("Tambah keterangan")')
-      await page.fill('#isi-addBukti-isi', 'Saya tuli. Hubungi lewat pesan tertulis.')
-      await page.click('form:has(#isi-addBukti-isi) button')
-      await page.waitForLoadState('load')
-      assert.match(await page.locator('main').innerText(), /Keterangan Anda sudah kami terima/)
-    }),
-)
+test('a deaf person: sign language is one of the choices, no telephone is needed, the case continues in writing', () =>
+  withPage({}, async (page) => {
+    await begin(page, 'Laras Kusuma')
+    await finish(page, { tick: ['Panggilan video dengan bahasa isyarat'] })
+    const { tiket, pin, usulan } = await receipt(page)
+    assert.equal(usulan.jalur, 'khusus')
+    await page.goto(`${base}/kasus`)
+    await page.fill('#tiket', tiket)
+    await page.fill('#pin', pin)
+    await submit(page)
+    await page.click('summary:has-text("Tambah keterangan")')
+    await page.fill('#isi-addBukti-isi', 'Saya tuli. Hubungi lewat pesan tertulis.')
+    await page.click('form:has(#isi-addBukti-isi) button')
+    await page.waitForLoadState('load')
+    assert.match(await page.locator('main').innerText(), /Keterangan Anda sudah kami terima/)
+  }))
 
-test('a person who uses a switch: only the keyboard', { timeout: 120_000 }, () =>
+test('a person who uses a switch: only the keyboard', () =>
   withPage({}, async (page) => {
     const hands = new Typist(page, base)
     await hands.open('/usul')
@@ -181,98 +173,80 @@ test('a person who uses a switch: only the keyboard', { timeout: 120_000 }, () =
     for (let at = 0; at < 8 && !page.url().endsWith('/periksa'); at++) await hands.press('Lanjut')
     await hands.press('Kirim usulan')
     await receipt(page)
-  }),
-)
+  }))
 
-test(
-  'a person who reads with difficulty: easy-to-read pages, and no page with many words',
-  { timeout: 120_000 },
-  () =>
-    withPage({}, async (page) => {
-      await page.goto(`${base}/bantuan/mudah/cara-kerja`)
-      const lines = await page.locator('.mudah li').allInnerTexts()
-      assert.ok(lines.length > 4 && lines.every((line) => line.split(' ').length <= 8), lines.join('\n'))
-      await begin(page, 'Ujang')
-      const counts: Record<string, number> = {}
-      await page.check('#punya_nik-3')
-      for (let at = 0; at < 8 && !page.url().endsWith('/periksa'); at++) {
-        const words = (await page.locator('main').innerText()).split(/\s+/).length
-        counts[page.url().split('/').at(-1) ?? ''] = words
-        await next(page)
-      }
+test('a person who reads with difficulty: easy-to-read pages, and no page with many words', () =>
+  withPage({}, async (page) => {
+    await page.goto(`${base}/bantuan/mudah/cara-kerja`)
+    const lines = await page.locator('.mudah li').allInnerTexts()
+    assert.ok(lines.length > 4 && lines.every((line) => line.split(' ').length <= 8), lines.join('\n'))
+    await begin(page, 'Ujang')
+    const counts: Record<string, number> = {}
+    await page.check('#punya_nik-3')
+    for (let at = 0; at < 8 && !page.url().endsWith('/periksa'); at++) {
+      const words = (await page.locator('main').innerText()).split(/\s+/).length
+      counts[page.url().split('/').at(-1) ?? ''] = words
       await next(page)
+    }
+    await next(page)
+    await receipt(page)
+    assert.ok(Math.max(...Object.values(counts)) <= 120, JSON.stringify(counts))
+  }))
+
+test('a person with an old telephone on 2G: no script, 320 pixels, few and small responses', () =>
+  withPage({ viewport: { width: 320, height: 480 } }, async (page) => {
+    const { pages, bytes, requests } = await measure(page, async () => {
+      await begin(page, 'Mama Yohana')
+      await finish(page, {})
       await receipt(page)
-      assert.ok(Math.max(...Object.values(counts)) <= 120, JSON.stringify(counts))
-    }),
-)
+    })
+    assert.ok(pages <= 10, `${pages} pages`)
+    assert.ok(requests <= 50, `${requests} requests`)
+    assert.ok(bytes <= 130_000, `${bytes} bytes for all pages together`)
+  }))
 
-test(
-  'a person with an old telephone on 2G: no script, 320 pixels, few and small responses',
-  { timeout: 120_000 },
-  () =>
-    withPage({ viewport: { width: 320, height: 480 } }, async (page) => {
-      const { pages, bytes, requests } = await measure(page, async () => {
-        await begin(page, 'Mama Yohana')
-        await finish(page, {})
-        await receipt(page)
-      })
-      assert.ok(pages <= 10, `${pages} pages`)
-      assert.ok(requests <= 50, `${requests} requests`)
-      assert.ok(bytes <= 130_000, `${bytes} bytes for all pages together`)
-    }),
-)
-
-test(
-  'a person without NIK, KTP or fixed address: a provisional number and help to get documents',
-  { timeout: 120_000 },
-  () =>
-    withPage({}, async (page) => {
-      await begin(page, 'Wa Ode')
-      await finish(page, { tick: ['Dua orang yang bisa menjadi saksi'] })
-      const { usulan } = await receipt(page)
-      assert.match(usulan.nomor_sementara, /^T-/)
-      const { rows } = await testDb.owner.query(
-        "select status from perkara where akar_id = $1 and jenis = 'rujukan'",
-        [usulan.perkara_id],
-      )
-      assert.deepEqual(rows, [{ status: 'dibuka' }])
-    }),
-)
+test('a person without NIK, KTP or fixed address: a provisional number and help to get documents', () =>
+  withPage({}, async (page) => {
+    await begin(page, 'Wa Ode')
+    await finish(page, { tick: ['Dua orang yang bisa menjadi saksi'] })
+    const { usulan } = await receipt(page)
+    assert.match(usulan.nomor_sementara, /^T-/)
+    const { rows } = await testDb.owner.query(
+      "select status from perkara where akar_id = $1 and jenis = 'rujukan'",
+      [usulan.perkara_id],
+    )
+    assert.deepEqual(rows, [{ status: 'dibuka' }])
+  }))
 
 for (const [bahasa, nama] of [
   ['jv', 'Ngatinah'],
   ['su', 'Euis'],
 ] as const)
-  test(`a person who speaks ${bahasa}: the whole form in that language`, { timeout: 120_000 }, () =>
+  test(`a person who speaks ${bahasa}: the whole form in that language`, () =>
     withPage({}, async (page) => {
       await begin(page, nama, `/${bahasa}`)
       assert.equal(await page.locator('html').getAttribute('lang'), bahasa)
       await finish(page, {})
       await receipt(page)
       assert.equal(await page.locator('html').getAttribute('lang'), bahasa)
-    }),
-  )
+    }))
 
-test(
-  'a person who is proposed by a neighbour: the neighbour only learns that the proposal came in',
-  { timeout: 120_000 },
-  () =>
-    withPage({}, async (page) => {
-      await begin(page, 'Mbah Surip')
-      await page.goto(`${base}/usul/untuk`)
-      await page.check('#untuk-3')
-      await next(page)
-      await page.goto(`${base}/usul/kelamin`)
-      await finish(page, {})
-      const { usulan, tiket, pin } = await receipt(page)
-      assert.equal(usulan.pengusul, 'lain')
-      await page.goto(`${base}/kasus`)
-      await page.fill('#tiket', tiket)
-      await page.fill('#pin', pin)
-      await submit(page)
-      assert.match(await page.locator('main').innerText(), /hanya disampaikan kepada orang yang diusulkan/)
-    }),
-)
+test('a person who is proposed by a neighbour: the neighbour only learns that the proposal came in', () =>
+  withPage({}, async (page) => {
+    await begin(page, 'Mbah Surip')
+    await page.goto(`${base}/usul/untuk`)
+    await page.check('#untuk-3')
+    await next(page)
+    await page.goto(`${base}/usul/kelamin`)
+    await finish(page, {})
+    const { usulan, tiket, pin } = await receipt(page)
+    assert.equal(usulan.pengusul, 'lain')
+    await page.goto(`${base}/kasus`)
+    await page.fill('#tiket', tiket)
+    await page.fill('#pin', pin)
+    await submit(page)
+    assert.match(await page.locator('main').innerText(), /hanya disampaikan kepada orang yang diusulkan/)
+  }))
 
 const counted = new Map<Person, readonly Count[]>()
 
@@ -281,7 +255,7 @@ for (const person of VISITORS)
     counted.set(person, await visitAll(app, regency, person))
   })
 
-test('check, objection and appeal: with a switch, only the keyboard', { timeout: 120_000 }, async () => {
+test('check, objection and appeal: with a switch, only the keyboard', async () => {
   const counts: Count[] = []
   for (const journey of Object.values(JOURNEYS))
     await withPage({ viewport: { width: 320, height: 480 } }, async (page) => {

@@ -117,7 +117,7 @@ export class Typist {
     if (all.length === 0) {
       await found
         .first()
-        .waitFor({ state: 'attached', timeout: 5_000 })
+        .waitFor({ state: 'attached' })
         .catch(() => this.#isLost(found))
       all = await found.elementHandles()
     }

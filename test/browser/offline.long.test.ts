@@ -43,7 +43,7 @@ async function countUsulan(): Promise<number> {
   return rows[0]?.n ?? -1
 }
 
-test('installable: a manifest with a name, a start and an icon', { timeout: 60_000 }, async () => {
+test('installable: a manifest with a name, a start and an icon', async () => {
   const page = await openInstalled()
   const client = await page.context().newCDPSession(page)
   const { errors, data } = await client.send('Page.getAppManifest')
@@ -52,9 +52,7 @@ test('installable: a manifest with a name, a start and an icon', { timeout: 60_0
   await page.context().close()
 })
 
-test('the first page caches nothing: the service worker is installed on the second page', {
-  timeout: 60_000,
-}, async () => {
+test('the first page caches nothing: the service worker is installed on the second page', async () => {
   const page = await (await browser.newContext()).newPage()
   await page.goto(base, { waitUntil: 'networkidle' })
   const workers = 'navigator.serviceWorker.getRegistrations().then((list) => list.length)'
@@ -65,9 +63,7 @@ test('the first page caches nothing: the service worker is installed on the seco
   await page.context().close()
 })
 
-test('offline, help pages can be read, other pages say that there is no connection, and everything works again afterwards', {
-  timeout: 60_000,
-}, async () => {
+test('offline, help pages can be read, other pages say that there is no connection, and everything works again afterwards', async () => {
   const page = await openInstalled()
   await page.context().setOffline(true)
   await page.goto(`${base}/bantuan/hak`)
@@ -80,9 +76,7 @@ test('offline, help pages can be read, other pages say that there is no connecti
   await page.context().close()
 })
 
-test('a form sent offline waits on the telephone, is sent once when the connection is back, and gives one case', {
-  timeout: 60_000,
-}, async () => {
+test('a form sent offline waits on the telephone, is sent once when the connection is back, and gives one case', async () => {
   const reader = new Reader(app)
   await reader.post('/usul/mulai')
   for (const [nama, fields] of Object.entries(USUL_UJI)) await reader.post(`/usul/${nama}`, fields)
@@ -105,9 +99,7 @@ test('a form sent offline waits on the telephone, is sent once when the connecti
   await page.context().close()
 })
 
-test('on the page of a case, text waits for the connection; a new PIN does not', {
-  timeout: 60_000,
-}, async () => {
+test('on the page of a case, text waits for the connection; a new PIN does not', async () => {
   const page = await openInstalled()
   const send = async (field: string, typed: string) => {
     await page.goto(`${base}/kasus`)
@@ -127,9 +119,7 @@ test('on the page of a case, text waits for the connection; a new PIN does not',
   await page.context().close()
 })
 
-test('one’s own case is saved only on request, without its forms, and deleted on request', {
-  timeout: 60_000,
-}, async () => {
+test('one’s own case is saved only on request, without its forms, and deleted on request', async () => {
   const page = await openInstalled()
   await page.goto(`${base}/tersimpan`)
   assert.match(await page.locator('h1').innerText(), /Belum ada yang disimpan/)

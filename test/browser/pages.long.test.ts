@@ -89,26 +89,22 @@ async function withPage<T>(options: BrowserContextOptions, use: (page: Page) => 
   }
 }
 
-test(
-  'each page in each language: valid HTML; axe finds nothing, A to AAA; sizes fit; nothing scrolls sideways at 320 px or with text at 200%',
-  { timeout: 280_000 },
-  () =>
-    visitAll({ viewport: SMALL }, async (page, name, answer) => {
-      assert.deepEqual(findHtmlFaults(await answer.text()), [], name)
-      await assertFit(page, name)
-      await assertSizes(page, name)
-      await page.setViewportSize(ENLARGED)
-      assert.ok((await overflowPx(page)) <= 0, `${name} scrolls sideways with enlarged text`)
-      await page.setViewportSize(SMALL)
-      if (name === 'petugas') return // officers' pages are in Indonesian only
-      for (const bahasa of BAHASA.filter((one) => one !== 'id')) {
-        const html = await askIn(bahasa, page, answer)
-        assert.match(html, new RegExp(`<html lang="${bahasa}"`))
-        assert.deepEqual(findHtmlFaults(html), [], `${bahasa} ${name}`)
-        await assertTranslationFits(page, html, `${bahasa} ${name}`)
-      }
-    }),
-)
+test('each page in each language: valid HTML; axe finds nothing, A to AAA; sizes fit; nothing scrolls sideways at 320 px or with text at 200%', () =>
+  visitAll({ viewport: SMALL }, async (page, name, answer) => {
+    assert.deepEqual(findHtmlFaults(await answer.text()), [], name)
+    await assertFit(page, name)
+    await assertSizes(page, name)
+    await page.setViewportSize(ENLARGED)
+    assert.ok((await overflowPx(page)) <= 0, `${name} scrolls sideways with enlarged text`)
+    await page.setViewportSize(SMALL)
+    if (name === 'petugas') return // officers' pages are in Indonesian only
+    for (const bahasa of BAHASA.filter((one) => one !== 'id')) {
+      const html = await askIn(bahasa, page, answer)
+      assert.match(html, new RegExp(`<html lang="${bahasa}"`))
+      assert.deepEqual(findHtmlFaults(html), [], `${bahasa} ${name}`)
+      await assertTranslationFits(page, html, `${bahasa} ${name}`)
+    }
+  }))
 
 /** The frame is the same on all pages of a language, and sizes in all languages. */
 async function assertTranslationFits(page: Page, html: string, name: string): Promise<void> {

@@ -304,9 +304,7 @@ test('a visitor who is not signed in can neither send nor see anything', async (
   assert.equal(sent.statusCode, 401)
 })
 
-test('every page in every language: axe finds nothing, nothing scrolls sideways', {
-  timeout: 120_000,
-}, async () => {
+test('every page in every language: axe finds nothing, nothing scrolls sideways', async () => {
   const { kode } = await addPendamping(setara, {
     nama: 'Bu Ningsih',
     lembaga: 'Rumah Singgah Melati',

@@ -31,9 +31,7 @@ after(async () => {
 })
 
 for (const javaScriptEnabled of [false, true])
-  test(`a photo is chosen, sent, and shown again ${javaScriptEnabled ? 'with' : 'without'} scripts`, {
-    timeout: 60_000,
-  }, async () => {
+  test(`a photo is chosen, sent, and shown again ${javaScriptEnabled ? 'with' : 'without'} scripts`, async () => {
     const { tiket, pin } = await createCase(
       regency,
       javaScriptEnabled ? 'Pak Made' : 'Bu Sariyem',

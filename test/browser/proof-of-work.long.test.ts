@@ -37,9 +37,7 @@ async function ask(page: Page): Promise<void> {
   await page.click('main form button')
 }
 
-test('with scripts the browser does the work by itself, says so, and shows the answer; the reader does nothing', {
-  timeout: 90_000,
-}, async (t) => {
+test('with scripts the browser does the work by itself, says so, and shows the answer; the reader does nothing', async (t) => {
   const page = await browser.newPage({ viewport: { width: 320, height: 640 } })
   const began = performance.now()
   await ask(page)
@@ -50,9 +48,7 @@ test('with scripts the browser does the work by itself, says so, and shows the a
   await page.close()
 })
 
-test('without scripts the page explains the other ways, fits a small screen, and keeps what was typed', {
-  timeout: 60_000,
-}, async () => {
+test('without scripts the page explains the other ways, fits a small screen, and keeps what was typed', async () => {
   const context = await browser.newContext({
     javaScriptEnabled: false,
     viewport: { width: 320, height: 640 },
@@ -71,7 +67,7 @@ test('without scripts the page explains the other ways, fits a small screen, and
   await context.close()
 })
 
-test('axe finds nothing on it', { timeout: 60_000 }, async () => {
+test('axe finds nothing on it', async () => {
   const context = await browser.newContext({ bypassCSP: true, viewport: { width: 320, height: 640 } })
   const page = await context.newPage()
   await page.route('**/kerja-*.js', (route) => route.abort())

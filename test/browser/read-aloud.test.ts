@@ -42,9 +42,7 @@ async function openWith(voices: readonly string[]): Promise<Page> {
 
 const said = (page: Page) => page.evaluate<[string, string][]>('said')
 
-test('a page is read in the order of its text, in its own language, and stops on request', {
-  timeout: 60_000,
-}, async () => {
+test('a page is read in the order of its text, in its own language, and stops on request', async () => {
   const page = await openWith(['en-US', 'id-ID'])
   await page.goto(`${base}/cek?wilayah=3201011003`)
   const button = page.getByRole('button', { name: 'Dengarkan halaman ini' })
@@ -65,7 +63,7 @@ test('a page is read in the order of its text, in its own language, and stops on
   await page.context().close()
 })
 
-test('the English page is read by an English voice', { timeout: 60_000 }, async () => {
+test('the English page is read by an English voice', async () => {
   const page = await openWith(['id-ID', 'en-GB'])
   await page.goto(`${base}/en/bantuan`)
   await page.getByRole('button', { name: 'Listen to this page' }).click()
@@ -73,7 +71,7 @@ test('the English page is read by an English voice', { timeout: 60_000 }, async 
   await page.context().close()
 })
 
-test('without a voice for the language of the page there is no button', { timeout: 60_000 }, async () => {
+test('without a voice for the language of the page there is no button', async () => {
   const page = await openWith(['id-ID'])
   await page.goto(`${base}/su/bantuan`, { waitUntil: 'networkidle' })
   assert.equal(await page.locator('.dengar').count(), 0)
@@ -91,7 +89,7 @@ test('without a voice for the language of the page there is no button', { timeou
   await page.context().close()
 })
 
-test('hidden text is not read', { timeout: 60_000 }, async () => {
+test('hidden text is not read', async () => {
   const page = await openWith(['id-ID'])
   await page.goto(`${base}/bantuan/cara-kerja`)
   await page.evaluate("document.querySelector('main p').hidden = true")

@@ -63,7 +63,7 @@ async function withOfficer(use: (page: Page) => Promise<void>): Promise<void> {
   }
 }
 
-test('the search by keyboard: form, results and errors fit a small screen', { timeout: 60_000 }, () =>
+test('the search by keyboard: form, results and errors fit a small screen', () =>
   withOfficer(async (page) => {
     await page.goto(`${base}/petugas/cari`)
     await assertFit(page, 'form')
@@ -78,32 +78,25 @@ test('the search by keyboard: form, results and errors fit a small screen', { ti
     await page.keyboard.press('Enter')
     await page.locator('.govuk-error-summary').waitFor()
     await assertFit(page, 'to mend')
-  }),
-)
+  }))
 
-test(
-  'before a paper form is saved: the similar people and the error for a missing choice fit a small screen',
-  {
-    timeout: 60_000,
-  },
-  () =>
-    withOfficer(async (page) => {
-      await page.goto(`${base}/petugas/formulir`)
-      await page.fill('#nomor', createNomorFormulir())
-      for (const box of ['untuk', 'tanpa_nik', 'setuju']) await page.check(`#${box}`, { force: true })
-      for (const [box, text] of Object.entries({
-        ...{ kode_desa: DESA, nama_lengkap: 'Soekmawati Lestary', nama_ibu_kandung: 'Ponirah' },
-        ...{ 'lahir-hari': '7', 'lahir-bulan': '3', 'lahir-tahun': '1961' },
-      }))
-        await page.fill(`#${box}`, text)
-      await page.click('main form button')
-      await page.locator('label', { hasText: 'Sukmawati Lestari' }).waitFor()
-      await assertFit(page, 'who may be meant')
-      await page.click('main form button')
-      await page.locator('.govuk-error-summary').waitFor()
-      await assertFit(page, 'a choice is missing')
-      await page.check('input[value=lain]')
-      await page.click('main form button')
-      await page.locator('dd').first().waitFor()
-    }),
-)
+test('before a paper form is saved: the similar people and the error for a missing choice fit a small screen', () =>
+  withOfficer(async (page) => {
+    await page.goto(`${base}/petugas/formulir`)
+    await page.fill('#nomor', createNomorFormulir())
+    for (const box of ['untuk', 'tanpa_nik', 'setuju']) await page.check(`#${box}`, { force: true })
+    for (const [box, text] of Object.entries({
+      ...{ kode_desa: DESA, nama_lengkap: 'Soekmawati Lestary', nama_ibu_kandung: 'Ponirah' },
+      ...{ 'lahir-hari': '7', 'lahir-bulan': '3', 'lahir-tahun': '1961' },
+    }))
+      await page.fill(`#${box}`, text)
+    await page.click('main form button')
+    await page.locator('label', { hasText: 'Sukmawati Lestari' }).waitFor()
+    await assertFit(page, 'who may be meant')
+    await page.click('main form button')
+    await page.locator('.govuk-error-summary').waitFor()
+    await assertFit(page, 'a choice is missing')
+    await page.check('input[value=lain]')
+    await page.click('main form button')
+    await page.locator('dd').first().waitFor()
+  }))

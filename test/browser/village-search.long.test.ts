@@ -26,9 +26,7 @@ async function type(page: Page, text: string): Promise<void> {
   await page.locator('#cari').pressSequentially(text)
 }
 
-test('villages are suggested while typing, announced to screen readers, and can be chosen by keyboard', {
-  timeout: 60_000,
-}, async () => {
+test('villages are suggested while typing, announced to screen readers, and can be chosen by keyboard', async () => {
   const page = await browser.newPage({ viewport: { width: 320, height: 640 }, bypassCSP: true })
   await page.goto(`${base}/cek`)
   await type(page, 'su')
@@ -49,9 +47,7 @@ test('villages are suggested while typing, announced to screen readers, and can 
   await page.close()
 })
 
-test('too many results, none, and an old village code have messages in the page’s language; a late answer is ignored', {
-  timeout: 60_000,
-}, async () => {
+test('too many results, none, and an old village code have messages in the page’s language; a late answer is ignored', async () => {
   const page = await browser.newPage()
   await page.goto(`${base}/en/cek`)
   const status = page.locator('[role=status]')
@@ -80,7 +76,7 @@ test('too many results, none, and an old village code have messages in the page�
   await page.close()
 })
 
-test('offline the page stays as it is, and its button still works', { timeout: 60_000 }, async () => {
+test('offline the page stays as it is, and its button still works', async () => {
   const page = await browser.newPage()
   await page.goto(`${base}/cek`)
   await page.route('**/desa', (route) =>

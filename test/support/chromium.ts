@@ -1,15 +1,6 @@
-import { existsSync } from 'node:fs'
 import { type Browser, chromium } from 'playwright-core'
+import { findChromium, HOW_TO_GET, THIS_MACHINE } from './find-chromium.ts'
 import { atLaneEnd, isLane } from './lane.ts'
-
-const INSTALLED = [
-  '/usr/bin/chromium-headless-shell',
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
-]
 
 /**
  * One process draws all pages, without the detour over a simulated graphics card, and a tab keeps its frame from page to page: a
@@ -39,10 +30,7 @@ export async function openChromium(): Promise<Browser> {
 }
 
 async function launch(): Promise<Browser> {
-  const executablePath = INSTALLED.find((path) => existsSync(path))
-  if (executablePath === undefined)
-    throw new Error(
-      'The browser tests need Chromium or Chrome. On Debian: apt install chromium-headless-shell',
-    )
+  const executablePath = findChromium(THIS_MACHINE)
+  if (executablePath === undefined) throw new Error(`The browser tests need a browser. ${HOW_TO_GET}`)
   return chromium.launch({ executablePath, args: PLAIN })
 }

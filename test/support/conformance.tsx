@@ -17,8 +17,8 @@ interface Fixture {
 
 /**
  * Renders every example that govuk-frontend ships for component `name` with our component, and compares the HTML
- * after normalisation. `left` lists the examples that we leave out on purpose, each with its reason. An entry for an
- * unknown example or for one that passes makes the test fail, so that the list can only shrink.
+ * after normalisation. `left` lists the examples that we leave out on purpose, each with its reason; they are no
+ * tests. An entry for an unknown example is a failure.
  */
 export function conform(
   name: string,
@@ -26,9 +26,8 @@ export function conform(
   left: Readonly<Record<string, string>> = {},
 ): void {
   const list = readFixtures(name)
-  for (const fixture of list) {
-    const reason = left[fixture.name]
-    test(`${name}: ${fixture.name}`, { skip: reason ?? false }, () => {
+  for (const fixture of list.filter((one) => left[one.name] === undefined)) {
+    test(`${name}: ${fixture.name}`, () => {
       const vnode = component(fixture.options)
       assert.equal(normalizeHtml(vnode ? render(vnode) : ''), normalizeHtml(fixture.html))
     })

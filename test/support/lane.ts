@@ -1,13 +1,19 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { globSync, mkdirSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { registerHooks } from 'node:module'
-import { join, sep } from 'node:path'
+import { join } from 'node:path'
 import { after as afterAlone, type TestContext, test as testAlone } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { clusterHome, root } from './cluster.ts'
+import { isLong } from './plan-run.ts'
 
-/** No file needs more than two minutes on a quiet machine, but on a cluster. Without a limit an open connection would block all of CI. */
-const LIMIT_MS = (process.env['SETARA_CITUS_URL'] ? 60 : 10) * 60_000
+/**
+ * The limit of a file, which its tests inherit. It only ends a hang, so it is many times what a busy machine needs. On a
+ * cluster each change of the clock reaches every machine, and the tests' months have hundreds.
+ */
+function limitMs(file: string): number {
+  return (isLong(file) || process.env['SETARA_CITUS_URL'] ? 60 : 10) * 60_000
+}
 
 /**
  * In a lane, test files import these from node:test. They belong to the file that runs at the moment, so its hooks
@@ -22,7 +28,7 @@ export let beforeEach: TestContext['beforeEach']
  * Runs test files one after another in this process. Several lanes run side by side, and each takes the next file that
  * no other has. A process for each file would load up to 3,000 modules each time, which took half of the whole run.
  */
-export async function runLane(patterns: readonly string[]): Promise<void> {
+export async function runLane(files: readonly string[]): Promise<void> {
   isRunning = true
   registerHooks({
     resolve: (specifier, context, next) =>
@@ -30,8 +36,8 @@ export async function runLane(patterns: readonly string[]): Promise<void> {
   })
   for (const event of ['uncaughtException', 'unhandledRejection'])
     process.on(event, (error) => console.error(`Nobody caught this in "${running.getStore()?.name}":`, error))
-  for (const file of findFiles(patterns))
-    if (take(file)) await testAlone(file, { timeout: LIMIT_MS }, (context) => runFile(file, context))
+  for (const file of files)
+    if (take(file)) await testAlone(file, { timeout: limitMs(file) }, (context) => runFile(file, context))
   for (const close of closing) await close()
   setTimeout(() => {
     console.error('A test file left something open, for example a connection.')
@@ -77,19 +83,12 @@ function nest(file: TestContext): TestContext['test'] {
   return Object.assign(begin, file.test)
 }
 
-/** The long ones first, so that the lanes end at about the same time: they are all in the folder `test`. */
-function findFiles(patterns: readonly string[]): string[] {
-  const isLong = (file: string) => Number(file.startsWith(`test${sep}`))
-  const files = patterns.flatMap((pattern) => globSync(pattern, { cwd: root }))
-  return [...new Set(files)].sort((a, b) => isLong(b) - isLong(a) || (a < b ? -1 : 1))
-}
-
 /** True for the first lane that asks for this file. */
 function take(file: string): boolean {
   const taken = join(clusterHome(), 'diambil')
   mkdirSync(taken, { recursive: true })
   try {
-    mkdirSync(join(taken, file.replaceAll(sep, '-')))
+    mkdirSync(join(taken, file.replaceAll('/', '-')))
     return true
   } catch {
     return false

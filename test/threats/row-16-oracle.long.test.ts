@@ -21,9 +21,7 @@ after(async () => {
 const nikOf = (at: number) =>
   `320101${String(1 + (at % 28)).padStart(2, '0')}0861${String(at).padStart(4, '0')}`
 
-test('two thousand leaked NIKs, half of them of people in the register: every answer is the same', {
-  timeout: 120_000,
-}, async () => {
+test('two thousand leaked NIKs, half of them of people in the register: every answer is the same', async () => {
   const people = Array.from({ length: LEAKED / 2 }, (_, at) =>
     orang(`Warga ${at.toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[Number(digit)] ?? '')}`, {
       ...{ kode_desa: DESA, nik: nikOf(at), tanggal_lahir: '1961-08-17' },

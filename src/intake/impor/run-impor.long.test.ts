@@ -249,9 +249,7 @@ test('while a large file is checked, its import says how many rows were read', a
   )
 })
 
-test('killed in the middle and started again: nothing is lost or stored twice', {
-  timeout: 120_000,
-}, async () => {
+test('killed in the middle and started again: nothing is lost or stored twice', async () => {
   const path = join(dir, 'besar.csv')
   await writeFile(path, bigFile(2_400))
   const before = { usulan: await countOf('usulan'), audit: await countOf('audit') }

@@ -73,9 +73,7 @@ function ask(at: number, request: string): Promise<string | null> {
   })
 }
 
-test('over a connection that drops and cuts answers: with retries nothing is lost and nothing is stored twice', {
-  timeout: 120_000,
-}, async () => {
+test('over a connection that drops and cuts answers: with retries nothing is lost and nothing is stored twice', async () => {
   const seed = 20_261_126
   const { line, port: broken } = await openLine(seeded(seed))
   const forms = await Promise.all(

@@ -100,9 +100,7 @@ const stored = await inOneGo.store(inOneGo.agus, await inOneGo.check(inOneGo.agu
 assert.equal(stored.jumlah, stored.jumlah_tersimpan + stored.jumlah_diperbarui + stored.jumlah_ditolak)
 const everybody = await inOneGo.read(PEOPLE)
 
-test('killed in the middle of checking and twice while storing, then started again: the same people as in one go, and no plain text on the disk', {
-  timeout: 180_000,
-}, async () => {
+test('killed in the middle of checking and twice while storing, then started again: the same people as in one go, and no plain text on the disk', async () => {
   const register = await openRegister()
   const { agus, approve, berkas, deps, read, testDb } = register
   const path = join(dir, 'besar.csv')
@@ -152,9 +150,7 @@ test('the same file again, by the same officer or by another, adds nobody and ch
   assert.deepEqual(await read(PEOPLE), everybody)
 })
 
-test('two officers who import at once, one of them the file as a spreadsheet saved it, store everybody once', {
-  timeout: 180_000,
-}, async () => {
+test('two officers who import at once, one of them the file as a spreadsheet saved it, store everybody once', async () => {
   const register = await openRegister()
   const { agus, wati, check, store } = register
   const saved = WHOLE.join('').replaceAll('\n', '\r\n')

@@ -1,0 +1,73 @@
+import { globSync } from 'node:fs'
+import { relative, resolve, sep } from 'node:path'
+import { root } from './cluster.ts'
+import { HOW_TO_GET, type Machine, provideChromium } from './find-chromium.ts'
+
+export interface RunPlan {
+  /** In the order in which they start. */
+  files: string[]
+  /** Which files are left out and why, to be said before and after the run. */
+  warning?: string
+  /** Whether what is left out fails the run. */
+  fails: boolean
+}
+
+/** These take minutes each. They start first, so that the lanes end at about the same time. */
+export const LONGEST: readonly string[] = [
+  'test/browser/month.long.test.ts',
+  'test/flow/month.long.test.ts',
+  'test/guards/access.long.test.ts',
+  'test/install.long.test.ts',
+  'test/browser/alone.long.test.ts',
+  'test/launcher.long.test.ts',
+  'test/browser/pages.long.test.ts',
+  'test/flow/doors.long.test.ts',
+  'test/flow/office-doors.long.test.ts',
+  'test/browser/office.long.test.ts',
+  'test/browser/inclusion.long.test.ts',
+  'test/flow/reachable.long.test.ts',
+  'src/intake/impor/register/faults.long.test.ts',
+  'src/main/server/server.long.test.ts',
+]
+
+export function isLong(file: string): boolean {
+  return /\.long\.test\.tsx?$/.test(file)
+}
+
+export function needsBrowser(file: string): boolean {
+  return file.startsWith('test/browser/')
+}
+
+/** What runs for these arguments: the named files, else the long ones for `--long`, else all the others. */
+export function planRun(args: readonly string[], machine: Machine, say: (line: string) => void): RunPlan {
+  const named = args.filter((arg) => arg !== '--long')
+  const wanted =
+    named.length > 0
+      ? named.flatMap(findFiles)
+      : findFiles('{src,test,bench}/**/*.test.{ts,tsx}').filter(
+          (file) => isLong(file) === args.includes('--long'),
+        )
+  const files = [...new Set(wanted)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
+  const inBrowser = files.filter(needsBrowser)
+  if (inBrowser.length === 0 || provideChromium(machine, say) !== undefined) return { files, fails: false }
+  const rule = '!'.repeat(100)
+  const lines = ['NOT RUN, because this machine has no Chromium:', ...inBrowser.map((file) => `  ${file}`)]
+  return {
+    files: files.filter((file) => !needsBrowser(file)),
+    warning: [rule, ...lines, HOW_TO_GET, rule].join('\n'),
+    fails: named.length > 0 || ['true', '1'].includes(machine.env['CI'] ?? ''),
+  }
+}
+
+function findFiles(pattern: string): string[] {
+  const found = globSync(pattern, { cwd: root })
+  if (found.length === 0)
+    throw new Error(`No file matches ${pattern}. Give its path from the project folder.`)
+  return found.map((file) => relative(root, resolve(root, file)).replaceAll(sep, '/'))
+}
+
+/** After the longest: the other files in `test`, which mostly take longer than those beside the source. */
+function rank(file: string): number {
+  if (LONGEST.includes(file)) return LONGEST.indexOf(file)
+  return LONGEST.length + (file.startsWith('test/') ? 0 : 1)
+}
