@@ -49,13 +49,13 @@ export async function measure(
 
 /** A new word in a text changes the bytes a little. The number of pages is exact. */
 const NEAR_KB = 2
-const CELL = /(\d+) halaman, (\d+) kB/g
+const CELL = /(\d+) pages, (\d+) kB/g
 
 /** Compares the table of docs/reference/accessibility.md with what the journeys took, and gives the rows to put there. */
 export function assertSaid(counted: ReadonlyMap<Person, readonly Count[]>): void {
   const said = readFileSync(join(root, 'docs', 'reference', 'accessibility.md'), 'utf8').split('\n')
   const rows = [...counted].map(([{ siapa }, counts]) => {
-    const cells = counts.map(({ pages, bytes }) => `${pages} halaman, ${Math.round(bytes / 1000)} kB`)
+    const cells = counts.map(({ pages, bytes }) => `${pages} pages, ${Math.round(bytes / 1000)} kB`)
     const line = said.find((one) => one.startsWith(`| ${siapa} | `) && one.includes(' kB')) ?? ''
     const known = [...line.matchAll(CELL)]
     const isSaid = counts.every(({ pages, bytes }, at) => {

@@ -20,18 +20,18 @@ export interface Person {
 }
 
 /** Uses a real browser, because only that has a focus. */
-export const SWITCH: Person = { siapa: 'sakelar', nama: 'Yusuf', bahasa: 'id' }
+export const SWITCH: Person = { siapa: 'switch', nama: 'Yusuf', bahasa: 'id' }
 
 /** Nobody of these needs more of a browser than that it shows HTML. */
 export const VISITORS: readonly Person[] = [
-  { siapa: 'buta', nama: 'Rahmat', bahasa: 'id', needs: saysWhereItIs, isHasty: true },
-  { siapa: 'tuli', nama: 'Laras', bahasa: 'id', needs: canBeAnsweredInWriting },
-  { siapa: 'sulit membaca', nama: 'Ujang', bahasa: 'id', needs: hasFewWords },
-  { siapa: 'ponsel lama', nama: 'Yohana', bahasa: 'id', needs: isSmall },
-  { siapa: 'tanpa NIK', nama: 'Wa Ode', bahasa: 'id', needs: asksForNoDocument },
-  { siapa: 'berbahasa Jawa', nama: 'Ngatinah', bahasa: 'jv', needs: staysInLanguage },
-  { siapa: 'berbahasa Sunda', nama: 'Euis', bahasa: 'su', needs: staysInLanguage },
-  { siapa: 'lewat orang lain', nama: 'Surip', bahasa: 'id', needs: isNotKept, isGuest: true },
+  { siapa: 'blind', nama: 'Rahmat', bahasa: 'id', needs: saysWhereItIs, isHasty: true },
+  { siapa: 'deaf', nama: 'Laras', bahasa: 'id', needs: canBeAnsweredInWriting },
+  { siapa: 'reads with difficulty', nama: 'Ujang', bahasa: 'id', needs: hasFewWords },
+  { siapa: 'old phone', nama: 'Yohana', bahasa: 'id', needs: isSmall },
+  { siapa: 'no NIK', nama: 'Wa Ode', bahasa: 'id', needs: asksForNoDocument },
+  { siapa: 'Javanese', nama: 'Ngatinah', bahasa: 'jv', needs: staysInLanguage },
+  { siapa: 'Sundanese', nama: 'Euis', bahasa: 'su', needs: staysInLanguage },
+  { siapa: 'through somebody else', nama: 'Surip', bahasa: 'id', needs: isNotKept, isGuest: true },
 ]
 
 /** A screen reader reads the title first, then goes from field to field. */
