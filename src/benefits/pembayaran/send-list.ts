@@ -5,6 +5,7 @@ import { type Column, TYPES, writeList } from './list-file.ts'
 import type { Mark } from './mark.ts'
 import { readRecipients, type RunAct, type Written } from './recipients.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
+import { sendDownload } from '../../platform/http/download.ts'
 
 /** How a list is read and for whom. */
 interface Sending {
@@ -24,15 +25,14 @@ export function sendList(
   const pieces = writeList({ ...taken, columns }, readRecipients(run, taken, written, mark), (sent) =>
     run((act) => noteSent(act, taken.berkas_id, sent)),
   )
-  reply.header('content-disposition', `attachment; filename="${nameOf(taken)}"`)
-  return reply.type(TYPES[taken.bentuk]).header('cache-control', 'no-store').send(Readable.from(pieces))
+  return sendDownload(reply, { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) })
 }
 
 /** Sends the fingerprint of a list, as `sha256sum -c` reads it. Problem halaman.tidak_ada when the list was never sent whole. */
 export function sendSidik(reply: FastifyReply, taken: TakenList): FastifyReply {
   if (taken.sidik === null) throw new Problem('halaman.tidak_ada')
-  reply.header('content-disposition', `attachment; filename="${nameOf(taken)}.sha256"`)
-  return reply.type('text/plain; charset=utf-8').send(`${taken.sidik}  ${nameOf(taken)}\n`)
+  const body = `${taken.sidik}  ${nameOf(taken)}\n`
+  return sendDownload(reply, { name: `${nameOf(taken)}.sha256`, type: 'text/plain; charset=utf-8', body })
 }
 
 function nameOf({ program, periode, wilayah, isi_daftar, bentuk }: Omit<TakenList, 'sidik'>): string {

@@ -4,6 +4,7 @@ import { Type } from 'typebox'
 import { type Act, type ActDeps, getFileStore, runAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { requireActor } from '../../platform/http/session.ts'
+import { sendDownload } from '../../platform/http/download.ts'
 import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
@@ -30,8 +31,7 @@ export function pengesahanRoutes(deps: ActDeps): (app: FastifyInstance) => void 
     if (!LETTER_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
     const bytes = await runAct(deps, actor, read)
     const type = scanType(bytes) ?? 'application/octet-stream'
-    reply.header('content-disposition', `attachment; filename="${name}.${type.split('/')[1]}"`)
-    return reply.type(type).header('cache-control', 'no-store').send(bytes)
+    return sendDownload(reply, { name: `${name}.${type.split('/')[1]}`, type, body: bytes })
   }
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()

@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { requireActor } from '../../platform/http/session.ts'
+import { sendDownload } from '../../platform/http/download.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
 import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
@@ -30,8 +31,7 @@ export function musyawarahRoutes(deps: ActDeps & { wilayah: WilayahList }): (app
     if (!READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
     const bytes = await runAct(deps, actor, read)
     const type = scanType(bytes) ?? 'application/octet-stream'
-    reply.header('content-disposition', `attachment; filename="${name}.${type.split('/')[1]}"`)
-    return reply.type(type).header('cache-control', 'no-store').send(bytes)
+    return sendDownload(reply, { name: `${name}.${type.split('/')[1]}`, type, body: bytes })
   }
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()

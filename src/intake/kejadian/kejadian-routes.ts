@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { requireActor } from '../../platform/http/session.ts'
+import { sendDownload } from '../../platform/http/download.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { addPeople } from './add-people.ts'
@@ -18,8 +19,12 @@ export function kejadianRoutes(deps: ActDeps): (app: FastifyInstance) => void {
         const actor = requireActor(request)
         if (!addPeople.oleh.some((peran) => peran === actor.peran)) throw new Problem('sesi.peran_salah')
         const pdf = await runAct(deps, actor, (act) => printSheet(act, request.params.kejadian_id))
-        reply.header('content-disposition', 'inline; filename="daftar-orang.pdf"')
-        return reply.type('application/pdf').header('cache-control', 'no-store').send(pdf)
+        return sendDownload(reply, {
+          name: 'daftar-orang.pdf',
+          type: 'application/pdf',
+          body: pdf,
+          isInline: true,
+        })
       })
   }
 }

@@ -1,4 +1,5 @@
 import type { FastifyReply } from 'fastify'
+import { downloadHeaders } from './download.ts'
 
 /** The complete response to a request, decided before anything is sent. */
 export interface Answer {
@@ -26,21 +27,13 @@ export function jsonAnswer(value: unknown, status = 200): Answer {
  * A picture that only this reader may see: it is never cached, and the browser may not treat it as any other type.
  */
 export function imageAnswer(jpeg: Buffer): Answer {
-  const headers = {
-    'content-type': 'image/jpeg',
-    'content-disposition': 'inline; filename="foto.jpg"',
-    'cache-control': cacheControl(0),
-  }
+  const headers = downloadHeaders({ name: 'foto.jpg', type: 'image/jpeg', isInline: true })
   return { status: 200, headers, body: jpeg }
 }
 
 /** A document for this reader only, to read in the browser or to keep. */
 export function pdfAnswer(pdf: Buffer, name: string): Answer {
-  const headers = {
-    'content-type': 'application/pdf',
-    'content-disposition': `inline; filename="${name}.pdf"`,
-    'cache-control': cacheControl(0),
-  }
+  const headers = downloadHeaders({ name: `${name}.pdf`, type: 'application/pdf', isInline: true })
   return { status: 200, headers, body: pdf }
 }
 

@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -31,10 +32,11 @@ export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCo
         const { nomorSms = '' } = pageContext(request).service ?? {}
         const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms }
         const pdf = await renderFormulir(form)
-        return reply
-          .type('application/pdf')
-          .header('cache-control', 'no-store')
-          .header('content-disposition', 'inline; filename="formulir-usulan.pdf"')
-          .send(pdf)
+        return sendDownload(reply, {
+          name: 'formulir-usulan.pdf',
+          type: 'application/pdf',
+          body: pdf,
+          isInline: true,
+        })
       })
 }

@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyReply } from 'fastify'
 import { type Act, getFileStore, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { pdfAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { printLembar, readLembarWords } from '../../../records/individu/print-pindah.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -82,9 +83,6 @@ async function sendDokumen(reply: FastifyReply, deps: OfficeDeps, nama: string):
   const bytes = await getFileStore(deps).get(nama)
   if (!bytes) throw new Problem('perkara.tidak_ada')
   const type = scanType(bytes)
-  return reply
-    .type(type ?? 'application/octet-stream')
-    .header('content-disposition', `attachment; filename="dokumen.${type?.split('/')[1] ?? 'bin'}"`)
-    .header('cache-control', 'no-store')
-    .send(bytes)
+  const name = `dokumen.${type?.split('/')[1] ?? 'bin'}`
+  return sendDownload(reply, { name, type: type ?? 'application/octet-stream', body: bytes })
 }

@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -48,7 +49,6 @@ export function addDesaPages(scope: FastifyInstance, deps: OfficeDeps): void {
     const actor = requireActor(request)
     if (!hasPart(handKabar, actor.peran)) throw new Problem('sesi.peran_salah')
     const pdf = await runAct(deps, actor, (act) => printKabar(act, deps.wilayah))
-    reply.header('content-disposition', 'attachment; filename="surat-warga.pdf"')
-    return reply.type('application/pdf').header('cache-control', 'no-store').send(pdf)
+    return sendDownload(reply, { name: 'surat-warga.pdf', type: 'application/pdf', body: pdf })
   })
 }

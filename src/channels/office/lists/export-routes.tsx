@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { IMPOR } from '../../../intake/impor/pages/impor-pages.tsx'
 import { findImpor } from '../../../intake/impor/store/impor-store.ts'
@@ -104,11 +105,8 @@ export async function sendExport(
   if (signed) await recordTanda(deps, actor, signed).catch(ignoreRefused)
   const file = await runAct(deps, actor, (act) => takeExport(act, peristiwa_id, read)).catch(keepUnsigned)
   if (!(file instanceof Problem)) {
-    reply.header('content-disposition', `attachment; filename="${file.nama}"`)
-    return reply
-      .type(file.type ?? 'text/csv; charset=utf-8')
-      .header('cache-control', 'no-store')
-      .send(file.isi)
+    const type = file.type ?? 'text/csv; charset=utf-8'
+    return sendDownload(reply, { name: file.nama, type, body: file.isi })
   }
   return askFor(request, reply, deps, { peristiwa_id, problem: file })
 }

@@ -4,6 +4,7 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
@@ -35,11 +36,13 @@ export function addPadanPages(scope: FastifyInstance, deps: OfficeDeps): void {
       requirePart(act, takeDaftarPadan)
       return openDaftarPadan(act, daftar_id)
     })
-    reply.header('content-disposition', `attachment; filename="pemadanan-${daftar_id.slice(-8)}.${bentuk}"`)
-    reply.header('cache-control', 'no-store')
-    if (bentuk === 'csv')
-      return reply.type('text/csv; charset=utf-8').send(`\ufeff${rows.map(csvLine).join('')}`)
-    return reply.type(XLSX_TYPE).send(Readable.from(writeXlsx({ nama: 'Pemadanan', widths: WIDTHS, rows })))
+    const name = `pemadanan-${daftar_id.slice(-8)}.${bentuk}`
+    if (bentuk === 'csv') {
+      const body = `\ufeff${rows.map(csvLine).join('')}`
+      return sendDownload(reply, { name, type: 'text/csv; charset=utf-8', body })
+    }
+    const body = Readable.from(writeXlsx({ nama: 'Pemadanan', widths: WIDTHS, rows }))
+    return sendDownload(reply, { name, type: XLSX_TYPE, body })
   })
   scope.get(KEMATIAN_PAGE, async (request, reply) => {
     const html = await runAct(deps, requireActor(request), async (act) => {

@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
@@ -29,8 +30,8 @@ export function addGuidePages(scope: FastifyInstance, deps: OfficeDeps): void {
   typed.get(`${PANDUAN}/:panduan/cetak.pdf`, { schema: Name }, async (request, reply) => {
     const blocks = readGuide(request.params.panduan)
     if (!blocks) throw new Problem('halaman.tidak_ada')
-    reply.header('content-disposition', `attachment; filename="${request.params.panduan}.pdf"`)
-    return reply.type('application/pdf').send(printGuide(blocks))
+    const name = `${request.params.panduan}.pdf`
+    return sendDownload(reply, { name, type: 'application/pdf', body: printGuide(blocks), isPublic: true })
   })
   typed.get(`${PANDUAN}/gambar/:panduan`, { schema: Name }, async (request, reply) => {
     const picture = readPicture(request.params.panduan)

@@ -4,6 +4,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
@@ -78,8 +79,7 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
       )
       const body = Readable.from(write(progress, now, { namaOf, ownerOf: ownersOf(luar) }))
       const name = `kemajuan-${progress.kode || 'nasional'}.${type}`
-      reply.header('content-disposition', `attachment; filename="${name}"`)
-      return reply.type(media).header('cache-control', 'no-store').send(body)
+      return sendDownload(reply, { name, type: media, body })
     })
 }
 

@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import type pg from 'pg'
 import { Type } from 'typebox'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
@@ -89,10 +90,12 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
         [...inside].map(([one, figures]) => [one, { ...figures, penduduk: people.get(one)?.jumlah }]),
       )
       const { type, body } = writeAngka(jenis, { periode, places, names: namesIn(deps, 'id') })
-      return reply
-        .type(type)
-        .header('content-disposition', `attachment; filename="setara-angka-${periode}-${kode}.${jenis}"`)
-        .send(body)
+      return sendDownload(reply, {
+        name: `setara-angka-${periode}-${kode}.${jenis}`,
+        type,
+        body,
+        isPublic: true,
+      })
     })
   }
 }

@@ -5,6 +5,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
@@ -165,7 +166,7 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
   })
   routes.get(`${IMPOR}/contoh.xlsx`, async (request, reply) => {
     requireActor(request)
-    return sendFile(reply, XLSX_TYPE, 'usulan.xlsx').send(Readable.from(templateXlsx()))
+    return sendDownload(reply, { name: 'usulan.xlsx', type: XLSX_TYPE, body: Readable.from(templateXlsx()) })
   })
   routes.get(`${IMPOR}/register`, async (request, reply) => {
     const actor = requireActor(request)
@@ -253,21 +254,16 @@ function addDownloads(app: FastifyInstance, deps: ImporDeps, at: string): void {
     const { impor_id } = request.params
     const result = await open(request, impor_id, request.query.tanda)
     if (!result) return askFirst(reply, impor_id, 'hasil.csv')
-    return sendFile(reply, `${CSV}; charset=utf-8`, 'hasil.csv').send(
-      Readable.from(withMark(resultCsv(result))),
-    )
+    const body = Readable.from(withMark(resultCsv(result)))
+    return sendDownload(reply, { name: 'hasil.csv', type: `${CSV}; charset=utf-8`, body })
   })
   routes.get(`${at}/:impor_id/hasil.xlsx`, { schema }, async (request, reply) => {
     const { impor_id } = request.params
     const result = await open(request, impor_id, request.query.tanda)
     if (!result) return askFirst(reply, impor_id, 'hasil.xlsx')
-    return sendFile(reply, XLSX_TYPE, 'hasil.xlsx').send(Readable.from(resultXlsx(result)))
+    const body = Readable.from(resultXlsx(result))
+    return sendDownload(reply, { name: 'hasil.xlsx', type: XLSX_TYPE, body })
   })
-}
-
-function sendFile(reply: FastifyReply, type: string, name: string): FastifyReply {
-  reply.header('content-disposition', `attachment; filename="${name}"`)
-  return reply.type(type).header('cache-control', 'no-store')
 }
 
 /** Problem impor.tidak_ada when it does not exist, or this session may not see it. */

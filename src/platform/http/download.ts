@@ -1,0 +1,36 @@
+import type { Readable } from 'node:stream'
+import type { FastifyReply } from 'fastify'
+
+export interface Download {
+  /** The name under which the browser saves it. Any text will do. */
+  name: string
+  type: string
+  body: string | Uint8Array | Readable
+  /** Shown in the browser instead of saved. */
+  isInline?: boolean
+  /** It says nothing about any person, so caches may keep it. */
+  isPublic?: boolean
+}
+
+/** Sends a file. */
+export function sendDownload(reply: FastifyReply, download: Download): FastifyReply {
+  return reply.headers(downloadHeaders(download)).send(download.body)
+}
+
+export function downloadHeaders(download: Omit<Download, 'body'>): Record<string, string> {
+  const { name, type, isInline, isPublic } = download
+  return {
+    'content-type': type,
+    'content-disposition': `${isInline ? 'inline' : 'attachment'}; ${nameParameters(name)}`,
+    ...(!isPublic && { 'cache-control': 'no-store' }),
+  }
+}
+
+/** A name that cannot stand between quotes as it is follows in encoded form (RFC 6266, RFC 8187). */
+function nameParameters(name: string): string {
+  const whole = name.replace(/[\p{Cc}\p{Cf}\p{Cs}/\\]/gu, '_')
+  const plain = whole.replace(/[^ -~]|["%;]/gu, '_')
+  if (plain === whole) return `filename="${plain}"`
+  const encoded = encodeURIComponent(whole).replace(/['()*]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)
+  return `filename="${plain}"; filename*=UTF-8''${encoded}`
+}
