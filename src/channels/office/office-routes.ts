@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
+import { acceptForms } from '../../platform/http/upload.ts'
 import { addAccountPage } from './sign-in/account-routes.tsx'
 import { addActPages } from './act-routes.tsx'
 import { addAgreementPage } from './lists/agreement-routes.tsx'
@@ -15,7 +16,6 @@ import { addDuePage } from './individu/due-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
 import { addJawabanPage } from './jawaban/jawaban-routes.tsx'
-import { addMultipart } from './forms/multipart.ts'
 import type { OfficeDeps } from './frame/office.ts'
 import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
@@ -36,7 +36,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
   return (app) => {
     addIndonesianOnly(app, '/petugas')
     app.register(async (scope) => {
-      addMultipart(scope)
+      acceptForms(scope)
       addGate(scope)
       addAccountPage(scope, deps)
       addQueuePages(scope, deps)

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import fastify from 'fastify'
+import { acceptFiles } from '../../platform/http/upload.ts'
 import { readFormulir } from './read-form.ts'
 import { type FieldErrors, FORM_FIELDS, type TypedForm, readIsian } from './form.ts'
 
@@ -108,6 +110,15 @@ test('any input gives either a case or a list of fields to correct', () => {
   )
 })
 
+function receive(payload: Buffer, type: string): ReturnType<typeof readFormulir> {
+  return new Promise((resolve, reject) => {
+    const app = fastify()
+    acceptFiles(app)
+    app.post('/', (request) => readFormulir(request).then(resolve, reject))
+    app.inject({ method: 'POST', url: '/', payload, headers: { 'content-type': type } }).catch(reject)
+  })
+}
+
 test('a form with a file is read as the browser sent it; a damaged one or another content type is refused', async () => {
   const form = new FormData()
   form.set('nama_lengkap', 'Bu Sariyem')
@@ -116,15 +127,15 @@ test('a form with a file is read as the browser sent it; a damaged one or anothe
   const sent = new Response(form)
   const type = sent.headers.get('content-type') ?? ''
   const bytes = Buffer.from(await sent.arrayBuffer())
-  const { isian, bukti } = await readFormulir(bytes, type)
+  const { isian, bukti } = await receive(bytes, type)
   assert.deepEqual(isian, { nama_lengkap: 'Bu Sariyem' })
   assert.equal(Buffer.from(bukti ?? []).toString(), 'foto')
-  await assert.rejects(readFormulir(bytes.subarray(0, 80), type), { code: 'masukan.tidak_sah' })
-  await assert.rejects(readFormulir({}, 'application/json'), { code: 'masukan.tidak_sah' })
+  await assert.rejects(receive(bytes.subarray(0, 80), type), { code: 'masukan.tidak_sah' })
+  await assert.rejects(receive(Buffer.from('{}'), 'application/json'), { code: 'masukan.tidak_sah' })
   const empty = new FormData()
   empty.set('bukti', new File([], '', { type: 'application/octet-stream' }))
   const none = new Response(empty)
-  const { bukti: nothing } = await readFormulir(
+  const { bukti: nothing } = await receive(
     Buffer.from(await none.arrayBuffer()),
     none.headers.get('content-type') ?? '',
   )

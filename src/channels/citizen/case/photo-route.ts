@@ -1,6 +1,14 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { FOTO_MASUK_BYTES } from '../../../intake/usulan/foto.ts'
-import { type FotoForm, readFotoForm } from './read-photo.ts'
+import { acceptFiles, readForm } from '../../../platform/http/upload.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+
+export interface FotoForm {
+  /** Ticket and PIN, encrypted. */
+  sesi: string
+  /** Empty when no file was chosen. */
+  foto: Uint8Array
+}
 
 /** Larger than the photo limit, so that a slightly too large photo gets a proper message on the case page. */
 const FORM_BYTES = 2 * FOTO_MASUK_BYTES
@@ -12,14 +20,20 @@ export function addFotoRoute(
   take: (request: FastifyRequest, reply: FastifyReply, form: FotoForm | null) => Promise<FastifyReply>,
 ): void {
   void app.register(async (scope) => {
-    scope.addContentTypeParser(
-      'multipart/form-data',
-      { parseAs: 'buffer', bodyLimit: FORM_BYTES },
-      async (request: FastifyRequest, body: Buffer) =>
-        readFotoForm(request.headers['content-type'] ?? '', body),
-    )
-    scope.post<{ Body: FotoForm | null }>(path, { bodyLimit: FORM_BYTES }, (request, reply) =>
-      take(request, reply, request.body),
+    acceptFiles(scope)
+    scope.post(path, { bodyLimit: FORM_BYTES }, async (request, reply) =>
+      take(request, reply, await readFotoForm(request)),
     )
   })
+}
+
+/** Null when the form is invalid. */
+async function readFotoForm(request: FastifyRequest): Promise<FotoForm | null> {
+  try {
+    const { sesi, foto } = await readForm(request)
+    return typeof sesi === 'string' ? { sesi, foto: Buffer.isBuffer(foto) ? foto : new Uint8Array() } : null
+  } catch (error) {
+    if (error instanceof Problem && error.code === 'masukan.tidak_sah') return null
+    throw error
+  }
 }

@@ -1,12 +1,10 @@
-import { Readable } from 'node:stream'
-import { buffer } from 'node:stream/consumers'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { isFileForm, readForm } from '../../../platform/http/upload.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
-import { readMultipart } from './multipart.ts'
 import type { SentBody } from './take-form.ts'
 import { say } from '../frame/words.ts'
 
@@ -49,9 +47,9 @@ function isShortForm(request: FastifyRequest): boolean {
 }
 
 /** The texts and files of a form. Pages that take large files get them as a stream, so it is read here. */
-async function readSent({ headers, body }: FastifyRequest): Promise<SentBody> {
-  if (!(body instanceof Readable)) return (body ?? {}) as SentBody
-  return readMultipart(headers['content-type'] ?? '', await buffer(body))
+async function readSent(request: FastifyRequest): Promise<SentBody> {
+  if (request.body === undefined && isFileForm(request)) return readForm(request)
+  return (request.body ?? {}) as SentBody
 }
 
 /** For somebody who opens an officer's page without a session. */

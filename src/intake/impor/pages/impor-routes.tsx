@@ -5,6 +5,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
@@ -23,7 +24,6 @@ import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
 import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
 import { findImpor, findLeftImpor, type Impor, listImpor } from '../store/impor-store.ts'
 import { mendRow } from '../mend-row.ts'
-import { readUpload } from './read-upload.ts'
 import { RegisterPage } from './register-page.tsx'
 import { resultCsv } from '../result.ts'
 import { openResult, requireHandedOver } from '../result-store.ts'
@@ -37,7 +37,7 @@ import { resultXlsx } from '../write-result.ts'
 
 const UPLOAD_BYTES_MAX = 500_000_000
 const CSV = 'text/csv'
-const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream', 'multipart/form-data']
+const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream']
 const SAFE_NAME = /[^\p{L}\p{N} ._()-]/gu
 const LISTED = 20
 
@@ -78,6 +78,7 @@ export function imporRoutes(deps: ImporDeps): (app: FastifyInstance) => void {
     addIndonesianOnly(app, IMPOR)
     app.register(async (scope) => {
       scope.addContentTypeParser(UPLOAD_TYPES, (_, payload, done) => done(null, payload))
+      acceptFiles(scope)
       addUpload(scope, deps)
       addPages(scope, deps)
       addRowPage(scope, deps)
@@ -99,9 +100,9 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     return sendAnswer(reply, jsonAnswer(answerOf(impor), 202))
   })
   routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
-    const { fields, ...file } = await readUpload(request.headers['content-type'] ?? '', bodyOf(request))
+    const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
     const kamus = fields.get('kamus') === 'dtks' ? 'dtks' : 'siak'
-    const impor = await take(deps, request, { ...file, kamus, ...readPurpose(fields) })
+    const impor = await take(deps, request, { nama_berkas: name, chunks, kamus, ...readPurpose(fields) })
     const next = impor.tahap === 'disusun' ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''
     return sendAnswer(reply, redirectAnswer(`${IMPOR}/${impor.impor_id}${next}`))
   })
@@ -117,7 +118,8 @@ function readPurpose(fields: ReadonlyMap<string, string>): Partial<ImporInput> {
   return { ...purpose, tujuan }
 }
 
-function bodyOf({ body }: FastifyRequest): AsyncIterable<Buffer> {
+function bodyOf(request: FastifyRequest): AsyncIterable<Buffer> {
+  const body = isFileForm(request) ? request.raw : request.body
   if (!(body instanceof Readable)) throw new Problem('masukan.tidak_sah', { isian: 'berkas' })
   return limitBytes(body)
 }

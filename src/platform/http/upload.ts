@@ -1,0 +1,130 @@
+import multipart, { type Multipart, type MultipartFile, type MultipartValue } from '@fastify/multipart'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { Problem } from '../lib/problem.ts'
+
+/** Texts by name, a list for a name that came more than once, and a file as its bytes. An empty file is left out. */
+export type Form = Readonly<Record<string, string | readonly string[] | Buffer>>
+
+/** A form with a large file: the fields before it, its name, and its bytes as they arrive. */
+export interface Upload {
+  fields: ReadonlyMap<string, string>
+  name: string
+  chunks: AsyncGenerator<Buffer>
+}
+
+/** For each field before a large file. */
+const FIELD_BYTES = 10_000
+
+/**
+ * Lets the routes of a scope take forms with files (RFC 7578), up to each route's `bodyLimit`. Nothing is read before
+ * `readForm` or `readUpload` is called, and nothing is written to disk.
+ */
+export function acceptFiles(scope: FastifyInstance): void {
+  // `watchSize` limits the whole form, and with it every part
+  const limits = { fileSize: Infinity, fieldSize: Infinity, parts: Infinity }
+  scope.register(multipart, { limits, preservePath: true })
+  scope.addHook('onSend', async (_request, reply) => {
+    // the rest of the body is never read, so the connection is of no further use
+    if (reply.statusCode === 413) reply.header('connection', 'close')
+  })
+}
+
+/** The same, and such a form is the request's body, as a form without files is. */
+export function acceptForms(scope: FastifyInstance): void {
+  acceptFiles(scope)
+  scope.addHook('preValidation', async (request) => {
+    if (isFileForm(request)) request.body = await readForm(request)
+  })
+}
+
+/** Whether a form with files was sent to a route that accepts them. */
+export function isFileForm(request: FastifyRequest): boolean {
+  return 'isMultipart' in request && request.isMultipart()
+}
+
+/** Reads a whole form into memory. Problems: masukan.terlalu_besar; masukan.tidak_sah when it is cut off or damaged. */
+export async function readForm(request: FastifyRequest): Promise<Form> {
+  const overflow = watchSize(request, new Problem('masukan.terlalu_besar'))
+  return Promise.race([overflow, collect(request.parts())]).catch((error: unknown) => {
+    throw refusalOf(error)
+  })
+}
+
+async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {
+  const form: Record<string, string | string[] | Buffer> = {}
+  let isEmpty = true
+  for await (const part of parts) {
+    isEmpty = false
+    if (part.type === 'file') {
+      const bytes = await part.toBuffer()
+      if (bytes.length > 0) form[part.fieldname] = bytes
+      continue
+    }
+    const text = textOf(part)
+    const known = form[part.fieldname]
+    if (known === undefined || known === '') form[part.fieldname] = text
+    else if (!Buffer.isBuffer(known) && text !== '') form[part.fieldname] = [known, text].flat()
+  }
+  if (isEmpty) throw new Problem('masukan.tidak_sah')
+  return form
+}
+
+/**
+ * Reads a form up to its file, which is never held in memory and must be the last part. Problems, also from `chunks`:
+ * `tooLarge`; masukan.tidak_sah when the form is cut off, damaged or has no file.
+ */
+export async function readUpload(request: FastifyRequest, tooLarge: Problem): Promise<Upload> {
+  const overflow = watchSize(request, tooLarge)
+  const parts = request.parts({ limits: { fieldSize: FIELD_BYTES, parts: 1_000 } })
+  const fields = new Map<string, string>()
+  const next = async () => (await Promise.race([overflow, parts.next()])).value as Multipart | undefined
+  try {
+    for (let part = await next(); part; part = await next()) {
+      if (part.type === 'file') {
+        const { file, filename = '' } = part
+        overflow.catch(() => file.destroy(tooLarge))
+        return { fields, name: filename, chunks: chunksOf(part, next) }
+      }
+      fields.set(part.fieldname, textOf(part))
+    }
+  } catch (error) {
+    throw refusalOf(error, 'berkas')
+  }
+  throw new Problem('masukan.tidak_sah', { isian: 'berkas' })
+}
+
+async function* chunksOf(
+  { file }: MultipartFile,
+  next: () => Promise<Multipart | undefined>,
+): AsyncGenerator<Buffer> {
+  try {
+    yield* file
+    // only the end of the form shows that the file came whole
+    for (let part = await next(); part; part = await next()) if (part.type === 'file') part.file.resume()
+  } catch (error) {
+    throw refusalOf(error, 'berkas')
+  }
+}
+
+/** Rejects as soon as the body is larger than the route allows. The plugin itself limits only single parts. */
+function watchSize({ raw, headers, routeOptions }: FastifyRequest, tooLarge: Problem): Promise<never> {
+  if (Number(headers['content-length']) > routeOptions.bodyLimit) throw tooLarge
+  return new Promise((_resolve, reject) => {
+    let bytes = 0
+    raw.on('data', (chunk: Buffer) => {
+      bytes += chunk.length
+      if (bytes <= routeOptions.bodyLimit) return
+      raw.unpipe().pause()
+      reject(tooLarge)
+    })
+  })
+}
+
+function textOf({ value, valueTruncated }: MultipartValue): string {
+  if (typeof value !== 'string' || valueTruncated) throw new Problem('masukan.tidak_sah')
+  return value
+}
+
+function refusalOf(error: unknown, isian?: string): Problem {
+  return error instanceof Problem ? error : new Problem('masukan.tidak_sah', isian ? { isian } : {}, error)
+}
