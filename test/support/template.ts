@@ -61,9 +61,11 @@ function isRunning(clone: string): boolean {
 function fingerprint(): string {
   const hash = createHash('sha256')
   for (const migration of migrations) hash.update(migration.sidik)
-  const stepTables = globSync('src/*/*/steps.ts', { cwd: root }).toSorted()
+  const stepTables = globSync(['src/*/*/steps.ts', 'src/*/*/feature.ts'], { cwd: root }).toSorted()
   for (const file of [
     ...stepTables,
+    'src/records/individu/akses.ts',
+    'src/main/assembly/features.ts',
     'src/main/assembly/kinds.ts',
     'data/wilayah-riwayat.csv',
     'src/core/wilayah/wilayah-store.ts',

@@ -6,7 +6,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office
 import { createRegency } from '../../../test/support/regency.ts'
 import { PROBLEMS } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { ACTS } from '../../main/assembly/acts.ts'
+import { ACTS } from '../../main/assembly/features.ts'
 import { kindsOf, officeActsOf } from './frame/office.ts'
 
 type Api = Record<string, unknown> & { paths: Record<string, Record<string, { operationId: string }>> }

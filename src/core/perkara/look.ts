@@ -4,7 +4,7 @@ import type { Perkara } from './perkara-store.ts'
 
 /**
  * What officers see beside a form, as plain data, so that the folders of each subject need no HTML. The `look...`
- * functions are listed in src/main/assembly/kinds.ts and src/main/assembly/looks.ts.
+ * functions are listed in the `feature.ts` of their folder.
  */
 export interface Section {
   title: string

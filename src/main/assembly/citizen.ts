@@ -8,7 +8,7 @@ import { StatusCheck } from '../../channels/citizen/check/check-store.ts'
 import type { CaseAct } from '../../core/perkara/act.ts'
 import { CariDesa } from '../../core/wilayah/village-search.ts'
 import { loadWilayah, type WilayahList } from '../../core/wilayah/wilayah.ts'
-import { ACTS } from './acts.ts'
+import { ACTS } from './features.ts'
 import type { Setara } from './setara.ts'
 
 /** The acts on all kinds of case: they define what the page of a ticket can show and do. */

@@ -2,7 +2,7 @@ import type pg from 'pg'
 import { loadCalendar } from '../../core/periode/load-calendar.ts'
 import { loadSteps } from '../../core/perkara/load-steps.ts'
 import { loadWilayahTable } from '../../core/wilayah/wilayah-store.ts'
-import { STEP_TABLES } from './kinds.ts'
+import { STEP_TABLES } from './features.ts'
 
 /** Loads the reference data that every database needs: regions, steps, the calendar. Fast when nothing has changed. */
 export async function loadReference(owner: pg.Client): Promise<void> {

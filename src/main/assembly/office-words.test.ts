@@ -6,7 +6,7 @@ import { type TProperties, type TSchema, Type } from 'typebox'
 import { isUuid, kindsOf, officeActsOf } from '../../channels/office/frame/office.ts'
 import { findWords } from '../../channels/office/frame/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
-import { ACTS } from './acts.ts'
+import { ACTS } from './features.ts'
 import { root } from './setara.ts'
 
 const kinds = kindsOf(ACTS)

@@ -7,13 +7,8 @@ import { describeMitraLists } from '../../benefits/pembayaran/describe-mitra-lis
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
-import { lineKejadian } from '../../intake/kejadian/look-kejadian.ts'
-import { lineOrang, lineRujukan } from '../../benefits/verifikasi/line-orang.ts'
-import { lineUsulan } from '../../benefits/verifikasi/line-usulan.ts'
-import { ACTS } from './acts.ts'
-import { OFFICE_SECTIONS } from './bagian-petugas.ts'
-import { KINDS } from './kinds.ts'
-import { CHOICES, NOUN_LOOKS } from './looks.ts'
+import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
+import { ACTS, CHOICES, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS } from './features.ts'
 
 interface PracticeLinks {
   /** This register is one to practise in. */
@@ -41,7 +36,7 @@ export function createOfficeDeps(
     cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
     lines: {
       ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),
-      ...{ usulan: lineUsulan, kejadian: lineKejadian, rujukan: lineRujukan },
+      ...LINES,
     },
     nouns: NOUN_LOOKS,
     choices: CHOICES,

@@ -3,7 +3,8 @@ import pg from 'pg'
 import { setClock } from '../../platform/db/clock.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import type { Clock } from '../../demo/simulasi/month/month.ts'
-import { createJobs, type Job } from '../assembly/job-list.ts'
+import type { Job } from '../../core/perkara/declare-feature.ts'
+import { createJobs } from '../assembly/job-list.ts'
 import type { Setara } from '../assembly/setara.ts'
 
 /**

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ACTS } from '../../../main/assembly/acts.ts'
-import { OFFICE_SECTIONS } from '../../../main/assembly/bagian-petugas.ts'
+import { ACTS, OFFICE_SECTIONS } from '../../../main/assembly/features.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { kindsOf, officeActsOf } from '../frame/office.ts'
 import { findGuide, findLinkedGuide, GUIDES, readGuide, readPicture } from '../frame/guides.ts'

@@ -17,14 +17,8 @@ import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
 import { progressCsv, progressXlsx } from './progress-files.ts'
 import { PROGRESS, ProgressPage } from './progress-page.tsx'
-import { readProgress } from './progress-store.ts'
+import { PROGRESS_READERS, readProgress } from './progress-store.ts'
 import type { Station } from './progress.ts'
-
-/** Who answers for a place, from the village to the nation. */
-export const PROGRESS_READERS: readonly string[] = [
-  ...['operator_desa', 'camat', 'verifikator', 'kepala_opd', 'admin_kabkota'],
-  ...['auditor', 'provinsi', 'pusdatin', 'menteri'],
-]
 
 const schema = {
   querystring: Type.Object({

@@ -3,6 +3,19 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { addUp, type Station } from './progress.ts'
 
+/** Who answers for a place, from the village to the nation. */
+export const PROGRESS_READERS: readonly string[] = [
+  'operator_desa',
+  'camat',
+  'verifikator',
+  'kepala_opd',
+  'admin_kabkota',
+  'auditor',
+  'provinsi',
+  'pusdatin',
+  'menteri',
+]
+
 /** Roles that see counts but no persons: they never look below a regency. */
 const WITHOUT_PERSONS: readonly string[] = ['provinsi', 'pusdatin', 'menteri']
 

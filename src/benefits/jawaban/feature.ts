@@ -1,0 +1,22 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { checkJawaban, typeJawaban } from './check-jawaban.ts'
+import { continueJawaban } from './jawaban-jobs.ts'
+import { JAWABAN_JOB } from './jawaban.ts'
+import { chooseJawaban, chooseProgramJawaban, JAWABAN_SECTION, lookJawaban } from './look-jawaban.ts'
+import { recordJawaban, takeBackJawaban } from './record-jawaban.ts'
+import { closeTugasJawaban } from './tasks.ts'
+
+export const feature: Feature = {
+  acts: [{ rank: 290, list: [checkJawaban, typeJawaban, recordJawaban, takeBackJawaban, closeTugasJawaban] }],
+  nouns: { jawaban: lookJawaban },
+  choices: { jawaban_id: chooseJawaban, program_jawaban: chooseProgramJawaban },
+  menu: [{ ...JAWABAN_SECTION, rank: 200 }],
+  jobs: (deps, sistem) => ({
+    [JAWABAN_JOB]: {
+      rank: 10,
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: (isi) => continueJawaban(deps, sistem, isi),
+    },
+  }),
+}

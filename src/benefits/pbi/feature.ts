@@ -1,0 +1,44 @@
+import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
+import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
+import { BPJS_JOB } from './judge-pbi.ts'
+import { choosePengganti, countPatients, lookPeserta } from './look-peserta.ts'
+import { runPindah } from './move-insured.ts'
+import { PLACES_JOB, runPlaces } from './pbi-jobs.ts'
+import { recordDaftarBpjs } from './record-daftar-bpjs.ts'
+import { ANSWER_JOB, recordBerkasBpjs, runAnswers } from './record-jawaban.ts'
+import { runKelahiran } from './record-kelahiran.ts'
+import { recordPerawatan } from './record-perawatan.ts'
+import { recordPeserta } from './record-peserta.ts'
+import { runBpjs } from './send-bpjs.ts'
+
+export const feature: Feature = {
+  acts: [
+    {
+      rank: 150,
+      list: [recordPerawatan, recordBerkasBpjs, deliverBerkasBpjs, recordDaftarBpjs, recordPeserta],
+    },
+  ],
+  nouns: { peserta: lookPeserta },
+  choices: { berkas_bpjs_id: chooseBerkasBpjs, pengganti_id: choosePengganti },
+  menu: [
+    {
+      rank: 100,
+      path: '/petugas/peserta#halaman',
+      nama: 'Pasien yang Anda mintakan',
+      keterangan: 'Jaminan kesehatannya diminta aktif lagi, dan belum diputuskan.',
+      peran: ['petugas_faskes'],
+      count: countPatients,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    // eight minutes after the day begins: moves that waited for an open case
+    [PINDAH_JOB]: { rank: 110, cron: '8 17 * * *', run: (isi) => runPindah(deps, sistem, isi) },
+    // six minutes after the day begins: a decree that is valid from today
+    [PLACES_JOB]: { rank: 210, cron: '6 17 * * *', run: (isi) => runPlaces(deps, sistem, isi) },
+    [BPJS_JOB]: { rank: 220, cron: '*/10 * * * *', run: (isi) => runBpjs(deps, sistem, isi) },
+    [ANSWER_JOB]: { run: (isi) => runAnswers(deps, sistem, isi) },
+    [KELAHIRAN_JOB]: { run: (isi) => runKelahiran(deps, sistem, isi) },
+  }),
+}

@@ -1,0 +1,18 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import type { FindMitra } from '../mitra/find-mitra.ts'
+import { lookPembayaran } from './look-pembayaran.ts'
+import { lookPenerima } from './look-penerima.ts'
+import { recordPembayaran } from './record-pembayaran.ts'
+import { takePenerima } from './take-penerima.ts'
+import { traceDaftar } from './trace-daftar.ts'
+
+export const feature: Feature<unknown, { findMitra: FindMitra }> = {
+  acts: [{ rank: 300, list: [recordPembayaran, takePenerima, traceDaftar] }],
+  nouns: { pembayaran: lookPembayaran, penerima: lookPenerima },
+  routes: async () => {
+    const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
+    return ({ db, keystore, berkas, findMitra }) => [
+      (app) => addMitraListRoutes(app, { db, keystore, berkas, findMitra }),
+    ]
+  },
+}

@@ -1,0 +1,68 @@
+import { ALIVE_JOB } from '../../core/penduduk/record-kematian.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { DAERAH_JOB } from '../program/daerah.ts'
+import { openBenih, promiseBenih } from './benih.ts'
+import { chooseList, correctMonth } from './correct-month.ts'
+import { runDaerah } from './daerah-jobs.ts'
+import { decideDaerah, recordDaerah } from './decide-daerah.ts'
+import { determineMonth } from './determine-month.ts'
+import { AGREEMENT_READERS } from './look-agreement.ts'
+import { chooseDaerah, DAERAH_SECTION, lookDaerah } from './look-daerah.ts'
+import { countDueMonth, lookBenih, lookKuota, lookPenetapan } from './look-penetapan.ts'
+import { oweAlive } from './owe-alive.ts'
+import { LISTS_JOB, runLists, runSamples, SAMPLE_JOB } from './penetapan-jobs.ts'
+import { PREVIEW_JOB, previewMonth, runPreview } from './preview-month.ts'
+import { previewDaerah, proposeDaerah, repeatDaerah } from './propose-daerah.ts'
+import { recordDesil } from './record-desil.ts'
+import { recordKuota, recordKuotaDecree } from './record-kuota.ts'
+import { referReviewed, REVIEW_JOB } from './refer-reviewed.ts'
+import { REPEAT_JOB, repeatList, runRepeat } from './repeat-list.ts'
+
+export const feature: Feature<{ sampel_per_10000: number }> = {
+  acts: [
+    { rank: 230, list: [proposeDaerah, previewDaerah, decideDaerah, recordDaerah, repeatDaerah] },
+    { rank: 250, list: [recordDesil, recordKuota, recordKuotaDecree] },
+    { rank: 270, list: [promiseBenih, openBenih, previewMonth, repeatList, determineMonth, correctMonth] },
+  ],
+  nouns: { kuota: lookKuota, benih: lookBenih, daerah: lookDaerah, penetapan: lookPenetapan },
+  choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
+  menu: [
+    {
+      rank: 50,
+      path: '/petugas/penetapan#halaman',
+      nama: 'Penetapan bulan ini',
+      keterangan: 'Sesudah masa pengesahan: buka benih undian, lalu usulkan penetapannya kepada Menteri.',
+      peran: ['pusdatin'],
+      count: countDueMonth,
+    },
+    { ...DAERAH_SECTION, rank: 150 },
+    {
+      rank: 260,
+      path: '/petugas/mutu',
+      nama: 'Hasil wawancara ulang',
+      keterangan: 'Seberapa sering wawancara dan kunjungan petugas memberi jawaban yang sama.',
+      peran: AGREEMENT_READERS,
+      count: null,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [SAMPLE_JOB]: {
+      rank: 50,
+      cron: '*/10 * * * *',
+      run: () => runSamples(deps, sistem, deps.sampel_per_10000),
+    },
+    // started by a decision; also every hour, for regencies that got their quota later, and when a worker starts
+    [LISTS_JOB]: { rank: 60, cron: '35 * * * *', atStart: true, run: (isi) => runLists(deps, sistem, isi) },
+    [DAERAH_JOB]: {
+      rank: 70,
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: (isi) => runDaerah(deps, sistem, isi),
+    },
+    // started by each list of a month
+    [REVIEW_JOB]: { run: (isi) => referReviewed(deps, sistem, isi) },
+    [ALIVE_JOB]: { run: (isi) => oweAlive(deps, sistem, isi) },
+    [PREVIEW_JOB]: { run: (isi) => runPreview(deps, sistem, isi) },
+    [REPEAT_JOB]: { run: (isi) => runRepeat(deps, sistem, isi) },
+  }),
+}

@@ -1,0 +1,21 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { assignPenyerahan, choosePenyerah } from './assign-penyerahan.ts'
+import { lookIzin } from './look-izin.ts'
+import { choosePenyerahan, lookPenyerahan } from './look-penyerahan.ts'
+import { preparePenyerahan } from './prepare-penyerahan.ts'
+import { recordIzin } from './record-izin.ts'
+import { recordPenyerahan } from './record-penyerahan.ts'
+import { PENYERAHAN_SECTIONS } from './sections.ts'
+import { mapTemplat, uploadTemplat } from './templat.ts'
+
+export const feature: Feature = {
+  acts: [
+    {
+      rank: 140,
+      list: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
+    },
+  ],
+  nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
+  choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },
+  menu: [...PENYERAHAN_SECTIONS.map((section) => ({ ...section, rank: 190 }))],
+}

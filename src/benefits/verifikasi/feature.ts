@@ -1,0 +1,58 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { allowMusyawarah, recordIzinMusyawarah } from './allow-musyawarah.ts'
+import { assignVisits } from './assign-visits.ts'
+import { lineRujukan } from './line-orang.ts'
+import { lineUsulan } from './line-usulan.ts'
+import { choosePengunjung, chooseVisitVillages, lookKunjungan } from './look-kunjungan.ts'
+import { chooseMusyawarah, lookMusyawarah } from './look-musyawarah.ts'
+import { recordBeritaAcara } from './record-berita-acara.ts'
+import { recordMusyawarah } from './record-musyawarah.ts'
+import { VISIT_OF } from './visit-people.ts'
+
+export const feature: Feature = {
+  acts: [
+    {
+      rank: 120,
+      list: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
+    },
+  ],
+  nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
+  choices: {
+    musyawarah_id: chooseMusyawarah,
+    pengunjung_id: choosePengunjung,
+    desa_kunjungan: chooseVisitVillages,
+  },
+  lines: { usulan: lineUsulan, rujukan: lineRujukan },
+  menu: [
+    {
+      rank: 60,
+      path: '/petugas/musyawarah/allowMusyawarah',
+      nama: 'Musyawarah tanpa kuorum',
+      keterangan: 'Daftar desanya baru berjalan setelah Anda menulis alasannya.',
+      peran: ['camat'],
+      dengan: 'camat',
+      count: async (act) => (await chooseMusyawarah(act)).length,
+    },
+    {
+      rank: 70,
+      path: '/petugas/musyawarah#halaman',
+      nama: 'Musyawarah tanpa kuorum',
+      keterangan: 'Daftar desanya baru berjalan setelah surat izin camat dicatat.',
+      peran: ['verifikator'],
+      tanpa: 'camat',
+      count: async (act) => (await chooseMusyawarah(act)).length,
+    },
+    {
+      rank: 220,
+      path: '/petugas/rute',
+      nama: 'Kunjungan hari ini',
+      keterangan: 'Siapa, di mana, dan apa yang ditanyakan, urut jalan. Bisa dicetak.',
+      peran: Object.keys(VISIT_OF),
+      count: null,
+    },
+  ],
+  routes: async () => {
+    const { musyawarahRoutes } = await import('./musyawarah-routes.ts')
+    return ({ db, keystore, berkas, wilayah }) => [musyawarahRoutes({ db, keystore, berkas, wilayah })]
+  },
+}

@@ -1,0 +1,28 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import type { CitizenDeps } from './citizen-routes.ts'
+import { deleteDrafts, DRAFTS_DELETE } from './form/draft-jobs.ts'
+import { givePin } from './paper/give-pin.ts'
+
+export const feature: Feature<unknown, CitizenDeps> = {
+  acts: [{ rank: 200, list: [givePin] }],
+  menu: [
+    {
+      rank: 370,
+      path: '/petugas/formulir',
+      nama: 'Masukkan formulir kertas',
+      keterangan: 'Formulir yang diisi warga di kertas menjadi usulan seperti yang lain.',
+      peran: ['operator_desa'],
+      count: null,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [DRAFTS_DELETE]: { rank: 140, cron: '30 17 * * *', run: () => deleteDrafts(deps, sistem) },
+  }),
+  routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
+  officePages: async () => {
+    const { addEntryRoutes } = await import('./paper/entry-routes.tsx')
+    return ({ db, keystore, wilayah, sms, openModel }) => [
+      (app) => addEntryRoutes(app, { db, keystore, wilayah, sms, padan: openModel }),
+    ]
+  },
+}

@@ -1,0 +1,188 @@
+import { runAct } from '../../platform/audit/act.ts'
+import { BUKAAN_JOB, deleteOldHours } from '../../platform/audit/opening-budget.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { mendIndividu } from '../../records/individu/mend-individu.ts'
+import { checkBukaan } from './bukaan/check-bukaan.ts'
+import { extendBukaan } from './bukaan/extend-bukaan.ts'
+import { chooseBukaan, lookBukaan } from './bukaan/look-bukaan.ts'
+import { BULAN_SECTION } from './bulan/bulan.ts'
+import { handKabar } from './kabar/hand-kabar.ts'
+import { chooseKabar, lookKabar } from './kabar/look-kabar.ts'
+import { countSurat } from './kabar/surat.ts'
+import { handOverWork } from './kantor/hand-over.ts'
+import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
+import { discardKerja, retryKerja } from './kantor/kerja-acts.ts'
+import { countPermintaan, findTodos, lookKantor, lookPermintaan } from './kantor/look-kantor.ts'
+import { chooseKerja, lookKerja } from './kantor/look-kerja.ts'
+import { askKuota, askPerpanjangan, refusePermintaan } from './kantor/permintaan-acts.ts'
+import { recordKantor, recordKantorDesa } from './kantor/record-kantor.ts'
+import { lookSambungan, testSambungan } from './kantor/sambungan-acts.ts'
+import { answerLuar } from './luar/answer-luar.ts'
+import { chooseLuar, lookLuar } from './luar/look-luar.ts'
+import { countOutside } from './luar/luar-store.ts'
+import type { OfficeDoors } from './office-doors.ts'
+import { confirmPetugas } from './pengakuan/confirm-petugas.ts'
+import { chooseUnconfirmed, lookPengakuan, PENGAKUAN_SECTIONS } from './pengakuan/look-pengakuan.ts'
+import { appointAdmin, chooseAdmin, lookAdmin } from './petugas/appoint-admin.ts'
+import { invitePetugasBulk } from './petugas/invite-petugas-bulk.ts'
+import {
+  choosePenugasan,
+  choosePeran,
+  choosePetugas,
+  chooseProgramDipegang,
+  lookPetugas,
+} from './petugas/look-petugas.ts'
+import {
+  appointPetugas,
+  createToken,
+  endPenugasan,
+  invitePetugas,
+  recoverPetugas,
+  renewUndangan,
+  revokeToken,
+} from './petugas/petugas-acts.ts'
+import { countProgress, PROGRESS_JOB } from './progress/count-progress.ts'
+import { countLate, PROGRESS_READERS } from './progress/progress-store.ts'
+import { invitePenelaah } from './stuck/invite-penelaah.ts'
+
+export const feature: Feature<unknown, OfficeDoors> = {
+  acts: [
+    { rank: 170, list: [answerLuar] },
+    { rank: 210, list: [handKabar, recordKantorDesa] },
+    {
+      rank: 310,
+      list: [
+        extendBukaan,
+        checkBukaan,
+        appointAdmin,
+        confirmPetugas,
+        invitePenelaah,
+        invitePetugas,
+        invitePetugasBulk,
+        renewUndangan,
+        recoverPetugas,
+        appointPetugas,
+        endPenugasan,
+        createToken,
+        revokeToken,
+        handOverWork,
+      ],
+    },
+    {
+      rank: 330,
+      list: [recordKantor, askKuota, askPerpanjangan, refusePermintaan, retryKerja, discardKerja],
+    },
+    { rank: 350, list: [testSambungan] },
+  ],
+  nouns: {
+    admin: lookAdmin,
+    petugas: lookPetugas,
+    pengakuan: lookPengakuan,
+    kabar: lookKabar,
+    luar: lookLuar,
+    bukaan: lookBukaan,
+    kantor: lookKantor,
+    permintaan: lookPermintaan,
+    kerja: lookKerja,
+    sambungan: lookSambungan,
+  },
+  choices: {
+    kerja_id: chooseKerja,
+    kabar_id: chooseKabar,
+    kasus_luar_id: chooseLuar,
+    petugas_id: choosePetugas,
+    admin_id: chooseAdmin,
+    penerus_id: choosePetugas,
+    akun_diakui: chooseUnconfirmed,
+    peran: choosePeran,
+    program_dipegang: chooseProgramDipegang,
+    penugasan_id: choosePenugasan,
+    bukaan_id: chooseBukaan,
+  },
+  menu: [
+    { ...BULAN_SECTION, rank: 10 },
+    {
+      rank: 20,
+      path: KANTOR,
+      nama: 'Pengelolaan kantor',
+      keterangan: 'Petugas, penandatangan, kontak untuk warga, permintaan ke kementerian, dan jadwal.',
+      peran: KANTOR_READERS,
+      count: async (act) => (await findTodos(act)).length,
+    },
+    ...PENGAKUAN_SECTIONS.map((section) => ({ ...section, rank: 30 })),
+    {
+      rank: 40,
+      path: '/petugas/permintaan',
+      nama: 'Permintaan daerah',
+      keterangan: 'Kuota atau perpanjangan masa yang diminta kabupaten dan kota.',
+      peran: ['pusdatin'],
+      count: countPermintaan,
+      isDerived: true,
+    },
+    {
+      rank: 80,
+      path: '/petugas/luar',
+      isDerived: true,
+      isRare: true,
+      nama: 'Kasus dari luar wilayah',
+      keterangan:
+        'Tersimpan untuk daerah yang tidak dilayani di sini. Beri tahu orangnya ke mana harus pergi.',
+      peran: answerLuar.oleh,
+      count: countOutside,
+    },
+    {
+      rank: 90,
+      path: '/petugas/kabar',
+      isDerived: true,
+      nama: 'Surat untuk diserahkan',
+      keterangan: 'Waktu warga untuk menjawab baru berjalan sesudah suratnya sampai.',
+      peran: handKabar.oleh,
+      count: countSurat,
+    },
+    {
+      rank: 120,
+      path: '/petugas/perbaiki',
+      nama: 'Perbaiki data',
+      keterangan: 'Semua yang keliru di satu papan: anomali, beda dengan Dukcapil, dan orang tanpa NIK.',
+      peran: mendIndividu.oleh,
+      count: null,
+    },
+    {
+      rank: 130,
+      path: '/petugas/bukaan/checkBukaan',
+      nama: 'Petugas yang membuka data banyak orang',
+      keterangan: 'Periksa apakah itu wajar untuk tugasnya.',
+      peran: ['dpo'],
+      count: async (act) => (await chooseBukaan(act)).length,
+    },
+    {
+      rank: 140,
+      path: '/petugas/bukaan#halaman',
+      nama: 'Petugas yang membuka data banyak orang',
+      keterangan: 'Siapa, kapan, berapa, dan apa kata pejabat pelindungan data.',
+      peran: ['auditor'],
+      count: async (act) => (await chooseBukaan(act)).length,
+    },
+    {
+      rank: 210,
+      path: '/petugas/desa',
+      nama: 'Usulan desa',
+      keterangan: 'Semua usulan desa Anda, dan jadinya masing-masing.',
+      peran: ['operator_desa'],
+      count: null,
+    },
+    {
+      rank: 360,
+      path: '/petugas/kemajuan',
+      nama: 'Kemajuan',
+      keterangan: 'Berapa macam pekerjaan yang terlambat, di mana, sejak kapan, dan apa yang membantu.',
+      peran: PROGRESS_READERS,
+      count: countLate,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [PROGRESS_JOB]: { rank: 80, cron: '*/10 * * * *', atStart: true, run: () => countProgress(deps, sistem) },
+    [BUKAAN_JOB]: { rank: 130, cron: '45 17 * * *', run: () => runAct(deps, sistem, deleteOldHours) },
+  }),
+  routes: async () => (await import('./office-doors.ts')).officeDoors,
+}

@@ -1,0 +1,16 @@
+import type { Routes } from '../../core/perkara/declare-feature.ts'
+import type { OfficeDeps } from './frame/office.ts'
+import { officeRoutes } from './office-routes.ts'
+import { instansiRoutes } from './sign-in/instansi-routes.tsx'
+import { invitationRoutes } from './sign-in/invitation-routes.tsx'
+import { type SignInDeps, signInRoutes } from './sign-in/sign-in-routes.tsx'
+
+export interface OfficeDoors {
+  signIn: SignInDeps
+  office: OfficeDeps
+}
+
+/** The ways to sign in, and the officers' pages and API behind them. */
+export function officeDoors({ signIn, office }: OfficeDoors): Routes[] {
+  return [signInRoutes(signIn), invitationRoutes(signIn), instansiRoutes(signIn), officeRoutes(office)]
+}

@@ -1,0 +1,37 @@
+import { runAct } from '../../platform/audit/act.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { ANGKA_JOB, runAngka } from './angka/angka-jobs.ts'
+import { lookPenduduk, recordPenduduk } from './angka/record-penduduk.ts'
+import { BULAN_JOB, countBulan } from './bulan/count-bulan.ts'
+import { decideDaftar } from './daftar/decide-daftar.ts'
+import { countNewLists, lookDaftar } from './daftar/look-daftar.ts'
+import type { OpenDeps } from './open-routes.ts'
+
+export const feature: Feature<unknown, OpenDeps> = {
+  acts: [
+    { rank: 280, list: [decideDaftar] },
+    { rank: 340, list: [recordPenduduk] },
+  ],
+  nouns: { daftar: lookDaftar, jumlah_penduduk: lookPenduduk },
+  menu: [
+    {
+      rank: 350,
+      path: '/petugas/daftar#halaman',
+      nama: 'Daftar yang baru ditetapkan',
+      keterangan: 'Penerima program Anda di tiap kabupaten dan kota, menurut penetapan terbaru.',
+      peran: ['pemilik_program'],
+      count: countNewLists,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [BULAN_JOB]: {
+      rank: 90,
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: () => runAct(deps, sistem, countBulan),
+    },
+    // at 00:20 in Jakarta, and when a worker starts: counts finished months
+    [ANGKA_JOB]: { rank: 100, cron: '20 17 * * *', atStart: true, run: () => runAngka(deps, sistem) },
+  }),
+  routes: async () => (await import('./open-routes.ts')).openRoutes,
+}

@@ -1,0 +1,33 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { countPanggilan, PERAN_PANGGILAN, recordPanggilan } from './callback-store.ts'
+import { CALLBACK_JOB, drawAllCallbacks } from './pendamping-jobs.ts'
+import type { PendampingDeps } from './pendamping-routes.tsx'
+import { revokeConsent } from './revoke-persetujuan.ts'
+
+export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
+  acts: [{ rank: 160, list: [revokeConsent, recordPanggilan] }],
+  menu: [
+    {
+      rank: 270,
+      path: '/petugas/panggilan',
+      nama: 'Panggilan balik',
+      keterangan: 'Warga yang mengusulkan lewat pendamping, untuk ditelepon atau dikunjungi.',
+      peran: [PERAN_PANGGILAN],
+      count: countPanggilan,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    // ten minutes after the start of the day: draws the call-backs for the day before
+    [CALLBACK_JOB]: { rank: 150, cron: '10 17 * * *', run: () => drawAllCallbacks(deps, sistem) },
+  }),
+  routes: async () => {
+    const { pendampingRoutes } = await import('./pendamping-routes.tsx')
+    return ({ db, keystore, wilayah, asal, berkas, sharedCounts }) => [
+      pendampingRoutes({ db, keystore, wilayah, asal, berkas, sharedCounts }),
+    ]
+  },
+  officePages: async () => {
+    const { panggilanPetugasRoutes } = await import('./callback-page-routes.tsx')
+    return ({ db, keystore, wilayah }) => [panggilanPetugasRoutes({ db, keystore, wilayah })]
+  },
+}

@@ -1,0 +1,70 @@
+import type { FastifyInstance } from 'fastify'
+import type { ActDeps } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import type { FileStore } from '../../platform/keys/file-store.ts'
+import type { OfficeSection } from '../petugas/home.ts'
+import type { WilayahList } from '../wilayah/wilayah.ts'
+import type { ActsOf, AnyAct, CaseAct } from './act.ts'
+import type { FindChoices, LookCase, LookLines, LookNoun } from './look.ts'
+import type { Kind } from './steps.ts'
+
+/**
+ * All that a folder adds to the program (docs/manual/adding-a-feature.md). `ForJobs` and `ForRoutes` name what its jobs
+ * and routes need from src/main besides the usual.
+ */
+export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
+  kinds?: readonly Ranked<KindWithActs>[]
+  /** Acts that are not about a case. Their order is that of the buttons, and of their nouns in the menu. */
+  acts?: readonly Ranked<{ list: readonly AnyAct[] }>[]
+  /** The content of the page of a noun that is not a case. */
+  nouns?: Readonly<Record<string, LookNoun>>
+  /** The options of a field, by its name. A field without options here or in the case is typed. */
+  choices?: Readonly<Record<string, FindChoices>>
+  /** What the queue of a kind tells about each case; without it, the person. */
+  lines?: Readonly<Record<string, LookLines>>
+  /** Officers' pages other than those of cases, the most urgent work first. */
+  menu?: readonly Ranked<OfficeSection>[]
+  /** By their name in the queue. `sistem` is the actor of jobs. */
+  jobs?: (deps: ActDeps & ForJobs, sistem: Actor) => Readonly<Record<string, Job>>
+  routes?: LoadRoutes<RouteDeps & ForRoutes>
+  /** Routes that are shown in the officers' frame, and only to those who are signed in. */
+  officePages?: LoadRoutes<RouteDeps & ForRoutes>
+}
+
+/** The place of an entry among those of all features: lower comes first, equal ranks keep the order of the folders. */
+export type Ranked<T> = T & { rank: number }
+
+/** A kind of case: its step table, an act for each of its steps, and the content of its page. */
+export interface KindWithActs {
+  kind: Kind
+  acts: readonly CaseAct[]
+  look: LookCase
+}
+
+/** Does not compile while an act of the step table is missing. */
+export function withActs<K extends Kind>(kind: K, acts: ActsOf<K>, look: LookCase): KindWithActs {
+  return { kind, acts: Object.values<CaseAct>(acts), look }
+}
+
+/** One kind of job. Jobs are idempotent: they may be retried at any point, and skip finished work. */
+export interface Job {
+  /** The schedule: minute, hour, day, month, weekday, in UTC (a day in WIB begins at 17:00). */
+  cron?: string
+  /** Its turn when a moved clock makes up for scheduled jobs one after another; without it, last. The queue ignores it. */
+  rank?: number
+  /** Also run when a worker starts, to continue interrupted work. */
+  atStart?: true
+  /** `isi` is the payload from the queue; `nomor` is the id of the job, which stays the same for retries. */
+  run(isi: unknown, nomor: string): Promise<void>
+}
+
+/** What the routes of every feature get. */
+export interface RouteDeps extends Pick<ActDeps, 'db' | 'keystore'> {
+  berkas: FileStore
+  wilayah: WilayahList
+}
+
+export type Routes = (app: FastifyInstance) => void
+
+/** Imports the files of the routes. Only the web server calls it. */
+type LoadRoutes<Deps> = () => Promise<(deps: Deps) => readonly Routes[]>

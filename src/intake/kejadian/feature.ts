@@ -1,0 +1,31 @@
+import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import { closeKejadian, closePendataan, openKejadian, reopenPendataan, reviewKejadian } from './acts.ts'
+import { addPeople } from './add-people.ts'
+import { chooseKejadian, lineKejadian, lookKejadian, lookPendataan } from './look-kejadian.ts'
+import { kejadian } from './steps.ts'
+
+/** The acts on an event for which the ministry has people listed. */
+const KEJADIAN = { openKejadian, closePendataan, reopenPendataan, reviewKejadian, closeKejadian }
+
+export const feature: Feature = {
+  kinds: [{ ...withActs(kejadian, KEJADIAN, lookKejadian), rank: 110 }],
+  acts: [{ rank: 190, list: [addPeople] }],
+  nouns: { pendataan: lookPendataan },
+  choices: { kejadian_id: chooseKejadian },
+  lines: { kejadian: lineKejadian },
+  menu: [
+    {
+      rank: 320,
+      path: '/petugas/pendataan',
+      isDerived: true,
+      nama: 'Data orang karena kejadian',
+      keterangan: 'Bencana, tanpa tempat tinggal, adat terpencil: nama saja cukup. Lembarnya bisa dicetak.',
+      peran: ['petugas_lapangan', 'operator_desa', 'pusdatin'],
+      count: null,
+    },
+  ],
+  routes: async () => {
+    const { kejadianRoutes } = await import('./kejadian-routes.ts')
+    return ({ db, keystore }) => [kejadianRoutes({ db, keystore })]
+  },
+}

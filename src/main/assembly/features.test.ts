@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import { globSync } from 'node:fs'
+import { registerHooks } from 'node:module'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { root } from '../../../test/support/cluster.ts'
+import type { Feature, Job } from '../../core/perkara/declare-feature.ts'
+
+// The program is imported only now, so that every file which a worker loads is seen.
+const loaded: string[] = []
+const hooks = registerHooks({
+  load(url, context, next) {
+    if (url.includes('/src/') && !url.includes('/node_modules/')) loaded.push(url)
+    return next(url, context)
+  },
+})
+await import('../worker/worker.ts')
+hooks.deregister()
+const { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } = await import('./features.ts')
+const { joinFeatures, joinJobs } = await import('./join-features.ts')
+const { feature: kejadian } = await import('../../intake/kejadian/feature.ts')
+
+test('a worker loads no pages and no routes', () => {
+  assert.ok(loaded.some((url) => url.endsWith('/office/feature.ts')))
+  assert.deepEqual(
+    loaded.filter((url) => /(\.tsx|-routes\.ts)$/.test(url)),
+    [],
+  )
+})
+
+test('the feature of every folder is listed', async () => {
+  const files = globSync('src/*/*/feature.ts', { cwd: root })
+  assert.ok(files.length > 20)
+  for (const file of files) {
+    const { feature } = await import(join(root, file))
+    assert.ok(FEATURES.includes(feature), `list ${file} in src/main/assembly/features.ts`)
+  }
+})
+
+test('a key that is declared twice stops the start, and is named', () => {
+  const again: readonly [Feature, RegExp][] = [
+    [{ kinds: kejadian.kinds ?? [] }, /kind "kejadian" is declared twice/],
+    [{ acts: kejadian.acts ?? [] }, /act "addPeople" is declared twice/],
+    [{ nouns: kejadian.nouns ?? {} }, /noun "pendataan" is declared twice/],
+    [{ choices: kejadian.choices ?? {} }, /choice "kejadian_id" is declared twice/],
+    [{ lines: kejadian.lines ?? {} }, /queue line "kejadian" is declared twice/],
+    [
+      { menu: kejadian.menu ?? [] },
+      /menu entry "\/petugas\/pendataan for petugas_lapangan" is declared twice/,
+    ],
+  ]
+  for (const [feature, message] of again) assert.throws(() => joinFeatures([...FEATURES, feature]), message)
+  const job: Job = { run: async () => {} }
+  assert.throws(
+    () => joinJobs([{ 'foto.hapus': job }, { 'foto.hapus': job }]),
+    /job "foto.hapus" is declared twice/,
+  )
+})
+
+test('ranks give the order, not the folders', () => {
+  const reversed = joinFeatures(FEATURES.toReversed())
+  assert.equal(KINDS[0]?.kind.jenis, 'usulan')
+  assert.equal(OFFICE_SECTIONS[0]?.path, '/petugas/bulan')
+  assert.deepEqual(
+    reversed.kinds.slice(0, 3).map(({ kind }) => kind.jenis),
+    ['usulan', 'perbaikan', 'rujukan'],
+  )
+  const names = ACTS.filter(({ noun }) => noun === 'individu').map(({ tindakan }) => tindakan)
+  assert.deepEqual(names.slice(0, 3), ['proposePerson', 'startPerubahan', 'correctIndividu'])
+  const run = async () => {}
+  const jobs = joinJobs([{ last: { run } }, { second: { rank: 20, run } }, { first: { rank: 10, run } }])
+  assert.deepEqual(Object.keys(jobs), ['first', 'second', 'last'])
+})

@@ -1,0 +1,82 @@
+import type { AnyAct } from '../../core/perkara/act.ts'
+import type { Kind } from '../../core/perkara/steps.ts'
+import { refuseUsulOf } from '../../core/perkara/refuse-usul.ts'
+import { feature as kabar } from '../../core/kabar/feature.ts'
+import { feature as usulan } from '../../intake/usulan/feature.ts'
+import { feature as impor } from '../../intake/impor/feature.ts'
+import { feature as kejadian } from '../../intake/kejadian/feature.ts'
+import { feature as padan } from '../../records/padan/feature.ts'
+import { feature as ganda } from '../../records/ganda/feature.ts'
+import { feature as individu } from '../../records/individu/feature.ts'
+import { feature as kelompok } from '../../records/kelompok/feature.ts'
+import { feature as perubahan } from '../../records/perubahan/feature.ts'
+import { feature as program } from '../../benefits/program/feature.ts'
+import { feature as verifikasi } from '../../benefits/verifikasi/feature.ts'
+import { feature as kelayakan } from '../../benefits/kelayakan/feature.ts'
+import { feature as pbi } from '../../benefits/pbi/feature.ts'
+import { feature as pengesahan } from '../../benefits/pengesahan/feature.ts'
+import { feature as penyerahan } from '../../benefits/penyerahan/feature.ts'
+import { feature as penetapan } from '../../benefits/penetapan/feature.ts'
+import { feature as mitra } from '../../benefits/mitra/feature.ts'
+import { feature as pembayaran } from '../../benefits/pembayaran/feature.ts'
+import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
+import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
+import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
+import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
+import { feature as pendamping } from '../../channels/pendamping/feature.ts'
+import { feature as office } from '../../channels/office/feature.ts'
+import { feature as citizen } from '../../channels/citizen/feature.ts'
+import { feature as open } from '../../channels/open/feature.ts'
+import { joinFeatures } from './join-features.ts'
+import { feature as sharedKinds } from './kinds.ts'
+
+/** Every feature, in the order of the folders. Pages, API, queues, menus and jobs are derived from this list. */
+export const FEATURES = [
+  kabar,
+  usulan,
+  impor,
+  kejadian,
+  padan,
+  ganda,
+  individu,
+  kelompok,
+  perubahan,
+  program,
+  verifikasi,
+  kelayakan,
+  pbi,
+  pengesahan,
+  penyerahan,
+  penetapan,
+  mitra,
+  pembayaran,
+  jawaban,
+  pengaduan,
+  sanggahan,
+  keberatan,
+  pendamping,
+  office,
+  citizen,
+  open,
+  sharedKinds,
+] as const
+
+const joined = joinFeatures(FEATURES)
+
+export const {
+  kinds: KINDS,
+  nouns: NOUN_LOOKS,
+  choices: CHOICES,
+  lines: LINES,
+  menu: OFFICE_SECTIONS,
+} = joined
+
+/** The step tables of all kinds, for the reference table `alur`. */
+export const STEP_TABLES: readonly Kind[] = KINDS.map(({ kind }) => kind)
+
+/** Every act: those on cases, then the others. */
+export const ACTS: readonly AnyAct[] = [
+  ...KINDS.flatMap(({ acts }) => acts),
+  ...joined.acts,
+  refuseUsulOf(joined.acts),
+]

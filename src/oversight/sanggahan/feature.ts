@@ -1,0 +1,34 @@
+import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import { answerSanggahan, askAnswer, endAnswerTime, recordTold } from './answer-sanggahan.ts'
+import { followSanggahan } from './follow-sanggahan.ts'
+import { lookSanggahan } from './look-sanggahan.ts'
+import { SANGGAHAN_JOB } from './open-store.ts'
+import { continueSanggahan } from './sanggahan-jobs.ts'
+import { closeSanggahan, divertSanggahan, screenSanggahan } from './screen-sanggahan.ts'
+import { sanggahan } from './steps.ts'
+import { submitSanggahan } from './submit-sanggahan.ts'
+import { concludeSanggahan, verifySanggahan, withdrawSanggahan } from './verify-sanggahan.ts'
+
+/** The acts on an objection to somebody else's data. */
+const SANGGAHAN = {
+  submitSanggahan,
+  screenSanggahan,
+  divertSanggahan,
+  closeSanggahan,
+  askAnswer,
+  recordTold,
+  answerSanggahan,
+  endAnswerTime,
+  verifySanggahan,
+  concludeSanggahan,
+  withdrawSanggahan,
+  followSanggahan,
+}
+
+export const feature: Feature = {
+  kinds: [{ ...withActs(sanggahan, SANGGAHAN, lookSanggahan), rank: 70 }],
+  jobs: (deps, sistem) => ({
+    // three minutes after the start of the day: time limits for answers that ended the day before
+    [SANGGAHAN_JOB]: { rank: 160, cron: '3 17 * * *', run: () => continueSanggahan(deps, sistem) },
+  }),
+}

@@ -1,0 +1,58 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { PEMADANAN_KLAIM } from '../../intake/usulan/record-nik-elsewhere.ts'
+import type { OpenModel } from '../linkage/score-online.ts'
+import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
+import { judgePasangan } from './judge-pasangan.ts'
+import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas-jobs.ts'
+import { countTugasLintas, PERAN_LINTAS, tellLintas } from './lintas-tasks.ts'
+import { countPasangan } from './list-pasangan.ts'
+import { unmergeIndividu } from './merge-individu.ts'
+import { PERAN_CARI } from './search/search-fields.ts'
+import { PERAN_TELAAH } from './telaah.ts'
+
+export const feature: Feature<{ openModel: () => OpenModel }, { openModel: () => OpenModel }> = {
+  acts: [{ rank: 100, list: [judgePasangan, unmergeIndividu, tellLintas] }],
+  menu: [
+    {
+      rank: 280,
+      path: '/petugas/telaah',
+      nama: 'Catatan yang mungkin satu orang',
+      keterangan: 'Dua catatan bisa jadi satu orang yang tercatat dua kali.',
+      peran: PERAN_TELAAH,
+      count: countPasangan,
+    },
+    {
+      rank: 290,
+      path: '/petugas/lintas',
+      nama: 'Mungkin tercatat juga di daerah lain',
+      keterangan: 'Orang yang bisa jadi pindah, atau NIK-nya juga dipakai di kabupaten atau kota lain.',
+      peran: PERAN_LINTAS,
+      count: countTugasLintas,
+    },
+    {
+      rank: 330,
+      path: '/petugas/cari',
+      nama: 'Cari orang',
+      keterangan: 'Menurut nama seperti didengar atau dibaca, di wilayah Anda.',
+      peran: PERAN_CARI,
+      count: null,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    // at 02:00 in Jakarta
+    [GANDA_JOB]: { rank: 190, cron: '0 19 * * *', run: (isi) => runGanda(deps, sistem, isi) },
+    // at 03:00 in Jakarta on the second day of a month, after the search inside each regency
+    [PEMADANAN_LINTAS]: { rank: 200, cron: '0 20 1 * *', run: (isi) => cariLintas(deps, sistem, isi) },
+    [PEMADANAN_KLAIM]: { run: (isi) => cariKlaim(deps, sistem, isi) },
+  }),
+  officePages: async () => {
+    const { cariRoutes } = await import('./search/search-routes.tsx')
+    const { telaahRoutes } = await import('./telaah-routes.tsx')
+    const { lintasRoutes } = await import('./lintas-routes.tsx')
+    return ({ db, keystore, wilayah, openModel }) => [
+      cariRoutes({ db, keystore, wilayah, padan: openModel }),
+      telaahRoutes({ db, keystore, wilayah, padan: openModel }),
+      lintasRoutes({ db, keystore, wilayah }),
+    ]
+  },
+}

@@ -1,0 +1,130 @@
+import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import { deleteOldFoto, FOTO_JOB } from '../../intake/usulan/foto-jobs.ts'
+import { akses, lookAkses, openAkses } from './akses.ts'
+import { assignFamilies } from './assign-families.ts'
+import { joinKeluarga, leaveKeluarga, moveIndividu } from './change-keluarga.ts'
+import { chooseCode, chooseHubungan } from './choose-codes.ts'
+import { DESIL_JOB, runDesil } from './copy-desil.ts'
+import { correctIndividu } from './correct-individu.ts'
+import { recordPerceraian, recordPerkawinan, reportKelahiran } from './family-events.ts'
+import { eraseOldFotoHunian, openFotoHunian } from './foto-hunian.ts'
+import {
+  recordDisabilitas,
+  recordKehamilan,
+  recordKepergian,
+  recordKepulangan,
+  recordSekolah,
+} from './life-events.ts'
+import { chooseVisit, countOwnVisits } from './look-due.ts'
+import { chooseProgram } from './look-kepesertaan.ts'
+import { choosePeristiwa } from './look-peristiwa.ts'
+import { countAsked, lookIndividu } from './look-pindah.ts'
+import { recordMedan } from './medan.ts'
+import { mendIndividu } from './mend-individu.ts'
+import { answerPindah, askPindah, sendPindah, withdrawPindah } from './move-regency.ts'
+import { openDarurat } from './open-darurat.ts'
+import { proposePerson } from './propose-person.ts'
+import { recordKepesertaan } from './record-kepesertaan.ts'
+import { recordPindahKeluar, recordPindahMasuk } from './record-pindah.ts'
+import { sealIndividu, unsealIndividu } from './seal-individu.ts'
+import { shareHunian } from './share-hunian.ts'
+import { chooseFamily } from './split-keluarga.ts'
+import { createSuratTerdaftar } from './surat-terdaftar.ts'
+import { undoPeristiwa } from './undo-peristiwa.ts'
+import { KEMATIAN_SECTION } from './waiting-kematian.ts'
+
+async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
+  await deleteOldFoto(deps, sistem)
+  await runAct(deps, sistem, eraseOldFotoHunian)
+}
+
+export const feature: Feature<unknown, { alamat: string }> = {
+  kinds: [{ ...withActs(akses, { openAkses }, lookAkses), rank: 60 }],
+  acts: [
+    { rank: 10, list: [proposePerson] },
+    {
+      rank: 30,
+      list: [
+        correctIndividu,
+        recordKepesertaan,
+        joinKeluarga,
+        leaveKeluarga,
+        moveIndividu,
+        shareHunian,
+        mendIndividu,
+        reportKelahiran,
+        recordPerkawinan,
+        recordPerceraian,
+        recordKepergian,
+        recordKepulangan,
+        recordSekolah,
+        recordKehamilan,
+        recordDisabilitas,
+        undoPeristiwa,
+        createSuratTerdaftar,
+        sendPindah,
+        askPindah,
+        answerPindah,
+        withdrawPindah,
+        recordPindahKeluar,
+        recordPindahMasuk,
+        assignFamilies,
+      ],
+    },
+    { rank: 50, list: [recordMedan] },
+    { rank: 70, list: [sealIndividu, unsealIndividu, openDarurat] },
+  ],
+  nouns: { individu: lookIndividu },
+  choices: {
+    kunjungan_id: chooseVisit,
+    peristiwa_penting_id: choosePeristiwa,
+    hubungan_keluarga: chooseHubungan,
+    anggota_ikut: chooseFamily,
+    status_kawin: chooseCode('status_kawin'),
+    pendidikan: chooseCode('pendidikan'),
+    pekerjaan: chooseCode('pekerjaan'),
+    program_bantuan: chooseProgram,
+  },
+  menu: [
+    { ...KEMATIAN_SECTION, rank: 110 },
+    {
+      rank: 230,
+      path: '/petugas/giliran',
+      nama: 'Siapa yang perlu dikunjungi',
+      keterangan: 'Keluarga yang datanya lama atau berubah, yang paling berguna dikunjungi di atas.',
+      peran: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],
+      count: null,
+    },
+    {
+      rank: 240,
+      path: '/petugas/giliran#halaman',
+      nama: 'Kunjungan yang dibagikan kepada Anda',
+      keterangan: 'Keluarga tanpa usulan yang datanya perlu diperiksa lagi.',
+      peran: ['petugas_lapangan'],
+      count: countOwnVisits,
+    },
+    {
+      rank: 250,
+      path: '/petugas/individu#halaman',
+      nama: 'Pindah antarkabupaten',
+      keterangan: 'Kabupaten lain menunggu jawaban Anda tentang orang yang pindah.',
+      peran: ['verifikator'],
+      count: countAsked,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    // started by each family that came out of another one
+    [DESIL_JOB]: { run: (isi) => runDesil(deps, sistem, isi) },
+    [FOTO_JOB]: { rank: 120, cron: '40 17 * * *', run: () => deletePhotos(deps, sistem) },
+  }),
+  routes: async () => {
+    const { fotoRoutes } = await import('../../intake/usulan/foto-routes.ts')
+    const { suratRoutes } = await import('./surat-routes.ts')
+    return ({ db, keystore, alamat }) => [
+      fotoRoutes({ db, keystore }, '/petugas/foto-hunian', openFotoHunian),
+      suratRoutes({ db, keystore, alamat }),
+    ]
+  },
+}

@@ -1,0 +1,9 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { createKelompok, enterKelompok, leaveKelompok, listAnggota, proposeAnggota } from './acts.ts'
+import { chooseKelompok, lookKelompok } from './look-kelompok.ts'
+
+export const feature: Feature = {
+  acts: [{ rank: 80, list: [createKelompok, enterKelompok, listAnggota, proposeAnggota, leaveKelompok] }],
+  nouns: { kelompok: lookKelompok },
+  choices: { kelompok_id: chooseKelompok },
+}

@@ -1,0 +1,33 @@
+import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import { acceptDifference } from './accept-difference.ts'
+import { takeDaftarPadan } from './daftar-padan.ts'
+import { lookBerkasPadan } from './look-berkas-padan.ts'
+import { lookPerbaikan } from './look-perbaikan.ts'
+import { closePerbaikan, openPerbaikan } from './open-perbaikan.ts'
+import { recordBerkasPadan } from './record-berkas-padan.ts'
+import { recordJawabanDukcapil, repairIndividu } from './repair-individu.ts'
+import { settleKematian, tellKematian } from './settle-kematian.ts'
+import { perbaikan } from './steps.ts'
+
+/** The acts on a difference between the register and the civil registry. */
+const PERBAIKAN = {
+  openPerbaikan,
+  repairIndividu,
+  recordJawabanDukcapil,
+  settleKematian,
+  acceptDifference,
+  closePerbaikan,
+}
+
+export const feature: Feature = {
+  kinds: [{ ...withActs(perbaikan, PERBAIKAN, lookPerbaikan), rank: 20 }],
+  acts: [
+    { rank: 60, list: [tellKematian] },
+    { rank: 90, list: [takeDaftarPadan, recordBerkasPadan] },
+  ],
+  nouns: { pemadanan: lookBerkasPadan },
+  routes: async () => {
+    const { dukcapilRoutes } = await import('./dukcapil-routes.ts')
+    return ({ db, keystore }) => [dukcapilRoutes({ db, keystore })]
+  },
+}
