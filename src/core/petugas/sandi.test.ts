@@ -22,6 +22,11 @@ test('neither the officer’s own name nor a common password is enough, also wit
   assert.equal(isGood('sayang bintang payung kelapa'), true, 'common words among others are fine')
 })
 
+test('a sequence, a repeat or an everyday Indonesian word adds nothing to a common password', () => {
+  for (const sandi of ['password987654321', 'Merdeka-170845', 'semangat0987654321', 'abcdef-sunshine'])
+    assert.equal(isGood(sandi), false, sandi)
+})
+
 test('only the same password has the hash, and only with our key', async () => {
   const keystore = createKeystoreForTest()
   const stored = await hashSandi(keystore, 'kuda lumping makan pelan')
