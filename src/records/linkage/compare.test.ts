@@ -129,7 +129,7 @@ test('with equal birth dates, two NIKs of that date only show that the numbers a
   assert.equal(levelOfNik([0, 0], [2, 0]), 'lain')
 })
 
-test('in the hand-written pairs of names, few equal names get a low level and few different names a high one', () => {
+test('in the model-labelled pairs of names, few equal names get a low level and few different names a high one', () => {
   const [, ...lines] = readFileSync('data/pemadanan/name_pairs_dev.csv', 'utf8').trim().split('\n')
   const pairs = lines.map((line) => line.replaceAll('"', '').split(','))
   const far = new Set(['lain', 'mirip', 'sebagian', 'vokal_akhir'])

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
+import { parquetWriteBuffer } from 'hyparquet-writer'
 import { collect } from './column-for-test.ts'
 import { readBaris, readSetPadan, SetFault } from './data-set.ts'
 
@@ -28,10 +29,20 @@ test('reads CSV with a space after the comma, CRLF, quotes and a byte order mark
   }
 })
 
-test('reads all 25,771 rows of the parquet file of historical persons', async () => {
-  const rows = await readAll('data/pemadanan/historical_50k_dev.parquet', ['surname', 'dob'])
-  assert.equal(rows.length, 25_771)
-  assert.deepEqual(rows[0], ['chudleigh', '1630-08-01'])
+test('reads every row of a compressed parquet file with several row groups; null is an empty cell', async () => {
+  const ids = Array.from({ length: 25_000 }, (_, n) => String(n))
+  const names = ids.map((id, n) => (n % 7 === 3 ? null : `nama é ${id.slice(-2)}`))
+  const columnData = [
+    { name: 'id', data: ids },
+    { name: 'unused', data: ids },
+    { name: 'nama', data: names },
+  ]
+  const path = join(folder, 'a.parquet')
+  writeFileSync(path, new Uint8Array(parquetWriteBuffer({ columnData, codec: 'SNAPPY', rowGroupSize: 10_000 })))
+  assert.deepEqual(
+    await readAll(path, ['nama', 'id']),
+    ids.map((id, n) => [names[n] ?? '', id]),
+  )
 })
 
 test('an invalid set is refused with the reason', () => {

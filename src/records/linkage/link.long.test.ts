@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { writeSparseSet, writeWideLinks } from '../../../test/support/linkage-sets.ts'
 import { aturanKey, createCiriList, slotsOf } from './features.ts'
 import { isAllowed } from './records.ts'
 import { type LinkResult, padankan } from './link.ts'
@@ -14,12 +15,13 @@ import { measurePadan } from './measure.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'setara-padan-'))
 after(() => rmSync(folder, { recursive: true }))
-const FAKE = 'data/pemadanan/fake1000.set.json'
+const FAKE = writeSparseSet(folder, 1_000)
+const LINKS = writeWideLinks(folder, 1_000)
 
 let once: Promise<LinkResult> | undefined
 const fake = () => (once ??= padankan(readSetPadan(FAKE), { threads: 0, withTruth: true }))
 
-test('with errors in every column it is better than the best published linkage tool', async () => {
+test('with errors in every column it finds nearly all pairs, and hardly a false one', async () => {
   const ukuran = measurePadan(await fake())
   assert.ok(ukuran.f1 >= 0.94, JSON.stringify(ukuran))
   assert.ok(ukuran.best_f1 >= 0.955 && ukuran.precision >= 0.99, JSON.stringify(ukuran))
@@ -45,7 +47,7 @@ test('a model that was written and read back gives the same scores', async () =>
   for (const [i, bits] of again.score.entries()) assert.ok(Math.abs(bits - (trained.score[i] ?? 0)) < 1e-3)
   assert.throws(() => readModel('{"versi":0}'), ModelFault)
   await assert.rejects(
-    padankan(readSetPadan('data/pemadanan/febrl3.set.json'), { threads: 0, model }),
+    padankan(readSetPadan(LINKS), { threads: 0, model }),
     ModelFault,
   )
 })
@@ -54,7 +56,7 @@ test('a single pair gets the same score as in a batch, field by field', async ()
   const { model, a, b, score, data } = await fake()
   const padan = openModel(writeModel(model))
   const names = model.bidang.map(({ kolom }) => kolom)
-  const rows = await collect(readBaris('data/pemadanan/fake_1000.csv', names))
+  const rows = await collect(readBaris(readSetPadan(FAKE).berkas[0] ?? '', names))
   const read = (record: number) =>
     padan.encode(Object.fromEntries(names.map((name, i) => [name, rows[record]?.[i]])))
   assert.equal(rows.length, data.n)
@@ -89,20 +91,8 @@ test('blocking compares exactly the pairs that share a rule, each once', async (
   assert.equal(jumlah, pairs)
 })
 
-/** Writes the first people of FEBRL 4 as a separate set. */
-function writeFebrl(people: number): string {
-  for (const name of ['dataset4a.csv', 'dataset4b.csv']) {
-    const [header = '', ...lines] = readFileSync(join('data/pemadanan', name), 'utf8').split('\n')
-    const kept = lines.filter((line) => Number(/^rec-(\d+)-/.exec(line)?.[1] ?? people) < people)
-    writeFileSync(join(folder, name), [header, ...kept, ''].join('\n'))
-  }
-  const path = join(folder, 'febrl4.set.json')
-  writeFileSync(path, readFileSync('data/pemadanan/febrl4.set.json', 'utf8'))
-  return path
-}
-
 test('links two files of one thousand people without an error, one to one', async () => {
-  const hasil = await padankan(readSetPadan(writeFebrl(1_000)), { withTruth: true })
+  const hasil = await padankan(readSetPadan(LINKS), { withTruth: true })
   const ukuran = measurePadan(hasil)
   assert.ok(ukuran.f1 >= 0.9995 && ukuran.cluster_f1 >= 0.9995, JSON.stringify(ukuran))
   assert.deepEqual(hasil.model.pasangan, [
