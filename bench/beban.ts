@@ -8,7 +8,7 @@ import { recordInstallation } from '../src/main/install/install-register.ts'
 import { openSetara } from '../src/main/assembly/setara.ts'
 import { type Isian, writeForms } from './isian.ts'
 import { countLost, startLargeImport, untilImported } from './kacau-periksa.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 import { Warga } from './warga.ts'
 
 const TELEPHONES = 12
@@ -36,6 +36,14 @@ export interface Busy {
   warga: Warga
 }
 
+interface Load {
+  title: string
+  jumlah: number
+  /** The size of the standing figure; a run at another size says so in its name. */
+  usual?: number
+  fill?: Prepare
+}
+
 export function freshHome(): string {
   const home = mkdtempSync(join(tmpdir(), 'setara-kacau-'))
   chmodSync(home, 0o755)
@@ -51,7 +59,7 @@ export async function underLoad(
   settings: Readonly<Record<string, string>>,
   serve: (env: Readonly<Record<string, string>>) => void,
   happen: (busy: Busy) => Promise<{ outcomes: readonly Outcome[]; home: string; stop(): Promise<void> }>,
-  { jumlah, fill = prepare }: { jumlah: number; fill?: Prepare },
+  { title, jumlah, usual = PROPOSALS, fill = prepare }: Load,
 ): Promise<BenchRow[]> {
   const port = await findPort(0)
   const env = { SETARA_DATA: home, SETARA_LOG: 'silent', SETARA_PROXY: 'ya', ...settings }
@@ -69,7 +77,8 @@ export async function underLoad(
   await end.stop()
   const setara = await openSetara(readConfig(last))
   try {
-    return tell(end.outcomes, await countLost(setara, warga.sent))
+    const nama = jumlah === usual ? title : `${title}, ${printCount(jumlah)} proposals`
+    return tell(nama, end.outcomes, await countLost(setara, warga.sent))
   } finally {
     await setara.close()
   }
@@ -88,16 +97,20 @@ export const prepare: Prepare = async (env, jumlah) => {
   }
 }
 
+/** One row for each fault, then one for all of them. */
 function tell(
+  title: string,
   outcomes: readonly Outcome[],
   { hilang, ganda, terkirim }: Awaited<ReturnType<typeof countLost>>,
 ): BenchRow[] {
-  return outcomes.map(({ nama, waited_ms }) => {
-    const isMet = hilang + ganda === 0 && waited_ms <= WANTED_MS
-    return {
-      nama: `kacau: ${nama}`,
-      hasil: `semua dilayani lagi setelah ${(waited_ms / 1000).toFixed(1)} s; dari ${terkirim.toLocaleString('id')} tiket ${hilang} hilang, ${ganda} ganda`,
-      allowance: `0 hilang, 0 ganda, ≤ 60 s: ${isMet ? 'tercapai' : 'belum'}`,
-    }
-  })
+  const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
+  const longest = Math.max(...outcomes.map(({ waited_ms }) => waited_ms))
+  return [
+    ...outcomes.map(({ nama, waited_ms }) => ({ nama, hasil: `served again after ${seconds(waited_ms)}` })),
+    {
+      nama: title,
+      hasil: `faults: ${outcomes.length}; longest wait ${seconds(longest)}; of ${printCount(terkirim)} tickets ${hilang} lost, ${ganda} doubled`,
+      allowance: printTarget('none lost or doubled, ≤ 60 s', hilang + ganda === 0 && longest <= WANTED_MS),
+    },
+  ]
 }

@@ -19,7 +19,7 @@ import { KABKOTA_CULTURE } from './penduduk-padan.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import { root } from '../test/support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 /** People per regency; a larger register has more regencies. */
 const PER_REGENCY = 300_000
@@ -28,17 +28,34 @@ const AT_ONCE = 3_000
 
 /** What an officer types: how many characters of the birth date, and whether the village. */
 interface QuestionForm {
+  /** Seeds the misspellings: with another text, runs are no longer comparable. */
   nama: string
+  label: string
   letters: number
   isDesa: boolean
 }
 
 const QUESTION_LIST: readonly QuestionForm[] = [
-  { nama: 'nama salah tulis dan tanggal lahir', letters: 10, isDesa: false },
-  { nama: 'nama salah tulis, desa, dan tahun lahir', letters: 4, isDesa: true },
-  { nama: 'nama salah tulis dan desa', letters: 0, isDesa: true },
-  { nama: 'nama salah tulis dan tahun lahir', letters: 4, isDesa: false },
-  { nama: 'nama salah tulis saja', letters: 0, isDesa: false },
+  {
+    nama: 'nama salah tulis dan tanggal lahir',
+    label: 'misspelt name and birth date',
+    letters: 10,
+    isDesa: false,
+  },
+  {
+    nama: 'nama salah tulis, desa, dan tahun lahir',
+    label: 'misspelt name, village and year of birth',
+    letters: 4,
+    isDesa: true,
+  },
+  { nama: 'nama salah tulis dan desa', label: 'misspelt name and village', letters: 0, isDesa: true },
+  {
+    nama: 'nama salah tulis dan tahun lahir',
+    label: 'misspelt name and year of birth',
+    letters: 4,
+    isDesa: false,
+  },
+  { nama: 'nama salah tulis saja', label: 'misspelt name alone', letters: 0, isDesa: false },
 ]
 
 interface Orang
@@ -68,7 +85,7 @@ export async function bench(jumlah = 300_000): Promise<BenchRow[]> {
 async function measure(
   testDb: TestDatabase,
   keystore: Keystore,
-  { nama, letters, isDesa, asked, jumlah }: QuestionForm & { asked: readonly Orang[]; jumlah: number },
+  { nama, label, letters, isDesa, asked, jumlah }: QuestionForm & { asked: readonly Orang[]; jumlah: number },
 ): Promise<BenchRow[]> {
   const padan = openModel(readFileSync(join(root, 'data', 'pemadanan', 'model-individu.json'), 'utf8'))
   const random = new Random(11, nama)
@@ -97,13 +114,13 @@ async function measure(
   // show the results by ethnic group only once
   const shown = [...found].filter(([kelompok]) => kelompok === 'semua' || letters === 10)
   return shown.map(([kelompok, { semua, pertama, ten }]) => ({
-    nama: `cari petugas, ${jumlah.toLocaleString('id')} orang, ${nama}${kelompok === 'semua' ? '' : `: ${kelompok}`}`,
-    hasil: `10 teratas ${(ten / semua).toFixed(3)}, pertama ${(pertama / semua).toFixed(3)} (${semua} tanya)${
+    nama: `Search, ${printCount(jumlah)} people, ${label}${kelompok === 'semua' ? '' : `: ${kelompok}`}`,
+    hasil: `among the first ten ${(ten / semua).toFixed(3)}, first ${(pertama / semua).toFixed(3)} (${printCount(semua)} searches)${
       kelompok === 'semua' ? `; p50 ${p(0.5).toFixed(0)} ms, p95 ${p(0.95).toFixed(0)} ms` : ''
     }`,
     ...(kelompok === 'semua' &&
       letters === 10 && {
-        allowance: `10 teratas ≥ 0,97; p95 ≤ 200 ms: ${ten / semua >= 0.97 && p(0.95) <= 200 ? 'tercapai' : 'belum'}`,
+        allowance: printTarget('first ten ≥ 0.97, p95 ≤ 200 ms', ten / semua >= 0.97 && p(0.95) <= 200),
       }),
   }))
 }
@@ -134,9 +151,9 @@ async function measureEntry(
   times.sort((a, b) => a - b)
   const p95 = times[Math.floor(times.length * 0.95)] ?? Number.NaN
   return {
-    nama: `orang baru diperiksa saat dimasukkan, ${jumlah.toLocaleString('id')} orang, tanpa NIK`,
-    hasil: `tampil ${(found / asked.length).toFixed(3)} (${asked.length} orang); p95 ${p95.toFixed(0)} ms`,
-    allowance: `p95 ≤ 50 ms: ${p95 <= 50 ? 'tercapai' : 'belum'}`,
+    nama: `Known person entered again without a NIK, ${printCount(jumlah)} people`,
+    hasil: `shown ${(found / asked.length).toFixed(3)} (${printCount(asked.length)} entries); p95 ${p95.toFixed(0)} ms`,
+    allowance: printTarget('p95 ≤ 50 ms', p95 <= 50),
   }
 }
 
@@ -145,7 +162,7 @@ function officerOf(kabkota: string): Actor {
 }
 
 function groupsOf({ culture, nama_lengkap }: Orang): string[] {
-  return [culture, ...(normalizeNama(nama_lengkap).tokens.length === 1 ? ['satu kata'] : [])]
+  return [culture, ...(normalizeNama(nama_lengkap).tokens.length === 1 ? ['single names'] : [])]
 }
 
 /**

@@ -24,7 +24,7 @@ export async function measureFloor(
 ): Promise<Floor> {
   const pgbench = findPgbench()
   if (pgbench) return { oleh: 'pgbench', perSecond: await runPgbench(pgbench, url, asked, seconds) }
-  return { oleh: 'penggerak sendiri (tanpa pgbench)', perSecond: await runOwn(url, asked, seconds) }
+  return { oleh: 'our own driver (no pgbench)', perSecond: await runOwn(url, asked, seconds) }
 }
 
 function findPgbench(): string | null {

@@ -1,7 +1,7 @@
 import { createSampleApp } from '../test/support/citizen-app.ts'
 import { CHECK_KEYSTORE, form, insertChecked, MELATI, NOBODY, SARIYEM } from '../test/support/check-people.ts'
 import { createTestDatabase } from '../test/support/database.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const WARM_UP = 100
 /** Above this value of Welch's t-test, the response times of two groups differ (the limit used against timing attacks). */
@@ -31,9 +31,9 @@ export async function bench(jumlah = 2_000): Promise<BenchRow[]> {
     const t = Math.max(...others.map((other) => Math.abs(welch(other, unknown))))
     return [
       {
-        nama: `waktu jawaban cek, ${jumlah} kali: terdaftar, tersegel, dan tidak dikenal`,
-        hasil: `t Welch terbesar ${t.toFixed(2)}`,
-        allowance: `< ${MOST_T}: ${t < MOST_T ? 'tercapai' : 'belum'}`,
+        nama: `Timing of the public check, ${printCount(jumlah)} rounds`,
+        hasil: `largest Welch's t ${t.toFixed(2)}`,
+        allowance: printTarget(`< ${MOST_T}`, t < MOST_T),
       },
     ]
   } finally {

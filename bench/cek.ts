@@ -8,7 +8,7 @@ import type { CheckQuestion } from '../src/channels/citizen/check/check.ts'
 import type { TestDatabase } from '../test/support/database.ts'
 import { measureFloor } from './cek-lantai.ts'
 import { loadHttp } from './http-load.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const SECONDS = 5
 const WARM_UP_S = 4
@@ -39,11 +39,11 @@ export async function measureCheck(testDb: TestDatabase, jumlah: number): Promis
     const ratio = perSecond / lantai.perSecond
     const isMet = ratio >= 0.2 && p95 <= 150 && p99 <= 300
     return {
-      nama: `cek status publik, halaman HTML utuh, ${jumlah.toLocaleString('id')} orang, ${servers.length} proses`,
-      hasil: `${round(perSecond)}/s; p95 ${p95.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms`,
-      lantai: `SQL yang sama lewat ${lantai.oleh}: ${round(lantai.perSecond)}/s`,
+      nama: `Public check, ${printCount(jumlah)} people`,
+      hasil: `${printCount(perSecond)}/s; p95 ${p95.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms`,
+      lantai: `its SQL by ${lantai.oleh}: ${printCount(lantai.perSecond)}/s`,
       ratio,
-      allowance: `≥ 0,2; p95 ≤ 150 ms; p99 ≤ 300 ms: ${isMet ? 'tercapai' : 'belum'}`,
+      allowance: printTarget('ratio ≥ 0.2, p95 ≤ 150 ms, p99 ≤ 300 ms', isMet),
     }
   } finally {
     for (const server of servers) server.disconnect()
@@ -82,8 +82,4 @@ function requestOf(tanya: CheckQuestion | undefined): string {
     '',
     body,
   ].join('\r\n')
-}
-
-function round(perSecond: number): string {
-  return Math.round(perSecond).toLocaleString('id')
 }

@@ -11,7 +11,7 @@ import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
 import { misspell } from '../src/demo/simulasi/typing-errors.ts'
 import type { SyntheticIndividu, SyntheticKeluarga } from '../src/demo/simulasi/make-family.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount } from './row.ts'
 
 const KABKOTA = '3310'
 const PEOPLE = 300_000
@@ -51,15 +51,16 @@ export async function bench(jumlah = PEOPLE): Promise<BenchRow[]> {
     const night = await search(new Date(SINCE))
     const month = await search(null)
     return [
-      { nama: `cari ganda semalam, ${number(jumlah)} orang, ${100 / NEW_ONE_IN}% baru`, hasil: print(night) },
-      { nama: `cari ganda semua, ${number(jumlah)} orang`, hasil: print(month) },
+      {
+        nama: `Nightly search for duplicates, ${printCount(jumlah)} people, ${100 / NEW_ONE_IN}% new`,
+        hasil: print(night),
+      },
+      { nama: `Full search for duplicates, ${printCount(jumlah)} people`, hasil: print(month) },
     ]
   } finally {
     await testDb.close()
   }
 }
-
-const number = (value: number) => Math.round(value).toLocaleString('id')
 
 interface Measured extends GandaResult {
   seconds: number
@@ -67,8 +68,8 @@ interface Measured extends GandaResult {
 }
 
 function print({ seconds, mib, weighedCount, heavy, skipped }: Measured): string {
-  const pairs = `${number(weighedCount)} pasangan ditimbang (${number(weighedCount / seconds)}/s), ${number(heavy)} berat`
-  return `${seconds.toFixed(1)} s; ${pairs}, ${number(skipped)} blok dilewati; puncak memori +${mib} MiB`
+  const pairs = `${printCount(weighedCount)} pairs scored, ${printCount(heavy)} likely`
+  return `${seconds.toFixed(1)} s; ${pairs}, ${printCount(skipped)} blocks skipped; +${mib} MiB`
 }
 
 async function measure(work: () => Promise<GandaResult>): Promise<Measured> {

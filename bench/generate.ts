@@ -1,6 +1,6 @@
 import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const BUDGET = 20_000
 
@@ -15,10 +15,9 @@ export async function bench(keluarga = 10_000): Promise<BenchRow[]> {
   const rate = Math.max(...Array.from({ length: RUNS }, (_, run) => measure(keluarga, run)))
   return [
     {
-      nama: 'generate',
-      hasil: `${Math.round(rate).toLocaleString('id')} orang/s`,
-      ratio: rate / BUDGET,
-      allowance: `≥ ${BUDGET.toLocaleString('id')} orang/s`,
+      nama: `Generating ${printCount(keluarga)} families`,
+      hasil: `${printCount(rate)} people/s`,
+      allowance: printTarget(`≥ ${printCount(BUDGET)} people/s`, rate >= BUDGET),
     },
   ]
 }

@@ -13,7 +13,7 @@ import { addPetugas } from '../src/core/petugas/petugas-command.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { writeUsulanFile } from './berkas-massal.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const CHECKED = 200_000
 const STORED = 20_000
@@ -75,11 +75,11 @@ function checkRow(seconds: number, copySeconds: number): BenchRow {
   const rate = CHECKED / seconds
   const isMet = rate >= 50_000 && copySeconds / seconds >= 0.2
   return {
-    nama: `impor: periksa ${CHECKED.toLocaleString('id')} baris (--uji --hasil)`,
+    nama: `Import: checking ${printCount(CHECKED)} rows`,
     hasil: perSecond(rate),
-    lantai: `COPY berkas yang sama: ${perSecond(CHECKED / copySeconds)}`,
+    lantai: `COPY of the file: ${perSecond(CHECKED / copySeconds)}`,
     ratio: copySeconds / seconds,
-    allowance: `≥ 50.000 baris/s dan ≥ 0,2 × COPY: ${isMet ? 'tercapai' : 'belum'}`,
+    allowance: printTarget('≥ 50,000 rows/s, ratio ≥ 0.2', isMet),
   }
 }
 
@@ -88,18 +88,18 @@ function storeRow(
   floor: number,
 ): BenchRow {
   const rate = (importers * STORED) / seconds
-  const who = importers === 1 ? 'satu pengimpor' : `${importers} pengimpor bersamaan`
+  const who = importers === 1 ? '1 importer' : `${importers} importers at once`
   return {
-    nama: `impor: simpan ${STORED.toLocaleString('id')} baris, ${who} (periksa, enkripsi, orang, keluarga, usulan, jejak)`,
+    nama: `Import: storing ${printCount(STORED)} rows, ${who}`,
     hasil: perSecond(rate),
-    lantai: `INSERT…SELECT yang sama: ${perSecond(floor)}`,
+    lantai: `INSERT…SELECT: ${perSecond(floor)}`,
     ratio: rate / floor,
-    allowance: `≥ ${budget.toLocaleString('id')} baris/s: ${rate >= budget ? 'tercapai' : 'belum'}`,
+    allowance: printTarget(`≥ ${printCount(budget)} rows/s`, rate >= budget),
   }
 }
 
 function perSecond(rate: number): string {
-  return `${Math.round(rate).toLocaleString('id')} baris/s`
+  return `${printCount(rate)} rows/s`
 }
 
 /** Seconds of the fastest run; slower runs include waiting for other processes. */

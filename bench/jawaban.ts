@@ -14,7 +14,7 @@ import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
 import { createTestDatabase } from '../test/support/database.ts'
 import { writeRegister } from '../test/support/register-file.ts'
 import { importRegister } from './register.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const PEOPLE = 30_000
 const PEOPLE_PER_FAMILY = 3.2
@@ -61,13 +61,13 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
       ])
       return JSON.parse(stdout)
     }
-    const title = `jawaban kementerian: daftar lengkap ${people.toLocaleString('id')} orang`
+    const title = `Ministry's list, ${printCount(people)} people`
     const [first, second] = [await record(0), await record(50)]
     const isMet = second.all <= imported.all * MOST_RATIO && second.peak_mib < MOST_MIB
-    const allowance = `≤ 0,5 × impor dan < 1 GB: ${isMet ? 'tercapai' : 'belum'}`
+    const allowance = printTarget('ratio ≤ 0.5, < 1 GB', isMet)
     return [
-      rowOf(`${title}, pertama kali`, first, imported.all),
-      { ...rowOf(`${title}, 2% berubah`, second, imported.all), allowance },
+      rowOf(`${title}, first time`, first, imported.all),
+      { ...rowOf(`${title}, 2% changed`, second, imported.all), allowance },
     ]
   } finally {
     await testDb.close()
@@ -96,15 +96,11 @@ function rowOf(
   { rows, masuk, berhenti, compared, all, peak_mib }: JawabanRun,
   imported_s: number,
 ): BenchRow {
-  const counts = [
-    `${rows.toLocaleString('id')} baris`,
-    `${masuk.toLocaleString('id')} masuk`,
-    `${berhenti.toLocaleString('id')} berhenti`,
-  ]
+  const counts = `${printCount(rows)} rows, ${printCount(masuk)} enter, ${printCount(berhenti)} leave`
   return {
     nama,
-    hasil: `${all.toFixed(1)} s, ${compared.toFixed(1)} s di antaranya membandingkan; ${counts.join(', ')}; puncak memori ${Math.round(peak_mib)} MiB`,
-    lantai: `impor pertama orang yang sama: ${imported_s.toFixed(1)} s`,
+    hasil: `${all.toFixed(1)} s, ${compared.toFixed(1)} s of it comparing; ${counts}; ${Math.round(peak_mib)} MiB`,
+    lantai: `importing these people: ${imported_s.toFixed(1)} s`,
     ratio: all / imported_s,
   }
 }

@@ -30,27 +30,27 @@ interface Place extends Busy {
 type Fault = readonly [nama: string, run: (place: Place) => void | Promise<void>]
 
 const ONE_MACHINE: readonly Fault[] = [
-  ['program mati mendadak (kill -9)', ({ web }) => web.kill()],
-  ['program dan penggantinya mati bersamaan (kill -9)', ({ web }) => web.killAll()],
-  ['basis data mati mendadak (kill -9)', killDatabase],
+  ['program killed', ({ web }) => web.kill()],
+  ['program and its spare killed', ({ web }) => web.killAll()],
+  ['database killed', killDatabase],
   [
-    'program dan basis data mati bersamaan',
+    'program and database killed',
     (place) => {
       place.web.killAll()
       killDatabase(place)
     },
   ],
-  ['basis data membeku 10 detik (SIGSTOP)', freezeDatabase],
-  ['jam mundur 1 jam, lalu maju 1 hari', shiftClocks],
-  ['disk penuh 10 detik', fillDisk],
+  ['database frozen for 10 s', freezeDatabase],
+  ['clock an hour back, then a day ahead', shiftClocks],
+  ['disk full for 10 s', fillDisk],
 ]
 
 const SEVERAL_MACHINES: readonly Fault[] = [
-  ['pekerja latar mati mendadak (kill -9)', ({ worker }) => worker.kill()],
-  ['sambungan ke basis data putus', ({ sambungan }) => sambungan?.cut()],
-  ['sambungan ke basis data bisu 10 detik', silence],
+  ['worker killed', ({ worker }) => worker.kill()],
+  ['connection to the database cut', ({ sambungan }) => sambungan?.cut()],
+  ['connection silent for 10 s', silence],
   [
-    'sambungan bisu 10 detik dan pekerja latar mati',
+    'connection silent for 10 s and worker killed',
     (place) => {
       place.worker.kill()
       return silence(place)
@@ -67,7 +67,7 @@ export async function breakOneMachine(jumlah = PROPOSALS): Promise<BenchRow[]> {
   const disk = spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_MB}m,mode=755`, 'setara-kacau', home])
   const isSmall = disk.status === 0
   const faults = isSmall ? ONE_MACHINE : ONE_MACHINE.filter(([, run]) => run !== fillDisk)
-  if (!isSmall) console.log('disk penuh: dilewati, karena hanya root di Linux bisa membuat disk kecil')
+  if (!isSmall) console.log('disk full: skipped, because only root on Linux can make a small disk')
   try {
     return await breakAll(
       home,
@@ -126,7 +126,7 @@ function breakAll(
       }
       return { outcomes, home, stop }
     },
-    { jumlah },
+    { title: sambungan ? 'Faults: network and worker' : 'Faults: one machine', jumlah },
   )
 }
 

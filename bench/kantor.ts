@@ -19,7 +19,7 @@ import { createTestDatabase } from '../test/support/database.ts'
 import { createOfficeClient, doorsOf } from '../test/support/office-client.ts'
 import { createRegency, type Regency } from '../test/support/regency.ts'
 import { orang } from '../test/support/people.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const BUDGET_MS = 150
 const BUDGET_ACT_MS = 300
@@ -38,9 +38,9 @@ interface Officer {
   kode_wilayah: string
 }
 const OFFICERS: readonly Officer[] = [
-  { nama: 'operator desa', peran: 'operator_desa', kode_wilayah: '3201011001' },
-  { nama: 'verifikator kabupaten terbesar', peran: 'verifikator', kode_wilayah: LARGEST },
-  { nama: 'verifikator provinsi', peran: 'verifikator', kode_wilayah: '32' },
+  { nama: 'village operator', peran: 'operator_desa', kode_wilayah: '3201011001' },
+  { nama: 'verifier of the largest regency', peran: 'verifikator', kode_wilayah: LARGEST },
+  { nama: 'verifier of a province', peran: 'verifikator', kode_wilayah: '32' },
   { nama: 'Pusdatin', peran: 'pusdatin', kode_wilayah: '' },
 ]
 
@@ -63,7 +63,7 @@ export async function bench(jumlah = 25_000_000): Promise<BenchRow[]> {
       ...{ isDemo: false, proxies: 0, perMinute: 1e9 },
       routes: [doorsOf(regency), inBench(createOfficeDeps(setara, wilayah), [cariRoutes(search)])],
     })
-    const rows: BenchRow[] = []
+    const measured: Pages[] = []
     for (const officer of OFFICERS) {
       const headers = { authorization: `Bearer ${await appoint(setara, officer)}` }
       let largest = 0
@@ -78,17 +78,44 @@ export async function bench(jumlah = 25_000_000): Promise<BenchRow[]> {
       const home = await measure(() => open('/petugas'))
       const queue = await measure(() => open('/petugas/usulan'))
       const find = await measure(() => open('/petugas/cari', { nama: 'Warga Bogor', wilayah: LARGEST }))
-      const worst = Math.max(home.p95, queue.p95, find.p95)
-      rows.push({
-        nama: `halaman antrean, ${jumlah.toLocaleString('id')} kasus, ${officer.nama}`,
-        hasil: `beranda p50 ${home.p50.toFixed(0)} ms, p95 ${home.p95.toFixed(0)} ms; antrean p50 ${queue.p50.toFixed(0)} ms, p95 ${queue.p95.toFixed(0)} ms; cari p50 ${find.p50.toFixed(0)} ms, p95 ${find.p95.toFixed(0)} ms; halaman terbesar ${largest} B`,
-        allowance: `p95 ≤ ${BUDGET_MS} ms dan ≤ ${BUDGET_BYTES} B: ${worst <= BUDGET_MS && largest <= BUDGET_BYTES ? 'tercapai' : 'belum'}`,
-      })
+      measured.push({ who: officer.nama, home: home.p95, queue: queue.p95, find: find.p95, largest })
     }
     await app.close()
-    return [...rows, await measureCases(regency, jumlah)]
+    return [
+      ...[...measured, worstOf(measured)].map((pages) => pagesRow(pages, jumlah)),
+      await measureCases(regency, jumlah),
+    ]
   } finally {
     await testDb.close()
+  }
+}
+
+/** The p95 of each page in milliseconds, and the bytes of the largest. */
+interface Pages {
+  who: string
+  home: number
+  queue: number
+  find: number
+  largest: number
+}
+
+function worstOf(all: readonly Pages[]): Pages {
+  const most = (key: Exclude<keyof Pages, 'who'>): number => Math.max(...all.map((pages) => pages[key]))
+  return {
+    who: 'slowest role',
+    home: most('home'),
+    queue: most('queue'),
+    find: most('find'),
+    largest: most('largest'),
+  }
+}
+
+function pagesRow({ who, home, queue, find, largest }: Pages, jumlah: number): BenchRow {
+  const isMet = Math.max(home, queue, find) <= BUDGET_MS && largest <= BUDGET_BYTES
+  return {
+    nama: `Officers' pages, ${printCount(jumlah)} cases, ${who}`,
+    hasil: `p95: home ${home.toFixed(0)} ms, queue ${queue.toFixed(0)} ms, search ${find.toFixed(0)} ms; largest page ${printCount(largest)} B`,
+    allowance: printTarget(`p95 ≤ ${BUDGET_MS} ms, ≤ ${printCount(BUDGET_BYTES)} B`, isMet),
   }
 }
 
@@ -114,9 +141,9 @@ async function measureCases(regency: Regency, jumlah: number): Promise<BenchRow>
   })
   const isMet = page.p95 <= BUDGET_MS && step.p95 <= BUDGET_ACT_MS
   return {
-    nama: `halaman kasus dan tindakan, ${jumlah.toLocaleString('id')} kasus`,
-    hasil: `kasus p50 ${page.p50.toFixed(0)} ms, p95 ${page.p95.toFixed(0)} ms; tindakan p50 ${step.p50.toFixed(0)} ms, p95 ${step.p95.toFixed(0)} ms`,
-    allowance: `p95 ≤ ${BUDGET_MS} ms dan ≤ ${BUDGET_ACT_MS} ms: ${isMet ? 'tercapai' : 'belum'}`,
+    nama: `A case and its decision, ${printCount(jumlah)} cases`,
+    hasil: `page p50 ${page.p50.toFixed(0)} ms, p95 ${page.p95.toFixed(0)} ms; act p50 ${step.p50.toFixed(0)} ms, p95 ${step.p95.toFixed(0)} ms`,
+    allowance: printTarget(`p95 ≤ ${BUDGET_MS} ms and ≤ ${BUDGET_ACT_MS} ms`, isMet),
   }
 }
 

@@ -37,11 +37,11 @@ export async function loseMachine(jumlah = PROPOSALS): Promise<BenchRow[]> {
         await takeOver(second)
         const next = new Layanan(['server', '--pekerja'], there)
         const waited_ms = await warga.untilAllServed(began, LIMIT_MS)
-        const nama = 'mesin utama hilang, mesin siaga mengambil alih'
+        const nama = 'main machine lost'
         console.log(`${nama}: ${(waited_ms / 1000).toFixed(1)} s`)
         return { outcomes: [{ nama, waited_ms }], home: second, stop: () => next.stop() }
       },
-      { jumlah },
+      { title: 'Faults: standby takes over', jumlah },
     )
   } finally {
     await remove(home)

@@ -1,25 +1,26 @@
 import { spawn } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { type LinkResult, padankan } from '../src/records/linkage/link.ts'
 import { readSetPadan } from '../src/records/linkage/data-set.ts'
 import type { UkuranPadan } from '../src/records/linkage/measure.ts'
 import { writeSyntheticSet, writeSyntheticLinks } from './penduduk-padan.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 type Ukuran = UkuranPadan & Record<'records' | 'pairs_per_cpu_s' | 'seconds' | 'peak_mb', number>
 
-/** The minimum quality for each set: F1 of pairs or, for `precision`, the precision at the chosen threshold. */
+/** The minimum quality for each public set. Their descriptions are in bench/sets. */
 const SETS: readonly { set: string; key: keyof Ukuran; floor: number }[] = [
   { set: 'febrl4', key: 'f1', floor: 0.9998 },
   { set: 'febrl3', key: 'cluster_f1', floor: 0.999 },
   { set: 'historical', key: 'f1', floor: 0.82 },
   { set: 'fake1000', key: 'best_f1', floor: 0.911 },
   { set: 'fake20000', key: 'best_f1', floor: 0.862 },
-  { set: 'syn-id', key: 'precision', floor: 0.9995 },
 ]
+const SYN_ID = join(import.meta.dirname, '../data/pemadanan/syn-id.set.json')
+const LEAST_PRECISION = 0.9995
 /** Numbers of records, with the maximum seconds and megabytes on two idle cores. */
 const MANY = [
   { records: 300_000 },
@@ -30,26 +31,31 @@ const MAX_EXPONENT = 1.15
 const LINK = { records: 1_000_000, seconds: 120 }
 const GROUPED = 100_000
 const MAX_BEHIND = 0.02
+const GROUP_NAMES: Readonly<Record<string, string>> = {
+  semua: 'all',
+  'tanpa NIK': 'without a NIK',
+  'satu kata': 'single names',
+  patronim: 'patronyms',
+  'ejaan lama': 'old spelling',
+  perempuan: 'women',
+  'lanjut usia': '60 and older',
+}
 
 /**
- * Quality of linkage on the sets in data/pemadanan and on generated people, also by group; then time and memory for
- * increasing numbers of records.
+ * Quality of linkage on generated people, also by group; then time and memory for increasing numbers of records. With
+ * a folder of sets, only the quality on those.
  */
-export async function bench(): Promise<BenchRow[]> {
-  const rows: BenchRow[] = []
-  for (const { set, key, floor } of SETS) {
-    const ukuran = await measure(join(import.meta.dirname, '../data/pemadanan', `${set}.set.json`))
-    rows.push({
-      nama: `pemadanan ${set}`,
-      hasil: print(ukuran),
-      ratio: ukuran[key] / floor,
-      allowance: `${key} ≥ ${floor}`,
-    })
-  }
+export async function bench(_jumlah?: number, sets?: string): Promise<BenchRow[]> {
+  if (sets !== undefined) return measureSets(sets)
+  const synId = await measure(SYN_ID)
   const folder = mkdtempSync(join(tmpdir(), 'setara-padan-'))
   try {
     return [
-      ...rows,
+      {
+        nama: 'Linkage, syn-id',
+        hasil: print(synId),
+        allowance: printTarget(`precision ≥ ${LEAST_PRECISION}`, synId.precision >= LEAST_PRECISION),
+      },
       ...(await measureGroups(folder)),
       ...(await measureMany(folder)),
       await measureLink(folder),
@@ -57,6 +63,35 @@ export async function bench(): Promise<BenchRow[]> {
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** One row for each set of the folder; and one for the public sets together, if all of them are there. */
+async function measureSets(folder: string): Promise<BenchRow[]> {
+  const measured = new Map<string, Ukuran>()
+  for (const file of globSync('*.set.json', { cwd: folder }).toSorted()) {
+    const path = join(folder, file)
+    const missing = readSetPadan(path).berkas.find((berkas) => !existsSync(berkas))
+    if (missing) console.log(`${file}: skipped, because ${missing} is missing`)
+    else measured.set(basename(file, '.set.json'), await measure(path))
+  }
+  const rows: BenchRow[] = [...measured].map(([set, ukuran]) => ({
+    nama: `Linkage, set ${set}`,
+    hasil: print(ukuran),
+  }))
+  if (!SETS.every(({ set }) => measured.has(set))) return rows
+  const valueOf = (set: string, key: keyof Ukuran): number => measured.get(set)?.[key] ?? Number.NaN
+  const isMet = SETS.every(({ set, key, floor }) => valueOf(set, key) >= floor)
+  const figures = SETS.map(
+    ({ set }) => `${set} ${valueOf(set, 'f1').toFixed(4)} (${valueOf(set, 'best_f1').toFixed(4)})`,
+  )
+  return [
+    ...rows,
+    {
+      nama: 'Linkage, public sets',
+      hasil: `F1 (best F1): ${figures.join(', ')}`,
+      allowance: printTarget('a minimum for each set', isMet),
+    },
+  ]
 }
 
 /** Runs in its own process, to measure its memory alone. */
@@ -71,14 +106,12 @@ async function measure(set: string): Promise<Ukuran> {
 function print(ukuran: Ukuran): string {
   const share = (key: keyof Ukuran) => ukuran[key].toFixed(4)
   return [
-    `${ukuran.pairs_compared.toLocaleString('id')} pasangan, ditemukan ${share('blocking_recall')}`,
-    `P ${share('precision')} R ${share('recall')} F1 ${share('f1')}`,
-    `F1 terbaik ${share('best_f1')}, gugus ${share('cluster_f1')}`,
-    `${ukuran.seconds.toFixed(1)} s, ${Math.round(ukuran.peak_mb)} MB`,
+    `precision ${share('precision')}, recall ${share('recall')}, F1 ${share('f1')} at ${ukuran.threshold.toFixed(2)} bits`,
+    `${printCount(ukuran.pairs_compared)} pairs, blocking recall ${share('blocking_recall')}`,
+    `best F1 ${share('best_f1')}, cluster F1 ${share('cluster_f1')}`,
+    `${ukuran.seconds.toFixed(1)} s, ${printCount(ukuran.peak_mb)} MB`,
   ].join('; ')
 }
-
-const number = (value: number) => Math.round(value).toLocaleString('id')
 
 /**
  * Time and memory for increasing numbers of records, and whether the number of pairs grows about as fast as the
@@ -91,11 +124,13 @@ async function measureMany(folder: string): Promise<BenchRow[]> {
     const ukuran = await measure(writeSyntheticSet(folder, records, 8).set)
     measured.push(ukuran)
     rows.push({
-      nama: `pemadanan ${number(records)} baris`,
-      hasil: `${print(ukuran)}; ${number(ukuran.pairs_per_cpu_s)} pasangan/s prosesor`,
+      nama: `Linkage, ${printCount(records)} records`,
+      hasil: `${print(ukuran)}; ${printCount(ukuran.pairs_per_cpu_s)} pairs per CPU second`,
       ...('seconds' in limit && {
-        ratio: Math.min(limit.seconds / ukuran.seconds, limit.mb / ukuran.peak_mb),
-        allowance: `≤ ${limit.seconds} s pada dua inti yang lengang, ≤ ${number(limit.mb)} MB`,
+        allowance: printTarget(
+          `≤ ${limit.seconds} s, ≤ ${printCount(limit.mb)} MB`,
+          ukuran.seconds <= limit.seconds && ukuran.peak_mb <= limit.mb,
+        ),
       }),
     })
   }
@@ -103,10 +138,9 @@ async function measureMany(folder: string): Promise<BenchRow[]> {
   return [
     ...rows,
     {
-      nama: 'pemadanan: pasangan terhadap baris',
-      hasil: `pangkat ${exponent.toFixed(2)}`,
-      ratio: MAX_EXPONENT / exponent,
-      allowance: `≤ ${MAX_EXPONENT}`,
+      nama: 'Linkage, growth of the pairs with the records',
+      hasil: `exponent ${exponent.toFixed(2)}`,
+      allowance: printTarget(`≤ ${MAX_EXPONENT}`, exponent <= MAX_EXPONENT),
     },
   ]
 }
@@ -120,10 +154,9 @@ function exponentOf(few: Ukuran | undefined, many: Ukuran | undefined): number {
 async function measureLink(folder: string): Promise<BenchRow> {
   const ukuran = await measure(writeSyntheticLinks(folder, LINK.records, 8))
   return {
-    nama: `pemadanan ${number(LINK.records)} dengan ${number(LINK.records)} baris`,
-    hasil: `${print(ukuran)}; ${number(ukuran.pairs_per_cpu_s)} pasangan/s prosesor`,
-    ratio: LINK.seconds / ukuran.seconds,
-    allowance: `≤ ${LINK.seconds} s`,
+    nama: `Linkage, two files of ${printCount(LINK.records)} records`,
+    hasil: `${print(ukuran)}; ${printCount(ukuran.pairs_per_cpu_s)} pairs per CPU second`,
+    allowance: printTarget(`≤ ${LINK.seconds} s`, ukuran.seconds <= LINK.seconds),
   }
 }
 
@@ -132,12 +165,21 @@ async function measureGroups(folder: string): Promise<BenchRow[]> {
   const { set, kelompok } = writeSyntheticSet(folder, GROUPED, 21)
   const recall = recallByGroup(await padankan(readSetPadan(set), { withTruth: true }), kelompok)
   const whole = recall.get('semua')?.recall ?? 0
-  return [...recall].map(([nama, one]) => ({
-    nama: `pemadanan ${nama}`,
-    hasil: `cakupan ${one.recall.toFixed(4)} (${one.pairs.toLocaleString('id')} pasangan)`,
-    ratio: one.recall / (whole - MAX_BEHIND),
-    allowance: '≤ 2 poin di bawah semua',
-  }))
+  const isMet = [...recall.values()].every((one) => one.recall >= whole - MAX_BEHIND)
+  const figures = ['semua', 'tanpa NIK', 'satu kata'].map(
+    (nama) => `${GROUP_NAMES[nama]} ${recall.get(nama)?.recall.toFixed(4)}`,
+  )
+  return [
+    ...[...recall].map(([nama, one]) => ({
+      nama: `Linkage, group ${GROUP_NAMES[nama] ?? nama}`,
+      hasil: `recall ${one.recall.toFixed(4)} (${printCount(one.pairs)} pairs)`,
+    })),
+    {
+      nama: `Linkage by group, ${printCount(GROUPED)} records`,
+      hasil: `recall: ${figures.join(', ')}`,
+      allowance: printTarget(`no group more than ${MAX_BEHIND} below all`, isMet),
+    },
+  ]
 }
 
 /** Share of the true pairs that were found, by group; a pair belongs to the groups of both records. */

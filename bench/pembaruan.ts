@@ -12,13 +12,14 @@ import { type Busy, freshHome, type Outcome, type Prepare, PROPOSALS, underLoad 
 import { Layanan } from './layanan.ts'
 import type { BenchRow } from './row.ts'
 
+const USUAL = 2 * PROPOSALS
 const MIGRATION = '9999-sesudah-rilis.sql'
 
 /**
  * A filled register is upgraded while people use it: first to a version that works, then to one that does not start and
  * is taken back. The old version is the last release, or the last commit as long as there is none.
  */
-export async function upgrade(jumlah = 2 * PROPOSALS): Promise<BenchRow[]> {
+export async function upgrade(jumlah = USUAL): Promise<BenchRow[]> {
   const [home, place] = [freshHome(), mkdtempSync(join(tmpdir(), 'setara-versi-'))]
   const link = join(place, 'setara')
   const running: Layanan[] = []
@@ -45,17 +46,17 @@ export async function upgrade(jumlah = 2 * PROPOSALS): Promise<BenchRow[]> {
         )
         rmSync(join(broken, 'src', 'platform', 'http', 'health.ts'))
         const outcomes = [
-          await take(busy, site, { link, to: next, nama: 'versi baru dipasang', isGood: true }),
+          await take(busy, site, { link, to: next, nama: 'new version installed', isGood: true }),
           await take(busy, site, {
             link,
             to: broken,
-            nama: 'versi baru rusak, kembali sendiri',
+            nama: 'broken version taken back',
             isGood: false,
           }),
         ]
         return { outcomes, home, stop: () => site.stop() }
       },
-      { jumlah, fill: await findPrepare(old) },
+      { title: 'Faults: upgrade', jumlah, usual: USUAL, fill: await findPrepare(old) },
     )
   } finally {
     await remove(home)

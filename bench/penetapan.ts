@@ -11,7 +11,7 @@ import type { AnyAct } from '../src/core/perkara/act.ts'
 import { nextPeriode } from '../src/core/periode/periode.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { KABKOTA, type SealRentan, writeOrang } from './orang-massal.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const AT_ONCE = 2
 const FIRST = '2026-10'
@@ -49,11 +49,11 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
     const rate = jumlah / seconds
     return [
       {
-        nama: `penetapan, ${jumlah.toLocaleString('id')} orang, DTKS dan ${PROGRAMS.length} program, ${AT_ONCE} kabupaten/kota sekaligus`,
-        hasil: `${seconds.toFixed(1)} s (${Math.round(rate).toLocaleString('id')} orang/s, ${lines.toLocaleString('id')} baris)`,
-        lantai: `INSERT…SELECT baris yang sama: ${floorSeconds.toFixed(1)} s`,
+        nama: `Monthly decision, ${printCount(jumlah)} people`,
+        hasil: `${seconds.toFixed(1)} s (${printCount(rate)} people/s, ${printCount(lines)} lines)`,
+        lantai: `INSERT…SELECT: ${floorSeconds.toFixed(1)} s`,
         ratio: floorSeconds / seconds,
-        allowance: `10 juta orang dalam 4 menit = ${Math.round(BUDGET_ROWS).toLocaleString('id')} orang/s: ${rate >= BUDGET_ROWS ? 'tercapai' : 'belum'}`,
+        allowance: printTarget(`≥ ${printCount(BUDGET_ROWS)} people/s`, rate >= BUDGET_ROWS),
       },
     ]
   } finally {

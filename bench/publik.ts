@@ -16,7 +16,7 @@ import { loadHttp } from './http-load.ts'
 import { writeForms } from './isian.ts'
 import { writeOrang } from './orang-massal.ts'
 import type { Pesan } from './publik-server.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const SECONDS = 6
 const WARM_UP_S = 2
@@ -60,18 +60,18 @@ async function measureKirim(testDb: TestDatabase, jumlah: number): Promise<Bench
     const fotoPerSecond = await countFoto(servers)
     const busy = await measure()
     if (n >= FORMS) throw new Error('more was sent than there were forms: the figure would be of repeats')
-    const nama = `kirim usulan lewat web, ${jumlah.toLocaleString('id')} orang, ${servers.length} proses`
+    const nama = `Sending a proposal, ${printCount(jumlah)} people`
     const isMet = alone.perSecond >= 500 && alone.p95 <= 300
     return [
       {
         nama,
-        hasil: `${Math.round(alone.perSecond)}/s; p95 ${alone.p95.toFixed(0)} ms`,
-        allowance: `≥ 500/s; p95 ≤ 300 ms: ${isMet ? 'tercapai' : 'belum'}`,
+        hasil: `${printCount(alone.perSecond)}/s; p95 ${alone.p95.toFixed(0)} ms`,
+        allowance: printTarget('≥ 500/s, p95 ≤ 300 ms', isMet),
       },
       {
-        nama: `${nama}, sambil foto diolah tanpa henti`,
-        hasil: `${Math.round(busy.perSecond)}/s dan ${fotoPerSecond().toFixed(1)} foto/s; p95 ${busy.p95.toFixed(0)} ms`,
-        allowance: `p95 ≤ 300 ms: ${busy.p95 <= 300 ? 'tercapai' : 'belum'}`,
+        nama: `${nama}, while photos are converted`,
+        hasil: `${printCount(busy.perSecond)}/s and ${fotoPerSecond().toFixed(1)} photos/s; p95 ${busy.p95.toFixed(0)} ms`,
+        allowance: printTarget('p95 ≤ 300 ms', busy.p95 <= 300),
       },
     ]
   } finally {
@@ -142,9 +142,14 @@ async function weighPages(testDb: TestDatabase): Promise<BenchRow[]> {
     setara: { db: testDb.db, keystore: openKunciOnce() },
   })
   try {
-    const rows: BenchRow[] = []
-    for (const path of PAGES) rows.push(await weigh(app, path))
-    return [...rows, await weighCase(app)]
+    const weights: Weight[] = []
+    for (const path of PAGES) weights.push(await weigh(app, path))
+    const heaviest = weights.reduce((most, one) => (one.first > most.first ? one : most))
+    return [
+      ...weights.map((weight) => weightRow('Public page', weight)),
+      weightRow('Heaviest public page', heaviest),
+      await weighCase(app),
+    ]
   } finally {
     await app.close()
   }
@@ -156,14 +161,24 @@ function openKunciOnce(): Keystore {
   return openKeystore(dir)
 }
 
-async function weigh(app: FastifyInstance, path: string): Promise<BenchRow> {
+interface Weight {
+  path: string
+  first: number
+  later: number
+}
+
+async function weigh(app: FastifyInstance, path: string): Promise<Weight> {
   const first = await app.inject({ url: path, headers: { 'sec-fetch-site': 'none' } })
   const later = await app.inject({ url: path, headers: { 'sec-fetch-site': 'same-origin' } })
   const bytes = (body: string) => gzipSync(body).length
+  return { path, first: bytes(first.body), later: bytes(later.body) }
+}
+
+function weightRow(nama: string, { path, first, later }: Weight): BenchRow {
   return {
-    nama: `halaman ${path}`,
-    hasil: `pertama ${bytes(first.body)} B dalam 1 permintaan; berikutnya ${bytes(later.body)} B`,
-    allowance: `pertama ≤ 14.336 B: ${bytes(first.body) <= 14_336 ? 'tercapai' : 'belum'}`,
+    nama,
+    hasil: `${path}: ${printCount(first)} B as the first page, ${printCount(later)} B later`,
+    allowance: printTarget('≤ 14,336 B', first <= 14_336),
   }
 }
 
@@ -177,5 +192,5 @@ async function weighCase(app: FastifyInstance): Promise<BenchRow> {
     },
     payload: `tiket=${REFUSED_TICKET}&pin=${SAMPLE_PIN}`,
   })
-  return { nama: 'halaman sebuah usulan (POST /kasus)', hasil: `${gzipSync(answer.body).length} B` }
+  return { nama: 'Page of a proposal', hasil: `${printCount(gzipSync(answer.body).length)} B` }
 }

@@ -9,7 +9,7 @@ import { openKeystore } from '../src/platform/keys/keys.ts'
 import { addPetugas } from '../src/core/petugas/petugas-command.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { writeRegister } from '../test/support/register-file.ts'
-import type { BenchRow } from './row.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const PEOPLE = 30_000
 const PEOPLE_PER_FAMILY = 3.2
@@ -63,12 +63,11 @@ export async function importRegister(testDb: TestDatabase, dir: string, path: st
 /** The last fifth against the first one shows whether storing slows down as the register grows, on any machine. */
 function rowOf(people: number, { all, checked, first, last, peak_mib, ...run }: RegisterRun): BenchRow {
   const rate = run.people / all
-  const perSecond = (n: number) => `${Math.round(n).toLocaleString('id')} orang/s`
   return {
-    nama: `register lama: ${people.toLocaleString('id')} orang dengan keluarga, bantuan, dan desil; satu pengimpor`,
-    hasil: `${perSecond(rate)} (${all.toFixed(0)} s, ${checked.toFixed(0)} s di antaranya memeriksa), puncak memori ${Math.round(peak_mib)} MiB`,
-    lantai: `seperlima pertama ${perSecond(first)}, terakhir ${perSecond(last)}`,
+    nama: `Existing register, ${printCount(people)} people`,
+    hasil: `${all.toFixed(0)} s (${printCount(rate)} people/s), ${checked.toFixed(0)} s of it checking; ${Math.round(peak_mib)} MiB`,
+    lantai: `first fifth ${printCount(first)} people/s, last fifth ${printCount(last)}`,
     ratio: last / first,
-    allowance: `1 juta orang dalam 10 menit = 1.667 orang/s: ${rate >= BUDGET ? 'tercapai' : 'belum'}`,
+    allowance: printTarget(`≥ ${printCount(BUDGET)} people/s`, rate >= BUDGET),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * One line of docs/reference/benchmarks.md: the test, its result, the technical limit (floor), the share of that limit, and the
- * required value.
+ * One result: what was measured, the result, the same work without our program (floor), the ratio of the two, and the
+ * target. `nama` includes the size, because it selects the row of docs/reference/benchmarks.md that is replaced.
  */
 export interface BenchRow {
   nama: string
@@ -8,4 +8,12 @@ export interface BenchRow {
   lantai?: string
   ratio?: number
   allowance?: string
+}
+
+export function printCount(value: number): string {
+  return Math.round(value).toLocaleString('en')
+}
+
+export function printTarget(target: string, isMet: boolean): string {
+  return `${target}: ${isMet ? 'met' : 'not met'}`
 }

@@ -3,11 +3,14 @@ import { join } from 'node:path'
 import { startEmbedded } from '../src/platform/db/embedded.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 import { remove, root } from '../test/support/cluster.ts'
-import { printReport, printRows } from './report.ts'
+import { describeMachine, findStanding, printReport, printRows } from './report.ts'
 import type { BenchRow } from './row.ts'
 
-/** All benchmarks, in the order of the report. */
-const BENCHES: Readonly<Record<string, () => Promise<{ bench(jumlah?: number): Promise<BenchRow[]> }>>> = {
+/** `jumlah` is the size, where a benchmark takes one; `sets` is a folder of public linkage sets. */
+type Bench = (jumlah?: number, sets?: string) => Promise<BenchRow[]>
+
+/** All benchmarks, in the order in which they run. */
+const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   generate: () => import('./generate.ts'),
   impor: () => import('./impor.ts'),
   register: () => import('./register.ts'),
@@ -34,10 +37,10 @@ export function findBenches(name: string): string[] {
 }
 
 /**
- * Runs one benchmark, with `jumlah` people where it takes a number, or all of them; prints the results and writes
- * them to docs/reference/benchmarks.md. Uses its own PostgreSQL server, which is deleted at the end.
+ * Runs one benchmark, with `jumlah` people where it takes a number, or all of them; prints the results and replaces
+ * their rows in docs/reference/benchmarks.md. Uses its own PostgreSQL server, which is deleted at the end.
  */
-export async function runBenches(only?: string, jumlah?: number): Promise<void> {
+export async function runBenches(only?: string, jumlah?: number, sets?: string): Promise<void> {
   const home = join(root, '.setara', `uji-${process.pid}`)
   process.env['SETARA_UJI'] = home
   process.env['SETARA_UJI_TAHAN'] = 'ya'
@@ -47,8 +50,8 @@ export async function runBenches(only?: string, jumlah?: number): Promise<void> 
       if (only !== undefined && !findBenches(only).includes(name)) continue
       console.log(`${name} ...`)
       const { bench } = await load()
-      const measured = await bench(jumlah)
-      console.log(printRows(measured, new Date()))
+      const measured = await bench(jumlah, sets)
+      console.log(printRows(measured))
       await writeReport(cluster.adminUrl, measured)
     }
   } finally {
@@ -65,5 +68,8 @@ async function writeReport(url: string, rows: readonly BenchRow[]): Promise<void
     return shown[0]?.versi ?? '?'
   })
   const path = join(root, 'docs', 'reference', 'benchmarks.md')
-  writeFileSync(path, printReport(readFileSync(path, 'utf8'), rows, postgres, new Date()))
+  const page = readFileSync(path, 'utf8')
+  const standing = findStanding(page, rows)
+  writeFileSync(path, printReport(page, standing, describeMachine(postgres), new Date()))
+  console.log(`${standing.length} of ${rows.length} results replaced a row of docs/reference/benchmarks.md.`)
 }

@@ -88,7 +88,9 @@ export function writeWideLinks(folder: string, people: number): string {
 /** Draws from `size` invented words, of which a few are common and most are rare. */
 function vocabulary(random: Random, size: number): () => string {
   const syllable = (): string => random.pick('bdghjklmnprstw'.split('')) + random.pick('aeiou'.split(''))
-  const words = Array.from({ length: size }, () => Array.from({ length: random.range(2, 4) }, syllable).join(''))
+  const words = Array.from({ length: size }, () =>
+    Array.from({ length: random.range(2, 4) }, syllable).join(''),
+  )
   return () => words[Math.floor(size * random.next() * random.next())] ?? ''
 }
 
@@ -97,7 +99,12 @@ function birthDate(random: Random): string {
   return day.toISOString().slice(0, 10)
 }
 
-function corrupt(random: Random, cells: readonly string[], stranger: readonly string[], noise: Noise): string[] {
+function corrupt(
+  random: Random,
+  cells: readonly string[],
+  stranger: readonly string[],
+  noise: Noise,
+): string[] {
   return cells.map((cell, at) => {
     if (random.chance(noise.empty)) return ''
     if (random.chance(noise.other)) return stranger[at] ?? ''
@@ -111,7 +118,10 @@ function mistype(random: Random, cell: string): string {
   if (sign === '-') return mistype(random, cell)
   if (/\d/.test(sign)) return before + String(random.int(10)) + after
   const letter = String.fromCodePoint(random.range(97, 122))
-  return before + random.pick([after, letter + after, sign + letter + after, after.charAt(0) + sign + after.slice(1)])
+  return (
+    before +
+    random.pick([after, letter + after, sign + letter + after, after.charAt(0) + sign + after.slice(1)])
+  )
 }
 
 function swap(cells: string[], at: number): void {

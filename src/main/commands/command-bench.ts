@@ -1,3 +1,4 @@
+import { globSync } from 'node:fs'
 import { BENCH_NAMES, findBenches, runBenches } from '../../../bench/run.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { CommandInput } from './command.ts'
@@ -10,5 +11,12 @@ export async function run({ options, arguments: [name] }: CommandInput): Promise
     throw new LaunchProblem(`Tidak ada ukuran bernama ${name}.`, `Yang ada: ${BENCH_NAMES.join(', ')}.`)
   }
   const jumlah = options['jumlah'] === undefined ? undefined : readNumber(options, 'jumlah', 1, MOST)
-  await runBenches(name, jumlah)
+  const sets = options['set']
+  if (sets !== undefined && globSync('*.set.json', { cwd: sets }).length === 0) {
+    throw new LaunchProblem(
+      `Tidak ada berkas NAMA.set.json di ${sets}.`,
+      'Siapkan foldernya menurut docs/reference/linkage-model.md, bagian "Public sets".',
+    )
+  }
+  await runBenches(name, jumlah, sets)
 }

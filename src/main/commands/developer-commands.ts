@@ -19,6 +19,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     argumen: ['[NAMA]'],
     opsi: {
       jumlah: { nilai: 'JUMLAH', arti: 'Begitu banyak orang (antrean: kasus), untuk ukuran yang memakainya' },
+      set: { nilai: 'FOLDER', arti: 'Untuk pemadanan: ukur hanya set di folder ini (NAMA.set.json)' },
     },
     load: () => import('./command-bench.ts'),
   },

@@ -38,7 +38,10 @@ test('reads every row of a compressed parquet file with several row groups; null
     { name: 'nama', data: names },
   ]
   const path = join(folder, 'a.parquet')
-  writeFileSync(path, new Uint8Array(parquetWriteBuffer({ columnData, codec: 'SNAPPY', rowGroupSize: 10_000 })))
+  writeFileSync(
+    path,
+    new Uint8Array(parquetWriteBuffer({ columnData, codec: 'SNAPPY', rowGroupSize: 10_000 })),
+  )
   assert.deepEqual(
     await readAll(path, ['nama', 'id']),
     ids.map((id, n) => [names[n] ?? '', id]),

@@ -46,10 +46,7 @@ test('a model that was written and read back gives the same scores', async () =>
   assert.deepEqual(again.a, trained.a)
   for (const [i, bits] of again.score.entries()) assert.ok(Math.abs(bits - (trained.score[i] ?? 0)) < 1e-3)
   assert.throws(() => readModel('{"versi":0}'), ModelFault)
-  await assert.rejects(
-    padankan(readSetPadan(LINKS), { threads: 0, model }),
-    ModelFault,
-  )
+  await assert.rejects(padankan(readSetPadan(LINKS), { threads: 0, model }), ModelFault)
 })
 
 test('a single pair gets the same score as in a batch, field by field', async () => {
