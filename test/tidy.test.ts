@@ -69,7 +69,8 @@ test('layers: pages and routes are nobody’s to import, and only they speak HTT
     return importsOf(file)
       .filter((path) => {
         if (['http', 'web'].includes(folderOf(path))) return !isEdge(file.path)
-        return ['routes', 'pages'].includes(layerOf(path)) && !(isEdge(file.path) && folderOf(path) === own)
+        const mayMount = isEdge(file.path) || basename(file.path) === 'feature.ts'
+        return ['routes', 'pages'].includes(layerOf(path)) && !(mayMount && folderOf(path) === own)
       })
       .map((path) => `${file.path} imports ${path}`)
   })

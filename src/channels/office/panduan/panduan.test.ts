@@ -45,5 +45,5 @@ test('a procedure is printed with its lists, tables and pictures; other files ar
     assert.equal(pdf.subarray(0, 5).toString(), '%PDF-')
   }
   assert.equal(readGuide('../ARSITEKTUR'), null)
-  assert.equal(readPicture('../alur/desa.md'), null)
+  assert.equal(readPicture('../panduan/desa.md'), null)
 })
