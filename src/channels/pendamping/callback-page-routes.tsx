@@ -6,7 +6,7 @@ import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -25,7 +25,8 @@ import {
   listContradicted,
   recordPanggilan,
 } from './callback-store.ts'
-import { revokePersetujuan } from './revoke-persetujuan.ts'
+import { revokeConsent } from './revoke-persetujuan.ts'
+import { takeHanded } from '../../core/perkara/act.ts'
 
 interface CallDeps extends ActDeps {
   wilayah: WilayahList
@@ -73,7 +74,8 @@ export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) =
     routes.post(`${path}/cabut`, { schema: { params: Params } }, async (request, reply) => {
       const tanda = await runAct(deps, requireActor(request), async (act) => {
         const { perkara_id, cara } = await getPanggilan(act, request.params.perkara_id)
-        return revokePersetujuan(act, { perkara_id, lewat: cara === 'telepon' ? 'telepon' : 'loket' })
+        const lewat = cara === 'telepon' ? 'telepon' : 'loket'
+        return takeHanded(act, revokeConsent, { peristiwa_id: uuid7(act.now), perkara_id, lewat })
       })
       const page = <CallRevokedPage context={pageContext(request)} tanda={tanda} />
       return sendAnswer(reply, htmlAnswer(renderPage(page)))

@@ -254,6 +254,16 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   return { ...more, ...shown, noun, tindakan, ke: {}, call: traced }
 }
 
+/** Takes an act of one officer for a page of its own, and returns what the act hands over. */
+export async function takeHanded<R extends TSchema>(
+  act: Act,
+  declared: { call: AnyAct['call']; hands?: R },
+  sent: Sent & JsonObject,
+): Promise<Static<R>> {
+  const [verdict] = await declared.call(act, sent)
+  return verdict?.hasil as Static<R>
+}
+
 /** What the first of two officers sent under this id. */
 async function findProposed(act: Act, tindakan: string, { peristiwa_id = '' }: Sent): Promise<Usul | null> {
   const found = await findUsul(act, peristiwa_id)

@@ -10,12 +10,14 @@ import { requireActor } from '../../../platform/http/session.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { describeError } from '../../../platform/lib/describe-error.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findSimilar, type Similar } from '../../../records/ganda/search/find-similar.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { takeHanded } from '../../../core/perkara/act.ts'
 import { type Koreksi, requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
@@ -26,7 +28,7 @@ import { declareUsulan, type Declared } from '../propose/declare-usulan.ts'
 import { type EntryFaults, type TypedSheet, SHEET_FIELDS, isScanned, readEntry, YA } from './entry.ts'
 import { EntryPage } from './entry-pages.tsx'
 import { readNomorFormulir, caseOfFormulir, writeNomorFormulir } from './form-words.ts'
-import { renewPin } from './give-pin.ts'
+import { getMakerTiket, givePin } from './give-pin.ts'
 import { KnownSheetPage, ReceiptPage } from './receipt-pages.tsx'
 import { SimilarPage, SOMEBODY_ELSE } from './similar-pages.tsx'
 
@@ -70,7 +72,10 @@ export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
       const actor = requireOperator(request)
       const nomor = readNomorFormulir(request.body.nomor)
       if (nomor === null) throw new Problem('masukan.tidak_sah', { isian: 'nomor' })
-      const receipt = await runAct(deps, actor, (act) => renewPin(act, caseOfFormulir(nomor)))
+      const receipt = await runAct(deps, actor, async (act) => {
+        const tiket = await getMakerTiket(act, caseOfFormulir(nomor))
+        return takeHanded(act, givePin, { peristiwa_id: uuid7(act.now), tiket })
+      })
       return sendAnswer(reply, receiptAnswer(deps, request, receipt))
     })
   }
@@ -187,7 +192,7 @@ function formAnswer(request: FastifyRequest, isian: TypedSheet, galat?: EntryFau
   return htmlAnswer(renderPage(page), galat ? 422 : 200)
 }
 
-function receiptAnswer({ sms }: EntryDeps, request: FastifyRequest, receipt: Receipt) {
+function receiptAnswer({ sms }: EntryDeps, request: FastifyRequest, receipt: Pick<Receipt, 'tiket' | 'pin'>) {
   const { tiket, pin } = receipt
   return htmlAnswer(
     renderPage(<ReceiptPage context={pageContext(request)} tiket={tiket} pin={pin ?? ''} sms={sms} />),

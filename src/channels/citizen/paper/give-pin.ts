@@ -35,6 +35,16 @@ export const givePin = defineOfficeAct('tiket', 'givePin', {
   },
 })
 
+/** The ticket of the person who made a case. Problem perkara.tidak_ada. */
+export async function getMakerTiket(act: Act, perkara_id: string): Promise<string> {
+  const { kode_kabkota } = await getRow(act, perkara_id)
+  const { rows } = await sql<{ tiket: string }>`
+    select tiket from tiket where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and sebagai = 'pembuat'
+    order by created_at limit 1`.execute(act.tx)
+  if (!rows[0]) throw new Problem('perkara.tidak_ada')
+  return rows[0].tiket
+}
+
 /** A new PIN for a ticket of this case; by default that of its maker. Problem perkara.tidak_ada. */
 export async function renewPin(
   act: Act,
