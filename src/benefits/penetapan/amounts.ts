@@ -7,7 +7,7 @@ import { uuidBytes, uuidFrom } from '../../platform/lib/uuid.ts'
 import { addPeriode } from '../../core/periode/periode.ts'
 import { priceAnswers } from '../program/answers-sql.ts'
 import { type Before, countedPlaces } from './candidates.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 
 interface Counted {

@@ -8,7 +8,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { isCorrection, monthOf, previousPeriode } from '../../core/periode/periode.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import { ofList } from './programs.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { determinePbi } from '../pbi/batch-steps.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 
 const CASES_AT_ONCE = 1_000
 

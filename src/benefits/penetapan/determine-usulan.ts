@@ -8,7 +8,7 @@ import { dueOf } from '../../core/perkara/due.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { asksNow, type Scope } from './facts.ts'
+import { asksNow, type Scope } from './scope.ts'
 import { ofList } from './programs.ts'
 import { correctedOf, DTKS, type Passed, putusanOf, TOLD } from './rule.ts'
 

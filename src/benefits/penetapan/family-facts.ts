@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { nextPeriode } from '../../core/periode/periode.ts'
-import { peopleSql, type Scope } from './facts.ts'
+import { peopleSql, type Scope } from './scope.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 

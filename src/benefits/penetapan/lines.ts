@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { type Before, candidates } from './candidates.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 import type { LineTable } from './recipients.ts'
 import { movedPlaces } from './places.ts'

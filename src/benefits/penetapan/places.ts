@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 
 /** Whose place it is: that of the person `o`, under the record that stands for them, or of their family. */

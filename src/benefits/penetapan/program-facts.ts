@@ -4,7 +4,7 @@ import { receivesSql, refusesSql, toldSql } from '../../core/kepesertaan/receive
 import { monthOf } from '../../core/periode/periode.ts'
 import { findTakenOver } from '../program/daerah.ts'
 import { SERVED } from '../program/load-programs.ts'
-import { asksNow, type Scope, within } from './facts.ts'
+import { asksNow, type Scope, within } from './scope.ts'
 import { holderSql } from './places.ts'
 import type { Listed } from './programs.ts'
 import { askedPrograms, type Asker } from './recipients.ts'

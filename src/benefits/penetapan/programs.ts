@@ -6,7 +6,7 @@ import { factsIn } from '../program/facts-in.ts'
 import { isDecidedMonthly, programsOf } from '../program/load-programs.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import { DTKS } from './rule.ts'
 
 /** A programme that a regency's month decides, with its places there. */

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { factsIn } from '../program/facts-in.ts'
 import type { Program } from '../program/program.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 
 /** Where a month's lines stand: the real list, or a table for a preview (preview-list.ts). */

@@ -6,7 +6,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { withNumbers } from '../program/numbers.ts'
 import type { ProgramFile } from '../program/program-file.ts'
-import { FACT_TABLES, replaceTable, type Scope } from './facts.ts'
+import { FACT_TABLES, replaceTable } from './facts.ts'
+import type { Scope } from './scope.ts'
 import type { Listed, MonthRules } from './programs.ts'
 
 /** Version of the rules in this folder; those of the programmes are in their files. Increase it when the same facts may give different lines. */

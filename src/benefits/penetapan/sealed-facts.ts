@@ -6,7 +6,7 @@ import { BLOCK } from '../../platform/keys/block.ts'
 import { monthOf } from '../../core/periode/periode.ts'
 import { openTold, type Told } from '../../core/penduduk/rentan.ts'
 import { isEdgeClass, levelOn } from '../program/school.ts'
-import { type Scope, within } from './facts.ts'
+import { type Scope, within } from './scope.ts'
 
 /** What rules may ask and is stored encrypted. The same for many people. */
 type Ciri = Pick<

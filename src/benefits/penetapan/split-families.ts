@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import { DTKS } from './rule.ts'
 
 interface Gone {

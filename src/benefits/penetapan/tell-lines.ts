@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
-import type { Scope } from './facts.ts'
+import type { Scope } from './scope.ts'
 import { codesOf, type Listed } from './programs.ts'
 import { DTKS, TOLD } from './rule.ts'
 
