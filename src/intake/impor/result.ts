@@ -6,7 +6,7 @@ import { describeFinding, type Galat, placeColumns } from './check/finding.ts'
 import { readHeader } from './read/header.ts'
 import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
 import { kodeCells, readMask } from './read/codes.ts'
-import type { Tujuan } from './store/impor-store.ts'
+import type { Tujuan } from './check/check-types.ts'
 import type { ReadRecords } from './read/open-file.ts'
 
 export interface ResultInput {

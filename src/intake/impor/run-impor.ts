@@ -16,16 +16,15 @@ import type { FileKeys } from './check/file-keys.ts'
 import type { ImporDeps, ImporRun } from './store/impor-run.ts'
 import {
   beginImpor,
-  type CheckCounts,
   getImpor,
   type Impor,
-  type Tujuan,
   lockImpor,
   markChecked,
   markDone,
   markRefused,
   noteRead,
 } from './store/impor-store.ts'
+import type { CheckCounts, Tujuan } from './check/check-types.ts'
 import { enqueueRecipients } from './register/list-recipients.ts'
 import { kabkotaOf, wilayahOf } from './import-regency.ts'
 import { type Refusal, refuse } from './read/refusal.ts'

@@ -6,11 +6,9 @@ import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import { maskOf } from '../read/codes.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { RefusalReason, Refusal } from '../read/refusal.ts'
+import type { CheckCounts, Tujuan } from '../check/check-types.ts'
 
 export type Stage = 'disusun' | 'diperiksa' | 'ditinjau' | 'disimpan' | 'selesai' | 'ditolak' | 'ditarik'
-
-/** What a file is for: proposals, people who are registered already, or their welfare tenths. */
-export type Tujuan = 'usulan' | 'register' | 'desil'
 
 export interface Impor {
   impor_id: string
@@ -162,13 +160,6 @@ export async function moveCursor(act: Act, impor: Impor, kursor: number, stored:
 export async function noteRead(act: Act, impor: Impor, jumlah: number): Promise<void> {
   await sql`update impor set jumlah = ${jumlah} where impor_id = ${impor.impor_id}
     and kode_kabkota = ${impor.kode_kabkota} and tahap = 'diperiksa'`.execute(act.tx)
-}
-
-/** What the check of a file has counted: its records, those that can't be stored, and people or families known already. */
-export interface CheckCounts {
-  jumlah: number
-  ditolak: number
-  tercatat: number
 }
 
 /**
