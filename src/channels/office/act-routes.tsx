@@ -13,12 +13,13 @@ import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { type AnyAct, type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { findOptions } from '../../core/perkara/options.ts'
-import { findRefusedUsul, findUsul, findWaitingUsul } from '../../core/perkara/usul-store.ts'
+import { findUsul } from '../../core/perkara/usul-store.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import type { CaseRow } from './forms/act-form.tsx'
-import { ActPage, NounPage, tellUsul, type UsulView } from './forms/act-page.tsx'
+import { pageOfThing, readUsul } from './forms/read-usul.ts'
+import { ActPage, NounPage, tellUsul } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { readChoices } from './forms/choices.ts'
 import { addFormPage, atOf, type FormPage, type FormRequest } from './forms/form-page.tsx'
@@ -32,15 +33,13 @@ import {
   isTypable,
   isUuid,
   kindsOf,
-  mayTake,
   type OfficeDeps,
   officeActsOf,
   requirePart,
 } from './frame/office.ts'
-import { draftHref } from './program/program-page.tsx'
 import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
 import { aloneFields, type FormBody, takeAlone, takeMarked } from './forms/take-form.ts'
-import { isClosedTo, tellWhom, WAITING_NOUN } from './queue/waiting-records.ts'
+import { WAITING_NOUN } from './forms/waiting-records.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
@@ -244,54 +243,5 @@ async function findStartable(
   return acts.filter((one) => Object.keys(needed.get(one) ?? {}).every((name) => choices[name]?.length !== 0))
 }
 
-/** Acts of these kinds that were proposed and wait for a second officer, and one's own that were refused. */
-export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<UsulView[]> {
-  const views: UsulView[] = []
-  for (const one of [...(await findWaitingUsul(act)), ...(await findRefusedUsul(act))]) {
-    const declared = acts.find(({ tindakan }) => tindakan === one.tindakan)
-    if (!declared) continue
-    const isMine = acts.some((own) => mayTake(act, own, one))
-    if (!isMine && (await isClosedTo(act, one))) continue
-    const whom = await tellWhom(act, declared, one)
-    const isi: object = { ...whom, ...(await tellInput(act, deps, declared, one.isi)) }
-    const isOwn = one.petugas_id === act.actor.petugas_id
-    const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
-    views.push({ ...one, isi, isMine, isOwn, page: href })
-  }
-  return views
-}
-
-/** What was sent, in the order of the form, with codes and ids in the words of its lists. */
-async function tellInput(act: Act, deps: OfficeDeps, { fields }: OfficeAct, isi: object): Promise<object> {
-  const choices = await readChoices(act, deps, [fields], { ...isi })
-  const told = new Map(
-    Object.entries(isi).map(([name, value]: [string, unknown]) => {
-      const texts = [value]
-        .flat()
-        .map((sent) => choices[name]?.find((choice) => choice.value === sent)?.text ?? sent)
-      return [name, Array.isArray(value) ? texts.join(', ') : texts[0]]
-    }),
-  )
-  const names = new Set([...Object.keys(fields).filter((name) => told.has(name)), ...told.keys()])
-  return Object.fromEntries([...names].map((name) => [name, told.get(name)]))
-}
-
 /** A person's page asks for a purpose, which the form had already, and says that the act was saved. */
 const SAVED = '?keperluan=diperbaiki&baru=ya'
-
-/** Nouns whose things each have their own page, a letter or a person, with the start of its address. */
-const PAGES: Readonly<Record<string, string>> = {
-  pengesahan: '/petugas/pengesahan/',
-  penyerahan: '/petugas/penyerahan/',
-  individu: '/petugas/individu/',
-  impor: '/petugas/impor/',
-  jawaban: '/petugas/jawaban/',
-  kelompok: '/petugas/kelompok?cari=',
-}
-
-/** The page of the thing that an act was about, found by the id in the sent form. */
-function pageOfThing(noun: string, sent: object): string | undefined {
-  const id = Object.entries(sent).find(([name]) => name === `${noun}_id`)?.[1]
-  const start = PAGES[noun]
-  return id && start ? start + String(id) : undefined
-}

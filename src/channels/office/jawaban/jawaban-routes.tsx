@@ -10,7 +10,7 @@ import { isStale, recordJawaban, takeBackJawaban } from '../../../benefits/jawab
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { readUsul } from '../act-routes.tsx'
+import { readUsul } from '../forms/read-usul.ts'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { JawabanPage } from './jawaban-page.tsx'

@@ -28,13 +28,6 @@ export function ProgramListPage(props: {
   )
 }
 
-/** Where the effect of a proposed change can be seen before it is published. `isi`: the form as it was sent. */
-export function draftHref(isi: object): string {
-  const sent: Readonly<Record<string, unknown>> = { ...isi }
-  const program = String(sent['kode_program'])
-  return `${PROGRAM_PAGE}/${program}/coba?${new URLSearchParams({ angka_baru: String(sent['angka_baru']) })}`
-}
-
 /** One programme: who gets it, how much, and by which law. */
 export function ProgramPage(props: {
   frame: Frame

@@ -23,7 +23,7 @@ import { findPublished, readPrograms } from '../../../benefits/program/published
 import { simulate } from '../../../benefits/program/simulate.ts'
 import { lookTanggapan } from '../../../benefits/program/tanggapan-store.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { readUsul } from '../act-routes.tsx'
+import { readUsul } from '../forms/read-usul.ts'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'

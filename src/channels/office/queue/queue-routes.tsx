@@ -37,7 +37,7 @@ import {
   type Turn,
   type Waiting,
 } from '../frame/queue-store.ts'
-import { findWaitingRecords } from './waiting-records.ts'
+import { findWaitingRecords } from '../forms/waiting-records.ts'
 import { lookStuck } from '../stuck/look-stuck.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
