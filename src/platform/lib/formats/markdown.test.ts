@@ -59,3 +59,11 @@ test('links and code within bold text; a lonely star stays', () => {
     },
   ])
 })
+
+test('a code block keeps its lines and loses its fences; HTML and bare addresses stay text', () => {
+  assert.deepEqual(readMarkdown('```sh\ncp a b\nls *\n```\n\nIsi <nama> & buka https://contoh.id'), [
+    { kind: 'text', parts: [{ kind: 'code', text: 'cp a b' }] },
+    { kind: 'text', parts: [{ kind: 'code', text: 'ls *' }] },
+    { kind: 'text', parts: ['Isi <nama> & buka https://contoh.id'] },
+  ])
+})

@@ -1,3 +1,5 @@
+import { Lexer, type MarkedToken, type Token } from 'marked'
+
 /** A piece of a line. Bold and emphasised text may contain other pieces. */
 export type Inline =
   | string
@@ -12,98 +14,51 @@ export type Block =
   | { kind: 'table'; rows: readonly (readonly (readonly Inline[])[])[] }
   | { kind: 'image'; src: string; alt: string }
 
-const HEADING = /^(#{1,4}) +(.+)$/
-const ITEM = /^( *)(\d+\.|[-*]) +/
-const IMAGE = /^!\[([^\]]*)\]\(([^)]+)\)$/
-
 /**
  * Reads the part of Markdown that the project's own pages use: headings, paragraphs, lists within lists, tables, pictures on a
- * line of their own, and bold, emphasised, code and linked text. Anything else stays text.
+ * line of their own, and bold, emphasised, code and linked text. Each line of a code block is a paragraph of code.
+ * Anything else, HTML too, stays text.
  */
 export function readMarkdown(text: string): Block[] {
-  return readBlocks(text.split('\n'))
+  return blocksOf(new Lexer().lex(text))
 }
 
-function readBlocks(lines: readonly string[]): Block[] {
-  const blocks: Block[] = []
-  for (let at = 0; at < lines.length; ) {
-    const line = lines[at] ?? ''
-    const heading = HEADING.exec(line)
-    const image = IMAGE.exec(line)
-    const length = line.trim() === '' || heading || image ? 1 : countLines(lines, at)
-    const part = lines.slice(at, at + length)
-    if (heading)
-      blocks.push({ kind: 'heading', level: heading[1]?.length ?? 1, parts: readInline(heading[2] ?? '') })
-    else if (image) blocks.push({ kind: 'image', alt: image[1] ?? '', src: image[2] ?? '' })
-    else if (ITEM.test(line)) blocks.push(readList(part))
-    else if (line.startsWith('|')) blocks.push(readTable(part))
-    else if (line.trim() !== '') blocks.push({ kind: 'text', parts: readInline(joinLines(part)) })
-    at += length
+function blocksOf(tokens: readonly Token[]): Block[] {
+  return (tokens as MarkedToken[]).filter(({ type }) => type !== 'space').flatMap(blockOf)
+}
+
+function blockOf(token: MarkedToken): Block | Block[] {
+  if (token.type === 'code')
+    return token.text.split('\n').map((text) => ({ kind: 'text', parts: [{ kind: 'code', text }] }))
+  if (token.type === 'heading') return { kind: 'heading', level: token.depth, parts: partsOf(token.tokens) }
+  if (token.type === 'list')
+    return { kind: 'list', isNumbered: token.ordered, items: token.items.map((one) => blocksOf(one.tokens)) }
+  if (token.type === 'table') {
+    const rows = [token.header, ...token.rows].map((row) => row.map((cell) => partsOf(cell.tokens)))
+    return { kind: 'table', rows }
   }
-  return blocks
+  const inner = token.type === 'paragraph' || token.type === 'text' ? token.tokens : undefined
+  const [first, second] = (inner ?? []) as MarkedToken[]
+  if (first?.type === 'image' && !second) return { kind: 'image', alt: first.text, src: first.href }
+  return { kind: 'text', parts: partsOf(inner ?? [token]) }
 }
 
-/** How many lines belong to the block that begins here. */
-function countLines(lines: readonly string[], from: number): number {
-  const isList = ITEM.test(lines[from] ?? '')
-  const rest = lines.slice(from + 1)
-  const end = rest.findIndex((line, n) => {
-    if (line.trim() !== '')
-      return !isList && (ITEM.test(line) || line.startsWith('|') !== (lines[from] ?? '').startsWith('|'))
-    const next = rest.slice(n).find((one) => one.trim() !== '') ?? ''
-    return !isList || !(next.startsWith(' ') || ITEM.test(next))
-  })
-  return end < 0 ? lines.length - from : end + 1
-}
-
-function readList(lines: readonly string[]): Block {
-  const [, indent = '', mark = ''] = ITEM.exec(lines[0] ?? '') ?? []
-  const items: string[][] = []
-  for (const line of lines) {
-    const found = ITEM.exec(line)
-    if (found?.[1] === indent) items.push([line.slice(found[0].length)])
-    else items.at(-1)?.push(line)
+function partsOf(tokens: readonly Token[]): Inline[] {
+  const parts: Inline[] = []
+  for (const part of (tokens as MarkedToken[]).map(partOf)) {
+    const last = parts.at(-1)
+    if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part
+    else parts.push(part)
   }
-  return { kind: 'list', isNumbered: /\d/.test(mark), items: items.map((one) => readBlocks(unindent(one))) }
+  return parts
 }
 
-/** Removes the indentation that the first line of an item has lost already. */
-function unindent([first = '', ...rest]: readonly string[]): string[] {
-  const depths = rest
-    .filter((line) => line.trim() !== '')
-    .map((line) => line.length - line.trimStart().length)
-  return [first, ...rest.map((line) => line.slice(Math.min(...depths)))]
-}
-
-function readTable(lines: readonly string[]): Block {
-  const rows = lines.filter((line) => !/^[|\s:-]+$/.test(line))
-  return {
-    kind: 'table',
-    rows: rows.map((line) =>
-      line
-        .split('|')
-        .slice(1, -1)
-        .map((cell) => readInline(cell.trim())),
-    ),
-  }
-}
-
-function joinLines(lines: readonly string[]): string {
-  return lines.map((line) => line.trim()).join(' ')
-}
-
-const INLINE = /`([^`]+)`|\*\*(.+?)\*\*|\*(\S[^*]*)\*|\[([^\]]+)\]\(([^)]+)\)/
-
-function readInline(text: string): Inline[] {
-  const found = INLINE.exec(text)
-  if (!found) return text === '' ? [] : [text]
-  const [all, code, strong, em, label, href] = found
-  const before = text.slice(0, found.index)
-  const piece: Inline =
-    code !== undefined
-      ? { kind: 'code', text: code }
-      : href !== undefined
-        ? { kind: 'link', href, parts: readInline(label ?? '') }
-        : { kind: strong === undefined ? 'em' : 'strong', parts: readInline(strong ?? em ?? '') }
-  return [...(before === '' ? [] : [before]), piece, ...readInline(text.slice(found.index + all.length))]
+function partOf(token: MarkedToken): Inline {
+  if (token.type === 'codespan') return { kind: 'code', text: token.text }
+  if (token.type === 'strong' || token.type === 'em')
+    return { kind: token.type, parts: partsOf(token.tokens) }
+  // a bare address in a guide is an example, not a link
+  if (token.type === 'link' && token.raw.startsWith('['))
+    return { kind: 'link', href: token.href, parts: partsOf(token.tokens) }
+  return token.type === 'escape' ? token.text : token.raw.replace(/ *\n */g, ' ')
 }

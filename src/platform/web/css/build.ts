@@ -1,7 +1,7 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { transformSync } from 'esbuild'
-import { parseCss, pickRules, writeCss } from './pick.ts'
+import { pickRules } from './pick.ts'
 
 /**
  * The style sheet of the public pages: the govuk-frontend rules (MIT) that our pages use, then our own colours and
@@ -11,7 +11,7 @@ import { parseCss, pickRules, writeCss } from './pick.ts'
 export function buildStyle(): string {
   const govuk = readFileSync(new URL('govuk-frontend.min.css', import.meta.resolve('govuk-frontend')), 'utf8')
   const own = readFileSync(new URL('setara.css', import.meta.url), 'utf8')
-  const picked = writeCss(pickRules(parseCss(govuk), usedClasses()))
+  const picked = pickRules(govuk, usedClasses())
   return transformSync(picked + own, { loader: 'css' }).code
 }
 

@@ -1,82 +1,36 @@
-/** One rule of a style sheet: a selector list or the head of an at-rule, with declarations or inner rules. */
-export interface Rule {
-  head: string
-  body: string | Rule[]
-}
+import { parse } from 'postcss'
 
-/** Parses minified CSS. It does not support strings that contain braces; govuk-frontend has none. */
-export function parseCss(css: string): Rule[] {
-  const clean = css.replace(/\/\*[\s\S]*?\*\//g, '').replace(/@charset[^;]*;/, '')
-  const [rules] = parseFrom(clean, 0)
-  return rules
-}
-
-function parseFrom(css: string, start: number): [Rule[], number] {
-  const rules: Rule[] = []
-  let at = start
-  while (at < css.length && css[at] !== '}') {
-    const open = css.indexOf('{', at)
-    if (open < 0) break
-    const head = css.slice(at, open).trim()
-    if (/^@(media|supports|-moz-document)/.test(head)) {
-      const [inner, end] = parseFrom(css, open + 1)
-      rules.push({ head, body: inner })
-      at = end + 1
-    } else {
-      const end = css.indexOf('}', open)
-      rules.push({ head, body: css.slice(open + 1, end) })
-      at = end + 1
-    }
-  }
-  return [rules, at]
-}
+const UNWANTED_AT_RULE = /^(-moz-document|media print)/
+/** Fonts that are not ours, and prefixed properties that our pages do without. */
+const UNWANTED_PROPERTY =
+  /^(font-family|-webkit-font-smoothing|-moz-osx-font-smoothing|-webkit-text-decoration|-webkit-box-decoration|-webkit-appearance)$/
 
 /**
  * Keeps the rules whose selectors name only classes in `used`, and removes all other selectors from each list. Fonts,
  * print rules and the :root settings are left out: setara.css has our own.
  */
-export function pickRules(rules: readonly Rule[], used: ReadonlySet<string>): Rule[] {
-  return rules.flatMap((rule): Rule[] => {
-    if (/^@font-face|^@-moz-document|^:root|^@media print/.test(rule.head)) return []
-    if (typeof rule.body !== 'string') {
-      const body = pickRules(rule.body, used)
-      return body.length > 0 ? [{ head: rule.head, body }] : []
-    }
-    const head = splitSelectors(rule.head)
-      .filter((selector) => isUsed(selector, used))
-      .join(',')
-    const body = cleanDeclarations(rule.body)
-    return head && body ? [{ head, body }] : []
+export function pickRules(css: string, used: ReadonlySet<string>): string {
+  const root = parse(css, { map: false })
+  root.walkComments((comment) => void comment.remove())
+  root.walkDecls((declaration) => {
+    // without the fallbacks for browsers that lack CSS variables: those show black on white
+    declaration.value = declaration.value.replace(/var\((--[\w-]+),[^()]*\)/g, 'var($1)')
+    if (UNWANTED_PROPERTY.test(declaration.prop)) declaration.remove()
   })
-}
-
-/** Splits a selector list at its commas, except those inside brackets. */
-function splitSelectors(head: string): string[] {
-  return head.split(/,(?![^(]*\))/)
+  root.walkRules((rule) => {
+    rule.selectors = rule.selectors.filter((selector) => isUsed(selector, used))
+    if (rule.selector === '' || rule.nodes.length === 0) rule.remove()
+  })
+  root.walkAtRules((rule) => {
+    // the walk stops at the first inner rule, and then returns false
+    const isEmpty = rule.walkRules(() => false) !== false
+    if (isEmpty || UNWANTED_AT_RULE.test(`${rule.name} ${rule.params}`)) rule.remove()
+  })
+  return root.toString()
 }
 
 function isUsed(selector: string, used: ReadonlySet<string>): boolean {
   const wanted = selector.replace(/:not\([^)]*\)/g, '') // a class inside :not() need not be used by our pages
   const names = [...wanted.matchAll(/\.((?:[\w-]|\\.)+)/g)].map(([, name = '']) => name.replaceAll('\\', ''))
   return names.length > 0 && names.every((name) => used.has(name))
-}
-
-/** Removes fonts that are not ours, and the fallbacks for browsers without CSS variables: those show black on white. */
-function cleanDeclarations(body: string): string {
-  return body
-    .split(';')
-    .filter(
-      (declaration) =>
-        !/^(font-family|-webkit-font-smoothing|-moz-osx-font-smoothing|-webkit-text-decoration|-webkit-box-decoration|-webkit-appearance):/.test(
-          declaration,
-        ),
-    )
-    .map((declaration) => declaration.replace(/var\((--[\w-]+),[^()]*\)/g, 'var($1)'))
-    .join(';')
-}
-
-export function writeCss(rules: readonly Rule[]): string {
-  return rules
-    .map(({ head, body }) => `${head}{${typeof body === 'string' ? body : writeCss(body)}}`)
-    .join('')
 }

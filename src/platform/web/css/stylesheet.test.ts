@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { buildStyle } from './build.ts'
 import { STYLE, minifyCss } from './stylesheet.ts'
-import { parseCss, pickRules, writeCss } from './pick.ts'
+import { pickRules } from './pick.ts'
 
 test('govuk.css is what build.ts makes from the current pages', () => {
   const kept = readFileSync(new URL('govuk.css', import.meta.url), 'utf8')
@@ -15,16 +15,11 @@ test('no crown, no third-party font, no third-party address', () => {
 })
 
 test('a rule is kept when all its classes are used; unused selectors are removed from a list', () => {
-  const rules = parseCss(
-    '.a,.b{color:red}.a .c{top:0}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}p{top:1px}',
-  )
-  assert.equal(writeCss(pickRules(rules, new Set(['b']))), '.b{color:red}@media (min-width:1em){.b{left:0}}')
+  const rules = '.a,.b{color:red}.a .c{top:0}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}p{top:1px}'
+  assert.equal(pickRules(rules, new Set(['b'])), '.b{color:red}@media (min-width:1em){.b{left:0}}')
+  assert.equal(pickRules(rules, new Set(['a'])), '.a{color:red}@media (min-width:1em){.a:not(.b){right:0}}')
   assert.equal(
-    writeCss(pickRules(rules, new Set(['a']))),
-    '.a{color:red}@media (min-width:1em){.a:not(.b){right:0}}',
-  )
-  assert.equal(
-    writeCss(pickRules(rules, new Set(['a', 'b']))),
+    pickRules(rules, new Set(['a', 'b'])),
     '.a,.b{color:red}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}',
   )
 })
