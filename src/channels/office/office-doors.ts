@@ -1,4 +1,6 @@
-import type { Routes } from '../../core/perkara/declare-feature.ts'
+import type { RouteDeps, Routes } from '../../core/perkara/declare-feature.ts'
+import { fotoRoutes } from '../../intake/usulan/foto-routes.ts'
+import { openFotoHunian } from '../../records/individu/foto-hunian.ts'
 import type { OfficeDeps } from './frame/office.ts'
 import { officeRoutes } from './office-routes.ts'
 import { instansiRoutes } from './sign-in/instansi-routes.tsx'
@@ -11,6 +13,12 @@ export interface OfficeDoors {
 }
 
 /** The ways to sign in, and the officers' pages and API behind them. */
-export function officeDoors({ signIn, office }: OfficeDoors): Routes[] {
-  return [signInRoutes(signIn), invitationRoutes(signIn), instansiRoutes(signIn), officeRoutes(office)]
+export function officeDoors({ db, keystore, signIn, office }: RouteDeps & OfficeDoors): Routes[] {
+  return [
+    signInRoutes(signIn),
+    invitationRoutes(signIn),
+    instansiRoutes(signIn),
+    fotoRoutes({ db, keystore }, '/petugas/foto-hunian', openFotoHunian),
+    officeRoutes(office),
+  ]
 }

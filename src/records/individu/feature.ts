@@ -9,7 +9,7 @@ import { chooseCode, chooseHubungan } from './choose-codes.ts'
 import { DESIL_JOB, runDesil } from './copy-desil.ts'
 import { correctIndividu } from './correct-individu.ts'
 import { recordPerceraian, recordPerkawinan, reportKelahiran } from './family-events.ts'
-import { eraseOldFotoHunian, openFotoHunian } from './foto-hunian.ts'
+import { eraseOldFotoHunian } from './foto-hunian.ts'
 import {
   recordDisabilitas,
   recordKehamilan,
@@ -120,11 +120,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     [FOTO_JOB]: { rank: 120, cron: '40 17 * * *', run: () => deletePhotos(deps, sistem) },
   }),
   routes: async () => {
-    const { fotoRoutes } = await import('../../intake/usulan/foto-routes.ts')
     const { suratRoutes } = await import('./surat-routes.ts')
-    return ({ db, keystore, alamat }) => [
-      fotoRoutes({ db, keystore }, '/petugas/foto-hunian', openFotoHunian),
-      suratRoutes({ db, keystore, alamat }),
-    ]
+    return ({ db, keystore, alamat }) => [suratRoutes({ db, keystore, alamat })]
   },
 }
