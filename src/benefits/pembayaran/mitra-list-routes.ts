@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { sql } from 'kysely'
 import { type Act, type ActDeps, getFileStore, runAct } from '../../platform/audit/act.ts'
 import { jsonAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { sendDownload } from '../../platform/http/download.ts'
 import { FOR_MITRA } from '../../platform/http/session.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
@@ -13,7 +14,7 @@ import { ALL_COLUMNS } from './list-file.ts'
 import { openMark } from './mark.ts'
 import { findWritten } from './recipients.ts'
 import { readNews } from './record-pembayaran.ts'
-import { sendList, sendSidik } from './send-list.ts'
+import { listFile, sidikFile } from './send-list.ts'
 import { noteTaken, openTaken } from './take-penerima.ts'
 
 const FILE_BYTES = 20_000_000
@@ -65,11 +66,17 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       return kolom === undefined || maySee(mitra, { kolom })
     })
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
-    return sendList(reply, taken, { run, written, mark: openMark(deps.keystore, pengambil_id), columns })
+    return sendDownload(
+      reply,
+      listFile(taken, { run, written, mark: openMark(deps.keystore, pengambil_id), columns }),
+    )
   })
   routes.get('/mitra/penerima/:berkas_id/sidik', { ...FOR_MITRA, schema: ONE }, async (request, reply) => {
     const { mitra, run } = await enter(request)
-    return sendSidik(reply, await run((act) => openTaken(act, request.params.berkas_id, mitra.mitra_id)))
+    return sendDownload(
+      reply,
+      sidikFile(await run((act) => openTaken(act, request.params.berkas_id, mitra.mitra_id))),
+    )
   })
   app.register(async (scope) => {
     scope.addContentTypeParser('*', { parseAs: 'buffer' }, async (_request: unknown, body: Buffer) => body)

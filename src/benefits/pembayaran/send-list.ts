@@ -1,11 +1,15 @@
 import { Readable } from 'node:stream'
-import type { FastifyReply } from 'fastify'
 import { Problem } from '../../platform/lib/problem.ts'
 import { type Column, TYPES, writeList } from './list-file.ts'
 import type { Mark } from './mark.ts'
 import { readRecipients, type RunAct, type Written } from './recipients.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
-import { sendDownload } from '../../platform/http/download.ts'
+
+interface ListFile {
+  name: string
+  type: string
+  body: string | Readable
+}
 
 /** How a list is read and for whom. */
 interface Sending {
@@ -15,24 +19,20 @@ interface Sending {
   columns: readonly Column[]
 }
 
-/** Sends a list while it is being read. */
-export function sendList(
-  reply: FastifyReply,
-  taken: Omit<TakenList, 'sidik'>,
-  sending: Sending,
-): FastifyReply {
+/** A list that is sent while it is being read. */
+export function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): ListFile {
   const { run, written, mark, columns } = sending
   const pieces = writeList({ ...taken, columns }, readRecipients(run, taken, written, mark), (sent) =>
     run((act) => noteSent(act, taken.berkas_id, sent)),
   )
-  return sendDownload(reply, { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) })
+  return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }
 }
 
-/** Sends the fingerprint of a list, as `sha256sum -c` reads it. Problem halaman.tidak_ada when the list was never sent whole. */
-export function sendSidik(reply: FastifyReply, taken: TakenList): FastifyReply {
+/** The fingerprint of a list, as `sha256sum -c` reads it. Problem halaman.tidak_ada when the list was never sent whole. */
+export function sidikFile(taken: TakenList): ListFile {
   if (taken.sidik === null) throw new Problem('halaman.tidak_ada')
   const body = `${taken.sidik}  ${nameOf(taken)}\n`
-  return sendDownload(reply, { name: `${nameOf(taken)}.sha256`, type: 'text/plain; charset=utf-8', body })
+  return { name: `${nameOf(taken)}.sha256`, type: 'text/plain; charset=utf-8', body }
 }
 
 function nameOf({ program, periode, wilayah, isi_daftar, bentuk }: Omit<TakenList, 'sidik'>): string {

@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { acceptFiles } from '../../platform/http/upload.ts'
+import { acceptFiles, readForm } from '../../platform/http/upload.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
@@ -152,7 +152,7 @@ async function takeUsulan(
   const context = pageContext(request)
   const pendamping = requirePendamping(request)
   const desa = desaOf(deps.wilayah, pendamping)
-  const { isian, bukti } = await readFormulir(request)
+  const { isian, bukti } = readFormulir(await readForm(request))
   const isDesa = (kode: string) => desa.some((row) => row.kode === kode)
   const read = await runPendamping(deps, pendamping, async (act) => {
     // Check this before asking for missing fields: after a reload of the receipt page the file is missing, but the

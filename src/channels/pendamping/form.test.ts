@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import fastify from 'fastify'
-import { acceptFiles } from '../../platform/http/upload.ts'
+import { acceptFiles, readForm } from '../../platform/http/upload.ts'
 import { readFormulir } from './read-form.ts'
 import { type FieldErrors, FORM_FIELDS, type TypedForm, readIsian } from './form.ts'
 
@@ -110,11 +110,11 @@ test('any input gives either a case or a list of fields to correct', () => {
   )
 })
 
-function receive(payload: Buffer, type: string): ReturnType<typeof readFormulir> {
+function receive(payload: Buffer, type: string): Promise<ReturnType<typeof readFormulir>> {
   return new Promise((resolve, reject) => {
     const app = fastify()
     acceptFiles(app)
-    app.post('/', (request) => readFormulir(request).then(resolve, reject))
+    app.post('/', (request) => readForm(request).then(readFormulir).then(resolve, reject))
     app.inject({ method: 'POST', url: '/', payload, headers: { 'content-type': type } }).catch(reject)
   })
 }

@@ -1,12 +1,10 @@
-import type { FastifyRequest } from 'fastify'
-import { readForm } from '../../platform/http/upload.ts'
 import { FORM_FIELDS, type TypedForm } from './form.ts'
 
-/** The companion's form with its file, as the browser sent it. Problem masukan.tidak_sah when it can't be parsed. */
-export async function readFormulir(
-  request: FastifyRequest,
-): Promise<{ isian: TypedForm; bukti: Uint8Array | null }> {
-  const form = await readForm(request)
+/** The companion's own fields and file, out of all that the browser sent. */
+export function readFormulir(form: Readonly<Record<string, unknown>>): {
+  isian: TypedForm
+  bukti: Uint8Array | null
+} {
   const fields = FORM_FIELDS.flatMap((name) => {
     const [value] = [form[name]].flat()
     return typeof value === 'string' ? [[name, value] as const] : []

@@ -12,13 +12,13 @@ after(() => app.close())
 let onUpload = (): void => {}
 acceptFiles(app)
 app.setErrorHandler<Problem>((error, _request, reply) => reply.code(error.status).send(error.code))
-app.post('/form', { bodyLimit }, async (request) =>
+app.post('/form', { bodyLimit }, async (request, _reply) =>
   Object.entries(await readForm(request)).map(([name, one]) => [
     name,
     Buffer.isBuffer(one) ? one.length : one,
   ]),
 )
-app.post('/upload', { bodyLimit }, async (request) => {
+app.post('/upload', { bodyLimit }, async (request, _reply) => {
   const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
   onUpload()
   return { fields: [...fields], name, bytes: (await buffer(chunks)).length }
@@ -29,7 +29,12 @@ const field = (name: string, text: string) =>
   `--b\r\ncontent-disposition: form-data; name="${name}"\r\n\r\n${text}\r\n`
 const file = (name: string, bytes: number) => field(`berkas"; filename="${name}`, 'x'.repeat(bytes))
 const post = (url: string, payload: string | Readable) =>
-  app.inject({ method: 'POST', url, payload, headers: { 'content-type': 'multipart/form-data; boundary=b' } })
+  app.inject({
+    method: 'POST',
+    url,
+    payload,
+    headers: { 'content-type': 'multipart/form-data; boundary=b' },
+  })
 /** Without a content-length. */
 const inPieces = (text: string) =>
   Readable.from((text.match(/[^]{1,9000}/g) ?? []).map((one) => Buffer.from(one)))

@@ -22,7 +22,11 @@ const FIELD_BYTES = 10_000
 export function acceptFiles(scope: FastifyInstance): void {
   // `watchSize` limits the whole form, and with it every part
   const limits = { fileSize: Infinity, fieldSize: Infinity, parts: Infinity }
-  scope.register(multipart, { limits, preservePath: true })
+  scope.register(multipart, {
+    limits,
+    preservePath: true,
+    isPartAFile: (_field, _type, name) => name !== undefined,
+  })
   scope.addHook('onSend', async (_request, reply) => {
     // the rest of the body is never read, so the connection is of no further use
     if (reply.statusCode === 413) reply.header('connection', 'close')
@@ -81,7 +85,7 @@ export async function readUpload(request: FastifyRequest, tooLarge: Problem): Pr
   try {
     for (let part = await next(); part; part = await next()) {
       if (part.type === 'file') {
-        const { file, filename = '' } = part
+        const { file, filename } = part
         overflow.catch(() => file.destroy(tooLarge))
         return { fields, name: filename, chunks: chunksOf(part, next) }
       }

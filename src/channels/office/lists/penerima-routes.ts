@@ -3,12 +3,13 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { ALL_COLUMNS, BENTUK } from '../../../benefits/pembayaran/list-file.ts'
 import { PENERIMA } from '../../../benefits/pembayaran/look-penerima.ts'
 import { openMark } from '../../../benefits/pembayaran/mark.ts'
 import { findWritten } from '../../../benefits/pembayaran/recipients.ts'
-import { sendList, sendSidik } from '../../../benefits/pembayaran/send-list.ts'
+import { listFile, sidikFile } from '../../../benefits/pembayaran/send-list.ts'
 import { openTaken } from '../../../benefits/pembayaran/take-penerima.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -32,16 +33,15 @@ export function addPenerimaRoutes(scope: FastifyInstance, deps: OfficeDeps): voi
       return [list, await findWritten(act, list)] as const
     })
     if (taken.bentuk !== bentuk) throw new Problem('halaman.tidak_ada')
-    return sendList(reply, taken, {
-      ...{ run, written, mark: openMark(deps.keystore, petugas_id), columns: ALL_COLUMNS },
-    })
+    const mark = openMark(deps.keystore, petugas_id)
+    return sendDownload(reply, listFile(taken, { run, written, mark, columns: ALL_COLUMNS }))
   })
   routes.get(`${PENERIMA}/:berkas_id/sidik`, { schema: ofList }, async (request, reply) => {
     const actor = requireActor(request)
     const { berkas_id } = request.params
-    return sendSidik(
+    return sendDownload(
       reply,
-      await runAct(deps, actor, (act) => openTaken(act, berkas_id, actor.petugas_id ?? '')),
+      sidikFile(await runAct(deps, actor, (act) => openTaken(act, berkas_id, actor.petugas_id ?? ''))),
     )
   })
 }

@@ -90,12 +90,8 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
         [...inside].map(([one, figures]) => [one, { ...figures, penduduk: people.get(one)?.jumlah }]),
       )
       const { type, body } = writeAngka(jenis, { periode, places, names: namesIn(deps, 'id') })
-      return sendDownload(reply, {
-        name: `setara-angka-${periode}-${kode}.${jenis}`,
-        type,
-        body,
-        isPublic: true,
-      })
+      const name = `setara-angka-${periode}-${kode}.${jenis}`
+      return sendDownload(reply, { name, type, body, isPublic: true })
     })
   }
 }
