@@ -4,12 +4,15 @@ import { basename, dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { root } from './support/cluster.ts'
 import { bannedIn, readGlossary, wordsOf } from './support/glossary.ts'
+import { needsBrowser } from './support/plan-run.ts'
 import {
+  findCycles,
   folderOf,
   functionsOf,
   importsOf,
   layerOf,
   listFiles,
+  loadsOf,
   packagesOf,
   readSource,
   type SourceFile,
@@ -38,6 +41,7 @@ const files = listFiles()
 const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('test/')
 const isData = (path: string) =>
   /^(data|migrations)\/|package-lock\.json$|\.(png|pdf|opus|woff2?|ttf)$/.test(path)
+const documents = files.filter((path) => path.endsWith('.md'))
 const sources = files.filter((path) => /\.(tsx?|mjs)$/.test(path)).map(readSource)
 const program = sources.filter((file) => file.path.startsWith('src/') && !isTest(file.path))
 
@@ -59,6 +63,10 @@ test('each folder imports only folders that come before it', () => {
       .map((path) => `${file.path} imports ${path}`)
   })
   assertNone(broken, 'walls')
+})
+
+test('no file imports itself through others, types aside', () => {
+  assertNone(findCycles(sources), 'import cycles')
 })
 
 test('layers: pages and routes are nobody’s to import, and only they speak HTTP and HTML', () => {
@@ -203,16 +211,44 @@ test('no file names a place outside the project', () => {
 })
 
 test('every relative link in the documents leads somewhere', () => {
-  const documents = files.filter((path) => path.endsWith('.md') && !isData(path))
-  const dead = documents.flatMap((path) => {
-    const text = readFileSync(join(root, path), 'utf8').replace(/```[\s\S]*?```/g, '')
-    const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].flatMap((match) => match[1] ?? [])
-    return links
-      .filter((link) => !/^([a-z]+:|#)/.test(link))
-      .filter((link) => !existsSync(join(root, dirname(path), decodeURI(link.split('#')[0] ?? ''))))
-      .map((link) => `${path}: ${link}`)
-  })
+  const dead = documents
+    .filter((path) => !isData(path))
+    .flatMap((path) => {
+      const text = readFileSync(join(root, path), 'utf8').replace(/```[\s\S]*?```/g, '')
+      const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].flatMap((match) => match[1] ?? [])
+      return links
+        .filter((link) => !/^([a-z]+:|#)/.test(link))
+        .filter((link) => !existsSync(join(root, dirname(path), decodeURI(link.split('#')[0] ?? ''))))
+        .map((link) => `${path}: ${link}`)
+    })
   assertNone(dead, 'dead links')
+})
+
+/** The documents that a text names and that no file's path ends in. Addresses elsewhere are left out. */
+function findMissingDocuments(text: string): string[] {
+  const named = text.replace(/[a-z]+:\/\/\S+/g, '').match(/(?<![\w$}*>./-])[\w./-]*\w\.md\b/g) ?? []
+  return [...new Set(named)].filter((name) => {
+    const end = `/${name.replace(/^(\.*\/)+/, '')}`
+    return !documents.some((path) => `/${path}`.endsWith(end))
+  })
+}
+
+test('every document that a file cites is in the clone', () => {
+  // a migration can't be changed, not even in a comment
+  const texts = files.filter((path) => path.endsWith('.md') || !isData(path))
+  const found = texts.flatMap((path) =>
+    findMissingDocuments(readFileSync(join(root, path), 'utf8')).map((name) => `${path}: ${name}`),
+  )
+  assertNone(found, 'documents that a reader cannot open')
+})
+
+test('only the tests in test/browser open Chromium, so a machine without it can run all others', () => {
+  const users = sources.filter((file) => loadsOf(file).includes('test/support/chromium.ts'))
+  assert.ok(users.length > 0)
+  assertNone(
+    users.map((file) => file.path).filter((path) => !needsBrowser(path)),
+    'outside test/browser',
+  )
 })
 
 test('every dependency is wanted: exact, and with its reason', () => {
@@ -244,4 +280,13 @@ test('the checks of this file can fail', () => {
   assert.equal(bannedIn('proposals', ['proposal']), undefined)
   const tall = `export function long(a: number): void {\n${'  a\n'.repeat(70)}}\n`
   assert.deepEqual(functionsOf(tall), [{ name: 'long', line: 1, lines: 72 }])
+  const circle = (back: string) =>
+    findCycles([
+      { path: 'a.ts', text: "import {\n  b,\n} from './b.ts'", code: '' },
+      { path: 'b.ts', text: `${back} { a } from './a.ts'`, code: '' },
+    ])
+  assert.deepEqual(circle('export'), ['a.ts > b.ts > a.ts'])
+  assert.deepEqual(circle('import type'), [])
+  const gone = ['gone', 'md'].join('.')
+  assert.deepEqual(findMissingDocuments(`(${gone} 12), ../README.md, https://example.org/x/${gone}`), [gone])
 })

@@ -77,6 +77,25 @@ export function importsOf(file: SourceFile): string[] {
   return [...found].flatMap((match) => (match[1] === undefined ? [] : join(folder, match[1])))
 }
 
+/** Our own modules that are loaded before a file runs: not those for types alone, nor those that it loads later. */
+export function loadsOf(file: SourceFile): string[] {
+  const found = file.text.matchAll(/^(?:import|export) (?!type )(?:[\w\s{},*$]+ from )?'(\.[^']+)'/gm)
+  return [...found].map(([, path = '']) => join(file.path, '..', path))
+}
+
+/** The circles among these files' imports, each as the way round it. */
+export function findCycles(files: readonly SourceFile[]): string[] {
+  const loads = new Map(files.map((file) => [file.path, loadsOf(file)]))
+  const done = new Set<string>()
+  const walk = (path: string, way: readonly string[]): string[] => {
+    if (way.includes(path)) return [[...way.slice(way.indexOf(path)), path].join(' > ')]
+    if (done.has(path)) return []
+    done.add(path)
+    return (loads.get(path) ?? []).flatMap((next) => walk(next, [...way, path]))
+  }
+  return files.flatMap((file) => walk(file.path, []))
+}
+
 /** Packages and node: modules that a file imports. */
 export function packagesOf(file: SourceFile): string[] {
   const found = file.text.matchAll(/(?:from|import|import\()\s*'([^.'][^']*)'/g)
