@@ -179,7 +179,7 @@ function sqlOf(start: RegExp): { path: string; text: string }[] {
 
 test('rows made by a function or read from other machines are written by insertRows(): `insert ... select` becomes COPY, which policies forbid', () => {
   // policies don't hold the owner, and the tables of a month's facts have none
-  const isFree = (path: string) => /\/load-[\w-]+\.ts$|^src\/db\/|\/saved-facts\.ts$/.test(path)
+  const isFree = (path: string) => /\/load-[\w-]+\.ts$|^src\/platform\/db\/|\/saved-facts\.ts$/.test(path)
   const made = /\b(unnest|json\w*_(populate|to)_\w+|generate_series|gen_random_uuid|random)\(/
   const isFromElsewhere = (text: string) => {
     const [, into = '', from = ''] = /^insert into (\w+)\b.*? select .*? from (\w+)/.exec(text) ?? []

@@ -60,7 +60,7 @@ test('every act, result, field, option, status and role has a text', () => {
 
 test('every text used by the officers’ pages is in the catalogue', () => {
   const cwd = join(root, 'src', 'channels', 'office')
-  const named = globSync('**/*.{ts,tsx}', { cwd }).flatMap((file) =>
+  const named = globSync('**/*.{ts,tsx}', { cwd, exclude: ['**/*.test.*'] }).flatMap((file) =>
     [...readFileSync(join(cwd, file), 'utf8').matchAll(/\bsay\(\s*'([\w.]+)'/g)].map(([, key = '']) => key),
   )
   assert.ok(named.length > 50)
