@@ -9,8 +9,10 @@ import { cancelPencatatan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { withPencatatan } from '../../core/perkara/pencatatan.ts'
+import { followRecorded } from '../pbi/follow-recorded.ts'
 import { applyButir } from './apply-jawaban.ts'
 import { compareFile } from './compare-jawaban.ts'
+import { isStop } from './efek.ts'
 import { JAWABAN_JOB, type Jawaban } from './jawaban.ts'
 import { readButir } from './jawaban-store.ts'
 import { undoButir } from './undo-jawaban.ts'
@@ -98,6 +100,14 @@ async function carryOut(run: Run, jawaban: Jawaban): Promise<void> {
     if (pembatal_id !== null && kursor === 0) {
       await cancelPencatatan(act, pencatatan_id, kode_kabkota)
       await takeBackPenghentian(act, pencatatan_id)
+    }
+    if (jawaban.program === 'PBI') {
+      const changed = list.filter(({ efek }) => efek === 'masuk' || isStop(efek))
+      await followRecorded(
+        act,
+        kode_kabkota,
+        changed.flatMap(({ unit_id }) => unit_id ?? []),
+      )
     }
     if (pembatal_id === null && until === jumlah) await resumePenghentian(act, kode_kabkota)
     const done = pembatal_id === null ? 'selesai' : 'batal'

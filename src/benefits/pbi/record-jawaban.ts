@@ -32,14 +32,13 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
       const said = { kode_kabkota, tanggal: dateOf(act.now) }
       const [ended, active] = [peopleOf('nonaktif'), peopleOf('aktif')]
       await releasePlaces(act, kode_kabkota, ended)
-      // an addition under an unknown quota has no place yet
-      if (act.luar.includes('kementerian'))
-        await insureBeside(
-          act,
-          kode_kabkota,
-          'di_luar',
-          active.map((individu_id) => ({ individu_id, perkara_id: null })),
-        )
+      // an addition under an unknown quota has no place yet, also when the ministry has joined since
+      await insureBeside(
+        act,
+        kode_kabkota,
+        'di_luar',
+        active.map((individu_id) => ({ individu_id, perkara_id: null })),
+      )
       await confirmInsured(act, kode_kabkota, active, said.tanggal)
       await noteInsured(act, { ...said, status: 'berhenti' }, ended)
       await noteInsured(act, { ...said, status: 'ikut' }, active)

@@ -138,7 +138,9 @@ function wordsSql(asked: Asked): RawBuilder<unknown> {
     left join (${newestSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
     left join pbi_tempat t on t.program = b.program and t.individu_id = b.individu_id and t.kode_kabkota = b.kode_kabkota
       ${trueThen(asked, 't.aktif_sejak')}
-    where case when b.pencatatan_id is null then l.program is null and t.tempat_id is null
+    where case when b.pencatatan_id is null then l.program is null and (t.tempat_id is null
+        -- a place has no time of day: BPJS's word says whether it came after a recorded stop of the same date
+        or b.sumber = 'bpjs' and b.status = 'ikut' and b.tanggal_sumber = t.aktif_sejak)
       else l.program is null or b.tanggal_sumber >= l.hari end`
 }
 
