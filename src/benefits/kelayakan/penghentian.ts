@@ -27,6 +27,7 @@ export interface Penghentian {
 
 /** Opens a case for each, with a ticket and a letter, once for each record. It changes nobody's aid: the answer's facts do. */
 export async function openPenghentian(act: RecordingAct, list: readonly Penghentian[]): Promise<void> {
+  const hidden = await findHidden(act, list)
   const inputs = list.map(({ kata, program, ...whose }) => {
     const perkara_id = uuidFrom('penghentian', act.pencatatan.pencatatan_id, program, whose.individu_id)
     const alasan = alasanKementerian(kata)
@@ -36,10 +37,29 @@ export async function openPenghentian(act: RecordingAct, list: readonly Penghent
       ke: 'dihentikan' as const,
       alasan,
       program_dihentikan: program,
+      jalur:
+        hidden.has(whose.individu_id) || hidden.has(whose.keluarga_id)
+          ? ('khusus' as const)
+          : ('lain' as const),
     }
     return kata?.trim() ? { ...whose, ...step, kata } : { ...whose, ...step }
   })
   await recordPenghentian.take(act, [...new Map(inputs.map((one) => [one.perkara_id, one])).values()])
+}
+
+/** Those of these people who came by the special path, and those of these families that have such a member. */
+async function findHidden(act: RecordingAct, list: readonly Penghentian[]): Promise<Set<string | null>> {
+  const [first] = list
+  if (!first) return new Set()
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
+    select coalesce(i.digabung_ke, i.individu_id) as individu_id, a.keluarga_id from perkara p
+    join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = coalesce(i.digabung_ke, i.individu_id) and a.kode_kabkota = i.kode_kabkota
+      and a.sampai is null
+    where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and right(p.jalur, 6) = 'khusus'
+      and (coalesce(i.digabung_ke, i.individu_id) = any (${list.map((one) => one.individu_id)}::uuid[])
+        or a.keluarga_id = any (${list.flatMap((one) => one.keluarga_id ?? [])}::uuid[]))`.execute(act.tx)
+  return new Set(rows.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id ?? individu_id]))
 }
 
 export const recordPenghentian = defineAct(kelayakan, 'recordPenghentian', {
@@ -50,10 +70,11 @@ export const recordPenghentian = defineAct(kelayakan, 'recordPenghentian', {
     keluarga_id: Type.Union([Uuid, Type.Null()]),
     kode_desa: KodeDesa,
     program_dihentikan: Type.String({ maxLength: 24 }),
+    jalur: Type.Enum(['lain', 'khusus']),
   },
-  begin: (act, { individu_id, keluarga_id, kode_desa }) => {
+  begin: (act, { individu_id, keluarga_id, kode_desa, jalur }) => {
     return {
-      jalur: 'lain',
+      jalur,
       individu_id,
       keluarga_id,
       kode_desa,

@@ -69,6 +69,8 @@ export const pbi = defineKind('pbi', {
     { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { diusulkan: '' }, jalur: ['tambah'], kedua: { verifikator: 'penelaah' } },
     { dari: ['ditolak', 'nonaktif'], tindakan: 'grantKeberatan', oleh: GRANTER, ke: { didaftarkan_bpjs: '' }, jalur: ['hapus', ...REAKTIVASI], kedua: { verifikator: 'penelaah' } },
     { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { luar: 'kementerian' }, ke: { disahkan: '' }, jalur: ['tambah'] },
+    // for a ministry that has joined the installation since it refused
+    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { pusdatin: 'pemutus' }, ke: { disahkan: '' }, jalur: ['tambah'], kedua: { pusdatin: 'penelaah' } },
     { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],

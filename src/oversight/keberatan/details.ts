@@ -13,7 +13,7 @@ export interface Keberatan {
   /** Against what a month decided about a programme; null: against the decision of the case. */
   program: string | null
   periode: string | null
-  /** The recommendations of its reviewers. */
+  /** The recommendations of its reviewers. The regency's advice to the ministry is none: it initials no remedy. */
   saran: readonly Saran[]
 }
 
@@ -25,7 +25,8 @@ export async function readKeberatan(
   const { rows } = await sql<Keberatan & { perkara_id: string }>`
     select k.perkara_id, k.atas, k.atas_urutan, k.program, k.periode, array(
       select e.alasan from peristiwa e where e.perkara_id = k.perkara_id and e.kode_kabkota = k.kode_kabkota
-        and e.tindakan = 'reviewKeberatan' order by e.urutan) as saran
+        and e.tindakan = 'reviewKeberatan' and (e.peran = 'pusdatin' or not starts_with(e.jalur, 'kementerian'))
+      order by e.urutan) as saran
     from keberatan k where k.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
   return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
 }

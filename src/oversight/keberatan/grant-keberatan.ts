@@ -42,14 +42,16 @@ export async function findRemedy(act: Act, decided: Decided): Promise<Remedy | n
 
 /** The remedy that the ministry's recorded answer gives, or the one that officers on the installation give. */
 export function remedyOf(
-  { luar }: Act,
+  { luar, actor }: Act,
   { jenis, jalur, status }: Decided,
   isRecorded: boolean,
 ): Remedy | null {
   const grant = GRANTS.find(({ kind }) => kind.jenis === jenis)
-  const step = grant?.kind
+  const steps = grant?.kind
     .find('grantKeberatan', jalur, status)
-    .find((one) => isOn(one, luar) && (one.peran === 'luar') === isRecorded)
+    .filter((one) => isOn(one, luar) && (one.peran === 'luar') === isRecorded)
+  // a ministry that has joined since ends the appeals that were on their way to it
+  const step = steps?.find(({ peran }) => peran === actor.peran) ?? steps?.[0]
   return grant && step ? { grant, ke: step.ke, peran: step.peran } : null
 }
 

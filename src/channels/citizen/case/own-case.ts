@@ -83,7 +83,10 @@ export interface OwnCase {
 
 /** A case that is shown on the page of another case. */
 export interface Related
-  extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {}
+  extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {
+  /** An appeal against a decision that was recorded by mistake, and taken back since. */
+  isMoot?: boolean
+}
 
 /** Fields that only a correction has, in the words of whoever asked for it. */
 export interface CorrectionPart {

@@ -100,7 +100,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     notes: await findNotes(act, perkara),
     reason: isLost ? findAlasan('meninggal') : reasonOf(perkara, told),
     words: told && (await openWords(act, of.kind, perkara, told)),
-    related: child && (await tellChild(act, child, steps)),
+    related: child && (await tellChild(act, child, steps, own)),
     forms: [
       ...formsOf(holder, perkara, options, contestUntil !== null && contestUntil >= dateOf(act.now)),
       ...contestForm(perkara.perkara_id, contestable),
@@ -202,6 +202,7 @@ async function tellChild(
   act: Act,
   { perkara, kind, audience }: Child,
   steps: readonly Step[],
+  parent: readonly Step[],
 ): Promise<Related> {
   const last = steps.findLast((step) => step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
@@ -209,7 +210,15 @@ async function tellChild(
   const isMinistrys = jenis === 'keberatan' && isForwarded(perkara, act.luar)
   // nobody here can promise when the ministry answers
   const due = dueOf(act, isMinistrys && status === 'diteruskan' ? null : tenggat)
-  return { jenis, status: audience.status(status), ...due, created_at, words, isMinistrys }
+  const isMoot = jenis === 'keberatan' && isTakenBack(perkara.rinci as Keberatan, parent)
+  return { jenis, status: audience.status(status), ...due, created_at, words, isMinistrys, isMoot }
+}
+
+/** Was the contested decision taken back, and not made again? */
+function isTakenBack({ atas, atas_urutan, program }: Keberatan, steps: readonly Step[]): boolean {
+  const since = steps.filter(({ urutan }) => urutan > atas_urutan)
+  if (program !== null || since.some(({ ke }) => ke === atas)) return false
+  return since[0]?.tindakan === 'takeBackDecision' || since.at(-1)?.ke === 'dibatalkan'
 }
 
 /**

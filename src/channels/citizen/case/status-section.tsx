@@ -56,6 +56,7 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
           {kata.perkara.selesai}: <strong>{formatTanggalOf(bahasa, own.end)}</strong>.
         </p>
       )}
+      {isUninsured(own) && <InsetText>{kata.perkara.kelayakanBerobat}</InsetText>}
       {own.kelayakan && <AnswerTime context={context} own={own} />}
       {own.status === 'perlu_dilengkapi' && own.words !== null && (
         <InsetText>
@@ -64,6 +65,12 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
       )}
     </>
   )
+}
+
+/** The ministry has stopped their health insurance, and it does not work again yet. */
+function isUninsured({ kelayakan, bantuan }: OwnCase): boolean {
+  const insurance = bantuan?.list.find(({ program }) => program.program === 'PBI')
+  return kelayakan?.program === 'PBI' && insurance?.isReceiving === false
 }
 
 /** What somebody may lose: a programme, or one part of it. */
@@ -106,6 +113,7 @@ function AnswerTime({ context, own }: { context: PageContext; own: OwnCase }) {
 function sayNext(bahasa: Bahasa, own: OwnCase): string {
   const { masukDtks } = wordsIn(bahasa).kasus
   if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
+  if (own.related?.isMoot) return wordsOfStatus(bahasa, own).berikutnya
   // while an appeal is in progress, the next step is the answer to it
   const waits =
     own.related && (own.related.due !== null || own.related.status === 'diteruskan') ? own.related : own
@@ -149,7 +157,7 @@ export function RelatedSection({ context, related }: { context: PageContext; rel
           { key: perkara.keberatanDikirim, value: formatTanggalOf(context.bahasa, related.created_at) },
         ]}
       />
-      <p class="govuk-body">{status.berikutnya}</p>
+      <p class="govuk-body">{related.isMoot ? perkara.keberatanDitarikKembali : status.berikutnya}</p>
       <Due context={context} own={related} />
       {related.words !== null && (
         <p class="govuk-body">
