@@ -23,6 +23,8 @@ const LONGEST_RUN = 12
 const SHORTEST = 5
 /** A good password may well have a common word in it: four unrelated ones are strong. */
 const MOST_PARTS = 2
+/** Bounds the search in a long password. */
+const MOST_TRIED = 12
 
 let known: ReadonlySet<string> | undefined
 
@@ -51,19 +53,23 @@ export function plainSandi(text: string): string {
   return text.toLowerCase().replace(/[^a-z0-9]/g, '')
 }
 
-/** What is left of a plain password without the two longest common passwords in it. */
-export function withoutCommon(plain: string): string {
-  let rest = plain
-  for (let part = 0; part < MOST_PARTS; part += 1) rest = rest.replace(longestCommon(rest), '')
-  return rest
+/** The least that is left of a plain password without two common passwords in it. */
+export function withoutCommon(plain: string, parts = MOST_PARTS): string {
+  if (parts === 0) return plain
+  // The longest part is not always the best: "d123456" would break up "sword" before it.
+  return findParts(plain)
+    .map((part) => withoutCommon(plain.replace(part, ''), parts - 1))
+    .reduce((least, rest) => (rest.length < least.length ? rest : least), plain)
 }
 
-function longestCommon(text: string): string {
+/** The longest common passwords in a text, the longest first. */
+function findParts(text: string): string[] {
   const common = findCommon()
-  for (let length = text.length; length >= SHORTEST; length -= 1)
+  const parts = new Set<string>()
+  for (let length = text.length; length >= SHORTEST && parts.size < MOST_TRIED; length -= 1)
     for (let at = 0; at + length <= text.length; at += 1) {
       const part = text.slice(at, at + length)
-      if (common.has(part)) return part
+      if (common.has(part)) parts.add(part)
     }
-  return ''
+  return [...parts].slice(0, MOST_TRIED)
 }
