@@ -1,26 +1,30 @@
 import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
 import { globSync } from 'node:fs'
-import { registerHooks } from 'node:module'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { promisify } from 'node:util'
 import { root } from '../../../test/support/cluster.ts'
 import type { Feature, Job } from '../../core/perkara/declare-feature.ts'
+import { feature as kejadian } from '../../intake/kejadian/feature.ts'
+import { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } from './features.ts'
+import { joinFeatures, joinJobs } from './join-features.ts'
 
-// The program is imported only now, so that every file which a worker loads is seen.
-const loaded: string[] = []
-const hooks = registerHooks({
-  load(url, context, next) {
-    if (url.includes('/src/') && !url.includes('/node_modules/')) loaded.push(url)
-    return next(url, context)
-  },
-})
-await import('../worker/worker.ts')
-hooks.deregister()
-const { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } = await import('./features.ts')
-const { joinFeatures, joinJobs } = await import('./join-features.ts')
-const { feature: kejadian } = await import('../../intake/kejadian/feature.ts')
+const LIST_LOADED = `
+  import { registerHooks } from 'node:module'
+  registerHooks({
+    load(url, context, next) {
+      if (url.includes('/src/') && !url.includes('/node_modules/')) console.log(url)
+      return next(url, context)
+    },
+  })
+  await import('./src/main/worker/worker.ts')`
 
-test('a worker loads no pages and no routes', () => {
+test('a worker loads no pages and no routes', async () => {
+  // In a process of its own: other test files have loaded everything into this one.
+  const flags = ['--import', './bin/tsx-hook.mjs', '--input-type=module', '--eval', LIST_LOADED]
+  const { stdout } = await promisify(execFile)(process.execPath, flags, { cwd: root })
+  const loaded = stdout.split('\n')
   assert.ok(loaded.some((url) => url.endsWith('/office/feature.ts')))
   assert.deepEqual(
     loaded.filter((url) => /(\.tsx|-routes\.ts)$/.test(url)),
