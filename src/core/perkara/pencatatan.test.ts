@@ -101,3 +101,10 @@ test('once the party is on the installation, rule and database refuse a record o
   await act(regency, 'putri', (own) => returnRujukan.take(own, back(perkara_id)))
   assert.equal((await readCase(regency, perkara_id)).status, 'dibuka')
 })
+
+test('an account that is left from an absent party takes none of its steps', async () => {
+  const perkara_id = await atDukcapil('Bu Nining')
+  const own = act(regency, 'putri', (her) => returnRujukan.take(her, back(perkara_id)))
+  await assert.rejects(own, { code: 'perkara.peran_lain' })
+  assert.equal((await readCase(regency, perkara_id)).status, 'diproses')
+})
