@@ -86,8 +86,12 @@ test('before a paper form is saved: the similar people and the error for a missi
     await page.fill('#nomor', createNomorFormulir())
     for (const box of ['untuk', 'tanpa_nik', 'setuju']) await page.check(`#${box}`, { force: true })
     for (const [box, text] of Object.entries({
-      ...{ kode_desa: DESA, nama_lengkap: 'Soekmawati Lestary', nama_ibu_kandung: 'Ponirah' },
-      ...{ 'lahir-hari': '7', 'lahir-bulan': '3', 'lahir-tahun': '1961' },
+      kode_desa: DESA,
+      nama_lengkap: 'Soekmawati Lestary',
+      nama_ibu_kandung: 'Ponirah',
+      'lahir-hari': '7',
+      'lahir-bulan': '3',
+      'lahir-tahun': '1961',
     }))
       await page.fill(`#${box}`, text)
     await page.click('main form button')

@@ -222,7 +222,14 @@ export function forge(baris: Baris, step: Step, actor: Actor, { status, ...forge
   const { petugas_id, tugas, dasar = null } = actor
   const { dengan: _notStored, ...stored } = step
   const row: Readonly<Record<string, unknown>> = {
-    ...{ ...stored, perkara_id, akar_id, periode, kode_desa, kode_kabkota, petugas_id, dasar },
+    ...stored,
+    perkara_id,
+    akar_id,
+    periode,
+    kode_desa,
+    kode_kabkota,
+    petugas_id,
+    dasar,
     ...{
       urutan: baris.urutan + 1,
       peristiwa_id: randomUUID(),

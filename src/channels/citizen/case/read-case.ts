@@ -88,7 +88,12 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   )
   const contestable = jenis === 'kelayakan' ? [] : await findContestable(act, perkara, bantuan)
   return {
-    ...{ jenis, sebagai, isBrief, status: audience.status(shown.status), periode, created_at },
+    jenis,
+    sebagai,
+    isBrief,
+    status: audience.status(shown.status),
+    periode,
+    created_at,
     ...dueOf(act, audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
     end: jenis === 'sanggahan' && sebagai === 'pembuat' && perkara.tenggat ? latestEndOf(created_at) : null,
     steps: steps.filter(

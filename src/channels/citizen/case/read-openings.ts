@@ -117,7 +117,9 @@ async function findTaken(act: Act, records: readonly string[], kode_kabkota: str
     order by t.waktu desc limit ${MOST_SHOWN}`.execute(tx)
   return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota))].map(
     ({ waktu, peran, mitra, tujuan }) => ({
-      ...{ hari: dateOf(waktu), peran, keperluan: 'penyaluran' },
+      hari: dateOf(waktu),
+      peran,
+      keperluan: 'penyaluran',
       ...(mitra !== null && tujuan !== null && { mitra, tujuan }),
     }),
   )

@@ -169,7 +169,8 @@ function manyOperation(declared: CaseAct): Operation {
   const one = anyOf(bulk.map((ke) => strict({ perkara_id: Uuid, ...outcomeFields(declared, ke) })))
   return {
     ...{ method: 'POST', path: `/api/v1/${kind.jenis}/${tindakan}`, tag: kind.jenis },
-    ...{ summary: say('api.sekaligus', { tindakan: say(tindakan) }), roles: [...new Set(rolesOf(declared))] },
+    summary: say('api.sekaligus', { tindakan: say(tindakan) }),
+    roles: [...new Set(rolesOf(declared))],
     body: strict({ peristiwa_id: Uuid, ...fields, perkara: Type.Array(one, { maxItems: MOST_CASES }) }),
     answer: Type.Array(verdictOf(declared)),
     async run(act, { body }) {
