@@ -72,10 +72,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const own = steps.filter((step) => step.perkara_id === perkara.perkara_id)
   const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
   const shown = await findShown(act, perkara, own)
-  // the reason for which somebody may leave stays on the page until it is known that they stay
-  const isLeaving = jenis === 'kelayakan' && !STAYS.includes(perkara.status)
-  const said = isLeaving ? own.findLast(({ alasan }) => alasan !== null) : last
-  const told = said && audience.hears(said) ? said : null
+  const told = findTelling(perkara, own, last, audience)
   const hasAid = ['usulan', 'akses'].includes(jenis) || (jenis === 'kelayakan' && isForPerson)
   const bantuan = hasAid ? await readAid(act, perkara, isBrief) : null
   // nobody else would tell somebody who lives that their aid has ended for this
@@ -118,9 +115,35 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     ...(await findOffices(act, perkara)),
     usulan: jenis === 'usulan' ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
     bantuan,
+    ...(await readDetails(act, perkara, sebagai, isBrief)),
+  }
+}
+
+/** The step whose reason and words the holder reads. */
+function findTelling(
+  { jenis, status }: Perkara,
+  own: readonly Step[],
+  last: Step | undefined,
+  audience: Audience,
+): Step | null {
+  // the reason for which somebody may leave stays on the page until it is known that they stay
+  const isLeaving = jenis === 'kelayakan' && !STAYS.includes(status)
+  const said = isLeaving ? own.findLast(({ alasan }) => alasan !== null) : last
+  return said && audience.hears(said) ? said : null
+}
+
+/** What only one kind of case has. */
+async function readDetails(
+  act: Act,
+  perkara: Perkara,
+  sebagai: OwnCase['sebagai'],
+  isBrief: boolean,
+): Promise<Pick<OwnCase, 'perubahan' | 'kelayakan' | 'sanggahan'>> {
+  const { jenis, rinci } = perkara
+  return {
     perubahan: jenis === 'perubahan' ? await readCorrection(act, perkara, isBrief) : null,
-    kelayakan: jenis === 'kelayakan' ? (perkara.rinci as Kelayakan) : null,
-    sanggahan: jenis === 'sanggahan' && sebagai === 'subjek' ? (perkara.rinci as Sanggahan) : null,
+    kelayakan: jenis === 'kelayakan' ? (rinci as Kelayakan) : null,
+    sanggahan: jenis === 'sanggahan' && sebagai === 'subjek' ? (rinci as Sanggahan) : null,
   }
 }
 
