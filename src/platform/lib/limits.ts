@@ -1,0 +1,97 @@
+import { Problem } from './problem.ts'
+
+/** How much of one thing is taken from outside. docs/reference/limits.md has the same table. */
+export const LIMITS = {
+  /** An import: proposals, a register, deciles. It is read as a stream. */
+  importBytes: 500_000_000,
+  /** A table or scan in an officer's form or a partner's request. It is held in memory. */
+  fileBytes: 20_000_000,
+  workbookBytes: 20_000_000,
+  /** One part of a workbook, unpacked. */
+  unpackedBytes: 300_000_000,
+  workbookParts: 2_000,
+  /** All different texts of a workbook together. They are held in memory. */
+  workbookCharacters: 60_000_000,
+  sheets: 100,
+  rows: 16_000_000,
+  /** As many as a spreadsheet has. */
+  sheetRows: 1_048_576,
+  columns: 512,
+  /** As many as a spreadsheet's cell holds. */
+  cellCharacters: 32_767,
+  rowCharacters: 1_000_000,
+  /** In XML, HTML, JSON and YAML. */
+  nesting: 64,
+  jsonBytes: 8_000_000,
+  /** Items of one list, or keys of one object, in JSON and YAML. */
+  listItems: 10_000,
+  /** All values of a JSON text together. */
+  jsonValues: 500_000,
+  yamlBytes: 200_000,
+  yamlAliases: 50,
+} as const
+
+export type LimitName = keyof typeof LIMITS
+
+const SPLIT = 'Bagi menjadi beberapa bagian, lalu kirim satu per satu.'
+const AS_CSV = 'Simpan sebagai CSV, atau bagi menjadi beberapa berkas, lalu kirim lagi.'
+const SAVE_AGAIN = 'Salin isinya ke berkas baru, lalu kirim lagi.'
+
+/** What is counted, its unit, and the next step. */
+const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, langkah: string]>> = {
+  importBytes: ['Ukuran berkas', 'bita', SPLIT],
+  fileBytes: ['Ukuran berkas', 'bita', SPLIT],
+  workbookBytes: ['Ukuran berkas lembar kerja', 'bita', AS_CSV],
+  unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
+  workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
+  workbookCharacters: ['Jumlah tulisan dalam berkas lembar kerja', 'huruf', AS_CSV],
+  sheets: ['Jumlah lembar', 'lembar', SPLIT],
+  rows: ['Jumlah baris', 'baris', SPLIT],
+  sheetRows: ['Jumlah baris dalam satu lembar', 'baris', 'Pakai CSV, atau bagi menjadi beberapa berkas.'],
+  columns: ['Jumlah kolom', 'kolom', 'Hapus kolom yang tidak dipakai, lalu kirim lagi.'],
+  cellCharacters: ['Isi satu sel', 'huruf', 'Pendekkan isi sel itu, lalu kirim lagi.'],
+  rowCharacters: ['Isi satu baris', 'huruf', 'Pendekkan isi baris itu, lalu kirim lagi.'],
+  nesting: ['Susunan bertingkat', 'tingkat', SAVE_AGAIN],
+  jsonBytes: ['Ukuran JSON', 'bita', SPLIT],
+  listItems: ['Panjang satu daftar', 'butir', SPLIT],
+  jsonValues: ['Jumlah nilai dalam JSON', 'nilai', SPLIT],
+  yamlBytes: ['Ukuran berkas YAML', 'bita', 'Tulis satu program saja dalam satu berkas.'],
+  yamlAliases: ['Jumlah alias (*nama) dalam YAML', 'alias', 'Tulis nilainya langsung, tanpa alias.'],
+}
+
+/** Where a limit was passed. Rows and columns count from 1. */
+export interface LimitPlace {
+  baris?: number
+  kolom?: number
+  /** The form field that the message belongs to. */
+  isian?: string
+}
+
+/** The problem masukan.lewat_batas. Its text names the limit, the place and the next step. */
+export class LimitProblem extends Problem {
+  readonly limit: LimitName
+  override readonly langkah: string
+
+  constructor(limit: LimitName, place: LimitPlace = {}) {
+    super('masukan.lewat_batas', { batas: limit, paling_banyak: LIMITS[limit], ...place })
+    const [what, unit, langkah] = WORDS[limit]
+    this.limit = limit
+    this.message = `${what} melewati batas ${sayAmount(LIMITS[limit], unit)}${sayPlace(place)}.`
+    this.langkah = langkah
+  }
+}
+
+function sayAmount(most: number, unit: string): string {
+  if (unit !== 'bita') return `${most.toLocaleString('id')} ${unit}`
+  return most < 1_000_000 ? `${most / 1_000} kB` : `${most / 1_000_000} MB`
+}
+
+function sayPlace({ baris, kolom }: LimitPlace): string {
+  if (baris === undefined) return ''
+  return kolom === undefined ? ` di baris ${baris}` : ` di baris ${baris}, kolom ${kolom}`
+}
+
+/** Throws a LimitProblem when `count` is above the limit. */
+export function checkLimit(limit: LimitName, count: number, place?: LimitPlace): void {
+  if (count > LIMITS[limit]) throw new LimitProblem(limit, place)
+}
