@@ -26,6 +26,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   records: 'linkage padan ganda individu kelompok perubahan',
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
   oversight: 'pengaduan sanggahan keberatan',
+  measures: 'survei indikator rencana',
   channels: 'pendamping office citizen open',
   demo: 'simulasi latihan',
   main: 'main',

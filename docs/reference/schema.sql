@@ -630,6 +630,7 @@ create table individu (
   kode_kabkota text not null,
   primary key (individu_id, kode_kabkota),
   constraint individu_batal check (((batal_id is null) or (coalesce(terdaftar_sejak, nama_norm) is null))),
+  constraint individu_bukan_survei check ((not oleh_peneliti())) not valid,
   check ((kode_kabkota = left(kode_desa, 4))),
   constraint individu_digabung check (((digabung_ke is null) = (penggabungan_id is null))),
   check ((jenis_kelamin = any (array['L', 'P']))),
@@ -714,6 +715,7 @@ create table keluarga (
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
   primary key (keluarga_id, kode_kabkota),
+  constraint keluarga_bukan_survei check ((not oleh_peneliti())) not valid,
   check ((kode_kabkota = left(kode_desa, 4))),
   check (kode_desa ~ '^[0-9]{10}$')
 );
@@ -731,6 +733,7 @@ create table anggota_keluarga (
   sampai date,
   kode_kabkota text not null,
   primary key (individu_id, dari, kode_kabkota),
+  constraint anggota_keluarga_bukan_survei check ((not oleh_peneliti())) not valid,
   check (sampai >= dari),
   check (((hubungan_keluarga >= 1) and (hubungan_keluarga <= 11))),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
@@ -775,6 +778,7 @@ create table hunian (
   kode_kabkota text not null,
   primary key (hunian_id, versi, kode_kabkota),
   unique (keluarga_id, versi, kode_kabkota),
+  constraint hunian_bukan_survei check ((not oleh_peneliti())) not valid,
   foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
 );
 create index hunian_kabkota on hunian using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
@@ -3281,6 +3285,7 @@ create table kepesertaan (
   kode_kabkota text not null,
   pencatatan_id uuid,
   primary key (kepesertaan_id, kode_kabkota),
+  constraint kepesertaan_bukan_survei check ((not oleh_peneliti())) not valid,
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint kepesertaan_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
   check ((status = any (array['ikut', 'berhenti', 'menolak']))),
@@ -4535,6 +4540,167 @@ create policy buat on penelaah_luar for insert with check ((oleh_petugas_id = pe
     and (oleh_peran = peran_sesi()) and baru_saja(waktu) and diakui_sesi());
 grant insert, select on penelaah_luar to setara_nasional, setara_pekerja, setara_petugas;
 
+create table survei (
+  survei_id uuid not null,
+  kode_wilayah text not null,
+  program text not null,
+  periode text not null,
+  definisi text not null,
+  pelaksana text not null,
+  komitmen text not null,
+  waktu timestamptz default jam() not null,
+  primary key (survei_id),
+  check (definisi ~ '\S'),
+  check (kode_wilayah ~ '^[0-9]{4}$'),
+  check (komitmen ~ '^[0-9a-f]{64}$'),
+  check (pelaksana ~ '\S'),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$'))
+);
+create policy baca on survei for select using true;
+create policy buat on survei for insert with check (oleh_peneliti() and dalam_lingkup(kode_wilayah, null)
+    and baru_saja(waktu));
+grant select on survei to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert on survei to setara_petugas;
+
+create table survei_terbitan (
+  survei_id uuid not null,
+  kode_wilayah text not null,
+  benih text not null,
+  isi jsonb not null,
+  waktu timestamptz default jam() not null,
+  primary key (survei_id),
+  foreign key (survei_id) references survei(survei_id)
+);
+create policy baca on survei_terbitan for select using true;
+create policy buat on survei_terbitan for insert with check (oleh_peneliti() and dalam_lingkup(kode_wilayah, null)
+    and baru_saja(waktu));
+grant select on survei_terbitan to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert on survei_terbitan to setara_petugas;
+
+create table survei_kerangka (
+  survei_id uuid not null,
+  urutan integer not null,
+  kerangka_id uuid not null,
+  isi jsonb not null,
+  kode_kabkota text not null,
+  primary key (survei_id, urutan, kode_kabkota),
+  unique (kerangka_id, kode_kabkota)
+);
+create policy lingkup on survei_kerangka using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+grant insert, select on survei_kerangka to setara_petugas;
+
+create table survei_blok (
+  survei_id uuid not null,
+  blok integer not null,
+  strata text not null,
+  psu text not null,
+  kode_desa text not null,
+  peluang double precision not null,
+  kode_kabkota text not null,
+  primary key (survei_id, blok, kode_kabkota),
+  check ((kode_kabkota = left(kode_desa, 4))),
+  check (((peluang > (0)::double precision) and (peluang <= (1)::double precision)))
+);
+create policy lingkup on survei_blok using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+grant insert, select on survei_blok to setara_petugas;
+
+create table survei_cacah (
+  cacah_id uuid not null,
+  survei_id uuid not null,
+  blok integer not null,
+  nomor integer not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  primary key (cacah_id, kode_kabkota),
+  unique (survei_id, blok, nomor, kode_kabkota),
+  foreign key (survei_id, blok, kode_kabkota) references survei_blok(survei_id, blok, kode_kabkota)
+);
+create policy hapus_kunci on survei_cacah for select to setara_pekerja using dalam_lingkup(kode_kabkota, null);
+create policy lingkup on survei_cacah using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+grant select (cacah_id, survei_id, kode_kabkota) on survei_cacah to setara_pekerja;
+grant insert, select on survei_cacah to setara_petugas;
+
+create table survei_undian (
+  survei_id uuid not null,
+  blok integer not null,
+  tercacah integer not null,
+  terpilih integer[] not null,
+  kode_kabkota text not null,
+  primary key (survei_id, blok, kode_kabkota),
+  foreign key (survei_id, blok, kode_kabkota) references survei_blok(survei_id, blok, kode_kabkota)
+);
+create policy lingkup on survei_undian using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+grant insert, select on survei_undian to setara_petugas;
+
+create table survei_jawaban (
+  cacah_id uuid not null,
+  urutan integer not null,
+  kiriman_id uuid not null,
+  survei_id uuid not null,
+  hasil text not null,
+  miskin boolean,
+  isi_enc bytea,
+  tautan uuid[] not null,
+  wilayah_lain text[] not null,
+  kode_kabkota text not null,
+  primary key (cacah_id, urutan, kode_kabkota),
+  unique (cacah_id, kiriman_id, kode_kabkota),
+  check ((hasil = any (array['selesai', 'menolak', 'tidak_ditemui', 'bukan_keluarga']))),
+  constraint survei_jawaban_selesai check (((hasil = 'selesai') or ((miskin is null) and (isi_enc is null)))),
+  constraint survei_jawaban_setuju check (((isi_enc is not null) or (cardinality(tautan) = 0))),
+  foreign key (cacah_id, kode_kabkota) references survei_cacah(cacah_id, kode_kabkota)
+);
+create index survei_jawaban_survei on survei_jawaban (survei_id);
+create policy hapus_kunci on survei_jawaban for select to setara_pekerja using dalam_lingkup(kode_kabkota, null);
+create policy lingkup on survei_jawaban using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+grant select (cacah_id, tautan, kode_kabkota) on survei_jawaban to setara_pekerja;
+grant insert, select on survei_jawaban to setara_petugas;
+
+create table survei_telaah (
+  cacah_id uuid not null,
+  urutan integer not null,
+  giliran smallint not null,
+  survei_id uuid not null,
+  putusan text not null,
+  individu_id uuid,
+  petugas_id uuid not null,
+  kode_kabkota text not null,
+  primary key (cacah_id, urutan, giliran, kode_kabkota),
+  constraint survei_telaah_dua_orang unique (cacah_id, urutan, petugas_id, kode_kabkota),
+  constraint survei_telaah_diakui check (diakui_sesi()),
+  check ((giliran = any (array[1, 2]))),
+  constraint survei_telaah_orang check (((putusan = 'sama') = (individu_id is not null))),
+  check ((putusan = any (array['sama', 'tidak_ada', 'ragu']))),
+  foreign key (cacah_id, urutan, kode_kabkota) references survei_jawaban(cacah_id, urutan, kode_kabkota)
+);
+create index survei_telaah_survei on survei_telaah (survei_id);
+create policy baca on survei_telaah for select using (oleh_peneliti() and dalam_lingkup(kode_kabkota, null));
+create policy buat on survei_telaah for insert with check (oleh_peneliti() and dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()));
+create policy hapus_kunci on survei_telaah for select to setara_pekerja using dalam_lingkup(kode_kabkota, null);
+grant select (cacah_id, individu_id, kode_kabkota) on survei_telaah to setara_pekerja;
+grant insert, select on survei_telaah to setara_petugas;
+
+create table tawaran (
+  cacah_id uuid not null,
+  isi_enc bytea not null,
+  kode_desa text not null,
+  waktu timestamptz default jam() not null,
+  hasil text,
+  kode_kabkota text not null,
+  primary key (cacah_id, kode_kabkota),
+  check ((kode_kabkota = left(kode_desa, 4))),
+  check ((hasil = any (array['diusulkan', 'tidak_mau', 'sudah_menerima', 'tidak_ditemukan'])))
+);
+create policy baca on tawaran for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator'])));
+create policy buat on tawaran for insert with check (oleh_peneliti() and dalam_lingkup(kode_kabkota, null)
+    and (hasil is null) and baru_saja(waktu));
+create policy ubah on tawaran for update using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator'])) and (hasil is null))
+      with check dalam_lingkup(kode_kabkota, kode_desa);
+grant insert, select, update (hasil) on tawaran to setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -5200,4 +5366,8 @@ create or replace function diakui_sesi() returns boolean language sql stable par
 
 create or replace function ditelaah_sesi(id uuid) returns boolean language sql stable parallel safe
     return (id = any ((string_to_array(nullif(current_setting('app.ditelaah', true), ''), ','))::uuid[]));
+-- may call it: everybody
+
+create or replace function oleh_peneliti() returns boolean language sql stable parallel safe
+    return (coalesce(current_setting('app.peran', true), '') = any (array['perguruan_tinggi', 'peneliti']));
 -- may call it: everybody

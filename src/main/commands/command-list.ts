@@ -250,6 +250,16 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-pendamping-tangguhkan.ts'),
   },
   {
+    nama: 'survei hitung',
+    ringkas: 'Taksir galat eksklusi dan inklusi, dengan selangnya, dari berkas sampel (CSV).',
+    argumen: ['BERKAS'],
+    opsi: {
+      json: { arti: 'Cetak satu objek JSON, tanpa pembulatan (docs/reference/survey.md)' },
+      menurut: { nilai: 'KOLOM', arti: 'Taksir juga untuk tiap nilai kolom ini' },
+    },
+    load: () => import('./command-survei-hitung.ts'),
+  },
+  {
     nama: 'program periksa',
     ringkas: 'Periksa berkas aturan sebuah program, dan cetak aturannya sebagai kalimat biasa.',
     argumen: ['BERKAS...'],

@@ -1894,6 +1894,76 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  survei: {
+    survei_id: 'uuid',
+    kode_wilayah: 'text',
+    program: 'text',
+    periode: 'text',
+    definisi: 'text',
+    pelaksana: 'text',
+    komitmen: 'text',
+    waktu: 'timestamp with time zone',
+  },
+  survei_blok: {
+    survei_id: 'uuid',
+    blok: 'integer',
+    strata: 'text',
+    psu: 'text',
+    kode_desa: 'text',
+    peluang: 'double precision',
+    kode_kabkota: 'text',
+  },
+  survei_cacah: {
+    cacah_id: 'uuid',
+    survei_id: 'uuid',
+    blok: 'integer',
+    nomor: 'integer',
+    isi_enc: 'bytea',
+    kode_kabkota: 'text',
+  },
+  survei_jawaban: {
+    cacah_id: 'uuid',
+    urutan: 'integer',
+    kiriman_id: 'uuid',
+    survei_id: 'uuid',
+    hasil: 'text',
+    miskin: 'boolean',
+    isi_enc: 'bytea',
+    tautan: 'uuid[]',
+    wilayah_lain: 'text[]',
+    kode_kabkota: 'text',
+  },
+  survei_kerangka: {
+    survei_id: 'uuid',
+    urutan: 'integer',
+    kerangka_id: 'uuid',
+    isi: 'jsonb',
+    kode_kabkota: 'text',
+  },
+  survei_telaah: {
+    cacah_id: 'uuid',
+    urutan: 'integer',
+    giliran: 'smallint',
+    survei_id: 'uuid',
+    putusan: 'text',
+    individu_id: 'uuid',
+    petugas_id: 'uuid',
+    kode_kabkota: 'text',
+  },
+  survei_terbitan: {
+    survei_id: 'uuid',
+    kode_wilayah: 'text',
+    benih: 'text',
+    isi: 'jsonb',
+    waktu: 'timestamp with time zone',
+  },
+  survei_undian: {
+    survei_id: 'uuid',
+    blok: 'integer',
+    tercacah: 'integer',
+    terpilih: 'integer[]',
+    kode_kabkota: 'text',
+  },
   susunan: {
     susunan_id: 'uuid',
     judul_bi: 'bytea',
@@ -1927,6 +1997,14 @@ export const COLUMNS = {
     tantangan: 'text',
     untuk: 'text',
     kedaluwarsa: 'timestamp with time zone',
+  },
+  tawaran: {
+    cacah_id: 'uuid',
+    isi_enc: 'bytea',
+    kode_desa: 'text',
+    waktu: 'timestamp with time zone',
+    hasil: 'text',
+    kode_kabkota: 'text',
   },
   telaah: {
     pasangan_id: 'uuid',
@@ -2073,6 +2151,7 @@ export type ColumnType =
   | 'bytea'
   | 'bytea[]'
   | 'date'
+  | 'double precision'
   | 'integer'
   | 'integer[]'
   | 'jsonb'

@@ -2057,6 +2057,84 @@ export interface SuratTerdaftar {
   kode_kabkota: string
 }
 
+export interface Survei {
+  survei_id: string
+  kode_wilayah: string
+  program: string
+  periode: string
+  definisi: string
+  pelaksana: string
+  komitmen: string
+  waktu: Generated<Date>
+}
+
+export interface SurveiBlok {
+  survei_id: string
+  blok: number
+  strata: string
+  psu: string
+  kode_desa: string
+  peluang: number
+  kode_kabkota: string
+}
+
+export interface SurveiCacah {
+  cacah_id: string
+  survei_id: string
+  blok: number
+  nomor: number
+  isi_enc: Buffer
+  kode_kabkota: string
+}
+
+export interface SurveiJawaban {
+  cacah_id: string
+  urutan: number
+  kiriman_id: string
+  survei_id: string
+  hasil: string
+  miskin: boolean | null
+  isi_enc: Buffer | null
+  tautan: string[]
+  wilayah_lain: string[]
+  kode_kabkota: string
+}
+
+export interface SurveiKerangka {
+  survei_id: string
+  urutan: number
+  kerangka_id: string
+  isi: Json
+  kode_kabkota: string
+}
+
+export interface SurveiTelaah {
+  cacah_id: string
+  urutan: number
+  giliran: number
+  survei_id: string
+  putusan: string
+  individu_id: string | null
+  petugas_id: string
+  kode_kabkota: string
+}
+
+export interface SurveiTerbitan {
+  survei_id: string
+  kode_wilayah: string
+  benih: string
+  isi: Json
+  waktu: Generated<Date>
+}
+
+export interface SurveiUndian {
+  survei_id: string
+  blok: number
+  tercacah: number
+  terpilih: number[]
+  kode_kabkota: string
+}
+
 export interface Susunan {
   susunan_id: string
   judul_bi: Buffer
@@ -2093,6 +2171,15 @@ export interface Tantangan {
   tantangan: string
   untuk: string
   kedaluwarsa: Date
+}
+
+export interface Tawaran {
+  cacah_id: string
+  isi_enc: Buffer
+  kode_desa: string
+  waktu: Generated<Date>
+  hasil: string | null
+  kode_kabkota: string
 }
 
 export interface Telaah {
@@ -2406,10 +2493,19 @@ export interface DB {
   sms_tujuan: SmsTujuan
   surat_periksa: SuratPeriksa
   surat_terdaftar: SuratTerdaftar
+  survei: Survei
+  survei_blok: SurveiBlok
+  survei_cacah: SurveiCacah
+  survei_jawaban: SurveiJawaban
+  survei_kerangka: SurveiKerangka
+  survei_telaah: SurveiTelaah
+  survei_terbitan: SurveiTerbitan
+  survei_undian: SurveiUndian
   susunan: Susunan
   tanda_kunci: TandaKunci
   tanggapan: Tanggapan
   tantangan: Tantangan
+  tawaran: Tawaran
   telaah: Telaah
   tiket: Tiket
   tiket_gagal: TiketGagal

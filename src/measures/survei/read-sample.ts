@@ -1,0 +1,102 @@
+import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv-file.ts'
+import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
+import { designOf, type SampleRow } from './estimate.ts'
+
+/** What is wrong with an analyst's file, with its row and column. */
+export class SampleFault extends Error {}
+
+/** `kelompok`: the row's value in the column that the estimates are split by. */
+export type FileRow = SampleRow & { baris: number; kelompok: string }
+
+const COLUMNS = ['strata', 'psu', 'bobot', 'miskin', 'penerima']
+const NUMBER = /^\+?(\d+[.,]?\d*|[.,]\d+)(e[-+]?\d+)?$/i
+const SHOWN_LETTERS = 40
+
+/** Reads the input of `setara survei hitung` (docs/reference/survey.md). Throws SampleFault at the first fault. */
+export async function readSample(path: string, menurut: string | null): Promise<FileRow[]> {
+  const [head, ...records] = await readRecords(path)
+  const names = head?.cells.map((cell) => cell.trim()) ?? []
+  const wanted = [
+    ...COLUMNS,
+    ...(menurut === null ? [] : [menurut]),
+    ...(names.includes('fpc') ? ['fpc'] : []),
+  ]
+  const missing = wanted.filter((name) => !names.includes(name))
+  if (missing.length > 0) throw new SampleFault(`Baris judul tidak memuat kolom ${missing.join(', ')}.`)
+  const twice = wanted.find((name) => names.indexOf(name) !== names.lastIndexOf(name))
+  if (twice !== undefined) throw new SampleFault(`Baris judul memuat kolom ${twice} dua kali.`)
+  if (records.length === 0) throw new SampleFault('Tidak ada baris data di bawah baris judul.')
+  const rows = records.map((record) => readRow(record, names, menurut))
+  checkPopulations(rows)
+  return rows
+}
+
+/** The records that are not blank. */
+async function readRecords(path: string): Promise<FileRecord[]> {
+  const countKnown = (cells: readonly string[]) =>
+    cells.filter((cell) => COLUMNS.includes(cell.trim())).length
+  const batches: FileRecord[][] = []
+  try {
+    for await (const batch of readCsv(path, await detectEncoding(path), countKnown)) batches.push(batch)
+  } catch (error) {
+    if (!(error instanceof CsvFault)) throw error
+    throw new SampleFault(`Berkas terpotong, atau tanda kutip tidak ditutup, di baris ${error.baris}.`)
+  }
+  return batches.flat().filter(({ cells }) => cells.some((cell) => cell.trim() !== ''))
+}
+
+function readRow({ baris, cells }: FileRecord, names: readonly string[], menurut: string | null): FileRow {
+  const cellOf = (name: string) => cells[names.indexOf(name)]?.trim() ?? ''
+  const wrong = (name: string, expected: string) => faultAt(baris, name, cellOf(name), expected)
+  const text = (name: string) => {
+    if (cellOf(name) === '') throw wrong(name, 'harus diisi')
+    return cellOf(name)
+  }
+  const answer = (name: string) => {
+    if (!['', '0', '1'].includes(cellOf(name))) throw wrong(name, 'harus 0, 1, atau kosong')
+    return cellOf(name) === '' ? null : cellOf(name) === '1'
+  }
+  const bobot = readPositive(cellOf('bobot'))
+  if (bobot === null) throw wrong('bobot', 'harus angka di atas nol, tanpa pemisah ribuan')
+  const row = {
+    baris,
+    strata: text('strata'),
+    psu: text('psu'),
+    bobot,
+    miskin: answer('miskin'),
+    penerima: answer('penerima'),
+    kelompok: menurut === null ? '' : cellOf(menurut),
+  }
+  // a decimal comma without quotes moves every later cell to the wrong column
+  const extra = cells.findIndex((cell, at) => at >= names.length && cell.trim() !== '')
+  if (extra >= 0) throw faultAt(baris, `ke-${extra + 1}`, cells[extra] ?? '', 'tidak punya judul')
+  if (!names.includes('fpc')) return row
+  const fpc = readPositive(cellOf('fpc'))
+  if (fpc === null || !Number.isInteger(fpc)) throw wrong('fpc', 'harus bilangan bulat di atas nol')
+  return { ...row, fpc }
+}
+
+function readPositive(cell: string): number | null {
+  const value = NUMBER.test(cell) ? Number(cell.replace(',', '.')) : 0
+  return value > 0 && Number.isFinite(value) ? value : null
+}
+
+function checkPopulations(rows: readonly FileRow[]): void {
+  const design = designOf(rows)
+  const firstOf = new Map(rows.toReversed().map((row) => [row.strata, row]))
+  const other = rows.find(({ strata, fpc }) => fpc !== firstOf.get(strata)?.fpc)
+  if (other) {
+    const expected = `harus sama dengan baris ${firstOf.get(other.strata)?.baris} dari strata yang sama`
+    throw faultAt(other.baris, 'fpc', String(other.fpc), expected)
+  }
+  for (const { baris, strata, fpc = Infinity } of rows) {
+    const sampled = design.get(strata)?.psu.size ?? 0
+    if (fpc < sampled)
+      throw faultAt(baris, 'fpc', String(fpc), `harus paling sedikit ${sampled}, jumlah PSU strata ini`)
+  }
+}
+
+function faultAt(baris: number, column: string, cell: string, expected: string): SampleFault {
+  const shown = JSON.stringify(cell.slice(0, SHOWN_LETTERS))
+  return new SampleFault(`Di baris ${baris}, kolom ${column}: ${shown} ${expected}.`)
+}
