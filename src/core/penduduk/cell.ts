@@ -26,6 +26,23 @@ export function wordKey(cell: string): string {
   return cell.toLowerCase().replace(SPACES, ' ').replace(AROUND_SLASH, '/')
 }
 
+const NOT_LETTER_OR_DIGIT = /[^\p{L}\p{N}]+/gu
+const NUMBER_IN_FRONT = /^\d{1,2} ?[.):=-]? (?=\p{L})|^\d{1,2}[.):=-](?=\p{L})/u
+const NONE = new Set(
+  `tidak tdk bukan no none nihil kosong tidakada tdkada takada gakada belumada blmada tidakpunya tdkpunya gakpunya
+  belumpunya blmpunya tidakmemiliki belummemiliki null`.split(/\s+/),
+)
+
+/** A word without case, spaces and signs, and without the number that a form puts before it: `2. Laki - Laki`. */
+export function looseKey(cell: string): string {
+  return wordKey(cell).replace(NUMBER_IN_FRONT, '').replace(NOT_LETTER_OR_DIGIT, '')
+}
+
+/** Does the cell say that there is none: `tidak ada`, `belum punya`, `nihil`, `0`, a dash? */
+export function saysNone(cell: string): boolean {
+  return /^(0|[-–—_.]+)$/.test(cell) || NONE.has(looseKey(cell))
+}
+
 function isEmptyWord(text: string): boolean {
   if (text === '-') return true
   const first = text.charCodeAt(0) | 0x20

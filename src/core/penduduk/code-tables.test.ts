@@ -29,7 +29,9 @@ test('hubungan_keluarga by the SIAK list', () => {
   reads(read, 7, 'orang tua', 'orangtua', '7')
   reads(read, 9, 'famili lain', 'family lain', 'saudara', '9')
   reads(read, 11, 'lainnya', '11')
-  reads(read, UNKNOWN, '0', '12', '00', '1.0', 'kepala kel', 'anak kandung', 'kepala-keluarga', 'K K')
+  reads(read, 1, 'kepala kel', 'kepala-keluarga', 'K.K.', '1. Kepala Keluarga')
+  reads(read, 4, 'anak kandung', '3 - Anak')
+  reads(read, UNKNOWN, '0', '12', '00', '1.0', 'ayah', 'bukan anak')
 })
 
 test('hubungan_keluarga by the DTKS list: this changes only numbers, not words', () => {
@@ -49,11 +51,13 @@ test('marital status and education', () => {
   reads(marriageReader(), 2, 'kawin', 'kawin belum tercatat', '2')
   reads(marriageReader(), 3, 'cerai hidup', '3')
   reads(marriageReader(), 4, 'cerai mati', '4')
-  reads(marriageReader(), UNKNOWN, '0', '5', 'janda', 'menikah')
+  reads(marriageReader(), UNKNOWN, '0', '5', 'janda', 'cerai')
+  reads(marriageReader(), 2, 'KAWIN TERCATAT', 'menikah')
+  reads(educationReader(), 7, 'AKADEMI/ DIPLOMA III/S. MUDA', 'D-3')
   reads(educationReader(), 1, 'tidak / belum sekolah', '1')
   reads(educationReader(), 8, 'D4/S1', '8')
   reads(educationReader(), 10, 's3', '10', '010')
-  reads(educationReader(), UNKNOWN, '11', '0', 'sarjana')
+  reads(educationReader(), UNKNOWN, '11', '0', 'sedang SD', 'diploma')
 })
 
 test('occupation: the 89 of the list, and their synonyms', () => {
@@ -81,9 +85,12 @@ test('sex and pregnancy', () => {
   const read = jenisKelaminReader()
   reads(read, 1, 'L', 'l', '1', 'laki-laki', 'LAKI', 'lk', 'Pria')
   reads(read, 2, 'P', 'p', '2', 'Perempuan', 'PR', 'wanita')
-  reads(read, UNKNOWN, '3', '01', 'laki laki', 'cowok', 'F', 'M')
+  reads(read, UNKNOWN, '3', '01', 'cowok', 'F', 'M', 'L/P')
+  reads(read, 1, 'laki laki', 'LAKI - LAKI')
   reads(pregnancyReader(), 1, 'ya', 'Y', '1', 'TRUE', 'Hamil')
-  reads(pregnancyReader(), 0, '', 'tidak', '0', '2', '01', 'hamil 3 bulan')
+  reads(pregnancyReader(), 0, '', 'tidak', '0', '2', 'TIDAK HAMIL')
+  reads(pregnancyReader(), 1, 'hamil 3 bulan')
+  reads(pregnancyReader(), UNKNOWN, '01', 'menyusui', 'pernah hamil')
 })
 
 test('age limits of jobs, and which jobs need a question', () => {

@@ -49,6 +49,7 @@ export async function groupFindings(run: ImporRun, impor: Impor): Promise<Findin
 
 const UNSTORED: readonly Kode[] = [
   ...kodeOf(NOT_STORED),
+  'STATUS_DASAR_TAK_DIKENAL',
   ...(['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'KELUARGA_TAK_ADA'] as const),
 ]
 

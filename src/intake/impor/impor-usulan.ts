@@ -112,12 +112,11 @@ async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput
 /** Reads the codes of a check in file order; each requested range must come after the last one. */
 function masksReader(keys: FileKeys) {
   const baris = keys.column('baris')
-  const mask = keys.column('mask')
   let next = 0
   return async (_first: number, last: number): Promise<Map<number, number>> => {
     const masks = new Map<number, number>()
     for (; next < keys.count && (baris[next] ?? 0) <= last; next += 1)
-      masks.set(baris[next] ?? 0, mask[next] ?? 0)
+      masks.set(baris[next] ?? 0, keys.mask(next))
     return masks
   }
 }

@@ -1,5 +1,6 @@
 import type { Kode } from '../read/codes.ts'
 import type { Kolom } from '../read/column-names.ts'
+import { CODED, type WordColumn } from '../read/word-columns.ts'
 
 /**
  * The explanation of a finding for a village clerk: the column, what was expected, and what to do. It never blames
@@ -12,6 +13,17 @@ export interface CatalogueError {
 }
 
 const KEEP = 'Data tetap disimpan.'
+const MARK =
+  'Ya atau tidak, tanda centang, atau nama programnya. Tanda X tidak dibaca: artinya bisa ya, bisa tidak.'
+
+function unknownWord(kolom: WordColumn, expected?: string): CatalogueError {
+  const { words, akibat } = CODED[kolom]
+  return {
+    kolom,
+    expected: expected ?? `Salah satu dari: ${words.join('; ')}.`,
+    tindakan: `Tulis seperti itu, lalu kirim lagi. ${akibat}`,
+  }
+}
 
 /** One entry per code; the only place with these texts. */
 export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
@@ -154,6 +166,25 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     expected: 'Kata pekerjaan seperti pada Kartu Keluarga.',
     tindakan: 'Pakai kata seperti pada Kartu Keluarga. Untuk sementara disimpan kosong.',
   },
+  DISABILITAS_TAK_DIKENAL: unknownWord('disabilitas'),
+  HAMIL_TAK_DIKENAL: unknownWord('hamil'),
+  SUMBER_TAK_DIKENAL: unknownWord('sumber_usulan'),
+  STATUS_DASAR_TAK_DIKENAL: unknownWord('status_dasar'),
+  PERINGKAT_TAK_DIKENAL: unknownWord('desil', 'Angka 1 sampai 10, atau rentang seperti 6-10.'),
+  BPNT_TAK_DIKENAL: unknownWord('bpnt', MARK),
+  PKH_TAK_DIKENAL: unknownWord('pkh', MARK),
+  BST_TAK_DIKENAL: unknownWord('bst', MARK),
+  BLT_DESA_TAK_DIKENAL: unknownWord('blt_desa', MARK),
+  PBI_TAK_DIKENAL: unknownWord('pbi', MARK),
+  PIP_TAK_DIKENAL: unknownWord('pip', MARK),
+  LANTAI_TAK_DIKENAL: unknownWord('lantai'),
+  DINDING_TAK_DIKENAL: unknownWord('dinding'),
+  ATAP_TAK_DIKENAL: unknownWord('atap'),
+  AIR_TAK_DIKENAL: unknownWord('air'),
+  PENERANGAN_TAK_DIKENAL: unknownWord('penerangan'),
+  DAYA_TAK_DIKENAL: unknownWord('daya'),
+  JAMBAN_TAK_DIKENAL: unknownWord('jamban'),
+  LUAS_TAK_DIKENAL: unknownWord('luas_lantai', 'Luas dalam meter persegi, misalnya 36.'),
   PEKERJAAN_PERLU_DICEK: {
     kolom: 'pekerjaan',
     expected: 'Beberapa program punya aturan khusus untuk pekerjaan ini.',
@@ -182,7 +213,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
   },
   DESIL_TAK_DIKENAL: {
     kolom: 'desil',
-    expected: 'Angka 1 sampai 10. Kosongkan bila keluarga ini belum berperingkat.',
+    expected: 'Angka 1 sampai 10, atau rentang seperti 6-10. Kosongkan bila keluarga ini belum berperingkat.',
     tindakan: 'Cocokkan dengan daftar aslinya, perbaiki, lalu kirim lagi.',
   },
   DESIL_BEDA: {

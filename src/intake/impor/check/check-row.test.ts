@@ -74,7 +74,7 @@ test('A01: not sixteen digits, or sixteen equal digits', () => {
     '3201015505900O01',
     '5555555555555555',
     'belum ada',
-    '0',
+    '1',
   ])
     has('A01', { nik })
   for (const nik of [

@@ -11,11 +11,12 @@ import { FileKeys } from './file-keys.ts'
 import { type Header, readHeader } from '../read/header.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import type { CheckCounts, Tujuan } from './check-types.ts'
-import { BIT, HARD, type Kode, SOFT } from '../read/codes.ts'
+import { BIT, type Kode, kodeOf, PERSON_CODES } from '../read/codes.ts'
 import { openUsulanFile, type Reading, type ReadRecords } from '../read/open-file.ts'
 import { type Refusal, type RefusalReason, refuse } from '../read/refusal.ts'
 import { type ExtraColumns, isResident, readExtraColumns } from '../read/extra-columns.ts'
 import type { Susunan } from '../read/susunan.ts'
+import { type UnknownWord, UnknownWords } from '../read/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
 
 export interface CheckInput {
@@ -46,7 +47,14 @@ export interface CheckSummary extends CheckCounts {
 /** The result of checking a whole file: a refusal, or the codes of each record and what the second pass needs. */
 export type FileCheck =
   | { penolakan: Refusal }
-  | { penolakan: null; keys: FileKeys; header: Header; read: BarisReader; records: ReadRecords }
+  | {
+      penolakan: null
+      keys: FileKeys
+      header: Header
+      read: BarisReader
+      records: ReadRecords
+      unknown: UnknownWord[]
+    }
 
 /**
  * First pass over a file: checks each record alone, then applies the rules that need the whole file and the register.
@@ -78,10 +86,15 @@ export async function checkRecords(input: CheckInput): Promise<FileCheck> {
 /** Number of records per code. `refused`: the codes of records that `ditolak` counts. */
 export function summarize(keys: FileKeys, refused: number = BIT.DITOLAK): CheckSummary {
   const mask = keys.column('mask')
+  const counts = new Map<number, number>()
+  for (let i = 0; i < keys.count; i += 1) {
+    const bits = keys.mask(i)
+    if (bits !== 0) counts.set(bits, (counts.get(bits) ?? 0) + 1)
+  }
   const per_kode: Partial<Record<Kode, number>> = {}
-  for (const kode of [...HARD, ...SOFT]) {
-    let count = 0
-    for (const bits of mask) if (bits & BIT[kode]) count += 1
+  const found = [...counts].map(([bits, count]) => ({ codes: kodeOf(bits), count }))
+  for (const kode of PERSON_CODES) {
+    const count = found.reduce((sum, one) => (one.codes.includes(kode) ? sum + one.count : sum), 0)
     if (count > 0) per_kode[kode] = count
   }
   let ditolak = 0
@@ -99,6 +112,7 @@ class FirstPass {
   #extra: ExtraColumns = new Map()
   #read: BarisReader | null = null
   #damage: DamageWatch | null = null
+  #words: UnknownWords | null = null
   #penolakan: Refusal | null = null
 
   constructor(input: CheckInput) {
@@ -126,7 +140,8 @@ class FirstPass {
     const penolakan = this.#penolakan ?? this.#damage?.end() ?? null
     if (penolakan || !this.#header || !this.#read)
       return { penolakan: penolakan ?? refuse('tanpa_judul_kolom') }
-    return { penolakan: null, keys: this.#keys, header: this.#header, read: this.#read }
+    const unknown = this.#words?.list() ?? []
+    return { penolakan: null, keys: this.#keys, header: this.#header, read: this.#read, unknown }
   }
 
   #takeHeader(record: FileRecord): void {
@@ -139,6 +154,7 @@ class FirstPass {
     if (this.#input.tujuan === 'desil' && !this.#extra.has('desil')) this.#penolakan = refuse('tanpa_desil')
     this.#read = barisReader(this.#header, this.#input.kamus ?? 'siak', Math.floor(this.#at / 10_000))
     this.#damage = new DamageWatch(this.#header)
+    this.#words = new UnknownWords(record.cells, this.#input.kamus ?? 'siak', this.#input.tujuan ?? 'usulan')
   }
 
   #take({ baris, cells, isCut }: FileRecord, readBaris: BarisReader, damage: DamageWatch): void {
@@ -150,12 +166,14 @@ class FirstPass {
     if (read.nik === '' && read.nama_lengkap === '' && isEmptyRecord(cells)) return
     if (this.#input.tujuan === 'desil') {
       // `checkDesil` says the rest, with the register
+      this.#words?.see(baris, cells)
       this.#keys.add(baris, read, 0, this.#at)
       return
     }
     const own = checkBaris(read, this.#desaOf(read.kode_desa), this.#at)
     const mask = own & BIT.DITOLAK || isResident(cells, this.#extra) ? own : own | BIT.BUKAN_PENDUDUK
-    this.#keys.add(baris, read, mask | this.#scopeMask(read, mask), this.#at)
+    const words = own & BIT.DITOLAK ? 0 : this.#words?.see(baris, cells, own)
+    this.#keys.add(baris, read, mask | this.#scopeMask(read, mask), this.#at, words)
   }
 
   #scopeMask(read: Baris, mask: number): number {

@@ -2,7 +2,7 @@ import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import type { Baris } from '../read/row.ts'
 import { isGoodTanggal } from './check-row.ts'
 import { CHILD, KEPALA_KELUARGA } from '../../../core/penduduk/code-tables.ts'
-import { BIT } from '../read/codes.ts'
+import { BIT, joinMask } from '../read/codes.ts'
 
 /** nik is well formed (not A01). */
 export const HAS_NIK = 1
@@ -16,6 +16,7 @@ export const IS_CHILD = 16
 const COLUMNS = [
   'baris',
   'mask',
+  'words',
   'flags',
   'nik_hi',
   'nik_lo',
@@ -33,7 +34,7 @@ const NAMA_SEED_B = 0x9e3779b9
 const FIRST_CAPACITY = 4_096
 
 /**
- * The data that the file-wide rules need, 40 bytes per record in integers, so that the rows themselves need not be
+ * The data that the file-wide rules need, 44 bytes per record in integers, so that the rows themselves need not be
  * kept. NIK and no_kk are exact (8 + 8 digits); a name is a 64-bit hash of its strict form.
  */
 export class FileKeys {
@@ -43,13 +44,14 @@ export class FileKeys {
   #columns: Record<Column, Int32Array> = freshColumns(FIRST_CAPACITY)
 
   /** Adds a record with its own codes. One that is not stored is ignored by all rules and only appears in the result. */
-  add(baris: number, read: Baris, mask: number, at: number): void {
+  add(baris: number, read: Baris, mask: number, at: number, words = 0): void {
     const i = this.count
     if (i === this.#columns.baris.length) this.#grow()
     this.count += 1
     const to = this.#columns
     to.baris[i] = baris
     to.mask[i] = mask
+    to.words[i] = words
     if (mask & (BIT.DITOLAK | BIT.BUKAN_PENDUDUK)) return
     to.flags[i] = flagsOf(read, mask)
     if (read.nik_well_formed) {
@@ -66,6 +68,11 @@ export class FileKeys {
   /** One column, cut to the number of records. */
   column(name: Column): Int32Array {
     return this.#columns[name].subarray(0, this.count)
+  }
+
+  /** The whole mask of record `i`, with its word codes. */
+  mask(i: number): number {
+    return joinMask(this.#columns.mask[i] ?? 0, this.#columns.words[i] ?? 0)
   }
 
   nik(i: number): string {
@@ -126,6 +133,7 @@ function freshColumns(length: number): Record<Column, Int32Array> {
   return {
     baris: make(),
     mask: make(),
+    words: make(),
     flags: make(),
     nik_hi: make(),
     nik_lo: make(),

@@ -5,7 +5,7 @@ import { barisReader } from '../read/row.ts'
 import { describeFinding, placeColumns } from './finding.ts'
 import { readHeader } from '../read/header.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { BIT, DESIL, HARD, SOFT } from '../read/codes.ts'
+import { BIT, DESIL, PERSON_CODES } from '../read/codes.ts'
 
 const columns = ['nik', 'nama_lengkap', 'kode_desa', 'hubungan_keluarga', 'tanggal_lahir']
 const header = readHeader(columns)
@@ -15,7 +15,7 @@ const describe = (mask: number, ...cells: string[]) =>
   describeFinding(mask, barisReader(header, 'siak', 2026)(cells), cells, context)
 
 test('every code has texts, and none of them blames the clerk', () => {
-  for (const kode of [...HARD, ...SOFT, ...DESIL]) {
+  for (const kode of [...PERSON_CODES, ...DESIL]) {
     const { expected, tindakan } = CATALOGUE[kode]
     assert.ok(expected.length > 10 && tindakan.length > 10, kode)
     assert.doesNotMatch(`${expected} ${tindakan}`, /salah(?!\s+satu)|Anda harus|gagal|invalid/i, kode)

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { BIT, isHard, kodeOf } from '../read/codes.ts'
+import { BIT, changeMask, isHard, kodeOf } from '../read/codes.ts'
 
 export interface Marked {
   perkara_id: string
@@ -41,7 +41,7 @@ export async function renewAnomaliBulk(act: Act, list: readonly Marked[]): Promi
 
 function anomaliOf(list: readonly Marked[]) {
   return list.flatMap(({ perkara_id, kode_kabkota, mask }) =>
-    kodeOf(mask & ~RESULT_ONLY).map((kode) => ({
+    kodeOf(changeMask(mask, mask & ~RESULT_ONLY)).map((kode) => ({
       anomali_id: uuidFrom(perkara_id, 'anomali', kode),
       ...{
         perkara_id,

@@ -11,11 +11,10 @@ const FLUSH_CHARS = 256 * 1024
 export async function writeCodesCsv(path: string, keys: FileKeys): Promise<void> {
   await writeWhole(path, function* () {
     const baris = keys.column('baris')
-    const mask = keys.column('mask')
     const tails = new Map<number, string>()
     let text = 'baris,kode,temuan\n'
     for (let i = 0; i < keys.count; i += 1) {
-      const bits = mask[i] ?? 0
+      const bits = keys.mask(i)
       let tail = tails.get(bits)
       if (tail === undefined) {
         const { kode, temuan } = kodeCells(kodeOf(bits))

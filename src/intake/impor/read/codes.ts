@@ -40,17 +40,49 @@ export const SOFT = [
   'BUKAN_PENDUDUK',
 ] as const
 
+/**
+ * Soft codes for a word that is not understood in the other coded columns. The 32 bits of the codes above are all
+ * taken, so these stand above them in a mask. `&` still finds the others there; change such a mask with `changeMask`.
+ */
+const WORD = [
+  'DISABILITAS_TAK_DIKENAL',
+  'HAMIL_TAK_DIKENAL',
+  'SUMBER_TAK_DIKENAL',
+  'STATUS_DASAR_TAK_DIKENAL',
+  'PERINGKAT_TAK_DIKENAL',
+  'BPNT_TAK_DIKENAL',
+  'PKH_TAK_DIKENAL',
+  'BST_TAK_DIKENAL',
+  'BLT_DESA_TAK_DIKENAL',
+  'PBI_TAK_DIKENAL',
+  'PIP_TAK_DIKENAL',
+  'LANTAI_TAK_DIKENAL',
+  'DINDING_TAK_DIKENAL',
+  'ATAP_TAK_DIKENAL',
+  'AIR_TAK_DIKENAL',
+  'PENERANGAN_TAK_DIKENAL',
+  'DAYA_TAK_DIKENAL',
+  'JAMBAN_TAK_DIKENAL',
+  'LUAS_TAK_DIKENAL',
+] as const
+const ABOVE = 2 ** 32
+
 /** What may be wrong with a row of a file of welfare tenths, which describes no people. */
 export const DESIL = ['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'DESIL_BEDA', 'KELUARGA_TAK_ADA'] as const
 
 export type HardCode = (typeof HARD)[number]
 export type SoftCode = (typeof SOFT)[number]
+export type WordCode = (typeof WORD)[number]
 export type DesilCode = (typeof DESIL)[number]
 /** A code about a person's record. */
-export type PersonCode = HardCode | SoftCode
+export type PersonCode = HardCode | SoftCode | WordCode
+type BitCode = HardCode | SoftCode
 export type Kode = PersonCode | DesilCode
 
-const ALL: readonly PersonCode[] = [...HARD, ...SOFT]
+const ALL: readonly BitCode[] = [...HARD, ...SOFT]
+
+/** Every code about a person's record, in the order in which they are told. */
+export const PERSON_CODES: readonly PersonCode[] = [...ALL, ...WORD]
 
 /** The bit of each code. */
 export const BIT = bits()
@@ -58,19 +90,42 @@ export const BIT = bits()
 /** Records with one of these are only in the result. */
 export const NOT_STORED = BIT.DITOLAK | BIT.LUAR_WILAYAH | BIT.BUKAN_PENDUDUK
 
-function bits(): Readonly<Record<PersonCode, number>> {
+function bits(): Readonly<Record<BitCode, number>> {
   const record = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i]))
   if (isComplete(record)) return record
   throw new Error('a code without a bit')
 }
 
-function isComplete(record: Record<string, number>): record is Record<PersonCode, number> {
+function isComplete(record: Record<string, number>): record is Record<BitCode, number> {
   return ALL.every((kode) => kode in record)
 }
 
 /** The codes in the mask of a person's record: hard codes first, then soft ones, each in the order of its list. */
 export function kodeOf(mask: number): PersonCode[] {
-  return ALL.filter((kode) => (mask & BIT[kode]) !== 0)
+  const words = WORD.filter((kode) => hasWordCode(mask, kode))
+  // an unknown status keeps a row out by the bit of those who are gone, but does not say that they are
+  const told = words.includes('STATUS_DASAR_TAK_DIKENAL') ? mask & ~BIT.BUKAN_PENDUDUK : mask
+  return [...ALL.filter((kode) => (told & BIT[kode]) !== 0), ...words]
+}
+
+/** The bit of a word code among the word codes; 0 for any other code. */
+export function wordBitOf(kode: string): number {
+  const at = WORD.findIndex((one) => one === kode)
+  return at < 0 ? 0 : 1 << at
+}
+
+export function hasWordCode(mask: number, kode: WordCode): boolean {
+  return mask >= ABOVE && (Math.floor(mask / ABOVE) & wordBitOf(kode)) !== 0
+}
+
+/** One mask from the bits of the hard and soft codes, and those of the word codes. */
+export function joinMask(bits: number, words: number): number {
+  return words === 0 ? bits : words * ABOVE + (bits >>> 0)
+}
+
+/** A mask with other hard and soft codes, and the word codes that it had. */
+export function changeMask(mask: number, bits: number): number {
+  return joinMask(bits, mask >= ABOVE ? Math.floor(mask / ABOVE) : 0)
 }
 
 /** The same for a file with this purpose. The bits of a file of welfare tenths are those of its own list. */
@@ -81,12 +136,17 @@ export function readMask(mask: number, tujuan: string): readonly Kode[] {
 /** The mask for codes that `readMask` reads. */
 export function maskOf(codes: readonly string[], tujuan: string): number {
   const list: readonly string[] = tujuan === 'desil' ? DESIL : ALL
-  return codes.reduce((mask, kode) => (list.includes(kode) ? mask | (1 << list.indexOf(kode)) : mask), 0)
+  const bits = codes.reduce(
+    (mask, kode) => (list.includes(kode) ? mask | (1 << list.indexOf(kode)) : mask),
+    0,
+  )
+  const words = codes.reduce((mask, kode) => mask | wordBitOf(kode), 0)
+  return joinMask(codes.includes('STATUS_DASAR_TAK_DIKENAL') ? bits | BIT.BUKAN_PENDUDUK : bits, words)
 }
 
 /** True for a hard code, which goes in the column `kode` of the result. */
 export function isHard(kode: Kode): boolean {
-  return !SOFT.some((soft) => soft === kode)
+  return !SOFT.some((soft) => soft === kode) && wordBitOf(kode) === 0
 }
 
 /** The cells `kode` and `temuan` of the result: codes separated by one space. */

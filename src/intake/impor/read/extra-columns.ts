@@ -1,5 +1,6 @@
 import { readOptionalCell, wordKey } from '../../../core/penduduk/cell.ts'
 import { findKolom, REGISTER_COLUMNS } from './column-names.ts'
+import { readPresence } from './mark-words.ts'
 
 type ExtraColumn = (typeof REGISTER_COLUMNS)[number]
 
@@ -19,23 +20,7 @@ export function readExtra(cells: readonly string[], extra: ExtraColumns, kolom: 
   return at === undefined ? '' : wordKey(readOptionalCell(cells[at]))
 }
 
-/** Died, moved away, missing, left, not valid: in words and in the numbers of OpenSID. */
-const GONE = new Set([
-  '2',
-  'mati',
-  'meninggal',
-  'meninggal dunia',
-  '3',
-  'pindah',
-  '4',
-  'hilang',
-  '6',
-  'pergi',
-  '9',
-  'tidak valid',
-])
-
-/** Does the file say that this person is alive and lives here? Without such a column, yes. */
+/** Does the file say that this person is alive and lives here? Without such a column, yes; with an unknown word, no. */
 export function isResident(cells: readonly string[], extra: ExtraColumns): boolean {
-  return extra.size === 0 || !GONE.has(readExtra(cells, extra, 'status_dasar'))
+  return extra.size === 0 || readPresence(readExtra(cells, extra, 'status_dasar')) === true
 }

@@ -1,12 +1,13 @@
-import { DISABILITAS, type Disabilitas } from '../../../core/penduduk/disabilitas.ts'
 import type { NewIndividu } from '../../../core/penduduk/individu.ts'
 import { addDays, isFullTanggal, isYearAlone, toIso } from '../../../platform/lib/date.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Baris } from './row.ts'
-import { readOptionalCell, wordKey } from '../../../core/penduduk/cell.ts'
+import { readOptionalCell, saysNone } from '../../../core/penduduk/cell.ts'
 import type { Header, Column } from './header.ts'
 import { WIFE, PARENT_OR_IN_LAW, HUSBAND, SPOUSE } from '../../../core/penduduk/code-tables.ts'
-import { BIT } from './codes.ts'
+import { BIT, hasWordCode } from './codes.ts'
+import { readDisabilitas } from './disability-words.ts'
+import { readSumberUsulan } from './mark-words.ts'
 
 /** A record to store, with its codes. */
 export interface RowToStore {
@@ -25,31 +26,6 @@ const PREGNANCY_DAYS = 280
 /** The same maximum lengths as in the web form. */
 const MAX_PROGRAM = 40
 const MAX_MESSAGE = 8_000
-const SPLIT = /\s*[,;+&]\s*|\s+dan\s+/
-/** Words, and the old numbers of `cacat`, with the register's codes. */
-const DISABILITAS_WORDS: Readonly<Record<string, readonly Disabilitas[]>> = {
-  1: ['fisik'],
-  fisik: ['fisik'],
-  daksa: ['fisik'],
-  2: ['melihat'],
-  netra: ['melihat'],
-  3: ['mendengar', 'bicara'],
-  rungu: ['mendengar'],
-  wicara: ['bicara'],
-  'rungu/wicara': ['mendengar', 'bicara'],
-  4: ['mental'],
-  mental: ['mental'],
-  'mental/jiwa': ['mental'],
-  5: ['fisik', 'mental'],
-  intelektual: ['belajar'],
-  grahita: ['belajar'],
-  6: ['lainnya'],
-  ...Object.fromEntries(
-    DISABILITAS.map((kode): [string, readonly Disabilitas[]] => [kode.replaceAll('_', ' '), [kode]]),
-  ),
-}
-const NO_DISABILITAS = new Set(['', '0', '7', 'tidak', 'tidak ada', 'bukan'])
-const SUMBER_USULAN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos'] as const
 
 /** The person's data in a record. Impossible values are left out; the original text stays in the file. */
 export function individuOf(simpan: Omit<RowToStore, 'fakta'>, header: Header, tanggal: string): Fakta {
@@ -59,19 +35,19 @@ export function individuOf(simpan: Omit<RowToStore, 'fakta'>, header: Header, ta
     !(mask & BIT.A16) && (isFullTanggal(read.tanggal_lahir) || isYearAlone(read.tanggal_lahir))
   return {
     nama_lengkap: read.nama_lengkap,
-    nik: read.nik || null,
+    nik: read.nik_well_formed ? read.nik : unlessNone(read.nik),
     nama_ibu_kandung: mask & BIT.A15 ? null : read.nama_ibu_kandung,
     tempat_lahir: cell('tempat_lahir'),
     tanggal_lahir: hasTanggal ? toIso(read.tanggal_lahir) : null,
     presisi_tanggal: isYearAlone(read.tanggal_lahir) ? 'tahun' : 'hari',
     jenis_kelamin: read.jenis_kelamin === 1 ? 'L' : read.jenis_kelamin === 2 ? 'P' : null,
-    telepon: cell('telepon'),
+    telepon: unlessNone(cell('telepon')),
     alamat: addressOf(cell('alamat'), cell('rt'), cell('rw')),
     kode_desa: simpan.kode_desa,
     status_kawin: known(read.status_kawin),
     pendidikan: known(read.pendidikan),
     pekerjaan: known(read.pekerjaan),
-    disabilitas: disabilitasOf(cell('disabilitas') ?? ''),
+    disabilitas: hasWordCode(mask, 'DISABILITAS_TAK_DIKENAL') ? null : disabilitasOf(cell('disabilitas')),
     hamil_sampai: read.hamil && !(mask & BIT.A23) ? addDays(tanggal, PREGNANCY_DAYS) : null,
     sumber: 'impor',
     tanggal_sumber: tanggal,
@@ -80,8 +56,7 @@ export function individuOf(simpan: Omit<RowToStore, 'fakta'>, header: Header, ta
 
 /** What a record asks for: source, path and programme. Only a national officer may use the ministry's path. */
 export function usulanOf({ cells }: RowToStore, header: Header, peran: string) {
-  const word = wordKey(readOptionalCell(cells[header.sumber_usulan]))
-  const sumber_usulan = SUMBER_USULAN.find((sumber) => sumber === word) ?? 'musdes'
+  const sumber_usulan = readSumberUsulan(readOptionalCell(cells[header.sumber_usulan])) ?? 'musdes'
   const program = readOptionalCell(cells[header.program_usulan]).slice(0, MAX_PROGRAM) || null
   const isMinistry = sumber_usulan === 'kemensos' && peran === 'pusdatin'
   const jalur = isMinistry ? 'kemensos' : sumber_usulan === 'warga' ? 'langsung' : 'desa'
@@ -114,12 +89,12 @@ function addressOf(alamat: string | null, rt: string | null, rw: string | null):
   return parts.length > 0 ? parts.join(' ') : null
 }
 
-function disabilitasOf(cell: string): string[] | null {
-  const key = wordKey(cell)
-  if (NO_DISABILITAS.has(key)) return null
-  return [
-    ...new Set(
-      key.split(SPLIT).flatMap((word): readonly Disabilitas[] => DISABILITAS_WORDS[word] ?? ['lainnya']),
-    ),
-  ]
+function disabilitasOf(cell: string | null): string[] | null {
+  const codes = readDisabilitas(cell ?? '') ?? []
+  return codes.length > 0 ? [...codes] : null
+}
+
+/** A number as it is written; null for an empty cell and for `belum ada`. */
+export function unlessNone(cell: string | null): string | null {
+  return !cell || saysNone(cell) ? null : cell
 }

@@ -8,6 +8,7 @@ import {
 import { readTanggal } from '../../../platform/lib/date.ts'
 import { readCell, readOptionalCell } from '../../../core/penduduk/cell.ts'
 import type { Header } from './header.ts'
+import { isNoNikMark } from './mark-words.ts'
 import {
   pregnancyReader,
   hubunganReader,
@@ -52,7 +53,7 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
   const readOccupation = occupationReader()
   const readPregnancy = pregnancyReader()
   return (cells) => {
-    const nik = readDigits(readOptionalCell(cells[header.nik]))
+    const nik = readNik(cells[header.nik])
     const no_kk = readDigits(readOptionalCell(cells[header.no_kk]))
     return {
       nik,
@@ -72,6 +73,11 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
       kode_desa: readDigits(readOptionalCell(cells[header.kode_desa])),
     }
   }
+}
+
+function readNik(raw: string | undefined): string {
+  const nik = readDigits(readOptionalCell(raw))
+  return nik.startsWith('0') && isNoNikMark(nik) ? '' : nik
 }
 
 /** A record with only empty cells, including unknown columns: it counts as a row but is not written. */

@@ -3,6 +3,7 @@ import { PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type ExtraColumns, readExtra } from '../read/extra-columns.ts'
+import { readAidMark } from '../read/mark-words.ts'
 
 const PROGRAMS = {
   bpnt: 'BPNT',
@@ -12,7 +13,6 @@ const PROGRAMS = {
   pbi: 'PBI',
   pip: 'PIP',
 } as const
-const YES = /^(ya|y|1|true|v|x|aktif|penerima|menerima|terdaftar)\b/
 
 /** A record with the person and the family that it became. */
 export interface Placed {
@@ -39,7 +39,7 @@ export function readAid(
     if (!extra.has(kolom)) continue
     const isForFamily = PROGRAM_BANTUAN[program].unit === 'keluarga'
     for (const { cells, individu_id, keluarga_id, kode_kabkota } of placed) {
-      if (!YES.test(readExtra(cells, extra, kolom))) continue
+      if (!readAidMark(kolom, readExtra(cells, extra, kolom))) continue
       const whose = isForFamily ? { individu_id: null, keluarga_id } : { individu_id, keluarga_id: null }
       const kepesertaan_id = uuidFrom(
         'kepesertaan',

@@ -8,7 +8,7 @@ import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
 import { createHunianBulk, recordDesilBulk } from '../../../core/penduduk/hunian-store.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
-import type { NewDesil, NewHunian } from '../../../core/penduduk/keluarga.ts'
+import { type NewDesil, type NewHunian, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import { addAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -220,7 +220,9 @@ async function addDwellings(
     const dwelling = seen.has(keluarga_id) ? null : readDwelling(cells, extra)
     const source = { sumber: 'impor', tanggal_sumber: impor.tanggal }
     const hunian_id = uuidFrom('hunian', keluarga_id)
-    if (dwelling) seen.set(keluarga_id, { ...dwelling, ...source, hunian_id, keluarga_id, kode_kabkota })
+    if (!dwelling || Object.values(dwelling).every((fact) => fact === null)) continue
+    const rest = { aset: null, ...tickedKriteria([]) }
+    seen.set(keluarga_id, { ...dwelling, ...rest, ...source, hunian_id, keluarga_id, kode_kabkota })
   }
   if (seen.size === 0) return
   const { rows } = await sql<{ keluarga_id: string }>`

@@ -15,7 +15,7 @@ export async function saveCodes(
   { impor_id, kode_kabkota, tujuan }: Pick<Impor, 'impor_id' | 'kode_kabkota' | 'tujuan'>,
   keys: FileKeys,
 ): Promise<void> {
-  const [barisList, masks] = [keys.column('baris'), keys.column('mask')]
+  const barisList = keys.column('baris')
   const texts = new Map<number, string>()
   const textOf = (mask: number) => {
     const text = texts.get(mask) ?? readMask(mask, tujuan).join(' ')
@@ -25,7 +25,7 @@ export async function saveCodes(
   for (let from = 0; from < keys.count; from += BATCH) {
     const rows = Array.from(barisList.subarray(from, from + BATCH), (baris, i) => ({
       ...{ impor_id, baris, kode_kabkota },
-      kode: textOf(masks[from + i] ?? 0),
+      kode: textOf(keys.mask(from + i)),
     }))
     await insertRows(
       act.tx,

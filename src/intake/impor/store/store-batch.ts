@@ -10,8 +10,8 @@ import {
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
 import { submitUsulan } from '../../usulan/submit-usulan.ts'
-import { BIT } from '../read/codes.ts'
-import { type RowToStore, hubunganOf, usulanOf } from '../read/facts.ts'
+import { BIT, changeMask } from '../read/codes.ts'
+import { type RowToStore, hubunganOf, unlessNone, usulanOf } from '../read/facts.ts'
 import type { Header } from '../read/header.ts'
 import type { Stored } from './impor-store.ts'
 import { findWithFamily } from './known-store.ts'
@@ -95,7 +95,7 @@ export async function placeFamilies(
     keluargaOf.set(simpan, keluarga_id)
     if (families.has(key)) continue
     families.set(key, keluarga_id)
-    made.push({ keluarga_id, no_kk: read.no_kk || null, kode_desa, sumber: 'impor' })
+    made.push({ keluarga_id, no_kk: unlessNone(read.no_kk), kode_desa, sumber: 'impor' })
   }
   await createKeluargaBulk(act, made)
   return keluargaOf
@@ -117,7 +117,10 @@ async function storeFresh(
     act,
     fresh.map(({ perkara_id, individu_id, simpan }) => ({
       ...{ perkara_id, kode_kabkota: kabkotaOf(simpan) },
-      mask: simpan.mask | (claimedBefore.has(individu_id) ? BIT.NIK_DI_TEMPAT_LAIN : 0),
+      mask: changeMask(
+        simpan.mask,
+        simpan.mask | (claimedBefore.has(individu_id) ? BIT.NIK_DI_TEMPAT_LAIN : 0),
+      ),
     })),
   )
   await enqueueKlaim(act, [...claimedBefore.keys()])

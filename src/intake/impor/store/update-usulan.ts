@@ -12,7 +12,7 @@ import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
 import { usulan } from '../../usulan/steps.ts'
 import { messageCell } from '../../usulan/submit-usulan.ts'
-import { BIT } from '../read/codes.ts'
+import { BIT, changeMask } from '../read/codes.ts'
 import { hubunganOf, usulanOf } from '../read/facts.ts'
 import type { Known, OpenUsulan } from './known-store.ts'
 import type { Again } from './match-rows.ts'
@@ -79,7 +79,7 @@ async function compareFakta(
 /** When the NIK belongs to this same person under another spelling, there are not really two names. */
 function doubtsOf(mask: number, holder: string | undefined, individu_id: string): number {
   if (holder === undefined) return mask
-  return holder === individu_id ? mask & ~BIT.A04 : mask | BIT.NIK_DI_TEMPAT_LAIN
+  return changeMask(mask, holder === individu_id ? mask & ~BIT.A04 : mask | BIT.NIK_DI_TEMPAT_LAIN)
 }
 
 /** Moves people whose family card or relation has changed. */

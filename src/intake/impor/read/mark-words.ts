@@ -1,0 +1,71 @@
+import { looseKey, saysNone, wordKey } from '../../../core/penduduk/cell.ts'
+
+/** The columns that say who receives aid, with their programmes. */
+export const AID_COLUMNS = ['bpnt', 'pkh', 'bst', 'blt_desa', 'pbi', 'pip'] as const
+export type AidColumn = (typeof AID_COLUMNS)[number]
+
+const NAMES: Readonly<Record<AidColumn, RegExp>> = {
+  bpnt: /^(bpnt|(program)?sembako|bsp|bantuanpangannontunai)+$/,
+  pkh: /^(pkh|programkeluargaharapan)+$/,
+  bst: /^(bst|bantuansosialtunai)+$/,
+  blt_desa: /^blt(desa|dd|danadesa)?$/,
+  pbi: /^(bpjs|kis|jkn)?pbi(jk|jkn|apbn)?$/,
+  pip: /^(pip|kip|programindonesiapintar)+$/,
+}
+// An X is in neither list: some offices tick with it, others cross out.
+const YES = /^(ya|iya|y|yes|1|true|v|aktif|ada|dapat|terima|penerima|menerima|terdaftar|peserta|kpm)+$/
+const TICK = /^[✓✔√☑✅🗸]\ufe0f?$/u
+const CROSS = /^[✗✘❌]\ufe0f?$/u
+const NO =
+  /^(t|n|false|(tidak|tdk|bukan|belum|non)(aktif|dapat|terima|penerima|menerima|terdaftar|peserta|kpm)|belum|berhenti|dihentikan|graduasi(mandiri|alami)?)$/
+/** `YA (2024)`, `Aktif - tahap 3`. */
+const WHEN = /[ (,-]+(?:sejak |tahun |tahap \d ?)*(?:20\d\d|tahap \d)\)?$/
+
+/** Does a mark say that somebody receives this column's aid? Null when it is not understood. */
+export function readAidMark(kolom: AidColumn, cell: string): boolean | null {
+  if (cell === '' || saysNone(cell) || CROSS.test(cell)) return false
+  if (TICK.test(cell)) return true
+  // without their signs, `1.1` and `-1` would pass for ticks
+  if (!/\p{L}/u.test(cell) || cell.includes('?')) return cell === '1' ? true : null
+  const key = looseKey(wordKey(cell).replace(WHEN, ''))
+  if (YES.test(key) || NAMES[kolom].test(key.replace(/^(ya|penerima|peserta|kpm)/, ''))) return true
+  return NO.test(key) || NAMES[kolom].test(/^(?:non|bukan|tidak)(.+)/.exec(key)?.[1] ?? '') ? false : null
+}
+
+const HERE =
+  /^(1|(masih)?hidup|aktif|ada|valid|(penduduk)?(tetap|tidaktetap)|pendatang|tinggalbersama(keluarga)?|anggota(keluarga)?baru|lahir)$/
+/** The numbers are OpenSID's. */
+const GONE =
+  /^([23469]|(sudah|telah|sdh)?(mati|wafat|meninggal(dunia)?|pindah((ke)?(dalam|luar)(negeri|desa|daerah|kota)|keluar|domisili|alamat)?)|alm|almh|almarhum(ah)?|hilang|pergi|tidakvalid|tidakditemukan)$/
+
+/** Is somebody alive and living here? An empty cell says yes. Null when the word is not understood. */
+export function readPresence(cell: string): boolean | null {
+  if (cell === '') return true
+  const key = /\p{L}/u.test(cell) ? looseKey(cell) : cell.replace(/^0+/, '')
+  return HERE.test(key) ? true : GONE.test(key) ? false : null
+}
+
+const NO_NIK_YET = /^0(?:[1-9]\d{5}[1-3]\d{8})?$/
+
+/** OpenSID's marks for "no NIK yet": `0`, and 0 + village code + serial. */
+export function isNoNikMark(nik: string): boolean {
+  return NO_NIK_YET.test(nik)
+}
+
+export const SUMBER_USULAN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos'] as const
+type SumberUsulan = (typeof SUMBER_USULAN)[number]
+
+const SUMBER_WORDS: Readonly<Record<SumberUsulan, RegExp>> = {
+  musdes: /^(musdes|muskel|musdesmuskel|musyawarah(desa|kelurahan)?|desa|kelurahan)$/,
+  warga: /^(warga|mandiri)$/,
+  pendamping: /^pendamping(sosial|pkh)?$/,
+  dinsos: /^(dinsos|dinassosial)$/,
+  kemensos: /^(kemensos|kementeriansosial)$/,
+}
+
+/** Who proposes; undefined for an empty cell and for a word that is not understood. */
+export function readSumberUsulan(cell: string): SumberUsulan | undefined {
+  if (cell === '') return undefined
+  const key = looseKey(cell)
+  return SUMBER_USULAN.find((sumber) => SUMBER_WORDS[sumber].test(key))
+}
