@@ -5,6 +5,7 @@ import type { FileRecord, FileSource } from '../../platform/lib/formats/csv-file
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import { readXlsxSheets } from '../../platform/lib/formats/xlsx.ts'
+import { openXlsx } from '../../platform/lib/formats/xlsx-package.ts'
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import { isForFamily, type Jawaban, type Layout } from './jawaban.ts'
 import { type Columns, isHead, programOfHeading, readColumns, wrongFile } from './read-columns.ts'
@@ -66,16 +67,16 @@ async function* readRecords(bytes: Buffer, layout: Layout): AsyncGenerator<FileR
   } catch (error) {
     if (error instanceof CsvFault) throw wrongFile('jawaban_terpotong', error.baris)
     if (!(error instanceof XlsxFault)) throw error
-    throw wrongFile(error.fault === 'too_large' ? 'jawaban_xlsx_besar' : `xlsx_${error.fault}`)
+    throw wrongFile(`xlsx_${error.fault}`)
   }
 }
 
 /** The first visible sheet with content. The others that have any are named in `layout`: they may be about something else. */
 async function* readFirstSheet(source: FileSource, layout: Layout): AsyncGenerator<FileRecord[]> {
   let isRead = false
-  for await (const { nama, isHidden, batches } of readXlsxSheets(source)) {
+  for (const { nama, isHidden, read } of await readXlsxSheets(await openXlsx(source))) {
     const isOurs: boolean = !isRead && !isHidden
-    for await (const records of batches) {
+    for await (const records of read()) {
       if (records.every(isBlank)) continue
       if (!isOurs) {
         layout.lembar.push(nama)

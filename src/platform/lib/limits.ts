@@ -7,11 +7,17 @@ export const LIMITS = {
   /** A table or scan in an officer's form or a partner's request. It is held in memory. */
   fileBytes: 20_000_000,
   workbookBytes: 20_000_000,
-  /** One part of a workbook, unpacked. */
+  /** All parts of a workbook, unpacked. */
   unpackedBytes: 300_000_000,
+  /** Unpacked size by packed size. Deflate can reach 1032; sheets with real rows stay far below this. */
+  packRatio: 300,
   workbookParts: 2_000,
   /** All different texts of a workbook together. They are held in memory. */
   workbookCharacters: 60_000_000,
+  /** In .ods, .xls and HTML, which are held in memory. */
+  workbookCells: 3_000_000,
+  mergedCells: 500_000,
+  xlsSeconds: 30,
   sheets: 100,
   rows: 16_000_000,
   /** As many as a spreadsheet has. */
@@ -45,6 +51,10 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
   workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
   workbookCharacters: ['Jumlah tulisan dalam berkas lembar kerja', 'huruf', AS_CSV],
+  packRatio: ['Isi berkas setelah dibuka', 'kali ukuran berkasnya', SAVE_AGAIN],
+  workbookCells: ['Jumlah sel dalam berkas', 'sel', AS_CSV],
+  mergedCells: ['Jumlah sel gabungan', 'sel', AS_CSV],
+  xlsSeconds: ['Waktu membaca berkas .xls', 'detik', AS_CSV],
   sheets: ['Jumlah lembar', 'lembar', SPLIT],
   rows: ['Jumlah baris', 'baris', SPLIT],
   sheetRows: ['Jumlah baris dalam satu lembar', 'baris', 'Pakai CSV, atau bagi menjadi beberapa berkas.'],

@@ -1,6 +1,7 @@
 import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
 import { readXlsxSheets } from '../../platform/lib/formats/xlsx.ts'
+import { openXlsx } from '../../platform/lib/formats/xlsx-package.ts'
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
@@ -69,8 +70,8 @@ async function openSheets(bytes: Buffer): Promise<RawSheet[]> {
     return [{ nama: '', isHidden: false, records }]
   }
   const sheets: RawSheet[] = []
-  for await (const { nama, isHidden, batches } of readXlsxSheets(source))
-    sheets.push({ nama, isHidden, records: await collect(batches) })
+  for (const { nama, isHidden, read } of await readXlsxSheets(await openXlsx(source)))
+    sheets.push({ nama, isHidden, records: await collect(read()) })
   return sheets
 }
 

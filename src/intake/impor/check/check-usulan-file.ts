@@ -190,7 +190,6 @@ const FAULTS = {
 
 function refusalOf(error: unknown): Refusal | null {
   if (error instanceof CsvFault) return refuse(FAULTS[error.fault], { baris: error.baris })
-  if (error instanceof XlsxFault)
-    return refuse(error.fault === 'too_large' ? 'xlsx_terlalu_besar' : 'xlsx_tidak_aman')
+  if (error instanceof XlsxFault) return refuse('xlsx_tidak_aman')
   return null
 }

@@ -43,9 +43,9 @@ test('detects UTF-8 with and without a byte order mark, UTF-16 with one, otherwi
 
 test('a character that is split over two chunks is read as one character', async () => {
   for (const letter of ['é', '’', '𝒜']) {
-    const lead = 256 * 1024 - 'nik,nama\n1,'.length - 1
-    const rows = await read(`nik,nama\n1,${'x'.repeat(lead)}${letter}${'y'.repeat(300_000)}\n`)
-    assert.ok(rows[1]?.[2]?.includes(`x${letter}y`), letter)
+    const lead = 256 * 1024 - 'nik,nama\n1,x'.length - 1
+    const rows = await read(`nik,nama\n${'\n'.repeat(lead)}1,x${letter}y\n`)
+    assert.equal(rows.at(-1)?.[2], `x${letter}y`)
   }
 })
 

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createReadStream } from 'node:fs'
+import { checkLimit, LIMITS, LimitProblem } from '../limits.ts'
 import { CsvFault, CsvSplitter } from './csv-splitter.ts'
 
 /**
@@ -11,12 +12,20 @@ export interface FileRecord {
   cells: string[]
   /** The file ends within this record: no line break follows, and cells are missing. */
   isCut?: boolean
+  /** The row is hidden, by a filter or by hand. */
+  isHidden?: true
+  /** The columns whose cell has the type number. A date is not among them. */
+  numbers?: number[]
+  /** The columns whose text comes from a merged cell that begins in a row above. */
+  merged?: number[]
+  /** Cells that are merged across columns. The text stands in the first. */
+  spans?: [first: number, last: number][]
 }
 
 /** A file path, or a function that reads the bytes from the beginning each time it is called. */
 export type FileSource = string | (() => AsyncIterable<Buffer>)
 
-export type TextEncoding = 'utf-8' | 'windows-1252' | 'utf-16le'
+export type TextEncoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be'
 
 const CHUNK_BYTES = 256 * 1024
 const DELIMITERS = [',', ';', '\t', '|'] as const
@@ -41,6 +50,7 @@ export async function detectEncoding(source: FileSource): Promise<TextEncoding> 
   let isFirst = true
   for await (const chunk of readChunks(source)) {
     if (isFirst && chunk[0] === 0xff && chunk[1] === 0xfe) return 'utf-16le'
+    if (isFirst && chunk[0] === 0xfe && chunk[1] === 0xff) return 'utf-16be'
     isFirst = false
     const bytes = rest.length > 0 ? Buffer.concat([rest, chunk]) : chunk
     const end = completeLength(bytes)
@@ -54,7 +64,7 @@ export async function detectEncoding(source: FileSource): Promise<TextEncoding> 
  * Reads a CSV file in batches; memory use does not grow with the file. The delimiter is the comma, semicolon, tab
  * or bar for which `countKnown` returns the most on one of the first records. A first line `sep=;` is an Excel setting, not a
  * record.
- * @throws CsvFault when a quote is never closed, or a part of the file is lost
+ * @throws CsvFault when a quote is never closed, or a part of the file is lost; LimitProblem
  */
 export async function* readCsv(
   source: FileSource,
@@ -65,8 +75,10 @@ export async function* readCsv(
   let hasCrLines = false
   let [baris, width] = [0, 0]
   const number = (rows: string[][]): FileRecord[] => {
+    checkLimit('rows', baris + rows.length)
+    const records = rows.map((cells) => checkRecord({ baris: ++baris, cells }))
     width = rows.at(-1)?.length ?? width
-    return rows.map((cells) => ({ baris: ++baris, cells }))
+    return records
   }
   for await (const decoded of readText(source, encoding)) {
     if (!splitter) hasCrLines = CR_LINE.test(decoded)
@@ -86,13 +98,28 @@ export async function* readCsv(
   if (last) yield [last.cells.length < before ? { ...last, isCut: true } : last]
 }
 
+function checkRecord(record: FileRecord): FileRecord {
+  const { baris, cells } = record
+  if (cells.length > LIMITS.columns) {
+    // a spreadsheet writes a delimiter for each column that was ever coloured
+    cells.length = Math.max(LIMITS.columns, cells.findLastIndex((cell) => cell !== '') + 1)
+    checkLimit('columns', cells.length, { baris })
+  }
+  for (const cell of cells) {
+    if (cell.length <= LIMITS.cellCharacters) continue
+    if (cell.includes('\n')) throw new CsvFault('record_too_long', baris)
+    throw new LimitProblem('cellCharacters', { baris, kolom: cells.indexOf(cell) + 1 })
+  }
+  return record
+}
+
 function beginCsv(piece: string, countKnown: (cells: readonly string[]) => number) {
   const separator = SEPARATOR_LINE.exec(piece)
   if (separator?.[1]) return { delimiter: separator[1], text: piece.slice(separator[0].length) }
   let best: { delimiter: string; score: number } = { delimiter: ',', score: -1 }
   for (const delimiter of DELIMITERS) {
     const records = firstRecords(piece, delimiter)
-    const known = Math.max(0, ...records.map(countKnown))
+    const known = Math.max(0, ...records.map((cells) => countKnown(cells.slice(0, LIMITS.columns))))
     const score = known * 1_000 + Math.min(usualWidth(records), 999)
     if (score > best.score) best = { delimiter, score }
   }
@@ -112,7 +139,7 @@ function usualWidth(records: readonly string[][]): number {
 }
 
 /** The text of a file in pieces, without the byte order mark. */
-async function* readText(source: FileSource, encoding: TextEncoding): AsyncGenerator<string> {
+export async function* readText(source: FileSource, encoding: TextEncoding): AsyncGenerator<string> {
   const decoder = encoding === 'windows-1252' ? undefined : new TextDecoder(encoding)
   let isFirst = true
   for await (const chunk of readChunks(source)) {

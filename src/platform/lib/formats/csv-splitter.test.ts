@@ -41,7 +41,7 @@ test('the error for a quote that is never closed names the row', () => {
     (error) => error instanceof CsvFault && error.fault === 'quote_open' && error.baris === 3,
   )
   assert.throws(
-    () => split(`a\n"${'x'.repeat(1_100_000)}`),
+    () => split(`a\n"${'x\n'.repeat(550_000)}`),
     (error) => error instanceof CsvFault && error.fault === 'record_too_long' && error.baris === 2,
   )
 })

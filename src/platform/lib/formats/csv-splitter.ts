@@ -1,3 +1,5 @@
+import { LIMITS, LimitProblem } from '../limits.ts'
+
 /** The file cannot be split into records. `baris` is the record where reading failed. */
 export class CsvFault extends Error {
   /** `cut`: the file ends in the middle of a quoted cell. `hole`: its bytes are zeros from here on, as after a power cut. */
@@ -9,12 +11,6 @@ export class CsvFault extends Error {
     this.baris = baris
   }
 }
-
-/**
- * In characters. No real record is this long; without the limit, a quote that is never closed would read the whole
- * file into memory.
- */
-const RECORD_LIMIT = 1_000_000
 
 const [QUOTE, LF, CR] = [34, 10, 13]
 
@@ -34,15 +30,26 @@ export class CsvSplitter {
     this.#delimiter = delimiter
   }
 
-  /** Returns the records that this piece completes. Throws CsvFault. */
+  /** Returns the records that this piece completes. Throws CsvFault and LimitProblem. */
   push(piece: string): string[][] {
     const text = this.#rest === '' ? piece : this.#rest + piece
     const out: string[][] = []
     const end = this.#split(text, out)
     this.#rest = end === 0 ? text : text.slice(end)
     this.#baris += out.length
-    if (this.#rest.length > RECORD_LIMIT) throw new CsvFault('record_too_long', this.#baris + 1)
+    if (this.#rest.length > LIMITS.rowCharacters) throw this.#tooLong()
     return out
+  }
+
+  /** Without a limit, a quote that is never closed would read the whole file into memory. */
+  #tooLong(): Error {
+    const baris = this.#baris + 1
+    if (this.#rest.includes('\n')) return new CsvFault('record_too_long', baris)
+    const cells = this.#rest.slice(0, LIMITS.rowCharacters).split(this.#delimiter)
+    const kolom = cells.findIndex((cell) => cell.length > LIMITS.cellCharacters) + 1
+    return kolom > 0
+      ? new LimitProblem('cellCharacters', { baris, kolom })
+      : new LimitProblem('rowCharacters', { baris })
   }
 
   /** Returns the last record, if the file does not end with a line break. Throws CsvFault on an open quote. */

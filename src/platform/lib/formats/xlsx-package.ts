@@ -1,16 +1,13 @@
 import { SaxesParser } from 'saxes'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
+import { checkLimit, LIMITS, LimitProblem } from '../limits.ts'
 import { type FileSource, readChunks } from './csv-file.ts'
+import { FormatFault } from './table-fault.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 
-const ZIP_BYTES_MAX = 20_000_000
-const ENTRY_BYTES_MAX = 300_000_000
-const ENTRIES_MAX = 2_000
-/** Deflate can reach a ratio of 1032; sheets with real rows stay far below this limit. */
-const RATIO_MAX = 300
 const RATIO_MATTERS_BYTES = 5_000_000
 
-/** An opened .xlsx. All its entries were checked before any of them was unpacked. */
+/** An opened .xlsx or .ods, in memory. All its entries were checked before any of them was unpacked. */
 export interface XlsxPackage {
   entries: ReadonlyMap<string, Entry>
   zip: ZipFile
@@ -19,7 +16,7 @@ export interface XlsxPackage {
 /**
  * Opens a .xlsx file and refuses these attacks: zip bombs by ratio and size, names
  * outside the package (zip slip), encryption, too many entries. yauzl detects false sizes while reading.
- * @throws XlsxFault
+ * @throws XlsxFault, FormatFault and LimitProblem
  */
 export async function openXlsx(source: FileSource): Promise<XlsxPackage> {
   return orFault(async () => {
@@ -34,27 +31,28 @@ export async function openXlsx(source: FileSource): Promise<XlsxPackage> {
   })
 }
 
-async function readWhole(source: FileSource): Promise<Buffer> {
+/** The bytes of a workbook. Throws LimitProblem. */
+export async function readWhole(source: FileSource): Promise<Buffer> {
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of readChunks(source)) {
     size += chunk.length
-    if (size > ZIP_BYTES_MAX) throw new XlsxFault('too_large', 'file')
+    checkLimit('workbookBytes', size)
     chunks.push(chunk)
   }
   return Buffer.concat(chunks)
 }
 
 async function readEntries(zip: ZipFile): Promise<Map<string, Entry>> {
-  if (zip.entryCount > ENTRIES_MAX) throw new XlsxFault('unsafe', 'too many entries')
+  checkLimit('workbookParts', zip.entryCount)
   const entries = new Map<string, Entry>()
+  let unpacked = 0
   for await (const entry of zip.eachEntry()) {
     const { uncompressedSize, compressedSize, fileName } = entry
-    if (entries.size >= ENTRIES_MAX) throw new XlsxFault('unsafe', 'too many entries')
-    if (entry.isEncrypted()) throw new XlsxFault('unsafe', 'encrypted')
-    const isSuspect = uncompressedSize > RATIO_MATTERS_BYTES && uncompressedSize > compressedSize * RATIO_MAX
-    if (isSuspect) throw new XlsxFault('unsafe', 'ratio of a zip bomb')
-    if (uncompressedSize > ENTRY_BYTES_MAX) throw new XlsxFault('too_large', 'entry')
+    if (entry.isEncrypted()) throw new FormatFault('bersandi', 'ZIP')
+    unpacked += uncompressedSize
+    checkLimit('unpackedBytes', unpacked)
+    if (uncompressedSize > RATIO_MATTERS_BYTES) checkLimit('packRatio', uncompressedSize / compressedSize)
     entries.set(fileName, entry)
   }
   return entries
@@ -67,28 +65,32 @@ export interface XmlHandler {
   close?(name: string): void
 }
 
-/** Reads one XML part and yields after each piece. A missing part is read as empty. */
-export async function* parsePart(
-  { zip, entries }: XlsxPackage,
-  name: string,
-  handler: XmlHandler,
-): AsyncGenerator<void> {
+/** The bytes of one part in pieces. A missing part is empty. */
+export async function* unpackPart({ zip, entries }: XlsxPackage, name: string): AsyncGenerator<Buffer> {
   const entry = entries.get(name)
   if (!entry) return
-  const parser = createParser(handler)
-  const decoder = new TextDecoder('utf-8', { fatal: true })
-  const stream = await orFault(() => zip.openReadStreamPromise(entry))
-  const pieces = stream.iterator()
-  for (;;) {
-    const piece = await orFault(async () => {
-      const next: IteratorResult<Buffer> = await pieces.next()
-      parser.write(next.done ? decoder.decode() : decoder.decode(next.value, { stream: true }))
-      if (next.done) parser.close()
-      return next
-    })
-    yield
-    if (piece.done) return
+  try {
+    for await (const piece of await zip.openReadStreamPromise(entry)) yield piece as Buffer
+  } catch {
+    throw new XlsxFault('broken', 'ZIP')
   }
+}
+
+/** Reads one XML part and yields after each piece. A missing part is read as empty. */
+export async function* parsePart(file: XlsxPackage, name: string, handler: XmlHandler): AsyncGenerator<void> {
+  if (!file.entries.has(name)) return
+  // the parser holds a text or a tag until it ends
+  let held = 0
+  const parser = createParser(handler, () => (held = 0))
+  const decoder = new TextDecoder('utf-8', { fatal: true })
+  for await (const piece of unpackPart(file, name)) {
+    held += piece.length
+    if (held > LIMITS.rowCharacters) throw new LimitProblem('cellCharacters')
+    await orFault(async () => parser.write(decoder.decode(piece, { stream: true })))
+    yield
+  }
+  await orFault(async () => parser.write(decoder.decode()).close())
+  yield
 }
 
 /** Reads a whole small part. */
@@ -97,7 +99,8 @@ export async function readPart(file: XlsxPackage, name: string, handler: XmlHand
   while (!(await pieces.next()).done);
 }
 
-function createParser(handler: XmlHandler): SaxesParser {
+function createParser(handler: XmlHandler, onTag: () => void): SaxesParser {
+  let depth = 0
   const parser = new SaxesParser({ xmlns: false, position: false })
   parser.on('doctype', () => {
     throw new XlsxFault('unsafe', 'DOCTYPE')
@@ -105,10 +108,18 @@ function createParser(handler: XmlHandler): SaxesParser {
   parser.on('error', () => {
     throw new XlsxFault('broken', 'XML')
   })
-  parser.on('opentag', ({ name, attributes }) => handler.open?.(localName(name), attributes))
+  parser.on('opentag', ({ name, attributes }) => {
+    depth += 1
+    checkLimit('nesting', depth)
+    onTag()
+    handler.open?.(localName(name), attributes)
+  })
   parser.on('text', (text) => handler.text?.(text))
   parser.on('cdata', (text) => handler.text?.(text))
-  parser.on('closetag', ({ name }) => handler.close?.(localName(name)))
+  parser.on('closetag', ({ name }) => {
+    depth -= 1
+    handler.close?.(localName(name))
+  })
   return parser
 }
 
@@ -121,6 +132,8 @@ async function orFault<T>(read: () => Promise<T>): Promise<T> {
   try {
     return await read()
   } catch (error) {
-    throw error instanceof XlsxFault ? error : new XlsxFault('broken', 'not a readable spreadsheet')
+    const isCoded =
+      error instanceof XlsxFault || error instanceof FormatFault || error instanceof LimitProblem
+    throw isCoded ? error : new XlsxFault('broken', 'not a readable spreadsheet')
   }
 }

@@ -1,20 +1,19 @@
-import { fromSpreadsheetDays, toIso } from '../date.ts'
+import { checkLimit, LIMITS, LimitProblem } from '../limits.ts'
+import { dateText, isDateFormat } from './xlsx-dates.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 import { readPart, type XlsxPackage } from './xlsx-package.ts'
 
-const TEXT_CHARS_MAX = 60_000_000
-const CELL_CHARS_MAX = 2_048
-const LAST_DAY = 2_958_465
+/** A short text needs as much memory as one of so many characters. */
+const LEAST_CHARS = 10
 const LOSSLESS = 1e15
 const DIGITS = /^\d+$/
 
 /** The parts of a workbook that the cells of a sheet refer to. */
 export interface Workbook {
-  /** Path of the first visible sheet inside the package. */
-  sheet: string
   /** Every sheet, in the order of the tabs. */
   sheets: readonly { nama: string; isHidden: boolean; path: string }[]
   strings: readonly string[]
+  isDate(style: string | undefined): boolean
   /** Formats a number: YYYY-MM-DD if the style is a date, otherwise all its digits. */
   numberText(value: string, style: string | undefined): string
 }
@@ -26,21 +25,22 @@ export async function readWorkbook(file: XlsxPackage): Promise<Workbook> {
   await readPart(file, 'xl/_rels/workbook.xml.rels', {
     open: (name, { Id, Target }) => {
       if (name === 'Relationship' && Id !== undefined && Target !== undefined) targets.set(Id, Target)
+      checkLimit('workbookParts', targets.size)
     },
   })
   const sheets = list.map(({ id, ...named }) => {
     const target = targets.get(id)
     return { ...named, path: target?.startsWith('/') ? target.slice(1) : `xl/${target}` }
   })
-  const sheet = sheets.find(({ isHidden }) => !isHidden)?.path ?? ''
-  if (!file.entries.has(sheet)) throw new XlsxFault('broken', 'no sheet')
+  const parts = new Set(sheets.map(({ path }) => path).filter((path) => file.entries.has(path)))
+  if (parts.size === 0 || parts.size < sheets.length) throw new XlsxFault('broken', 'no sheet')
   const dateStyles = await readDateStyles(file)
+  const isDate = (style: string | undefined) => dateStyles.has(Number(style ?? 0))
   return {
-    sheet,
     sheets,
     strings: await readStrings(file),
-    numberText: (value, style) =>
-      style !== undefined && dateStyles.has(Number(style)) ? dateText(value, isDate1904) : plainNumber(value),
+    isDate,
+    numberText: (value, style) => (isDate(style) ? dateText(value, isDate1904) : plainNumber(value)),
   }
 }
 
@@ -59,6 +59,7 @@ async function readSheetList(file: XlsxPackage): Promise<{ list: ListedSheet[]; 
       if (name !== 'sheet') return
       const id = Object.entries(attributes).find(([key]) => key.endsWith(':id'))?.[1] ?? ''
       list.push({ id, nama: attributes.name ?? '', isHidden: (attributes.state ?? 'visible') !== 'visible' })
+      checkLimit('sheets', list.length)
     },
   })
   return { list, isDate1904 }
@@ -83,18 +84,24 @@ async function readStrings(file: XlsxPackage): Promise<string[]> {
       inText = false
       if (name === 'rPh') phonetic -= 1
       if (name !== 'si') return
-      strings.push(current)
-      chars += current.length
-      if (chars > TEXT_CHARS_MAX) throw new XlsxFault('too_large', 'text')
+      strings.push(readEscapes(current))
+      chars += Math.max(current.length, LEAST_CHARS)
+      checkLimit('workbookCharacters', chars)
     },
   })
   return strings
 }
 
-/** Adds a piece of text to a cell. Throws XlsxFault when the cell becomes too long to be real data. */
-export function appendText(text: string, piece: string): string {
-  if (text.length + piece.length > CELL_CHARS_MAX) throw new XlsxFault('too_large', 'cell')
+/** Adds a piece of text to a cell. Throws LimitProblem. */
+export function appendText(text: string, piece: string, baris?: number): string {
+  if (text.length + piece.length > LIMITS.cellCharacters)
+    throw new LimitProblem('cellCharacters', baris === undefined ? {} : { baris })
   return text + piece
+}
+
+/** Excel writes a carriage return as _x000D_. */
+export function readEscapes(text: string): string {
+  return text.includes('_x000D_') ? text.replaceAll('_x000D_', '') : text
 }
 
 /** Which cell styles show a number as a date. */
@@ -105,11 +112,13 @@ async function readDateStyles(file: XlsxPackage): Promise<Set<number>> {
   let style = 0
   await readPart(file, 'xl/styles.xml', {
     open: (name, { numFmtId = '', formatCode = '' }) => {
-      if (name === 'numFmt' && isDateFormat(formatCode)) dateFormats.add(numFmtId)
+      if (name === 'numFmt' && isDateFormat(formatCode))
+        checkLimit('listItems', dateFormats.add(numFmtId).size)
       if (name === 'cellXfs') inCellXfs = true
       if (name !== 'xf' || !inCellXfs) return
       if (isBuiltInDate(Number(numFmtId)) || dateFormats.has(numFmtId)) styles.add(style)
       style += 1
+      checkLimit('workbookCells', style)
     },
     close: (name) => {
       if (name === 'cellXfs') inCellXfs = false
@@ -122,23 +131,13 @@ function isBuiltInDate(id: number): boolean {
   return (id >= 14 && id <= 17) || id === 22 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58)
 }
 
-/** True for a format with a day or a year outside its quoted and bracketed parts. */
-function isDateFormat(code: string): boolean {
-  return /[dy]/i.test(code.replace(/"[^"]*"|\[[^\]]*\]|\\./g, ''))
-}
-
 /**
  * Some programs write 3204092005 as 3.204092005E9 and 7 as 7.0. Both are written out as the same whole number. From
  * 10^15 on the text is not changed, because there a spreadsheet has already lost digits (KODE.md, "The whole file is
  * refused").
  */
-function plainNumber(value: string): string {
+export function plainNumber(value: string): string {
   if (DIGITS.test(value)) return value
   const number = Number(value)
   return Number.isInteger(number) && Math.abs(number) < LOSSLESS ? String(number) : value
-}
-
-function dateText(value: string, isDate1904: boolean): string {
-  const days = Math.floor(Number(value)) + (isDate1904 ? 1_462 : 0)
-  return days >= 1 && days <= LAST_DAY ? toIso(fromSpreadsheetDays(days)) : value
 }

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { type LimitName, LimitProblem } from '../limits.ts'
 import { readXlsx } from './xlsx.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 import { writeXlsx } from './xlsx-write.ts'
@@ -19,6 +20,7 @@ async function read(): Promise<[number, ...string[]][]> {
 }
 
 const WORKBOOK: ZipPart[] = [
+  { name: 'xl/sheet0.xml', body: '<worksheet/>' },
   {
     name: 'xl/workbook.xml',
     body: '<workbook xmlns:r="r"><sheets><sheet name="x" state="hidden" r:id="r0"/><sheet name="a" r:id="r1"/></sheets></workbook>',
@@ -35,9 +37,13 @@ async function readSheet(rows: string, more: ZipPart[] = []) {
   return read()
 }
 
-async function refused(fault: XlsxFault['fault'], bytes: Buffer) {
+async function refused(fault: XlsxFault['fault'] | LimitName, bytes: Buffer) {
   await writeFile(path, bytes)
-  await assert.rejects(read(), (error) => error instanceof XlsxFault && error.fault === fault)
+  await assert.rejects(read(), (error) =>
+    error instanceof LimitProblem
+      ? error.limit === fault
+      : error instanceof XlsxFault && error.fault === fault,
+  )
 }
 
 test('a spreadsheet that we write is read again as it was: texts, numbers, empty cells, characters of XML', async () => {
@@ -96,7 +102,7 @@ test('reads shared text without its phonetic guide, and custom date styles', asy
 
 test('refuses a zip bomb before unpacking it, and a false size while reading', async () => {
   const bomb = { name: 'xl/bomb.xml', body: Buffer.alloc(20_000_000) }
-  await refused('unsafe', zipForTest([...WORKBOOK, bomb]))
+  await refused('packRatio', zipForTest([...WORKBOOK, bomb]))
   const lying = { name: 'xl/sheet1.xml', body: '<worksheet/>', claimed_size: 5 }
   await refused('broken', zipForTest([...WORKBOOK, lying]))
 })
@@ -105,7 +111,10 @@ test('refuses DOCTYPE, zip slip, too many entries, a file that is no zip, a miss
   const doctype = { name: 'xl/sheet1.xml', body: '<!DOCTYPE a [<!ENTITY b "c">]><worksheet>&b;</worksheet>' }
   await refused('unsafe', zipForTest([...WORKBOOK, doctype]))
   await refused('broken', zipForTest([...WORKBOOK, { name: '../../etc/a', body: '' }]))
-  await refused('unsafe', zipForTest(Array.from({ length: 2_001 }, (_, i) => ({ name: `${i}`, body: '' }))))
+  await refused(
+    'workbookParts',
+    zipForTest(Array.from({ length: 2_001 }, (_, i) => ({ name: `${i}`, body: '' }))),
+  )
   await refused('broken', Buffer.from('PK\x03\x04 not a zip'))
   await refused('broken', zipForTest(WORKBOOK))
   await refused('broken', zipForTest([...WORKBOOK, { name: 'xl/sheet1.xml', body: '<worksheet><row>' }]))
@@ -114,8 +123,8 @@ test('refuses DOCTYPE, zip slip, too many entries, a file that is no zip, a miss
 test('refuses a cell, a row number or a column that is too large to be real', async () => {
   const sheet = (rows: string) =>
     zipForTest([...WORKBOOK, { name: 'xl/sheet1.xml', body: `<worksheet>${rows}</worksheet>` }])
-  await refused('too_large', sheet(`<row><c><v>${'1'.repeat(3_000)}</v></c></row>`))
-  await refused('too_large', sheet('<row><c r="XFD1"><v>1</v></c></row>'))
+  await refused('cellCharacters', sheet(`<row><c><v>${'1'.repeat(32_768)}</v></c></row>`))
+  await refused('columns', sheet('<row><c r="XFD1"><v>1</v></c></row>'))
   await refused('broken', sheet('<row r="9"/><row r="8"/>'))
-  await refused('too_large', sheet('<row/>'.repeat(100_002)))
+  await refused('sheetRows', sheet('<row r="1048577"/>'))
 })

@@ -1,71 +1,62 @@
+import { checkLimit } from '../limits.ts'
 import type { FileRecord, FileSource } from './csv-file.ts'
+import { type Merge, mergeFiller, putCell, type TableSheet } from './table-sheet.ts'
 import { XlsxFault } from './xlsx-fault.ts'
+import { columnOf, readLayout } from './xlsx-layout.ts'
 import { openXlsx, parsePart, type XlsxPackage } from './xlsx-package.ts'
-import { appendText, readWorkbook, type Workbook } from './xlsx-parts.ts'
-
-const ROWS_MAX = 100_001
-const COLUMNS_MAX = 512
-const COLUMN = /^[A-Z]{1,3}/
-const LETTERS = 26
+import { appendText, readEscapes, readWorkbook, type Workbook } from './xlsx-parts.ts'
 
 /**
- * Reads the first visible sheet of a .xlsx as text, in batches. A number of sixteen digits keeps the text of the file
- * (it never becomes a JavaScript number); a date becomes YYYY-MM-DD. `baris` is the spreadsheet's row number; rows
- * that are missing in the file are skipped. Limits: xlsx-package.ts.
- * @throws XlsxFault when the file is unsafe, too large or broken
+ * The sheets of a .xlsx, which are streamed as text. A number of sixteen digits keeps the text of the file (it never becomes a
+ * JavaScript number); a date becomes YYYY-MM-DD. Rows that are missing in the file are skipped.
+ * @throws XlsxFault when the file is unsafe or broken, and LimitProblem
  */
-export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {
-  const file = await openXlsx(source)
-  try {
-    const workbook = await readWorkbook(file)
-    yield* readSheet(file, workbook, workbook.sheet)
-  } finally {
-    file.zip.close()
-  }
-}
-
-const SHEETS_MAX = 100
-
-/** Like `readXlsx`, for every sheet, also hidden ones. Read a sheet's batches before asking for the next sheet. */
-export async function* readXlsxSheets(
-  source: FileSource,
-): AsyncGenerator<{ nama: string; isHidden: boolean; batches: AsyncGenerator<FileRecord[]> }> {
-  const file = await openXlsx(source)
-  try {
-    const workbook = await readWorkbook(file)
-    if (workbook.sheets.length > SHEETS_MAX) throw new XlsxFault('too_large', 'sheets')
-    for (const { nama, isHidden, path } of workbook.sheets) {
-      if (!file.entries.has(path)) throw new XlsxFault('broken', 'no sheet')
-      yield { nama, isHidden, batches: readSheet(file, workbook, path) }
+export async function readXlsxSheets(file: XlsxPackage): Promise<TableSheet[]> {
+  const workbook = await readWorkbook(file)
+  const sheets: TableSheet[] = []
+  let merged = 0
+  for (const { nama, isHidden, path } of workbook.sheets) {
+    const { merges, hiddenColumns } = await readLayout(file, path)
+    merged += merges.length
+    checkLimit('mergedCells', merged)
+    const read = async function* () {
+      const reader = new SheetReader(workbook, merges)
+      for await (const _ of parsePart(file, path, reader)) {
+        const batch = reader.take()
+        if (batch.length > 0) yield batch
+      }
     }
-  } finally {
-    file.zip.close()
+    sheets.push({ nama, isHidden, hiddenColumns, read })
   }
+  return sheets
 }
 
-async function* readSheet(file: XlsxPackage, workbook: Workbook, path: string): AsyncGenerator<FileRecord[]> {
-  const reader = new SheetReader(workbook)
-  for await (const _ of parsePart(file, path, reader)) {
-    const batch = reader.take()
-    if (batch.length > 0) yield batch
-  }
+/** The first visible sheet of a .xlsx, in batches. */
+export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {
+  const sheets = await readXlsxSheets(await openXlsx(source))
+  yield* sheets.find(({ isHidden }) => !isHidden)?.read() ?? []
 }
+
+/** Stands for a formula whose result the file does not have, so that the cell is not taken as empty. */
+const NO_RESULT = '#RUMUS'
 
 /** Receives the XML events of one sheet and builds records from them. */
 class SheetReader {
   readonly #workbook: Workbook
+  readonly #fill: (record: FileRecord) => void
   #done: FileRecord[] = []
-  #rows = 0
-  #baris = 0
-  #cells: string[] = []
+  #record: FileRecord = { baris: 0, cells: [] }
+  #characters = 0
   #column = 0
   #type = ''
   #style: string | undefined
   #value = ''
   #inValue = false
+  #hasFormula = false
 
-  constructor(workbook: Workbook) {
+  constructor(workbook: Workbook, merges: readonly Merge[]) {
     this.#workbook = workbook
+    this.#fill = mergeFiller(merges)
   }
 
   /** Returns the records completed since the last call. */
@@ -76,58 +67,61 @@ class SheetReader {
   }
 
   open(name: string, attributes: Record<string, string>): void {
-    if (name === 'row') this.#openRow(attributes.r)
+    if (name === 'row') this.#openRow(attributes)
     else if (name === 'c') this.#openCell(attributes)
+    else if (name === 'f') this.#hasFormula = true
     else this.#inValue = name === 'v' || (name === 't' && this.#type === 'inlineStr')
   }
 
   text(text: string): void {
-    if (this.#inValue) this.#value = appendText(this.#value, text)
+    if (this.#inValue) this.#value = appendText(this.#value, text, this.#record.baris)
   }
 
   close(name: string): void {
     this.#inValue = false
     if (name === 'c') this.#closeCell()
-    else if (name === 'row') this.#done.push({ baris: this.#baris, cells: this.#cells })
+    if (name !== 'row') return
+    checkLimit('rowCharacters', this.#characters, { baris: this.#record.baris })
+    this.#fill(this.#record)
+    this.#done.push(this.#record)
   }
 
-  #openRow(number: string | undefined): void {
-    this.#rows += 1
-    if (this.#rows > ROWS_MAX) throw new XlsxFault('too_large', 'rows')
-    const baris = number === undefined ? this.#baris + 1 : Number(number)
-    if (!Number.isInteger(baris) || baris <= this.#baris || baris > 1_048_576)
-      throw new XlsxFault('broken', 'row number')
-    this.#baris = baris
-    this.#cells = []
+  #openRow({ r, hidden }: Record<string, string>): void {
+    const baris = r === undefined ? this.#record.baris + 1 : Number(r)
+    if (!Number.isInteger(baris) || baris <= this.#record.baris) throw new XlsxFault('broken', 'row number')
+    checkLimit('sheetRows', baris)
+    this.#record = { baris, cells: [] }
+    if (hidden === '1' || hidden === 'true') this.#record.isHidden = true
     this.#column = -1
+    this.#characters = 0
   }
 
   #openCell({ r, t = 'n', s }: Record<string, string>): void {
-    this.#column = r === undefined ? this.#column + 1 : columnOf(r)
-    if (this.#column < 0 || this.#column >= COLUMNS_MAX) throw new XlsxFault('too_large', 'columns')
+    const column = r === undefined ? this.#column + 1 : columnOf(r)
+    if (column <= this.#column) throw new XlsxFault('broken', 'cell reference')
+    this.#column = column
     this.#type = t
     this.#style = s
     this.#value = ''
+    this.#hasFormula = false
   }
 
   #closeCell(): void {
-    while (this.#cells.length < this.#column) this.#cells.push('')
-    this.#cells[this.#column] = this.#cellText()
+    const text = this.#cellText()
+    const isNumber = this.#type === 'n' && this.#value !== '' && !this.#workbook.isDate(this.#style)
+    // whole rows are often coloured, so empty cells count for no limit
+    if (text !== '') putCell(this.#record, this.#column, text, isNumber)
+    this.#characters += text.length
     this.#type = ''
   }
 
   #cellText(): string {
-    if (this.#value === '') return ''
-    if (this.#type === 's') return this.#workbook.strings[Number(this.#value)] ?? ''
+    if (this.#value === '') return this.#hasFormula && this.#type === 'n' ? NO_RESULT : ''
     if (this.#type === 'b') return this.#value === '1' ? 'TRUE' : 'FALSE'
-    return this.#type === 'n' ? this.#workbook.numberText(this.#value, this.#style) : this.#value
+    if (this.#type === 'n') return this.#workbook.numberText(this.#value, this.#style)
+    if (this.#type !== 's') return readEscapes(this.#value)
+    const text = this.#workbook.strings[Number(this.#value)]
+    if (text === undefined) throw new XlsxFault('broken', 'shared text')
+    return text
   }
-}
-
-/** Column index of a cell reference: A1 = 0, AA7 = 26; -1 when it is not a reference. */
-function columnOf(reference: string): number {
-  let column = 0
-  for (const letter of COLUMN.exec(reference)?.[0] ?? '')
-    column = column * LETTERS + letter.charCodeAt(0) - 64
-  return column - 1
 }

@@ -1,0 +1,117 @@
+import { Parser } from 'htmlparser2'
+import { checkLimit, LIMITS } from '../limits.ts'
+import { CsvFault } from './csv-splitter.ts'
+import type { FileRecord } from './csv-file.ts'
+import { FormatFault } from './table-fault.ts'
+import { putCell, SheetCollector, type TableSheet } from './table-sheet.ts'
+import { appendText } from './xlsx-parts.ts'
+
+type Attributes = Record<string, string>
+
+/**
+ * Reads the tables of a web page, which many programs save as ".xls". As in Excel, they stand below each other on one sheet.
+ * Throws FormatFault, LimitProblem, and CsvFault when the page ends inside a table.
+ */
+export async function readHtmlTables(pieces: AsyncIterable<string>): Promise<TableSheet[]> {
+  const reader = new HtmlReader()
+  const parser = new Parser(reader)
+  for await (const piece of pieces) parser.write(piece)
+  if (reader.isInTable) throw new CsvFault('cut', reader.baris)
+  parser.end()
+  if (reader.baris === 0) throw new FormatFault('bukan_tabel', 'halaman web (HTML) tanpa tabel')
+  reader.collector.endSheet('', false)
+  return reader.collector.sheets
+}
+
+const BREAKS = ['br', 'p', 'div', 'li']
+const NOT_SHOWN = ['script', 'style']
+const HIDDEN = /display\s*:\s*none/i
+
+/** Receives the events of the parser. */
+class HtmlReader {
+  readonly collector = new SheetCollector()
+  baris = 0
+  #tables = 0
+  #depth = 0
+  #record: FileRecord | null = null
+  #column = 0
+  #cell: Attributes | null = null
+  #text = ''
+  #isShown = true
+  /** For each column, the last row that a merged cell from above takes. */
+  #takenUntil: number[] = []
+
+  get isInTable(): boolean {
+    return this.#tables > 0
+  }
+
+  onopentag(name: string, attributes: Attributes): void {
+    this.#depth += 1
+    checkLimit('nesting', this.#depth)
+    if (NOT_SHOWN.includes(name)) this.#isShown = false
+    else if (BREAKS.includes(name)) this.ontext(' ')
+    else if (name === 'table') {
+      this.#closeRow()
+      this.#tables += 1
+      this.#takenUntil = []
+    } else if (name === 'tr') this.#openRow(attributes)
+    else if (name === 'td' || name === 'th') {
+      this.#closeCell()
+      if (!this.#record) this.#openRow({})
+      this.#cell = attributes
+    }
+  }
+
+  ontext(text: string): void {
+    if (this.#cell && this.#isShown) this.#text = appendText(this.#text, text, this.baris)
+  }
+
+  onclosetag(name: string): void {
+    this.#depth -= 1
+    if (NOT_SHOWN.includes(name)) this.#isShown = true
+    else if (name === 'td' || name === 'th') this.#closeCell()
+    else if (name === 'tr' || name === 'table') this.#closeRow()
+    if (name === 'table') this.#tables -= 1
+  }
+
+  #openRow(attributes: Attributes): void {
+    this.#closeRow()
+    this.baris += 1
+    this.#column = 0
+    this.#record = { baris: this.baris, cells: [] }
+    if (isHidden(attributes)) this.#record.isHidden = true
+  }
+
+  #closeCell(): void {
+    const [cell, record] = [this.#cell, this.#record]
+    const text = this.#text.replace(/\s+/g, ' ').trim()
+    this.#cell = null
+    this.#text = ''
+    if (!cell || !record) return
+    while ((this.#takenUntil[this.#column] ?? 0) >= this.baris) this.#column += 1
+    const [top, left] = [this.baris, this.#column]
+    const [bottom, right] = [top + span(cell.rowspan) - 1, left + span(cell.colspan) - 1]
+    this.#column = right + 1
+    if (bottom > top)
+      for (let column = left; column <= Math.min(right, LIMITS.columns); column += 1)
+        this.#takenUntil[column] = bottom
+    if (text === '') return
+    putCell(record, left, text, false)
+    this.collector.merge({ top, bottom, left, right })
+    if (isHidden(cell)) this.collector.hideColumns(left, 1)
+  }
+
+  #closeRow(): void {
+    this.#closeCell()
+    if (this.#record) this.collector.add(this.#record)
+    this.#record = null
+  }
+}
+
+function isHidden(attributes: Attributes): boolean {
+  return 'hidden' in attributes || HIDDEN.test(attributes.style ?? '')
+}
+
+function span(text = ''): number {
+  return Math.min(Math.max(Number.parseInt(text, 10) || 1, 1), LIMITS.sheetRows)
+}

@@ -1,0 +1,136 @@
+import { checkLimit, LIMITS } from '../limits.ts'
+import type { FileRecord } from './csv-file.ts'
+import { FormatFault } from './table-fault.ts'
+import { putCell, SheetCollector, type TableSheet } from './table-sheet.ts'
+import { XlsxFault } from './xlsx-fault.ts'
+import { readPart, type XlsxPackage } from './xlsx-package.ts'
+import { appendText, plainNumber } from './xlsx-parts.ts'
+
+type Attributes = Record<string, string>
+
+/** Reads an OpenDocument spreadsheet (ODF 1.3, part 3, chapter 9). Throws FormatFault and LimitProblem. */
+export async function readOdsSheets(file: XlsxPackage): Promise<TableSheet[]> {
+  const reader = new OdsReader()
+  try {
+    await readPart(file, 'META-INF/manifest.xml', {
+      open: (name) => {
+        if (name === 'encryption-data') throw new FormatFault('bersandi', '.ods')
+      },
+    })
+    await readPart(file, 'content.xml', reader)
+  } catch (error) {
+    throw error instanceof XlsxFault ? new FormatFault('rusak', '.ods') : error
+  }
+  if (!reader.isSpreadsheet) throw new FormatFault('bukan_tabel', 'dokumen LibreOffice (bukan .ods)')
+  return reader.collector.sheets
+}
+
+const NUMBERS = ['float', 'currency', 'percentage']
+/** Text in these belongs to a comment or a drawing, not to the cell. */
+const ASIDES = ['annotation', 'frame', 'custom-shape', 'shapes']
+
+/** Receives the XML events of content.xml. */
+class OdsReader {
+  readonly collector = new SheetCollector()
+  isSpreadsheet = false
+  readonly #hiddenStyles = new Set<string>()
+  #style = ''
+  #table: Attributes = {}
+  #described = 0
+  #record: FileRecord = { baris: 1, cells: [] }
+  #repeated = 1
+  #column = 0
+  #cell: Attributes = {}
+  #text = ''
+  #inText = false
+  #asides = 0
+
+  open(name: string, attributes: Attributes): void {
+    if (ASIDES.includes(name)) this.#asides += 1
+    if (this.#asides > 0) return
+    if (name === 'spreadsheet') this.isSpreadsheet = true
+    else if (name === 'style') this.#style = attributes['style:name'] ?? ''
+    else if (name === 'table-properties' && attributes['table:display'] === 'false')
+      checkLimit('listItems', this.#hiddenStyles.add(this.#style).size)
+    else if (this.isSpreadsheet) this.#openInSheet(name, attributes)
+  }
+
+  text(text: string): void {
+    if (this.#inText && this.#asides === 0) this.#append(text)
+  }
+
+  close(name: string): void {
+    if (ASIDES.includes(name)) this.#asides -= 1
+    if (this.#asides > 0 || !this.isSpreadsheet) return
+    if (name === 'p') this.#inText = false
+    else if (name === 'table-cell') this.#closeCell()
+    else if (name === 'covered-table-cell') this.#column += count(this.#cell, 'columns-repeated')
+    else if (name === 'table-row') this.#closeRow()
+    else if (name === 'table') {
+      const { 'table:name': nama = '', 'table:style-name': style = '' } = this.#table
+      this.collector.endSheet(nama, this.#hiddenStyles.has(style))
+    }
+  }
+
+  #openInSheet(name: string, attributes: Attributes): void {
+    const isHidden = (attributes['table:visibility'] ?? 'visible') !== 'visible'
+    if (name === 'table') {
+      this.#table = attributes
+      this.#described = 0
+      this.#record = { baris: 1, cells: [] }
+    } else if (name === 'table-column') {
+      const repeated = count(attributes, 'columns-repeated')
+      if (isHidden) this.collector.hideColumns(this.#described, repeated)
+      this.#described += repeated
+    } else if (name === 'table-row') {
+      this.#repeated = count(attributes, 'rows-repeated')
+      this.#column = 0
+      if (isHidden) this.#record.isHidden = true
+    } else if (name === 'table-cell' || name === 'covered-table-cell') {
+      this.#cell = attributes
+      this.#text = ''
+    } else if (name === 'p') {
+      if (this.#text !== '') this.#append('\n')
+      this.#inText = true
+    } else if (name === 's' || name === 'tab' || name === 'line-break') this.#append(' ')
+  }
+
+  #append(text: string): void {
+    this.#text = appendText(this.#text, text, this.#record.baris)
+  }
+
+  #closeCell(): void {
+    const cell = this.#cell
+    const type = cell['office:value-type'] ?? ''
+    const isNumber = NUMBERS.includes(type) && cell['office:value'] !== undefined
+    const date = type === 'date' ? cell['office:date-value']?.slice(0, 10) : undefined
+    const text = isNumber ? plainNumber(cell['office:value'] ?? '') : (date ?? this.#text)
+    const [left, top] = [this.#column, this.#record.baris]
+    this.#column += count(cell, 'columns-repeated')
+    if (text === '') return
+    for (let column = left; column < this.#column; column += 1) putCell(this.#record, column, text, isNumber)
+    const [rows, columns] = [count(cell, 'rows-spanned'), count(cell, 'columns-spanned')]
+    this.collector.merge({ top, bottom: top + rows - 1, left, right: left + columns - 1 })
+  }
+
+  #closeRow(): void {
+    const record = this.#record
+    const next = record.baris + this.#repeated
+    if (record.cells.length > 0) {
+      checkLimit('sheetRows', next - 1)
+      for (let baris = record.baris; baris < next; baris += 1)
+        this.collector.add(next === record.baris + 1 ? record : copyOf(record, baris))
+    }
+    this.#record = { baris: next, cells: [] }
+  }
+}
+
+function count(attributes: Attributes, name: string): number {
+  const number = Number(attributes[`table:number-${name}`] ?? 1)
+  return Number.isInteger(number) && number >= 1 ? Math.min(number, LIMITS.rows) : 1
+}
+
+function copyOf(record: FileRecord, baris: number): FileRecord {
+  const { cells, numbers } = record
+  return { ...record, baris, cells: [...cells], ...(numbers && { numbers: [...numbers] }) }
+}

@@ -1,0 +1,131 @@
+import type { FileRecord } from './csv-file.ts'
+
+/** The head is looked for in so many records that are not empty. */
+export const HEAD_WITHIN = 20
+
+/** The rows that name the columns of a table. */
+export interface Head<C extends string = string> {
+  baris: number
+  /** The head's last row. */
+  last: number
+  /** For each column, the texts of the head's rows from top to bottom. */
+  headings: string[]
+  /** What each column is; '' when unknown. Two columns can have the same name. */
+  names: (C | '')[]
+}
+
+type NameOf<C> = (heading: string) => C | ''
+
+const HEAD_ROWS_MAX = 3
+const HEADING_CHARS_MAX = 200
+const REMARK = /\([^()]*\)|\[[^[\]]*\]/g
+/** A NIK, a code, an amount or a date. */
+const DATA = /\d{5}|\d[-/.]\d+[-/.]\d/
+
+/** A heading without case, spaces and punctuation: 'No. KK*' is 'nokk'. */
+export function headingKey(heading: string): string {
+  return heading
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, '')
+}
+
+export function isBlankRecord({ cells }: Pick<FileRecord, 'cells'>): boolean {
+  return cells.every((cell) => cell.trim() === '')
+}
+
+/** Finds the one to three rows that name most columns, and at least `least`. What stands above them are titles. */
+export function findHead<C extends string>(
+  records: readonly FileRecord[],
+  nameOf: NameOf<C>,
+  least = 2,
+): Head<C> | null {
+  const filled = records.filter((record) => !isBlankRecord(record)).slice(0, HEAD_WITHIN + HEAD_ROWS_MAX)
+  let best: { head: Head<C>; score: number } | null = null
+  for (const [at, top] of filled.slice(0, HEAD_WITHIN).entries()) {
+    const rows = [top]
+    for (;;) {
+      const head = joinRows(rows, nameOf)
+      const known = new Set(head.names.filter((name) => name !== '')).size
+      // of two heads that name as much: the one that a merged cell holds together, else the lower one
+      const isHeld = rows.slice(1).every(({ merged }) => merged !== undefined)
+      const score = known * 10 + (isHeld ? rows.length : -rows.length)
+      if (known >= least && score > (best?.score ?? 0)) best = { head, score }
+      const next = filled[at + rows.length]
+      if (!next || rows.length === HEAD_ROWS_MAX || !continuesHead(head, rows, next, nameOf)) break
+      rows.push(next)
+    }
+  }
+  return best?.head ?? null
+}
+
+function joinRows<C extends string>(rows: readonly FileRecord[], nameOf: NameOf<C>): Head<C> {
+  const width = Math.max(...rows.map(({ cells }) => cells.length))
+  const parts = Array.from({ length: width }, (_, column) =>
+    rows.map((_row, n) => textAbove(rows, n, column)).filter((text) => text !== ''),
+  )
+  const isFirstOfGroup = (column: number) => ownText(rows[0], column) !== ''
+  return {
+    baris: rows[0]?.baris ?? 0,
+    last: rows.at(-1)?.baris ?? 0,
+    headings: parts.map((texts) => texts.join(' ')),
+    names: parts.map((texts, column) => nameParts(texts, isFirstOfGroup(column), nameOf)),
+  }
+}
+
+/** The text of the head's row `n` over a column: its own, or that of the group that the column belongs to. */
+function textAbove(rows: readonly FileRecord[], n: number, column: number): string {
+  const row = rows[n]
+  const below = rows.slice(n + 1)
+  const hasPart = (at: number) => below.some((one) => ownText(one, at) !== '')
+  if (ownText(row, column) !== '' || !hasPart(column)) return ownText(row, column)
+  if (row?.spans)
+    return ownText(row, row.spans.find(([from, to]) => from < column && column <= to)?.[0] ?? -1)
+  // a CSV shows a merged cell as its text and empty cells after it
+  for (let at = column - 1; at >= 0 && hasPart(at); at -= 1)
+    if (ownText(row, at) !== '') return ownText(row, at)
+  return ''
+}
+
+function ownText(record: FileRecord | undefined, column: number): string {
+  if (record?.merged?.includes(column)) return ''
+  return (record?.cells[column] ?? '').slice(0, HEADING_CHARS_MAX).replace(/\s+/g, ' ').trim()
+}
+
+/** 'Kelahiran' over 'Tempat' is the place of birth, and 'Nama Orang Tua' over 'Ibu' the mother's name. */
+function nameParts<C extends string>(parts: readonly string[], isFirst: boolean, nameOf: NameOf<C>): C | '' {
+  const [lower = '', upper = ''] = parts.toReversed()
+  const tries = [parts.join(' ')]
+  if (upper !== '') {
+    const stem = upper.replace(/^ke(\p{L}{4,})an$/iu, '$1')
+    const [firstWord = ''] = upper.split(' ')
+    tries.push(`${upper} ${lower}`, `${lower} ${upper}`, `${lower} ${stem}`, `${firstWord} ${lower}`, lower)
+    if (isFirst) tries.push(upper)
+  }
+  for (const text of tries) {
+    const name = text === '' ? '' : nameOf(text) || nameOf(text.replace(REMARK, '').trim())
+    if (name !== '') return name
+  }
+  return ''
+}
+
+/** A row belongs to the head when each of its texts stands under a group, or ends a heading that began above. */
+function continuesHead<C extends string>(
+  head: Head<C>,
+  rows: readonly FileRecord[],
+  next: FileRecord,
+  nameOf: NameOf<C>,
+): boolean {
+  if (next.baris !== head.last + 1 || head.headings.filter((text) => text !== '').length < 2) return false
+  const above = rows.at(-1)
+  return next.cells.every((_, column) => {
+    const text = ownText(next, column)
+    if (DATA.test(text)) return false
+    if (text === '' || (head.names[column] ?? '') === '' || /^\(\D*\)$/.test(text)) return true
+    const isGroup =
+      ownText(above, column + 1) === '' && ownText(next, column + 1) !== '' && nameOf(text) !== ''
+    const isMerged = above?.spans?.some(([from, to]) => from <= column && column <= to) ?? false
+    const hasNamedPart = ownText(above, column + 1) === '' && nameOf(ownText(next, column + 1)) !== ''
+    return isGroup || isMerged || hasNamedPart || nameOf(`${head.headings[column]} ${text}`) !== ''
+  })
+}

@@ -1,0 +1,66 @@
+/** The process in which SheetJS reads one file: see xls.ts. It gets the bytes and sends one answer. */
+import { createRequire } from 'node:module'
+import type { CellObject, WorkSheet } from '@e965/xlsx'
+import type { Merge } from './table-sheet.ts'
+import { dateText, isDateFormat } from './xlsx-dates.ts'
+
+// only the CommonJS build loads the code pages, which files from before Excel 97 need
+const { read } = createRequire(import.meta.url)('@e965/xlsx') as typeof import('@e965/xlsx')
+
+interface XlsSheet {
+  nama: string
+  isHidden: boolean
+  hiddenColumns: number[]
+  merges: Merge[]
+  rows: { baris: number; isHidden: boolean; cells: [column: number, text: string, isNumber: boolean][] }[]
+}
+
+export type XlsAnswer = XlsSheet[] | 'bersandi' | 'xls_lama'
+
+process.on('message', (bytes: Buffer) => process.send?.(readSheets(bytes)))
+
+function readSheets(bytes: Buffer): XlsAnswer {
+  try {
+    // cellStyles brings the hidden rows and columns
+    const book = read(bytes, { dense: true, cellNF: true, cellStyles: true, cellFormula: false })
+    const isDate1904 = Boolean(book.Workbook?.WBProps?.date1904)
+    const sheets = book.SheetNames.map((nama, n) => {
+      const sheet = book.Sheets[nama]
+      if (!sheet) throw new Error('a sheet is missing')
+      return { nama, isHidden: Boolean(book.Workbook?.Sheets?.[n]?.Hidden), ...readSheet(sheet, isDate1904) }
+    })
+    return sheets.length > 0 ? sheets : 'xls_lama'
+  } catch (error) {
+    return /password|encrypt/i.test(String(error)) ? 'bersandi' : 'xls_lama'
+  }
+}
+
+function readSheet(sheet: WorkSheet, isDate1904: boolean): Omit<XlsSheet, 'nama' | 'isHidden'> {
+  const data: (CellObject | undefined)[][] = sheet['!data'] ?? []
+  return {
+    hiddenColumns: (sheet['!cols'] ?? []).flatMap((column, n) => (column?.hidden ? [n] : [])),
+    merges: (sheet['!merges'] ?? []).map(({ s, e }) => ({
+      top: s.r + 1,
+      bottom: e.r + 1,
+      left: s.c,
+      right: e.c,
+    })),
+    rows: data.flatMap((row, n) => ({
+      baris: n + 1,
+      isHidden: Boolean(sheet['!rows']?.[n]?.hidden),
+      cells: (row ?? []).flatMap((cell, column): [number, string, boolean][] => {
+        const [text, isNumber] = readCell(cell, isDate1904)
+        return text === '' ? [] : [[column, text, isNumber]]
+      }),
+    })),
+  }
+}
+
+function readCell(cell: CellObject | undefined, isDate1904: boolean): [text: string, isNumber: boolean] {
+  if (cell?.v === undefined || cell.t === 'z') return ['', false]
+  if (cell.t === 'e') return [cell.w ?? '#N/A', false]
+  if (cell.t === 'b') return [cell.v ? 'TRUE' : 'FALSE', false]
+  const text = String(cell.v)
+  if (cell.t !== 'n') return [text, false]
+  return isDateFormat(String(cell.z ?? '')) ? [dateText(text, isDate1904), false] : [text, true]
+}
