@@ -3952,7 +3952,10 @@ create table pembayaran (
   berkas_id uuid not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  jatuh_tempo date,
+  jumlah_bulan smallint,
   primary key (pembayaran_id, kode_kabkota),
+  constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
   check (jumlah > 0),
   check ((keadaan = any (array['calon_penerima', 'terdaftar', 'proses_burekol', 'proses_spm', 'sukses_spm', 'omspan',
@@ -4539,6 +4542,62 @@ create policy baca on penelaah_luar for select using true;
 create policy buat on penelaah_luar for insert with check ((oleh_petugas_id = petugas_sesi())
     and (oleh_peran = peran_sesi()) and baru_saja(waktu) and diakui_sesi());
 grant insert, select on penelaah_luar to setara_nasional, setara_pekerja, setara_petugas;
+
+create table indikator (
+  periode text not null,
+  kode text not null,
+  kode_wilayah text not null,
+  program text not null,
+  kelompok text not null,
+  bagian integer not null,
+  dari integer not null,
+  dihitung timestamptz not null,
+  kode_kabkota text not null,
+  primary key (periode, kode_wilayah, kode, program, kelompok, kode_kabkota),
+  constraint indikator_kelompok check (((kelompok = '') or (periode ~~ '%T%'))),
+  check ((kode_wilayah ~ '^([0-9]{2}){0,2}$')),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2]|T[1-4])$')),
+  constraint indikator_puluhan check ((((bagian >= 0) and (bagian <= dari)) and ((bagian % 10) = 0)
+      and ((dari % 10) = 0)))
+);
+create index indikator_tempat on indikator (kode_wilayah, periode);
+create policy baca on indikator for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on indikator for insert
+    with check (periode < to_char((jam() at time zone 'Asia/Jakarta'),
+      case when (periode ~~ '%T%') then 'YYYY-"T"Q' else 'YYYY-MM' end));
+grant insert, select on indikator to setara_pekerja;
+
+create table penilaian (
+  penilaian_id uuid not null,
+  program text not null,
+  individu_id uuid,
+  keluarga_id uuid,
+  perkara_id uuid not null,
+  sampai boolean not null,
+  utuh boolean,
+  tepat_waktu boolean,
+  berguna boolean,
+  kanal text not null,
+  waktu timestamptz default jam() not null,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (penilaian_id, kode_kabkota),
+  check ((kanal = any (array['web', 'sms']))),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint penilaian_sampai check ((sampai or (num_nonnulls(utuh, tepat_waktu, berguna) = 0))),
+  constraint penilaian_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
+  constraint penilaian_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
+  constraint penilaian_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
+);
+create index penilaian_perkara on penilaian (perkara_id);
+create policy baca on penilaian for select using (dalam_lingkup(kode_kabkota, null)
+    and ((peran_sesi() = any (array['sistem', 'kepala_opd', 'pusdatin', 'menteri']))
+      or (perkara_id = any (perkara_sesi()))));
+create policy buat on penilaian for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (peran_sesi() = any (array['pembuat', 'subjek'])) and (not oleh_pendamping())
+      and (perkara_id = any (perkara_sesi())));
+grant select on penilaian to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on penilaian to setara_petugas;
 
 create table survei (
   survei_id uuid not null,
@@ -5367,6 +5426,27 @@ create or replace function diakui_sesi() returns boolean language sql stable par
 create or replace function ditelaah_sesi(id uuid) returns boolean language sql stable parallel safe
     return (id = any ((string_to_array(nullif(current_setting('app.ditelaah', true), ''), ','))::uuid[]));
 -- may call it: everybody
+
+create or replace function indikator_wilayah(wilayah text)
+    returns table(periode text, kode text, kode_wilayah text, program text, kelompok text, bagian integer, dari integer,
+      dihitung timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+begin
+  return query
+    select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari, a.dihitung from public.indikator a
+    where a.kode_wilayah = wilayah order by a.periode desc, a.kode, a.program, a.kelompok;
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
+
+create or replace function indikator_periode(masa text, wilayah text, dipilih text[])
+    returns table(periode text, kode text, kode_wilayah text, program text, kelompok text, bagian integer, dari integer,
+      dihitung timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+begin
+  return query
+    select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari, a.dihitung from public.indikator a
+    where a.periode = masa and starts_with(a.kode_wilayah, wilayah) and (cardinality(dipilih) = 0 or a.kode = any (dipilih))
+    order by a.kode_wilayah, a.kode, a.program, a.kelompok;
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
 
 create or replace function oleh_peneliti() returns boolean language sql stable parallel safe
     return (coalesce(current_setting('app.peran', true), '') = any (array['perguruan_tinggi', 'peneliti']));

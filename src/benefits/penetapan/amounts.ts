@@ -89,3 +89,16 @@ function idOf({ keluarga_id, individu_id, program, periode }: Valued): Buffer {
 export function openAmount({ keystore }: Pick<Act, 'keystore'>, place: Valued, nilai_enc: Buffer): number {
   return openBlocks(keystore, PURPOSE, Buffer.concat([idOf(place), nilai_enc])).readUIntBE(BLOCK, 6)
 }
+
+/** Like `openAmount` for many places at once, in their order. */
+export function openAmounts(
+  { keystore }: Pick<Act, 'keystore'>,
+  places: readonly (Valued & { nilai_enc: Buffer })[],
+): number[] {
+  const plain = openBlocks(
+    keystore,
+    PURPOSE,
+    Buffer.concat(places.flatMap((one) => [idOf(one), one.nilai_enc])),
+  )
+  return places.map((_, at) => plain.readUIntBE((2 * at + 1) * BLOCK, 6))
+}

@@ -23,6 +23,7 @@ import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
 import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
 import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
+import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as pendamping } from '../../channels/pendamping/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
@@ -54,6 +55,7 @@ export const FEATURES = [
   pengaduan,
   sanggahan,
   keberatan,
+  indikator,
   pendamping,
   office,
   citizen,

@@ -448,6 +448,18 @@ export interface ImporSetuju {
   kode_kabkota: string
 }
 
+export interface Indikator {
+  periode: string
+  kode: string
+  kode_wilayah: string
+  program: string
+  kelompok: string
+  bagian: number
+  dari: number
+  dihitung: Date
+  kode_kabkota: string
+}
+
 export interface Individu {
   individu_id: string
   kode_desa: string
@@ -1239,6 +1251,8 @@ export interface Pembayaran {
   berkas_id: string
   waktu: Generated<Date>
   kode_kabkota: string
+  jatuh_tempo: string | null
+  jumlah_bulan: number | null
 }
 
 export interface PembayaranBerkas {
@@ -1576,6 +1590,22 @@ export interface Penggabungan {
   putusan: Generated<string>
   ikut_tersegel: string | null
   versi_tersegel: number | null
+  kode_kabkota: string
+}
+
+export interface Penilaian {
+  penilaian_id: string
+  program: string
+  individu_id: string | null
+  keluarga_id: string | null
+  perkara_id: string
+  sampai: boolean
+  utuh: boolean | null
+  tepat_waktu: boolean | null
+  berguna: boolean | null
+  kanal: string
+  waktu: Generated<Date>
+  kode_desa: string
   kode_kabkota: string
 }
 
@@ -2367,6 +2397,7 @@ export interface DB {
   impor_baris: ImporBaris
   impor_orang: ImporOrang
   impor_setuju: ImporSetuju
+  indikator: Indikator
   individu: Individu
   individu_versi: IndividuVersi
   installation: Installation
@@ -2456,6 +2487,7 @@ export interface DB {
   pengesahan_butir: PengesahanButir
   pengesahan_dilihat: PengesahanDilihat
   penggabungan: Penggabungan
+  penilaian: Penilaian
   penugasan: Penugasan
   penugasan_hari: PenugasanHari
   penyerahan: Penyerahan

@@ -1,0 +1,207 @@
+import { Kysely, PostgresDialect, type QueryExecutorProvider, sql } from 'kysely'
+import type pg from 'pg'
+import type { Act } from '../../platform/audit/act.ts'
+import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { addPeriode } from '../../core/periode/wib.ts'
+import { findTerbitan } from '../survei/published-store.ts'
+import {
+  findIndikator,
+  INDIKATOR,
+  JALUR,
+  KANAL,
+  KELOMPOK,
+  type Key,
+  type KodeIndikator,
+  LIMA_T,
+  STAGE_CODES,
+  type Tahap,
+  type Tepat,
+} from './indikator.ts'
+import type { Stored } from './publish.ts'
+import { addTriwulan, cohortOf, finishedTriwulan, isTriwulan, lastMonthIn, monthsOf } from './triwulan.ts'
+
+/**
+ * `di_bawah`: the part is under ten, so the share is below `persen`. `sedikit`: the whole is too small for a share. `tidak_diketahui`:
+ * nothing was recorded, or the whole is under ten; that is never 0 %.
+ */
+export type Keadaan = 'ada' | 'di_bawah' | 'sedikit' | 'tidak_diketahui'
+
+/** A figure as it is shown. A survey has no `bagian`; its `dari` are the families that answered, and `selang` is its 95 % interval. */
+export interface Nilai extends Key {
+  bagian: number | null
+  dari: number
+  persen: number | null
+  keadaan: Keadaan
+  selang: { bawah: number; atas: number } | null
+}
+
+/** The public pool, or an act of any role. */
+type Reader = pg.Pool | Pick<Act, 'tx'>
+
+/** Shares of fewer would be too rough, because both numbers are rounded. */
+const LEAST_WHOLE = 100
+const KABKOTA = 4
+
+/** All stored figures of one place, the newest first, and the estimates of its surveys. */
+export async function findNilai(from: Reader, kode_wilayah: string): Promise<Nilai[]> {
+  const { rows } =
+    await sql<Stored>`select * from indikator_wilayah(${kode_wilayah}) where kode <> ''`.execute(
+      executorOf(from),
+    )
+  const surveys = kode_wilayah.length === KABKOTA ? await findEstimates(from, kode_wilayah) : []
+  return [...rows.map(nilaiOf), ...surveys]
+}
+
+/** One month or quarter of a place and of the provinces and regencies in it, and their surveys until then. Without `only`: every figure. */
+export async function findNilaiInside(
+  from: Reader,
+  periode: string,
+  kode_wilayah: string,
+  only: readonly KodeIndikator[] = [],
+): Promise<Nilai[]> {
+  const { rows } = await sql<Stored>`
+    select * from indikator_periode(${periode}, ${kode_wilayah}, ${only}::text[]) where kode <> ''`.execute(
+    executorOf(from),
+  )
+  const surveys = await findEstimates(from, kode_wilayah, lastMonthIn(periode))
+  return [...rows.map(nilaiOf), ...surveys.filter(({ kode }) => only.length === 0 || only.includes(kode))]
+}
+
+/** Refused proposals of a quarter by reason, most first: the sums of what was published for its months. */
+export async function findPenolakan(
+  publik: pg.Pool,
+  triwulan: string,
+  kode_wilayah: string,
+): Promise<{ alasan: string; jumlah: number }[]> {
+  const { rows } = await publik.query<{ alasan: string; jumlah: number }>(
+    `select split_part(hal, '.', 2) as alasan, sum(jumlah)::int as jumlah from angka_wilayah($1)
+     where periode = any ($2) and starts_with(hal, 'tidak.') group by 1 order by 2 desc, 1`,
+    [kode_wilayah, monthsOf(triwulan)],
+  )
+  return rows
+}
+
+function executorOf(from: Reader): QueryExecutorProvider {
+  return 'tx' in from ? from.tx : new Kysely({ dialect: new PostgresDialect({ pool: from }) })
+}
+
+function nilaiOf({ kode, periode, kode_wilayah, program, kelompok, bagian, dari }: Stored): Nilai {
+  const counts = { kode, periode, kode_wilayah, program, kelompok, bagian, dari, selang: null }
+  if (dari < LEAST_WHOLE) return { ...counts, persen: null, keadaan: 'sedikit' }
+  if (bagian === 0) return { ...counts, persen: Math.ceil((100 * SMALLEST) / dari), keadaan: 'di_bawah' }
+  const exact = (100 * bagian) / dari
+  // a share that is neither none nor all is not rounded to either
+  if (exact < 1) return { ...counts, persen: Number(exact.toPrecision(1)), keadaan: 'ada' }
+  return { ...counts, persen: bagian === dari ? 100 : Math.min(99, Math.round(exact)), keadaan: 'ada' }
+}
+
+async function findEstimates(from: Reader, kode_wilayah: string, sampai?: string): Promise<Nilai[]> {
+  const found = await findTerbitan(from, sampai === undefined ? { kode_wilayah } : { kode_wilayah, sampai })
+  return found.flatMap(({ ukuran, periode, kode_kabkota, program, angka }) =>
+    INDIKATOR.filter((one) => one.ukuran === ukuran).map(({ kode }): Nilai => {
+      const none = unknownOf({ kode, periode, kode_wilayah: kode_kabkota, program, kelompok: '' })
+      if (!angka) return { ...none, keadaan: 'sedikit' }
+      const { persen, n, bawah, atas } = angka
+      return { ...none, dari: n, persen, keadaan: 'ada', selang: { bawah, atas } }
+    }),
+  )
+}
+
+function unknownOf(key: Key): Nilai {
+  return { ...key, bagian: null, dari: 0, persen: null, keadaan: 'tidak_diketahui', selang: null }
+}
+
+/** A figure of `all`. Without a place: of any, for a list that is about one. */
+type Asked = Pick<Key, 'kode' | 'periode'> & Partial<Key>
+
+/**
+ * One figure; never missing. A quarterly figure that is asked by month is that of the newest finished quarter. A survey is the newest
+ * until then, of any programme if none is named: its own `periode` and `program` say which.
+ */
+export function pickNilai(all: readonly Nilai[], asked: Asked): Nilai {
+  const { kode, program = '', kelompok = '', kode_wilayah } = asked
+  const periode = periodeFor(asked)
+  const isSurvey = findIndikator(kode)?.kala === 'survei'
+  const isMeant = (one: Nilai) =>
+    isSurvey
+      ? one.periode <= lastMonthIn(periode) && [one.program, ''].includes(program)
+      : one.periode === periode && one.program === program
+  const found = all.find(
+    (one) =>
+      one.kode === kode &&
+      one.kelompok === kelompok &&
+      one.kode_wilayah === (kode_wilayah ?? one.kode_wilayah) &&
+      isMeant(one),
+  )
+  return (
+    found ??
+    unknownOf({ kode, periode, kode_wilayah: kode_wilayah ?? all[0]?.kode_wilayah ?? '', program, kelompok })
+  )
+}
+
+function periodeFor({ kode, periode, kelompok = '' }: Asked): string {
+  return findIndikator(kode)?.kala === 'triwulan' || kelompok !== '' ? finishedTriwulan(periode) : periode
+}
+
+/** A figure in its last `length` months or quarters, oldest first, gaps included. Of a survey: those of one programme that were made. */
+export function trendOf(all: readonly Nilai[], asked: Asked, length = 12): Nilai[] {
+  if (findIndikator(asked.kode)?.kala === 'survei') {
+    const { kode, program, periode, kode_wilayah } = pickNilai(all, asked)
+    const made = all.filter(
+      (one) =>
+        one.kode === kode &&
+        one.program === program &&
+        one.kode_wilayah === kode_wilayah &&
+        one.periode <= periode,
+    )
+    return made.slice(0, length).toReversed()
+  }
+  const last = periodeFor(asked)
+  const add = isTriwulan(last) ? addTriwulan : addPeriode
+  return Array.from({ length }, (_, n) => pickNilai(all, { ...asked, periode: add(last, n + 1 - length) }))
+}
+
+/** The five T of one place in a month. */
+export function limaTOf(
+  all: readonly Nilai[],
+  periode: string,
+): { tepat: Tepat; nilai: Nilai; tren: Nilai[] }[] {
+  return (Object.keys(LIMA_T) as Tepat[]).map((tepat) => {
+    const [first] = LIMA_T[tepat]
+    const values = LIMA_T[tepat].map((kode) => pickNilai(all, { kode, periode }))
+    const nilai =
+      values.find(({ persen }) => persen !== null) ??
+      values.find(({ dari }) => dari > 0) ??
+      pickNilai(all, { kode: first, periode })
+    return { tepat, nilai, tren: trendOf(all, { kode: nilai.kode, periode }) }
+  })
+}
+
+export interface Corong {
+  /** The quarter with which it was counted, and the one in which its people were proposed. */
+  periode: string
+  diusulkan_pada: string
+  /** Everybody (''), then groups, channels and routes that have a number: how many came at least so far. */
+  baris: { kelompok: string; tahap: Record<Tahap, number> }[]
+}
+
+/** The newest funnel of one place that was counted until that month or quarter. */
+export function corongOf(all: readonly Nilai[], until: string): Corong | null {
+  const counted = all.filter((one) => one.kode === 'corong' && one.periode <= finishedTriwulan(until))
+  const periode = counted
+    .map((one) => one.periode)
+    .toSorted()
+    .at(-1)
+  if (periode === undefined) return null
+  const baris = ['', ...KELOMPOK, ...KANAL, ...JALUR].flatMap((kelompok) => {
+    const stages = STAGE_CODES.map((kode) => pickNilai(all, { kode, periode, kelompok }))
+    const [diverifikasi = 0, terdaftar = 0, menerima = 0, dibayar = 0] = stages.map(
+      ({ bagian }) => bagian ?? 0,
+    )
+    const diusulkan = stages[0]?.dari ?? 0
+    return diusulkan === 0
+      ? []
+      : [{ kelompok, tahap: { diusulkan, diverifikasi, terdaftar, menerima, dibayar } }]
+  })
+  return { periode, diusulkan_pada: cohortOf(periode), baris }
+}

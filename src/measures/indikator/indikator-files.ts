@@ -1,0 +1,89 @@
+import { Readable } from 'node:stream'
+import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { type Nilai, pickNilai } from './find-indikator.ts'
+import { FIGURES, findIndikator, INDIKATOR } from './indikator.ts'
+import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
+import { isTriwulan } from './triwulan.ts'
+
+// biome-ignore format: a list of names
+export const HEADER = [
+  'periode', 'kode_wilayah', 'wilayah', 'nomor', 'indikator', 'nama_indikator', 'program', 'kelompok', 'nama_kelompok', 'bagian',
+  'dari', 'persen', 'bawah', 'atas', 'keadaan',
+] as const
+type Line = Readonly<Record<(typeof HEADER)[number], string | number | null>>
+
+interface Names {
+  /** The name of a place; '' is the nation. */
+  place(kode: string): string
+}
+
+/** One line for each figure. An empty cell is not zero: `keadaan` says why it is empty. */
+export function linesOf(all: readonly Nilai[], names: Names): Line[] {
+  return all.map(
+    ({ periode, kode_wilayah, kode, program, kelompok, bagian, dari, persen, selang, keadaan }) => ({
+      periode,
+      kode_wilayah,
+      wilayah: names.place(kode_wilayah),
+      nomor: findIndikator(kode)?.nomor ?? null,
+      indikator: kode,
+      nama_indikator: sayIndikator('id', kode).nama,
+      program,
+      kelompok,
+      nama_kelompok: sayLabel('id', kelompok),
+      bagian,
+      dari: dari === 0 ? null : dari,
+      // a bound is not the share
+      persen: keadaan === 'ada' ? persen : null,
+      bawah: selang?.bawah ?? null,
+      atas: keadaan === 'di_bawah' ? persen : (selang?.atas ?? null),
+      keadaan,
+    }),
+  )
+}
+
+/** The figures of one place, with a line that says "unknown" for each of the 21 that a counted month lacks. */
+export function withUnknown(all: readonly Nilai[]): Nilai[] {
+  const byPeriode = Map.groupBy(all, ({ periode }) => periode)
+  const surveys = all.filter(({ kode }) => findIndikator(kode)?.kala === 'survei')
+  const missing = [...byPeriode].flatMap(([periode, own]) =>
+    INDIKATOR.filter(({ kala }) => (kala === 'triwulan') === isTriwulan(periode))
+      .map(({ kode }) => pickNilai([...own, ...surveys], { kode, periode }))
+      .filter(({ keadaan }) => keadaan === 'tidak_diketahui'),
+  )
+  const rankOf = ({ kode }: Nilai) => findIndikator(kode)?.nomor ?? 0
+  return [...all, ...missing].toSorted((a, b) => b.periode.localeCompare(a.periode) || rankOf(a) - rankOf(b))
+}
+
+/** What each figure means, for those who read a file or the API. */
+export function describeAll(): object[] {
+  return FIGURES.map((one) => ({
+    nomor: one.nomor,
+    indikator: one.kode,
+    bidang: one.bidang,
+    kala: one.kala,
+    baik: one.baik,
+    ...sayIndikator('id', one.kode),
+    pembulatan: sayAturan('id', one),
+  }))
+}
+
+export const FILE_TYPES = {
+  csv: 'text/csv; charset=utf-8',
+  xlsx: XLSX_TYPE,
+  json: 'application/json; charset=utf-8',
+} as const
+
+const WIDTHS = [10, 14, 28, 8, 22, 36, 12, 18, 28, 12, 12, 8, 8, 8, 16]
+
+export function writeIndikator(jenis: keyof typeof FILE_TYPES, lines: readonly Line[]): string | Readable {
+  const rows = [HEADER, ...lines.map((line) => HEADER.map((name) => line[name]))]
+  switch (jenis) {
+    case 'csv':
+      return rows.map((row) => csvLine(row.map((cell) => String(cell ?? '')))).join('')
+    case 'xlsx':
+      return Readable.from(writeXlsx({ nama: 'Indikator', widths: WIDTHS, rows }))
+    case 'json':
+      return JSON.stringify({ indikator: describeAll(), nilai: lines })
+  }
+}

@@ -1,0 +1,196 @@
+import type { Ukuran } from '../survei/published-store.ts'
+import {
+  deductionRows,
+  interviewRows,
+  kabarRows,
+  keberatanRows,
+  musyawarahRows,
+  penilaianRows,
+  rujukanRows,
+  usulanRows,
+} from './rows/case-rows.ts'
+import { corongRows } from './rows/corong-rows.ts'
+import type { Rows } from './rows/month.ts'
+import { dueRows, paidRows } from './rows/payment-rows.ts'
+import { peopleRows } from './rows/people-rows.ts'
+import { kuotaRows, placeRows, removalRows } from './rows/place-rows.ts'
+
+export { KELOMPOK } from './rows/kelompok-rows.ts'
+export { monthsOf, triwulanOf } from './triwulan.ts'
+
+/** The five T: aid is right in its target, amount, time, quality and administration. */
+export type Tepat = 'sasaran' | 'jumlah' | 'waktu' | 'kualitas' | 'administrasi'
+export type Bidang = Tepat | 'pembaruan' | 'kelompok'
+
+/** How exact counts become published ones (publish.ts). */
+export type Aturan = 'survei' | 'bagian' | 'terpisah' | 'per_penerima' | 'selisih' | 'tahap'
+
+/** What is counted: the rows for which `dari` holds, and of them those for which `bagian` does. Both are SQL about the rows' columns. */
+export interface Query {
+  rows: Rows
+  dari?: string
+  bagian: string
+  /** The figure is unknown while this holds for fewer than ten. */
+  diketahui?: string
+  /** The rows keep no history, so only the month that has just ended is counted. */
+  isCurrent?: true
+  /** The rows that an officer wants to see first: those that went wrong, unless they are secret. */
+  listed: 'bagian' | 'sisa' | null
+}
+
+/** One figure. Its name, meaning and method stand in the words files under its `kode`. */
+export interface Indikator<Kode extends string = KodeIndikator> {
+  /** A figure that only explains an indicator has that one's number. */
+  nomor: number
+  kode: Kode
+  bidang: Bidang
+  kala: 'bulan' | 'triwulan' | 'survei'
+  /** Which way is better; null: neither. */
+  baik: 'tinggi' | 'rendah' | null
+  perProgram: boolean
+  aturan: Aturan
+  /** One of the two. */
+  query?: Query
+  ukuran?: Ukuran
+}
+
+const SURVEY = {
+  bidang: 'sasaran',
+  kala: 'survei',
+  baik: 'rendah',
+  perProgram: true,
+  aturan: 'survei',
+} as const
+const PLAIN = { kala: 'bulan', perProgram: false, aturan: 'bagian' } as const
+const BY_PROGRAM = { ...PLAIN, perProgram: true } as const
+const STAGE = {
+  nomor: 20,
+  bidang: 'kelompok',
+  kala: 'triwulan',
+  baik: 'tinggi',
+  perProgram: false,
+  aturan: 'tahap',
+} as const
+const ANSWER = { ...BY_PROGRAM, nomor: 12, bidang: 'kualitas', baik: 'tinggi' } as const
+
+function answered(column: string): Query {
+  return { rows: penilaianRows, dari: `${column} is not null`, bagian: column, listed: 'sisa' }
+}
+
+function reached(tahap: number): Query {
+  return { rows: corongRows, bagian: `tahap >= ${tahap}`, listed: 'sisa' }
+}
+
+// biome-ignore format: one indicator, two lines
+const DECLARED = [
+  { ...SURVEY, nomor: 1, kode: 'eksklusi', ukuran: 'eksklusi' },
+  { ...SURVEY, nomor: 2, kode: 'inklusi', ukuran: 'inklusi' },
+  { ...SURVEY, nomor: 3, kode: 'di_luar_daftar', ukuran: 'luar_register' },
+  { ...BY_PROGRAM, nomor: 4, kode: 'di_luar_kuota', bidang: 'sasaran', baik: 'rendah', aturan: 'terpisah',
+    query: { rows: kuotaRows, bagian: 'is_menunggu', listed: 'bagian' } },
+  { ...BY_PROGRAM, nomor: 5, kode: 'ditinjau', bidang: 'sasaran', baik: null,
+    query: { rows: placeRows, bagian: 'is_ditinjau', listed: 'bagian' } },
+  { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
+    query: { rows: placeRows, bagian: 'is_dilaporkan', listed: 'sisa' } },
+  { ...BY_PROGRAM, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi',
+    query: { rows: paidRows, dari: 'is_penuh is not null', bagian: 'is_penuh', listed: 'sisa' } },
+  { ...PLAIN, nomor: 8, kode: 'potongan', bidang: 'jumlah', baik: 'rendah', aturan: 'per_penerima',
+    query: { rows: deductionRows, bagian: 'true', listed: null } },
+  { ...BY_PROGRAM, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi',
+    query: { rows: dueRows, bagian: 'is_tepat', listed: 'sisa' } },
+  { ...PLAIN, nomor: 10, kode: 'tanpa_putusan', bidang: 'waktu', baik: 'rendah',
+    query: { rows: usulanRows, bagian: 'not is_selesai', listed: 'bagian' } },
+  { ...PLAIN, nomor: 11, kode: 'nik_terbit', bidang: 'waktu', baik: 'tinggi',
+    query: { rows: rujukanRows, bagian: 'is_selesai', listed: 'sisa' } },
+  { ...ANSWER, kode: 'berguna', query: answered('berguna') },
+  { ...PLAIN, nomor: 13, kode: 'padan', bidang: 'kualitas', baik: 'tinggi',
+    query: { rows: peopleRows, bagian: `status_padan = 'padan'`, diketahui: `status_padan <> 'belum_dicek'`, isCurrent: true, listed: 'sisa' } },
+  { ...PLAIN, nomor: 14, kode: 'wawancara_sama', bidang: 'kualitas', baik: 'tinggi',
+    query: { rows: interviewRows, bagian: 'is_sama', listed: 'sisa' } },
+  { ...PLAIN, nomor: 15, kode: 'diberitahu', bidang: 'administrasi', baik: 'tinggi',
+    query: { rows: kabarRows, bagian: 'is_sampai', listed: 'sisa' } },
+  { ...PLAIN, nomor: 16, kode: 'dikabulkan', bidang: 'administrasi', baik: null,
+    query: { rows: keberatanRows, bagian: 'is_dikabulkan', listed: 'bagian' } },
+  { ...PLAIN, nomor: 17, kode: 'musyawarah_inklusif', bidang: 'administrasi', baik: 'tinggi',
+    query: { rows: musyawarahRows, bagian: 'kuorum_inklusi', listed: 'sisa' } },
+  { ...PLAIN, nomor: 18, kode: 'diperbarui', bidang: 'pembaruan', baik: 'tinggi',
+    query: { rows: peopleRows, dari: 'is_awal', bagian: 'is_diperbarui', listed: 'bagian' } },
+  { ...PLAIN, nomor: 19, kode: 'mutakhir', bidang: 'pembaruan', baik: 'tinggi',
+    query: { rows: peopleRows, bagian: 'is_mutakhir', listed: 'sisa' } },
+  { ...STAGE, kode: 'corong', query: reached(4) },
+  { ...BY_PROGRAM, nomor: 21, kode: 'dikeluarkan', bidang: 'kelompok', baik: null, aturan: 'selisih',
+    query: { rows: removalRows, bagian: 'is_keluar', listed: 'bagian' } },
+] as const satisfies readonly Indikator<string>[]
+
+const BESIDE = [
+  { ...ANSWER, kode: 'kartu_sampai', query: answered('sampai') },
+  { ...ANSWER, kode: 'kartu_utuh', query: answered('utuh') },
+  { ...ANSWER, kode: 'kartu_tepat', query: answered('tepat_waktu') },
+  { ...STAGE, kode: 'corong_diverifikasi', query: reached(1) },
+  { ...STAGE, kode: 'corong_terdaftar', query: reached(2) },
+  { ...STAGE, kode: 'corong_menerima', query: reached(3) },
+] as const satisfies readonly Indikator<string>[]
+
+export type KodeIndikator = (typeof DECLARED | typeof BESIDE)[number]['kode']
+
+/** The 21, in their order. */
+export const INDIKATOR: readonly Indikator[] = DECLARED
+
+/** The 21, the other answers of the scorecard and the earlier stages of the funnel. */
+export const FIGURES: readonly Indikator[] = [...DECLARED, ...BESIDE]
+
+export function findIndikator(kode: string): Indikator | undefined {
+  return FIGURES.find((one) => one.kode === kode)
+}
+
+/** What stands for each T: the first of these that has a figure. There is no combined score. */
+export const LIMA_T: Readonly<Record<Tepat, readonly [KodeIndikator, ...KodeIndikator[]]>> = {
+  sasaran: ['eksklusi', 'di_luar_kuota', 'ditinjau'],
+  jumlah: ['dibayar_penuh', 'dilaporkan'],
+  waktu: ['dibayar_tepat', 'tanpa_putusan'],
+  kualitas: ['berguna', 'padan'],
+  administrasi: ['diberitahu', 'dikabulkan'],
+}
+
+/** The citizens' scorecard: did the aid arrive, in full, on time, and could it be used? */
+export const KARTU = ['kartu_sampai', 'kartu_utuh', 'kartu_tepat', 'berguna'] as const
+
+/** The ways by which people were proposed. They are open to everybody, and never shown as groups. */
+export const KANAL = [
+  'kanal.web',
+  'kanal.kertas',
+  'kanal.sms',
+  'kanal.loket',
+  'kanal.suara',
+  'kanal.impor',
+  'kanal.pendamping',
+  'kanal.sistem',
+] as const
+export const JALUR = ['jalur.desa', 'jalur.langsung', 'jalur.khusus', 'jalur.kemensos'] as const
+
+export const TAHAP = ['diusulkan', 'diverifikasi', 'terdaftar', 'menerima', 'dibayar'] as const
+export type Tahap = (typeof TAHAP)[number]
+
+/** The figure of each stage after the first. */
+export const STAGE_CODES = ['corong_diverifikasi', 'corong_terdaftar', 'corong_menerima', 'corong'] as const
+
+/** Which figure is meant. `periode`: a month or a quarter; '' stands for the nation, all programmes, everybody. */
+export interface Key {
+  kode: KodeIndikator
+  periode: string
+  kode_wilayah: string
+  program: string
+  kelompok: string
+}
+
+/** Who may open `casesPath`. Above a regency it lists regencies, and a province sees no person in them. */
+export const CASE_READERS: readonly string[] = ['kepala_opd', 'provinsi', 'pusdatin', 'menteri']
+
+/** The officers' page of the cases behind a figure. Null for a survey, whose answers no officer sees. */
+export function casesPath({ kode, periode, kode_wilayah, program, kelompok }: Key): string | null {
+  if (!findIndikator(kode)?.query) return null
+  const asked = Object.entries({ periode, wilayah: kode_wilayah, program, kelompok }).filter(
+    ([, text]) => text !== '',
+  )
+  return `/petugas/indikator/${kode}?${new URLSearchParams(asked).toString()}`
+}

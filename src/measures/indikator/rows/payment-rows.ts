@@ -1,0 +1,111 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { listsSql } from '../../../core/kepesertaan/receives.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
+import { openAmounts, type Valued } from '../../../benefits/penetapan/amounts.ts'
+import { readDecided } from '../../../benefits/program/published-store.ts'
+import { countsIn, type Month, type Rows } from './month.ts'
+import { MONTHS_IN } from './place-rows.ts'
+
+/** News about aid for a month that is longer ago is not counted. */
+const LONGEST_MONTHS = 24
+
+/** The payments that fall due. `is_tepat`: paid by that day. */
+export const dueRows: Rows = (_act, month) => sql`
+  select ${PAYMENT}, coalesce(b.tanggal <= b.jatuh_tempo, false) as is_tepat
+  from (${paymentsSql(month)}) b ${placedSql(month)}
+  where ${countsIn(month, sql`b.jatuh_tempo`, sql`b.tempo_dicatat`)}`
+
+/** The payments that were made. `is_penuh`: at least what the place is worth for their months; null: either is not known. */
+export const paidRows: Rows = async (act, month) => {
+  const paid = sql`select * from (${paymentsSql(month)}) b where ${countsIn(month, sql`b.tanggal`, sql`b.dicatat`)}`
+  const worth = await findWorth(act, month, paid)
+  const column = (name: keyof Worth) => worth.map((one) => one[name])
+  const known = sql`
+    select * from unnest(${column('program')}::text[], ${column('periode')}::text[], ${column('pemilik_id')}::uuid[],
+      ${column('setahun')}::bigint[]) w (program, periode, pemilik_id, setahun)`
+  return sql`
+    with nilai as materialized (${known})
+    select ${PAYMENT}, b.jumlah >= coalesce(own.setahun, flat.setahun) * b.jumlah_bulan / ${MONTHS_IN.tahun} as is_penuh
+    from (${paid}) b ${placedSql(month)}
+    left join nilai own on own.program = b.program and own.periode = b.periode and own.pemilik_id = coalesce(b.individu_id, b.keluarga_id)
+    left join nilai flat on flat.program = b.program and flat.periode = b.periode and flat.pemilik_id is null`
+}
+
+const PAYMENT = sql`b.program, coalesce(k.kode_desa, i.kode_desa) as kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id`
+
+function placedSql({ kode_kabkota }: Month) {
+  return sql`
+    left join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and k.kode_kabkota = ${kode_kabkota}
+    left join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and i.kode_kabkota = ${kode_kabkota}`
+}
+
+/**
+ * All news about one place and first month is one payment. Instalments are added; the same amount on the same day, sent again with more
+ * columns, is not. Of two due dates the earlier holds, so that moving one makes nothing punctual.
+ */
+function paymentsSql({ kode_kabkota, periode, dihitung }: Month) {
+  return sql`
+    select program, periode, individu_id, keluarga_id, kode_kabkota, sum(jumlah) as jumlah, min(tanggal) as tanggal,
+      min(dicatat) as dicatat, max(jumlah_bulan) as jumlah_bulan, min(jatuh_tempo) as jatuh_tempo, min(tempo_dicatat) as tempo_dicatat
+    from (
+      select program, periode, individu_id, keluarga_id, kode_kabkota, case when keadaan = 'dibayar' then jumlah end as jumlah,
+        case when keadaan = 'dibayar' then tanggal end as tanggal, min(waktu) filter (where keadaan = 'dibayar') as dicatat,
+        max(jumlah_bulan) as jumlah_bulan, min(jatuh_tempo) as jatuh_tempo,
+        min(waktu) filter (where jatuh_tempo is not null) as tempo_dicatat
+      from pembayaran
+      where kode_kabkota = ${kode_kabkota} and periode > ${addPeriode(periode, -LONGEST_MONTHS)} and waktu <= ${dihitung}
+      group by 1, 2, 3, 4, 5, 6, 7) b
+    group by 1, 2, 3, 4, 5`
+}
+
+/** Rupiah a year. `pemilik_id` null: the same for everybody. */
+interface Worth {
+  program: string
+  periode: string
+  pemilik_id: string | null
+  setahun: number
+}
+
+/** What the paid places were worth in their first month. An amount that depends on the members is known only from an own list. */
+async function findWorth(act: Act, month: Month, paid: RawBuilder<unknown>): Promise<Worth[]> {
+  const { kode_kabkota } = month
+  const { rows } = await sql<{ program: string; periode: string }>`
+    select distinct program, periode from (${paid}) b where jumlah_bulan is not null`.execute(act.tx)
+  const found: Worth[][] = []
+  for (const { program, periode } of rows) {
+    const lists = await sql<{ periode: string }>`${listsSql({ kode_kabkota, program, periode })}`.execute(
+      act.tx,
+    )
+    const list = lists.rows[0]?.periode
+    const programs = await readDecided(act, {
+      kode_kabkota,
+      periode: list?.startsWith(periode) ? list : periode,
+    })
+    const { file, komponen = [] } = programs.find((one) => one.program === program) ?? {}
+    if (komponen.length > 0) {
+      const own = list === undefined ? [] : await findSealed(act, { program, periode: list, kode_kabkota })
+      found.push(own.map((one) => ({ program, periode, ...one })))
+    } else if (file?.jumlah) {
+      const setahun = (file.jumlah.nilai * MONTHS_IN.tahun) / MONTHS_IN[file.jumlah.per]
+      found.push([{ program, periode, pemilik_id: null, setahun }])
+    }
+  }
+  return found.flat()
+}
+
+async function findSealed(
+  act: Act,
+  { program, periode, kode_kabkota }: { program: string; periode: string; kode_kabkota: string },
+): Promise<Pick<Worth, 'pemilik_id' | 'setahun'>[]> {
+  const { rows } = await sql<Valued & { nilai_enc: Buffer }>`
+    select program, periode, keluarga_id, individu_id, nilai_enc from penetapan_nilai
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}`.execute(act.tx)
+  const amounts = openAmounts(act, rows)
+  // a payment names the person or the family; a family with several places is paid their sum
+  const sums = new Map<string, number>()
+  for (const [at, { keluarga_id, individu_id }] of rows.entries())
+    for (const id of new Set([keluarga_id, individu_id]))
+      sums.set(id, (sums.get(id) ?? 0) + (amounts[at] ?? 0))
+  return [...sums].map(([pemilik_id, setahun]) => ({ pemilik_id, setahun }))
+}

@@ -1,0 +1,76 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
+import { SERVED } from '../../../benefits/program/load-programs.ts'
+import { endOf, lastDayOf, type Month, type Rows } from './month.ts'
+
+export const MONTHS_IN = { bulan: 1, triwulan: 3, tahun: 12 } as const
+
+/**
+ * The month's recipients, one row for each place. `is_ditinjau`: a review of it was open when the month ended; `is_dilaporkan`: the
+ * programme has said something about this month's payment.
+ */
+export const placeRows: Rows = (act, month) => sql`
+  select r.program, r.kode_desa, coalesce(r.individu_id, r.penerima_id) as individu_id, r.keluarga_id, null::uuid as perkara_id,
+    coalesce(t.pemilik_id, d.pemilik_id) is not null as is_ditinjau, b.pemilik_id is not null as is_dilaporkan
+  from (${placesSql(act, month)}) r
+  left join (${reviewsSql(month)}) t on t.pemilik_id = r.pemilik_id and t.program = r.program
+  left join (${reviewsSql(month)}) d on d.pemilik_id = r.pemilik_id and d.program = 'DTKS'
+  left join (${newsSql(month)}) b on b.pemilik_id = r.pemilik_id and b.program = r.program`
+
+/** Who has a place in the month's own lists, or would have one if the quota were larger. A recorded list does not say who waits. */
+export const kuotaRows: Rows = (_act, { kode_kabkota, periode }) => sql`
+  select b.program, b.kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id, b.nomor is null as is_menunggu
+  from (${listsSql({ kode_kabkota, hari: lastDayOf(periode) })}) l
+  join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
+  where b.kode_kabkota = ${kode_kabkota} and b.periode >= ${periode} and b.periode < ${addPeriode(periode, 1)}
+    and (b.nomor is not null or b.alasan = 'program.di_luar_kuota')`
+
+/** The recipients of the month before. `is_keluar`: the place was gone when this month ended. */
+export const removalRows: Rows = (act, month) => {
+  const { kode_kabkota, periode } = month
+  return sql`
+    select r.program, r.kode_desa, coalesce(r.individu_id, r.penerima_id) as individu_id, r.keluarga_id, null::uuid as perkara_id,
+      k.pemilik_id is null as is_keluar
+    from (${placesSql(act, { ...month, periode: previousPeriode(periode) })}) r
+    left join (
+      select distinct n.program, coalesce(n.individu_id, n.keluarga_id) as pemilik_id
+      from (${receivesSql({ kode_kabkota, hari: lastDayOf(periode) })}) n where n.status = 'ikut') k
+      on k.pemilik_id = r.pemilik_id and k.program = r.program`
+}
+
+/** The month's decision; where the ministry decides elsewhere, what held on the month's last day. The same as the public page counts. */
+function placesSql({ luar }: Act, { kode_kabkota, periode }: Month) {
+  return sql`
+    select r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id,
+      coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa
+    from (${receivesSql({ kode_kabkota, hari: lastDayOf(periode) })}) r
+    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    left join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    where r.status = 'ikut' and (${luar.includes('kementerian')} or starts_with(r.periode, ${periode}))
+      and (i.individu_id is null or i.status_hidup = 'hidup')`
+}
+
+/** A review of a person is one of their family's place too. One of their place in the register is one of every programme. */
+function reviewsSql(month: Month) {
+  return sql`
+    select distinct k.program, unnest(array[k.individu_id, a.keluarga_id]) as pemilik_id from kelayakan k
+    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
+    where k.kode_kabkota = ${month.kode_kabkota} and p.created_at < ${endOf(month)} and (k.terbuka or e.waktu >= ${endOf(month)})`
+}
+
+/** News that does not name its months is about as many as the programme pays at once. */
+function newsSql({ kode_kabkota, periode, dihitung }: Month) {
+  const usual = SERVED.map(
+    ({ program, file }) =>
+      sql`when b.program = ${program} then ${MONTHS_IN[file.penyaluran?.irama ?? 'bulan']}::int`,
+  )
+  const months = Array.from({ length: MONTHS_IN.tahun }, (_, back) => addPeriode(periode, -back))
+  return sql`
+    select distinct b.program, coalesce(b.individu_id, b.keluarga_id) as pemilik_id from pembayaran b
+    where b.kode_kabkota = ${kode_kabkota} and b.periode = any (${months}::text[]) and b.waktu <= ${dihitung}
+      and array_position(${months}::text[], b.periode) <= coalesce(b.jumlah_bulan, case ${sql.join(usual, sql` `)} else 1 end)`
+}
