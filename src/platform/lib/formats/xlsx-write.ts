@@ -8,7 +8,12 @@ export interface Sheet {
   rows: Iterable<SheetRow> | AsyncIterable<SheetRow>
 }
 /** Texts stay texts, so that no formula runs and no digit of a NIK is lost. */
-type SheetRow = readonly (string | number | null)[]
+type SheetRow = readonly (string | number | null | Formula)[]
+/** Written by the program, never by a user, without its `=`. Programs that don't compute show `value`. */
+interface Formula {
+  formula: string
+  value: number
+}
 
 /** Rows that Excel opens, the names of the columns included. */
 export const XLSX_ROWS_MAX = 1_048_576
@@ -20,11 +25,11 @@ const OFFICE = 'http://schemas.openxmlformats.org/officeDocument/2006/relationsh
 const PACKAGE = 'http://schemas.openxmlformats.org/package/2006'
 const PART = 'application/vnd.openxmlformats-officedocument.spreadsheetml'
 
-/** Styles by number: plain, text, the names of the columns. 49 is the format "text". */
+/** Styles by number: plain, text, the names of the columns, results. 49 is the format "text", 3 is "#,##0". */
 const STYLES = `<styleSheet ${MAIN}><fonts count="2"><font/><font><b/></font></fonts>
 <fills count="2"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill></fills>
 <borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs>
-<cellXfs count="3"><xf/><xf numFmtId="49" applyNumberFormat="1"/><xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1"/></cellXfs>
+<cellXfs count="4"><xf/><xf numFmtId="49" applyNumberFormat="1"/><xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1"/><xf numFmtId="3" applyNumberFormat="1"/></cellXfs>
 </styleSheet>`
 
 /** Writes an .xlsx piece by piece; memory use does not grow with its rows. Throws RangeError above XLSX_ROWS_MAX. */
@@ -68,7 +73,8 @@ async function* sheetXml({ widths, rows }: Sheet): AsyncGenerator<string> {
   for await (const row of rows) {
     count += 1
     if (count > XLSX_ROWS_MAX) throw new RangeError('more rows than a spreadsheet has')
-    piece += `<row>${row.map((cell) => cellXml(cell, count === 1 ? 2 : 1)).join('')}</row>`
+    const cells = row.map((cell, n) => cellXml(cell, `${columnName(n)}${count}`, count === 1 ? 2 : 1))
+    piece += `<row r="${count}">${cells.join('')}</row>`
     if (count % ROWS_PER_PIECE > 0) continue
     yield piece
     piece = ''
@@ -76,11 +82,18 @@ async function* sheetXml({ widths, rows }: Sheet): AsyncGenerator<string> {
   yield `${piece}</sheetData></worksheet>`
 }
 
-function cellXml(cell: string | number | null, style: 1 | 2): string {
-  if (cell === null) return '<c/>'
-  if (typeof cell === 'number') return `<c><v>${cell}</v></c>`
-  if (cell === '') return `<c s="${style}"/>`
-  return `<c s="${style}" t="inlineStr"><is><t xml:space="preserve">${escape(cell)}</t></is></c>`
+/** A to Z, then AA. The format lets cells go without an address, but Gnumeric and ExcelJS can't read such a sheet. */
+function columnName(n: number): string {
+  return (n < 26 ? '' : columnName(Math.floor(n / 26) - 1)) + String.fromCodePoint(65 + (n % 26))
+}
+
+function cellXml(cell: SheetRow[number], at: string, style: 1 | 2): string {
+  if (cell === null) return `<c r="${at}"/>`
+  if (typeof cell === 'number') return `<c r="${at}"><v>${cell}</v></c>`
+  if (typeof cell === 'object')
+    return `<c r="${at}" s="3"><f>${escape(cell.formula)}</f><v>${cell.value}</v></c>`
+  if (cell === '') return `<c r="${at}" s="${style}"/>`
+  return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escape(cell)}</t></is></c>`
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
