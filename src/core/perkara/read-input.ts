@@ -59,9 +59,20 @@ type Body = Readonly<Record<string, unknown>>
 export function readForm(properties: TProperties, body: Body, at: string): object {
   const typed = Object.entries(properties).flatMap(([name, schema]: [string, TSchema]) => {
     const value = readField(schema, body, at + name)
-    return value === undefined ? [] : [[name, value]]
+    return value === undefined ? [] : [[name, convert(schema, value)]]
   })
-  return Value.Convert(Type.Object(properties), Object.fromEntries(typed)) as object
+  return Object.fromEntries(typed) as object
+}
+
+const WHOLE = /^(?:Rp\.? ?)?(-?\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,00?|,-)?$/i
+
+/** 600.000 is six hundred thousand. What is no whole number stays text and is refused: 1.5 is never cut to 1. */
+function convert(schema: TSchema, value: unknown): unknown {
+  // the fields of a group are converted already
+  if (Type.IsObject(schema) || (Type.IsArray(schema) && Type.IsObject(schema.items))) return value
+  if (!Type.IsInteger(schema) || typeof value !== 'string') return Value.Convert(schema, value)
+  const [, digits] = WHOLE.exec(value) ?? []
+  return digits === undefined ? value : Number(digits.replaceAll('.', ''))
 }
 
 function readField(schema: TSchema, body: Body, name: string): unknown {
