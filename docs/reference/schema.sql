@@ -163,6 +163,9 @@ create index audit_subject on audit (subject_id) where (subject_id is not null);
 create policy baca on audit for select using (dalam_lingkup(kode_kabkota, null) and (not oleh_pendamping()));
 create policy buat on audit for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy kemendagri_buat on audit for insert to setara_petugas with check ((peran_sesi() = 'kemendagri')
+    and (subject_id is null) and (perkara_id is null) and (petugas_id = petugas_sesi()) and (peran = peran_sesi())
+      and baru_saja(waktu));
 create policy penelaah_buat on audit for insert to setara_petugas with check (ditelaah_sesi(subject_id)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert, select on audit to setara_nasional, setara_pekerja, setara_petugas;
@@ -246,9 +249,10 @@ create table penugasan (
   constraint penugasan_lengkap unique (penugasan_id, petugas_id, peran, kode_wilayah),
   check (sampai >= mulai),
   check (dasar ~ '\S'),
+  constraint penugasan_kemendagri check (((peran <> 'kemendagri') or (kode_wilayah = ''))) not valid,
   check ((kode_wilayah ~ '^([0-9]{2}|[0-9]{4}|[0-9]{6}|[0-9]{10})?$')),
   constraint penugasan_nasional check (((kode_wilayah <> '')
-      or (peran = any (array['pemilik_program', 'pusdatin', 'menteri'])))),
+      or (peran = any (array['pemilik_program', 'pusdatin', 'menteri', 'kemendagri'])))) not valid,
   check ((peran <> all (array['pembuat', 'subjek', 'sistem']))),
   constraint penugasan_program check (((peran = 'pemilik_program') = (program is not null))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
@@ -4759,6 +4763,80 @@ create policy ubah on tawaran for update using (dalam_lingkup(kode_kabkota, kode
     and (peran_sesi() = any (array['petugas_lapangan', 'verifikator'])) and (hasil is null))
       with check dalam_lingkup(kode_kabkota, kode_desa);
 grant insert, select, update (hasil) on tawaran to setara_petugas;
+
+create table rencana (
+  rencana_id uuid not null,
+  n bigint generated always as identity not null,
+  isi jsonb not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (rencana_id, kode_kabkota),
+  check ((peran = any (array['kepala_opd', 'admin_kabkota']))),
+  constraint rencana_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on rencana for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on rencana for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on rencana to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on rencana to setara_petugas;
+
+create table kebijakan (
+  kebijakan_id uuid not null,
+  nomor text not null,
+  judul text not null,
+  uraian text not null,
+  tenggat date not null,
+  penugasan_id uuid not null,
+  petugas_id uuid not null,
+  peran text not null,
+  kode_wilayah text not null,
+  waktu timestamptz default jam() not null,
+  primary key (kebijakan_id),
+  constraint kebijakan_satu unique (nomor, kode_wilayah),
+  check (judul ~ '\S'),
+  check (nomor ~ '\S'),
+  check ((peran = any (array['kemendagri', 'provinsi']))),
+  check (uraian ~ '\S'),
+  constraint kebijakan_oleh foreign key (penugasan_id, petugas_id, peran, kode_wilayah)
+      references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
+);
+create policy baca on kebijakan for select using true;
+create policy buat on kebijakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
+    and baru_saja(waktu));
+grant select on kebijakan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on kebijakan to setara_petugas;
+
+create table laporan (
+  laporan_id uuid not null,
+  n bigint generated always as identity not null,
+  hal text not null,
+  kunci text not null,
+  isi jsonb not null,
+  per timestamptz not null,
+  dari_berkas boolean not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (laporan_id, kode_kabkota),
+  check ((hal = any (array['hambatan', 'sarana', 'kebijakan', 'berkas']))),
+  constraint laporan_oleh check (case when dari_berkas then (peran = any (array['kemendagri',
+      'provinsi'])) else ((peran = any (array['kepala_opd', 'admin_kabkota'])) and (hal <> 'berkas')) end),
+  constraint laporan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on laporan for select using (dalam_lingkup(kode_kabkota, null) or (peran_sesi() = 'kemendagri'));
+create policy buat on laporan for insert with check ((dalam_lingkup(kode_kabkota, null)
+    or (peran_sesi() = 'kemendagri')) and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on laporan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on laporan to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

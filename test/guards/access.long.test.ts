@@ -106,6 +106,12 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // nothing is wrong about these two people, so nobody may open them from here
   'GET /petugas/perbaiki/:individu_id': { open: [] },
   'POST /petugas/perbaiki/:individu_id': { open: MENDERS },
+  'GET /petugas/rencana/lampiran.xlsx': { open: ['kepala_opd', 'admin_kabkota'] },
+  'GET /petugas/rencana/keputusan.pdf': { open: ['kepala_opd', 'admin_kabkota'] },
+  'GET /petugas/papan': {
+    open: ['kepala_opd', 'admin_kabkota', 'provinsi', 'kemendagri', 'pusdatin', 'menteri'],
+  },
+  'GET /petugas/papan/laporan.json': { open: ['kepala_opd', 'admin_kabkota'] },
   'GET /petugas/kemajuan': { open: ANSWERABLE },
   'GET /petugas/kemajuan.csv': { open: ANSWERABLE },
   'GET /petugas/kemajuan.xlsx': { open: ANSWERABLE },
@@ -190,7 +196,16 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /api/openapi.json': { open: ANYBODY },
   'GET /api/v1/perkara/:perkara_id': { open: SEARCHERS, plain: SEARCHERS, sealed: WORKERS },
   'POST /api/v1/berkas': {
-    open: ['operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pemilik_program', 'pusdatin'],
+    open: [
+      'provinsi',
+      'kemendagri',
+      'operator_desa',
+      'verifikator',
+      'kepala_opd',
+      'admin_kabkota',
+      'pemilik_program',
+      'pusdatin',
+    ],
   },
   // show the names of waiting cases, except for sealed people
   'GET /petugas/usulan': { plain: ['verifikator'] },
@@ -250,7 +265,7 @@ after(async () => {
   await testDb?.close()
 })
 
-const NATION: readonly string[] = ['pusdatin', 'menteri']
+const NATION: readonly string[] = ['pusdatin', 'menteri', 'kemendagri']
 const OFFICE: Readonly<Record<string, string>> = { operator_desa: DESA, camat: DESA.slice(0, 6) }
 
 /** Creates an officer for each role in this region, and one for the same role in another region. */

@@ -21,6 +21,7 @@ import { orang } from './people.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PENYERAHAN_INPUTS } from './penyerahan.ts'
 import { JAWABAN_INPUTS } from './jawaban-inputs.ts'
+import { BOARD_INPUTS } from './board.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from './regency.ts'
 import {
@@ -52,6 +53,7 @@ const withoutQuorum: Prepare = async ({ regency, periode, hari }) => {
 export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
   ...PENYERAHAN_INPUTS,
+  ...BOARD_INPUTS,
   ...JAWABAN_INPUTS,
   ...PETUGAS_INPUTS,
   tellKematian: async ({ regency, periode }) => ({

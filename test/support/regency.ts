@@ -38,6 +38,7 @@ const PETUGAS = {
   ratna: ['pusdatin'],
   wayan: ['perguruan_tinggi'],
   gita: ['provinsi'],
+  dian: ['kemendagri'],
   lestari: ['menteri'],
   // the officer of Karadenan
   mimin: ['operator_desa'],
@@ -102,7 +103,12 @@ const WILAYAH: { readonly [N in OfficerName]?: string } = {
   darma: DESA.slice(0, 6),
   gita: DESA.slice(0, 2),
 }
-const NATION: readonly string[] = ['pemilik_program', 'pusdatin', 'menteri'] satisfies PeranPetugas[]
+const NATION: readonly string[] = [
+  'pemilik_program',
+  'pusdatin',
+  'menteri',
+  'kemendagri',
+] satisfies PeranPetugas[]
 
 /** From now on the regency works without these parties: by default, with nobody else on the installation. */
 export function runWithout(

@@ -22,6 +22,7 @@ export const OFFICERS: Readonly<Record<PeranPetugas, readonly OfficerName[]>> = 
   auditor: ['melati'],
   pemilik_program: ['galih'],
   provinsi: ['gita'],
+  kemendagri: ['dian'],
   perguruan_tinggi: ['wayan'],
   dukcapil: ['putri'],
   petugas_faskes: ['warni'],

@@ -25,6 +25,8 @@ import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
 import { addProgramPages } from './program/program-routes.tsx'
 import { addProgressPages } from './progress/progress-routes.tsx'
 import { addQueuePages } from './queue/queue-routes.tsx'
+import { addBoardPages } from './rencana/board-routes.tsx'
+import { addRencanaPages } from './rencana/rencana-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
 import { addVisitsPage } from './lists/visits-routes.tsx'
 
@@ -59,6 +61,8 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDuePage(scope, deps)
       addGuidePages(scope, deps)
       addRepairPages(scope, deps)
+      addRencanaPages(scope, deps)
+      addBoardPages(scope, deps)
       addProgressPages(scope, deps)
       addProgramPages(scope, deps)
     })

@@ -126,6 +126,7 @@ export const PIHAK_OF: Readonly<Record<string, Pihak>> = {
   menteri: 'kementerian',
   pusdatin: 'kementerian',
   pemilik_program: 'kementerian',
+  kemendagri: 'kementerian',
   dukcapil: 'dukcapil',
   perguruan_tinggi: 'perguruan_tinggi',
 }

@@ -48,7 +48,10 @@ export async function createPenugasan(act: Act, input: NewPenugasan): Promise<st
   if (listAbsentRoles(act.luar).includes(peran)) throw new Problem('petugas.pihak_luar', { peran })
   if (!isPeranPetugas(peran) || !mayGive(act.actor.peran, peran)) throw new Problem('petugas.peran_tidak_ada')
   if (!isServed(act.layanan, kode_wilayah)) throw new Problem('petugas.luar_layanan', { kode_wilayah })
-  if (kode_wilayah === '' && !NATIONAL_ROLES.includes(peran)) throw new Problem('petugas.tanpa_wilayah')
+  if (peran === 'kemendagri') {
+    if (kode_wilayah !== '') throw new Problem('petugas.hanya_nasional')
+  } else if (kode_wilayah === '' && !NATIONAL_ROLES.includes(peran))
+    throw new Problem('petugas.tanpa_wilayah')
   if ((peran === 'pemilik_program') !== (program !== null)) throw new Problem('petugas.tanpa_program')
   if (petugas_id === act.actor.petugas_id) throw new Problem('petugas.diri_sendiri')
   const penugasan_id = input.penugasan_id ?? uuid7(act.now)

@@ -17,6 +17,7 @@ export const PERAN_PETUGAS = [
   'dpo',
   'auditor',
   'provinsi',
+  'kemendagri',
   'perguruan_tinggi',
   'dukcapil',
   'petugas_faskes',
@@ -30,11 +31,17 @@ export type PeranPetugas = (typeof PERAN_PETUGAS)[number]
  * Roles that only the ministry gives, and only its links and tokens open. An administrator who could make another one
  * would be both of the two who let somebody in again.
  */
-export const BY_MINISTRY: readonly string[] = ['admin_kabkota', 'pemilik_program', 'pusdatin', 'menteri']
+export const BY_MINISTRY: readonly string[] = [
+  'admin_kabkota',
+  'pemilik_program',
+  'pusdatin',
+  'menteri',
+  'kemendagri',
+]
 
 /** The accounts of each party. BPJS has none: it sends files. */
 const PERAN_OF: Readonly<Record<Pihak, readonly PeranPetugas[]>> = {
-  kementerian: ['menteri', 'pusdatin', 'pemilik_program'],
+  kementerian: ['menteri', 'pusdatin', 'pemilik_program', 'kemendagri'],
   dukcapil: ['dukcapil'],
   perguruan_tinggi: ['perguruan_tinggi'],
   bpjs: [],

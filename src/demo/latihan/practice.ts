@@ -98,7 +98,7 @@ export class Practice {
   #wide(peran: string): string {
     const { kode_kabkota } = this.#deps
     if (peran === 'provinsi') return kode_kabkota.slice(0, 2)
-    return NATIONAL_ROLES.includes(peran) ? '' : kode_kabkota
+    return NATIONAL_ROLES.includes(peran) || peran === 'kemendagri' ? '' : kode_kabkota
   }
 
   /** A field officer of this exercise's own has looked up too many people; returns the hour to examine. */

@@ -24,6 +24,7 @@ import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
 import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
+import { feature as rencana } from '../../measures/rencana/feature.ts'
 import { feature as pendamping } from '../../channels/pendamping/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
@@ -56,6 +57,7 @@ export const FEATURES = [
   sanggahan,
   keberatan,
   indikator,
+  rencana,
   pendamping,
   office,
   citizen,

@@ -85,7 +85,8 @@ function executorOf(from: Reader): QueryExecutorProvider {
   return 'tx' in from ? from.tx : new Kysely({ dialect: new PostgresDialect({ pool: from }) })
 }
 
-function nilaiOf({ kode, periode, kode_wilayah, program, kelompok, bagian, dari }: Stored): Nilai {
+/** Rounded counts as they are shown. */
+export function nilaiOf({ kode, periode, kode_wilayah, program, kelompok, bagian, dari }: Stored): Nilai {
   const counts = { kode, periode, kode_wilayah, program, kelompok, bagian, dari, selang: null }
   if (dari < LEAST_WHOLE) return { ...counts, persen: null, keadaan: 'sedikit' }
   if (bagian === 0) return { ...counts, persen: Math.ceil((100 * SMALLEST) / dari), keadaan: 'di_bawah' }

@@ -660,6 +660,19 @@ export interface Keberatan {
   kode_kabkota: string
 }
 
+export interface Kebijakan {
+  kebijakan_id: string
+  nomor: string
+  judul: string
+  uraian: string
+  tenggat: string
+  penugasan_id: string
+  petugas_id: string
+  peran: string
+  kode_wilayah: string
+  waktu: Generated<Date>
+}
+
 export interface Kejadian {
   perkara_id: string
   nomor_kejadian: string
@@ -850,6 +863,22 @@ export interface Kuota {
   hari: GeneratedAlways<string>
   kode_kabkota: string
   pencatatan_id: string | null
+}
+
+export interface Laporan {
+  laporan_id: string
+  n: GeneratedAlways<string>
+  hal: string
+  kunci: string
+  isi: Json
+  per: Date
+  dari_berkas: boolean
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
 }
 
 export interface Latihan {
@@ -2013,6 +2042,18 @@ export interface RateCount {
   changed: Date | null
 }
 
+export interface Rencana {
+  rencana_id: string
+  n: GeneratedAlways<string>
+  isi: Json
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface Rujukan {
   perkara_id: string
   akar_id: string
@@ -2411,6 +2452,7 @@ export interface DB {
   kabar: Kabar
   kantor: Kantor
   keberatan: Keberatan
+  kebijakan: Kebijakan
   kejadian: Kejadian
   kejadian_orang: KejadianOrang
   kelayakan: Kelayakan
@@ -2426,6 +2468,7 @@ export interface DB {
   kepesertaan: Kepesertaan
   kunjungan_keluarga: KunjunganKeluarga
   kuota: Kuota
+  laporan: Laporan
   latihan: Latihan
   layanan: Layanan
   lembaga: Lembaga
@@ -2517,6 +2560,7 @@ export interface DB {
   program_nilai: ProgramNilai
   rancangan: Rancangan
   rate_count: RateCount
+  rencana: Rencana
   rujukan: Rujukan
   sambungan: Sambungan
   sanggahan: Sanggahan

@@ -87,7 +87,8 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
   return {
     'app.petugas': actor.petugas_id ?? '',
     'app.peran': actor.peran,
-    'app.kabkota': actor.ditelaah ? NO_REGION : actor.kabkota,
+    // Kemendagri reads figures only. With '*', a function that has its owner's rights would serve it the nation.
+    'app.kabkota': actor.ditelaah || actor.peran === 'kemendagri' ? NO_REGION : actor.kabkota,
     'app.desa': actor.desa,
     'app.program': program.join(),
     'app.perkara': perkara.join(),

@@ -13,6 +13,7 @@ import { pengesahan } from './problems/pengesahan.ts'
 import { penyerahan } from './problems/penyerahan.ts'
 import { perubahan } from './problems/perubahan.ts'
 import { petugas } from './problems/petugas.ts'
+import { rencana } from './problems/rencana.ts'
 import { sanggahan } from './problems/sanggahan.ts'
 import { telaah } from './problems/telaah.ts'
 import { general } from './problems/general.ts'
@@ -39,6 +40,7 @@ export const PROBLEMS = {
   ...kejadian,
   ...kelompok,
   ...pengaduan,
+  ...rencana,
   ...perubahan,
   ...pbi,
   ...kelayakan,

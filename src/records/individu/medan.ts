@@ -21,10 +21,15 @@ export const recordMedan = defineOfficeAct('kunjungan', 'recordMedan', {
   },
 })
 
-/** The newest word about a village; before anybody has said it, cities (71 and above in the code) and the country differ. */
+/** The newest word about a village, or what is usual before anybody has said it. */
 export async function findMedan({ tx }: Pick<Act, 'tx'>, kode_desa: string): Promise<Medan> {
   const { rows } = await sql<{ medan: Medan }>`
     select medan from medan_desa where kode_desa = ${kode_desa} and kode_kabkota = ${kode_desa.slice(0, 4)}
     order by waktu desc, medan_id limit 1`.execute(tx)
-  return rows[0]?.medan ?? (Number(kode_desa.slice(2, 4)) > 70 ? 'kota' : 'datar')
+  return rows[0]?.medan ?? usualMedan(kode_desa)
+}
+
+/** Cities (71 and above in the code) and the country differ. */
+export function usualMedan(kode_desa: string): Medan {
+  return Number(kode_desa.slice(2, 4)) > 70 ? 'kota' : 'datar'
 }

@@ -1,12 +1,14 @@
 import { PROBLEMS } from '../../../platform/lib/problem.ts'
 import { COLUMNS } from '../../../benefits/penyerahan/columns.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { INPUT_WORDS } from '../../../measures/rencana/inputs.ts'
 import WORDS from './words.json' with { type: 'json' }
 
-/** With the name of each programme, as its file has it, and of each column of a hand-over. */
+/** With the name of each programme, as its file has it, of each column of a hand-over, and of the planner's inputs. */
 const words: Readonly<Record<string, string>> = {
   ...Object.fromEntries(PROGRAMS.map(({ program, nama }) => [`program.${program}`, nama])),
   ...Object.fromEntries(Object.entries(COLUMNS).map(([name, text]) => [`isi_kolom.${name}`, text])),
+  ...INPUT_WORDS,
   ...WORDS,
 }
 type Values = Readonly<Record<string, string | number>>

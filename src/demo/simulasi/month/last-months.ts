@@ -1,5 +1,6 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
+import { reportToBoard } from './board.ts'
 import {
   askCorrection,
   bear,
@@ -124,6 +125,7 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(8), '16:00', 'Kunjungan ulang', visitAgain],
     [ago(7), '08:00', 'Berkas orang tanpa NIK diteruskan ke Dukcapil', sendReferrals],
     [ago(7), '09:00', 'Verifikasi dan surat untuk usulan kementerian', signForMinistry],
+    [ago(7), '14:00', 'Kebijakan diumumkan, daerah melaporkan hambatannya', reportToBoard],
     [ago(6), '09:00', 'Desa mengirim berkas terbaru', sendLatest],
     [ago(5), '09:00', 'Daftar awal desa', listMost],
     [ago(4), '09:00', 'Musyawarah desa', meetInMostVillages],

@@ -1,5 +1,6 @@
 import { jendelaFor, nextPeriode } from '../../../core/periode/periode.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { reportToBoard } from './board.ts'
 import { objectAndComplain, proposeThemselves } from './citizens.ts'
 import { endorse, printLetter } from './letter.ts'
 import { beginNext, determine, interviewSample, promiseSeed, repair } from './ministry.ts'
@@ -80,6 +81,7 @@ export function scenesOfMonth(periode: string): readonly Scene[] {
     ...scenesAfterLetter(periode, 1),
     [lastDayOf(periode), '23:00', '', nothing],
     [next, '09:00', '', beginNext],
+    [next, '09:30', '', reportToBoard],
   ]
 }
 

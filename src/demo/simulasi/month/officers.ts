@@ -19,6 +19,7 @@ export const OFFICERS = {
   pemilik: { nama: 'Laras Puspita', peran: 'pemilik_program' },
   faskes: { nama: 'Yuni Astuti', peran: 'petugas_faskes' },
   provinsi: { nama: 'Euis Komariah', peran: 'provinsi' },
+  kemendagri: { nama: 'Dian Permatasari', peran: 'kemendagri' },
   university: { nama: 'Wahyu Nugroho', peran: 'perguruan_tinggi' },
   dukcapil: { nama: 'Teguh Prasetyo', peran: 'dukcapil' },
   pusdatin: { nama: 'Ratna Dewi', peran: 'pusdatin' },
@@ -32,7 +33,13 @@ export type Team = Readonly<Record<OfficerName, Officer>>
 /** These can appoint the others. In a new installation they are created on the command line. */
 export const FIRST = ['admin', 'pusdatin'] as const satisfies readonly OfficerName[]
 /** The length of the code of the region where these roles work; the ministry appoints them. */
-const ABOVE: Readonly<Record<string, number>> = { pusdatin: 0, menteri: 0, pemilik_program: 0, provinsi: 2 }
+const ABOVE: Readonly<Record<string, number>> = {
+  pusdatin: 0,
+  menteri: 0,
+  pemilik_program: 0,
+  kemendagri: 0,
+  provinsi: 2,
+}
 const DASAR = 'SK Contoh 2/2026'
 /** The programme of the one who answers for a programme. */
 const PROGRAM = 'BPNT'

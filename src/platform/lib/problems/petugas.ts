@@ -121,6 +121,11 @@ export const petugas = {
     langkah:
       'Periksa kode wilayahnya. Untuk menambah wilayah, minta pengelola mesin menjalankan setara pasang lagi.',
   },
+  'petugas.hanya_nasional': {
+    status: 422,
+    pesan: 'Peran Kemendagri hanya ada untuk seluruh Indonesia.',
+    langkah: 'Kosongkan wilayahnya. Untuk satu provinsi, pilih peran dinas sosial provinsi.',
+  },
   'petugas.tanpa_wilayah': {
     status: 422,
     pesan: 'Hanya petugas kementerian yang bekerja untuk seluruh Indonesia.',

@@ -1,0 +1,56 @@
+import { Type } from 'typebox'
+import { BOARD } from '../../../measures/rencana/look-board.ts'
+import { hrefOfForm, lookRencana } from '../../../measures/rencana/look-rencana.ts'
+import type { Planning } from '../../../measures/rencana/rencana-store.ts'
+import { Fields, type FormState } from '../forms/fields.tsx'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+
+export const RENCANA = '/petugas/rencana'
+
+/** What a year of updating needs, beside what the regency has. */
+export function RencanaPage(props: {
+  frame: Frame
+  planning: Planning
+  tried: number | undefined
+  form: FormState
+}) {
+  const { frame, planning, tried, form } = props
+  const { said, sarana, basis } = planning
+  const { first, rest } = lookRencana(planning, tried)
+  const { tahun_anggaran } = said
+  // a new year starts with last year's people and devices, never with its money
+  const { pagu: _allotted, realisasi: _spent, ...kept } = sarana ?? { pagu: 0, realisasi: 0 }
+  const means = sarana?.tahun_anggaran === tahun_anggaran ? sarana : { ...kept, tahun_anggaran }
+  return (
+    <OfficePage frame={frame} title={say('noun.rencana')}>
+      <div class="row">
+        <h1>{say('noun.rencana')}</h1>
+        <a class="button" href={hrefOfForm('rencana/recordRencana', said)}>
+          {say('recordRencana')}
+        </a>
+        <a class="button" href={hrefOfForm('rencana/recordSarana', means)}>
+          {say('recordSarana')}
+        </a>
+      </div>
+      <p class={basis ? 'dim' : 'card'}>{basis ? say('rencana.petunjuk') : say('rencana.kosong')}</p>
+      <p class="row">
+        {basis && <a href={`${RENCANA}/lampiran.xlsx`}>{say('rencana.lampiran')}</a>}
+        {basis && <a href={`${RENCANA}/keputusan.pdf`}>{say('rencana.keputusan')}</a>}
+        {frame.officer.peran === 'kepala_opd' && (
+          <a href="/petugas/kunjungan/recordMedan">{say('rencana.medan')}</a>
+        )}
+        <a href={BOARD}>{say('rencana.papan')}</a>
+      </p>
+      <Sections sections={first} />
+      {basis && (
+        <form class="card" id="coba" action={`${RENCANA}#coba`}>
+          <Fields properties={{ anggaran_coba: Type.Integer() }} at="" form={form} />
+          <button class="send">{say('rencana.hitung')}</button>
+        </form>
+      )}
+      <Sections sections={rest} />
+    </OfficePage>
+  )
+}

@@ -1,0 +1,150 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { nilaiOf } from '../indikator/find-indikator.ts'
+import { findBoardFigures } from './board-figures.ts'
+import { type BoardFigures, HAMBATAN, HAMBATAN_NAMES, type Laporan, pickLaporan } from './laporan.ts'
+import { listLaporan } from './laporan-store.ts'
+import { formatAmount, lookYears } from './look-rencana.ts'
+
+/** What the board knows of one regency. */
+export interface BoardRow {
+  kode: string
+  nama: string
+  angka: BoardFigures | null
+  /** The figures came in a file. */
+  isFromFile: boolean
+  laporan: readonly Laporan[]
+}
+
+export const BOARD = '/petugas/papan'
+const UNKNOWN = 'tidak diketahui'
+export const UNREPORTED = 'belum melapor'
+
+/** Every regency in a region, the silent ones too. */
+export async function listBoardRows(act: Act, kode_wilayah: string): Promise<BoardRow[]> {
+  const wilayah = loadWilayah()
+  const counted = await findBoardFigures(act, kode_wilayah)
+  const reports = Map.groupBy(await listLaporan(act, kode_wilayah), (one) => one.kode_kabkota)
+  const regencies = wilayah.children(null).flatMap(({ kode }) => wilayah.children(kode))
+  return regencies
+    .filter(({ kode }) => kode.startsWith(kode_wilayah))
+    .map(({ kode, nama }) => {
+      const laporan = reports.get(kode) ?? []
+      const sent = pickLaporan(laporan, 'berkas')[0]?.isi.angka
+      const own = counted.get(kode) ?? null
+      const isFromFile = !!sent && sent.periode >= (own?.periode ?? '')
+      return { kode, nama, angka: isFromFile ? sent : own, isFromFile, laporan }
+    })
+}
+
+/** The regencies that report an obstacle or a blocked policy. */
+export async function countBlocked(act: Act): Promise<number> {
+  const blocked = (await listLaporan(act, '')).filter((one) => {
+    if (one.hal === 'kebijakan') return one.isi.pelaksanaan === 'terhambat'
+    return one.hal === 'hambatan' && HAMBATAN_NAMES.some((name) => one.isi[`hambatan_${name}`] !== 'lancar')
+  })
+  return new Set(blocked.map(({ kode_kabkota }) => kode_kabkota)).size
+}
+
+/** The regencies, the slowest first and the unknown last. The nation's board leaves those that are silent to each province's. */
+export function lookRegencies(all: readonly BoardRow[], isNation: boolean): Section {
+  const shown = isNation ? all.filter(({ angka, laporan }) => angka || laporan.length > 0) : all
+  const paceOf = ({ angka }: BoardRow) =>
+    angka?.diperbarui?.whole ? angka.diperbarui.part / angka.diperbarui.whole : 2
+  const rows = shown
+    .toSorted((a, b) => paceOf(a) - paceOf(b) || b.laporan.length - a.laporan.length)
+    .map((row) => [linkTo(row), ...tellFigures(row), tellObstacles(row)])
+  const silent = all.length - shown.length
+  return {
+    title: silent > 0 ? `Menurut daerah (${silent} lainnya tanpa angka dan laporan)` : 'Menurut daerah',
+    columns: ['Daerah', ...FIGURE_LABELS, 'Hambatan'],
+    rows,
+  }
+}
+
+const FIGURE_LABELS = [
+  'Angka bulan',
+  'Diperbarui bulan itu',
+  'Diperiksa dalam 24 bulan',
+  'Usulan tanpa putusan pada hari ke-60',
+]
+
+export function linkTo({ kode, nama }: BoardRow): Cell {
+  return { text: nama, href: `${BOARD}?wilayah=${kode}` }
+}
+
+function tellFigures({ angka, isFromFile }: BoardRow): Cell[] {
+  if (!angka) return ['belum ada', UNKNOWN, UNKNOWN, UNKNOWN]
+  const month = formatPeriode(angka.periode)
+  return [
+    isFromFile ? { text: `${month} `, tag: 'dari berkas', tone: 'info' } : month,
+    ...[angka.diperbarui, angka.mutakhir, angka.tertunda].map(tellShare),
+  ]
+}
+
+function tellShare(share: BoardFigures['diperbarui']): string {
+  if (!share) return UNKNOWN
+  const tens = (count: number) => (count === 0 ? 'kurang dari 10' : count.toLocaleString('id'))
+  if (share.whole === 0) return 'terlalu sedikit untuk dihitung'
+  const counts = `${tens(share.part)} dari ${tens(share.whole)}`
+  // the public pages' rounding, which is the same for every indicator, month and place
+  const key = { kode: 'diperbarui', periode: '', kode_wilayah: '', program: '', kelompok: '' } as const
+  const { keadaan, persen } = nilaiOf({ ...key, bagian: share.part, dari: share.whole })
+  return keadaan === 'ada' ? `${persen?.toLocaleString('id')}% (${counts})` : counts
+}
+
+function tellObstacles({ laporan }: BoardRow): Cell {
+  const [said] = pickLaporan(laporan, 'hambatan')
+  if (!said) return UNREPORTED
+  const at = (level: string) =>
+    HAMBATAN_NAMES.filter((name) => said.isi[`hambatan_${name}`] === level).map((name) => HAMBATAN[name])
+  const [stopping, slowing] = [at('menghentikan'), at('mengganggu')]
+  const day = `(${formatTanggal(dateOf(said.per))})`
+  if (stopping.length + slowing.length === 0) return `Tidak ada ${day}`
+  const text = `${slowing.length > 0 ? `Mengganggu: ${slowing.join(', ')} ` : ''}${day} `
+  return stopping.length > 0 ? { text, tag: `Menghentikan: ${stopping.join(', ')}`, tone: 'bad' } : text
+}
+
+/** How many regencies each obstacle holds up. */
+export function lookObstacles(all: readonly BoardRow[]): Section {
+  const reports = all.flatMap(({ laporan }) => pickLaporan(laporan, 'hambatan'))
+  const rows = HAMBATAN_NAMES.map((name) => [
+    HAMBATAN[name],
+    ...['menghentikan', 'mengganggu', 'lancar'].map((level) =>
+      formatAmount(reports.filter(({ isi }) => isi[`hambatan_${name}`] === level).length, 'daerah'),
+    ),
+  ])
+  return {
+    title: `Enam hambatan: ${reports.length} dari ${all.length} daerah sudah melapor`,
+    columns: ['Hambatan', 'Menghentikan', 'Mengganggu', 'Lancar'],
+    rows: reports.length > 0 ? rows : [],
+  }
+}
+
+const TONES = { lancar: 'good', mengganggu: 'warn', menghentikan: 'bad' } as const
+
+/** One regency: its figures, obstacles and means. `isOwn`: the reader reports for it. */
+export function lookRegency(row: BoardRow, isOwn: boolean): Section[] {
+  const [said] = pickLaporan(row.laporan, 'hambatan')
+  const [file] = pickLaporan(row.laporan, 'berkas')
+  const figures = tellFigures(row).map((cell, at): Cell[] => [FIGURE_LABELS[at] ?? '', cell])
+  if (file) figures.push(['Berkas terakhir dibuat', dateOf(file.per)])
+  const obstacles = HAMBATAN_NAMES.map((name): Cell[] => {
+    const level = said?.isi[`hambatan_${name}`]
+    return [HAMBATAN[name], level ? { text: '', tag: level, tone: TONES[level] } : UNREPORTED]
+  })
+  if (said) obstacles.push(['Dilaporkan', dateOf(said.per)])
+  if (said?.isi.keterangan_laporan) obstacles.push(['Keterangan', said.isi.keterangan_laporan])
+  const years = pickLaporan(row.laporan, 'sarana').map(({ isi }) => isi)
+  return [
+    { title: 'Pemutakhiran dan tunggakan', rows: figures },
+    { title: 'Enam hambatan', rows: obstacles },
+    lookYears(
+      years.toSorted((a, b) => b.tahun_anggaran - a.tahun_anggaran),
+      isOwn,
+    ),
+  ]
+}

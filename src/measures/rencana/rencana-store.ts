@@ -1,0 +1,82 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { usualMedan } from '../../records/individu/medan.ts'
+import { type Basis, findBasis, type RegisterCounts } from './basis.ts'
+import type { RencanaInput } from './inputs.ts'
+import { pickLaporan, type Sarana } from './laporan.ts'
+import { listLaporan, regencyOf } from './laporan-store.ts'
+
+/** All that a regency's plan is made of. */
+export interface Planning {
+  kode_kabkota: string
+  said: RencanaInput
+  /** Of the plan's year, or else of the latest year before it. */
+  sarana: Sarana | null
+  /** Of all years, the latest first. */
+  years: readonly Sarana[]
+  basis: Basis | null
+}
+
+/** The plan of the officer's regency, with today's counts. */
+export async function getPlanning(act: Act): Promise<Planning> {
+  const kode_kabkota = regencyOf(act)
+  const { rows } = await sql<{ isi: RencanaInput }>`
+    select isi from rencana where kode_kabkota = ${kode_kabkota} order by waktu desc, n desc limit 1`.execute(
+    act.tx,
+  )
+  const said = rows[0]?.isi ?? { tahun_anggaran: Number(dateOf(act.now).slice(0, 4)) }
+  const years = pickLaporan(await listLaporan(act, kode_kabkota), 'sarana')
+    .map(({ isi }) => isi)
+    .toSorted((a, b) => b.tahun_anggaran - a.tahun_anggaran)
+  const sarana = years.find((one) => one.tahun_anggaran <= said.tahun_anggaran) ?? null
+  const counts = { medan: await countByMedan(act, kode_kabkota), ...(await countCases(act, kode_kabkota)) }
+  return { kode_kabkota, said, sarana, years, basis: findBasis(counts, said, sarana) }
+}
+
+async function countByMedan({ tx }: Act, kode_kabkota: string): Promise<RegisterCounts['medan']> {
+  const villages = await sql<{ kode: string }>`
+    select d.kode from wilayah k join wilayah d on d.kode_induk = k.kode where k.kode_induk = ${kode_kabkota}`.execute(
+    tx,
+  )
+  const recorded = await sql<{ kode_desa: string; medan: RegisterCounts['medan'][number]['medan'] }>`
+    select distinct on (kode_desa) kode_desa, medan from medan_desa where kode_kabkota = ${kode_kabkota}
+    order by kode_desa, waktu desc, medan_id`.execute(tx)
+  const families = await sql<{ kode_desa: string; jumlah: number }>`
+    select kode_desa, count(*)::int as jumlah from (
+      select min(i.kode_desa) as kode_desa from individu i
+      left join anggota_keluarga a
+        on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+      where i.kode_kabkota = ${kode_kabkota}
+        and i.kode_desa between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}
+        and i.terdaftar_sejak is not null and i.status_hidup = 'hidup' and i.digabung_ke is null
+      -- somebody without a family needs a visit too
+      group by coalesce(a.keluarga_id, i.individu_id)) f
+    group by kode_desa`.execute(tx)
+  const medanOf = new Map(recorded.rows.map((row) => [row.kode_desa, row.medan]))
+  const familiesOf = new Map(families.rows.map((row) => [row.kode_desa, row.jumlah]))
+  const all = new Set([...villages.rows.map(({ kode }) => kode), ...familiesOf.keys()])
+  return [...Map.groupBy(all, (kode) => medanOf.get(kode) ?? usualMedan(kode))].map(([medan, list]) => ({
+    medan,
+    keluarga: list.reduce((sum, kode) => sum + (familiesOf.get(kode) ?? 0), 0),
+    desa: list.length,
+    dicatat: list.filter((kode) => medanOf.has(kode)).length,
+  }))
+}
+
+/** The proposals of one family are one visit. */
+async function countCases({ tx, now }: Act, kode_kabkota: string): Promise<Omit<RegisterCounts, 'medan'>> {
+  const isRecent = sql`created_at > ${now}::timestamptz - interval '1 year'`
+  const { rows } = await sql<Omit<RegisterCounts, 'medan'>>`
+    select count(distinct coalesce(keluarga_id, perkara_id))
+        filter (where ${isRecent} and jenis = 'usulan' and jalur <> 'khusus')::int as usulan,
+      count(*) filter (where ${isRecent} and jenis <> 'usulan')::int as sanggahan,
+      count(*) filter (where ${isRecent} and jenis = 'usulan' and jalur = 'khusus')::int as khusus,
+      count(*) filter (where not ${isRecent}) > 0 as "hasWholeYear"
+    from perkara
+    where kode_kabkota = ${kode_kabkota}
+      and kode_desa between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}
+      and jenis in ('usulan', 'sanggahan', 'keberatan')`.execute(tx)
+  if (!rows[0]) throw new Error('counts have a row')
+  return rows[0]
+}

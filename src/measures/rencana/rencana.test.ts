@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { fillForm } from '../../../test/support/forms.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
+import {
+  createCitizen,
+  createRegency,
+  DESA,
+  DESA_LAIN,
+  listCitizen,
+  runWithout,
+} from '../../../test/support/regency.ts'
+import { readBoldText } from '../../../test/support/pdf-text.ts'
+import { createCase } from '../../../test/support/cases.ts'
+import { rowsOf, WORKED } from '../../../test/support/board.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
+const read = async (query = '') => rowsOf((await ask('hendra', 'GET', `/petugas/rencana${query}`)).body)
+async function post(path: string, input: object): Promise<void> {
+  const answer = await ask('hendra', 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+  assert.equal(answer.statusCode, 200, answer.body)
+}
+
+test('an empty register needs an unknown budget, not none', async () => {
+  const { body } = await ask('hendra', 'GET', '/petugas/rencana')
+  assert.match(body, /kebutuhannya belum diketahui/)
+  assert.doesNotMatch(body, /Rp0|lampiran\.xlsx/)
+  for (const name of ['lampiran.xlsx', 'keputusan.pdf'])
+    assert.equal(
+      (await ask('hendra', 'GET', `/petugas/rencana/${name}`)).json().code,
+      'rencana.tanpa_keluarga',
+    )
+})
+
+test('a typed number of families gives the team and the rupiah that were worked by hand', async () => {
+  await post('rencana/recordRencana', WORKED)
+  const page = await read()
+  assert.match(page, /^Petugas lapangan \| 31 orang \| belum dicatat \| tidak diketahui$/m)
+  assert.match(page, /^Operator data \| 6 orang$/m)
+  assert.match(page, /^Penyelia \| 4 orang$/m)
+  // 41 × 12 × 3.3 million with the internet, 15,157 hours × 20,000, 31 phones, 10 computers, 41 × 5 days × 150,000
+  assert.match(page, /^Jumlah setahun \| Rp2\.114\.990\.000$/m)
+  // 26,360 visits × 12,800 in place of 31 × 12 × 3.2 million
+  assert.match(page, /per kunjungan \| Rp1\.261\.998\.000$/m)
+  assert.match(page, /^Keluarga terdaftar \| 49\.740 keluarga \| diisi dinas/m)
+  assert.match(page, /^Harga ponsel \| Rp2\.500\.000 \| asumsi/m)
+  assert.match(page, /^Honor sebulan \| Rp3\.200\.000 \| bersumber \| .*Republika/m)
+})
+
+test('the budget of a plan reaches its rate, one rupiah less does not, and too little reaches none', async () => {
+  assert.match(
+    await read('?anggaran_coba=2.114.990.000'),
+    /dicoba: Rp2\.114\.990\.000 \| 50% \| tiap 24 bulan \|/,
+  )
+  assert.match(
+    await read('?anggaran_coba=2114989999'),
+    /dicoba: Rp2\.114\.989\.999 \| 49,9% \| tiap 25 bulan lebih/,
+  )
+  assert.match(await read('?anggaran_coba=0'), /dicoba: Rp0 \| Tidak cukup/)
+  assert.match(await read('?anggaran_coba=900.000.000.000'), /dicoba: \S+ \| 100% /)
+  for (const typed of ['1,5 miliar', '1.5', '-1'])
+    assert.match(
+      await read(`?anggaran_coba=${typed}`),
+      /^(?![^]*dicoba:)[^]*Tulis rupiahnya dengan angka/,
+      typed,
+    )
+})
+
+test('what was allotted and spent, and the devices that work, stand beside the need', async () => {
+  const typed = { tahun_anggaran: '2026', pagu: 'Rp 900.000.000,-', realisasi: '600.000', lapangan_ada: '31' }
+  const devices = { ponsel_berfungsi: '40', komputer_berfungsi: '4', komputer_rusak: '3' }
+  await fillForm(app, 'hendra', '/petugas/rencana/recordSarana', Object.entries({ ...typed, ...devices }))
+  const page = await read()
+  assert.match(
+    page,
+    /^Anggaran \| Rp2\.005\.490\.000 \| Rp900\.000\.000; terpakai Rp600\.000 \| kurang Rp1\.105\.490\.000$/m,
+  )
+  assert.match(page, /^Komputer yang berfungsi \| 10 unit \| 4 unit; 3 rusak \| kurang 6 unit$/m)
+  assert.match(page, /^Ponsel yang perlu dibeli \| 0 unit$/m)
+  assert.match(page, /^31 petugas lapangan yang ada \| 50,5% /m)
+})
+
+test('schooling changes the training, and one year’s money is not the next one’s', async () => {
+  await post('rencana/recordRencana', {
+    ...WORKED,
+    tahun_anggaran: 2027,
+    pendidikan_minimal: 'smp',
+    sekali_jalan: 5,
+  })
+  const page = await read()
+  assert.match(page, /^Petugas lapangan \| 22 orang$/m)
+  assert.match(page, /^Pelatihan \| 248 orang-hari$/m)
+  assert.match(page, /^Anggaran \| \S+ \| belum dicatat \| tidak diketahui$/m)
+})
+
+test('the draft decree names the regent, the schooling, the training and the cost', async () => {
+  const { rawPayload } = await ask('hendra', 'GET', '/petugas/rencana/keputusan.pdf')
+  // the first font of its first page is the regular one
+  const text = readBoldText(rawPayload).join('').replaceAll(' ', '')
+  assert.match(text, /BUPATIBOGOR.*KabupatenBogorTahun2027.*SMP.*pelatihan8hari.*Rp1\.379\.136\.000/)
+})
+
+test('the register’s own families, terrain and cases replace the assumptions', async () => {
+  for (const [nama, desa] of [
+    ['Sariyem', DESA],
+    ['Ponirah', DESA_LAIN],
+    ['Tukinem', DESA_LAIN],
+  ] as const)
+    await listCitizen(regency, (await createCitizen(regency, nama, desa)).individu_id, '2026-10')
+  await runWithout(regency, [])
+  await createCase(regency, 'Belum Terdaftar', 'diajukan')
+  await post('kunjungan/recordMedan', { kode_desa: DESA_LAIN, medan: 'kepulauan' })
+  await post('rencana/recordRencana', { tahun_anggaran: 2026 })
+  const page = await read()
+  assert.match(page, /^Keluarga terdaftar \| 3 keluarga \| dari register/m)
+  assert.match(page, /^Keluarga lewat laut atau sungai \| 2 keluarga \| dari register/m)
+  assert.match(page, /^Keluarga di jalan datar \| 1 keluarga \| asumsi \| Medan \d+ desa belum dicatat/m)
+  assert.match(page, /^Rata-rata perjalanan \| 90 menit$/m)
+  assert.match(page, /^Usulan baru setahun \| 1 keluarga \| dari register \| Belum genap setahun/m)
+  await testDb.setJam('2027-11-11T09:00:00+07:00')
+  assert.match(await read(), /^Usulan baru setahun \| 0 keluarga \| dari register \| Dua belas bulan/m)
+})
