@@ -13,7 +13,9 @@ import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas
 import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { addFoto, listFoto } from '../../src/intake/usulan/foto-store.ts'
-import { createCase } from '../support/cases.ts'
+import { recordRencana } from '../../src/measures/rencana/record-rencana.ts'
+import { WORKED } from '../support/board.ts'
+import { createCase, sendOffice } from '../support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createPasangan } from '../support/pasangan.ts'
 import {
@@ -83,7 +85,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas': { open: ALL },
   'GET /petugas/kasus/:perkara_id': { open: SEARCHERS, plain: SEARCHERS, sealed: WORKERS },
   'POST /petugas/kasus/:perkara_id': {
-    open: [...SEARCHERS, 'perguruan_tinggi', 'dukcapil', 'petugas_faskes'],
+    // Kemendagri is told that there is no such case (papan.test.ts)
+    open: [...SEARCHERS, 'kemendagri', 'perguruan_tinggi', 'dukcapil', 'petugas_faskes'],
     plain: SEARCHERS,
   },
   // no step of these cases was recorded
@@ -258,6 +261,7 @@ before(async () => {
   ;({ app, routes } = made)
   await app.ready()
   for (const peran of PERAN_PETUGAS) await appoint(peran)
+  await sendOffice(regency, 'hendra', recordRencana, { peristiwa_id: uuidFrom('rencana'), ...WORKED })
   for (const subject of ['plain', 'sealed'] as const) params[subject] = await tellAbout(subject, made.whole)
 })
 after(async () => {

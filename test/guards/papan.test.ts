@@ -12,7 +12,7 @@ import { assertGuard, constraint, DENIED, direct, policyPart, type Sql, unfit } 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-await createCase(regency, 'Siti Aminah', 'terverifikasi_lapangan')
+const { perkara_id } = await createCase(regency, 'Siti Aminah', 'terverifikasi_lapangan')
 
 /** Tables with a regency's code that say nothing about any citizen. */
 const IMPERSONAL =
@@ -37,6 +37,13 @@ test('Kemendagri reads no row about a person, whichever scope the program asks f
   for (const nama of ['individu', 'keluarga', 'perkara', 'audit', 'keys.subject_key'])
     assert.ok(ofHead.includes(nama), nama)
   for (const kabkota of ['*', '3201']) assert.deepEqual(await findRead({ ...actor('dian'), kabkota }), [])
+})
+
+test('to Kemendagri, a case that exists is like one that does not', async () => {
+  for (const id of [perkara_id, randomUUID()]) {
+    const answer = await createOfficeClient(regency)('dian', 'POST', `/petugas/kasus/${id}`, {})
+    assert.equal(answer.statusCode, 404)
+  }
 })
 
 test('Kemendagri is appointed for the nation only, so never by a regency', async () => {

@@ -14,6 +14,12 @@ const faults = (declared: AnyAct, sent: object) => {
   return read instanceof Problem ? read.fields : {}
 }
 
+test('a whole number is read as it is written in Indonesia, and a fraction is never cut to one', () => {
+  const read = (jumlah: string) => readForm({ jumlah: Type.Integer() }, { jumlah }, '')
+  for (const typed of ['600000', '600.000', 'Rp 600.000,-', '600.000,00']) assert.deepEqual(read(typed), { jumlah: 600_000 })
+  for (const typed of ['1.5', '1,5', '0.500', '600,000', '1e3']) assert.deepEqual(read(typed), { jumlah: typed })
+})
+
 test('a refusal needs more fields than an approval, and neither needs the fields of the other', () => {
   assert.deepEqual(faults(verifyUsulan, { ke: 'layak' }), {})
   assert.deepEqual(Object.keys(faults(verifyUsulan, { ke: 'usul_tidak_layak' })).toSorted(), [
