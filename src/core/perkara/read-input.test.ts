@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
+import { Type } from 'typebox'
 import { Problem } from '../../platform/lib/problem.ts'
 import { recordMusyawarah } from '../../benefits/verifikasi/record-musyawarah.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
@@ -16,8 +17,10 @@ const faults = (declared: AnyAct, sent: object) => {
 
 test('a whole number is read as it is written in Indonesia, and a fraction is never cut to one', () => {
   const read = (jumlah: string) => readForm({ jumlah: Type.Integer() }, { jumlah }, '')
-  for (const typed of ['600000', '600.000', 'Rp 600.000,-', '600.000,00']) assert.deepEqual(read(typed), { jumlah: 600_000 })
-  for (const typed of ['1.5', '1,5', '0.500', '600,000', '1e3']) assert.deepEqual(read(typed), { jumlah: typed })
+  for (const typed of ['600000', '600.000', 'Rp 600.000,-', '600.000,00'])
+    assert.deepEqual(read(typed), { jumlah: 600_000 })
+  for (const typed of ['1.5', '1,5', '0.500', '600,000', '1e3'])
+    assert.deepEqual(read(typed), { jumlah: typed })
 })
 
 test('a refusal needs more fields than an approval, and neither needs the fields of the other', () => {
