@@ -26,7 +26,7 @@ export interface InstansiSettings {
   penerbit: URL
   klien: string
   rahasia: string
-  /** Values of `acr` that mean two factors. Without any, `amr` must contain `mfa` (RFC 8176). */
+  /** Values of `acr` that mean two factors. Without any, `amr` must show two factors (RFC 8176). */
   dua_faktor: readonly string[]
   /** Our address to which it sends officers back. */
   kembali: string
@@ -102,9 +102,18 @@ function refuse(cause: unknown): never {
   throw new Problem('petugas.akun_salah', {}, cause)
 }
 
+/** The methods of RFC 8176 by what they show: something that one knows, has, or is. */
+const FACTORS = [
+  ['pwd', 'pin', 'kba'],
+  ['otp', 'hwk', 'swk', 'sms', 'tel', 'sc'],
+  ['fpt', 'face', 'iris', 'retina', 'vbm'],
+]
+
 function hasTwoFactors({ acr, amr }: IDToken, wanted: readonly string[]): boolean {
   if (wanted.length > 0) return typeof acr === 'string' && wanted.includes(acr)
-  return Array.isArray(amr) && amr.includes('mfa')
+  if (!Array.isArray(amr)) return false
+  const shown = FACTORS.filter((methods) => methods.some((method) => amr.includes(method)))
+  return amr.includes('mfa') || shown.length >= 2
 }
 
 /**

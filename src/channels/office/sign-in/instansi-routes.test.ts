@@ -99,6 +99,8 @@ test('a password alone is not enough: the agency must say that there were two fa
   assert.equal(await enter({ amr: ['pwd'] }), 403)
   assert.equal(await enter({}), 403)
   assert.equal(await enter({ amr: MFA }), 200)
+  assert.equal(await enter({ amr: ['pwd', 'otp'] }), 200, 'as Keycloak names a password and a code')
+  assert.equal(await enter({ amr: ['pwd', 'pin'] }), 403, 'both are only known')
   const strict = openWith({ SETARA_OIDC_ACR: 'tinggi' })
   assert.equal(await enter({ amr: MFA }, new Reader(strict)), 403, 'another value was agreed on')
   assert.equal(await enter({ acr: 'tinggi' }, new Reader(strict)), 200)
