@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { openScanner } from './clamd.ts'
 
 /** Speaks the protocol of clamd, and finds EICAR’s harmless test virus. */
@@ -39,4 +45,31 @@ test('a file with a virus is not taken; neither is one that could not be examine
 test('without an address nothing is scanned; a wrong one is refused at the start', () => {
   assert.equal(openScanner(''), undefined)
   assert.throws(() => openScanner('clamd'), /SETARA_CLAMD/)
+})
+
+const CLAMD = '/usr/sbin/clamd'
+test('ClamAV itself is asked by its Unix socket', {
+  skip: existsSync(CLAMD) ? false : 'ClamAV is not installed',
+}, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'setara-clamd-'))
+  const socket = join(folder, 'clamd.ctl')
+  const harmful = Buffer.from('what our one signature names')
+  const hash = createHash('sha256').update(harmful).digest('hex')
+  writeFileSync(join(folder, 'own.hsb'), `${hash}:${harmful.length}:Setara.Test\n`)
+  writeFileSync(join(folder, 'conf'), `LocalSocket ${socket}\nDatabaseDirectory ${folder}\nForeground yes\n`)
+  const child = spawn(CLAMD, ['--config-file', join(folder, 'conf')], { stdio: 'ignore' })
+  t.after(() => {
+    child.kill('SIGKILL')
+    rmSync(folder, { recursive: true })
+  })
+  while (!existsSync(socket)) {
+    assert.equal(child.exitCode, null)
+    await sleep(50)
+  }
+  for (const written of [socket, `unix:${socket}`]) {
+    const scan = openScanner(written)
+    assert.ok(scan)
+    await scan(Buffer.from('a letter'))
+    await assert.rejects(scan(harmful), { code: 'berkas.berbahaya' })
+  }
 })

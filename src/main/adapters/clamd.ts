@@ -1,4 +1,4 @@
-import { connect } from 'node:net'
+import { connect, type NetConnectOpts } from 'node:net'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Scan } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -13,14 +13,9 @@ const END = Buffer.alloc(4)
  */
 export function openScanner(address: string): Scan | undefined {
   if (address === '') return undefined
-  const [, host, port] = /^([\w.:-]+):(\d{1,5})$/.exec(address) ?? []
-  if (!host || !port)
-    throw new LaunchProblem(
-      'Isi SETARA_CLAMD tidak sah.',
-      'Isi dengan host:porta, misalnya 127.0.0.1:3310, atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
-    )
+  const at = readAddress(address)
   return async (bytes) => {
-    const said = await ask({ host, port: Number(port) }, bytes).catch((cause: unknown) => {
+    const said = await ask(at, bytes).catch((cause: unknown) => {
       throw new Problem('berkas.belum_diperiksa', {}, cause)
     })
     if (said === 'stream: OK') return
@@ -28,7 +23,18 @@ export function openScanner(address: string): Scan | undefined {
   }
 }
 
-function ask(at: { host: string; port: number }, bytes: Uint8Array): Promise<string> {
+function readAddress(address: string): NetConnectOpts {
+  const [, path] = /^(?:unix:(?:\/\/)?)?(\/.+)$/.exec(address) ?? []
+  if (path) return { path }
+  const [, host, port] = /^([\w.:-]+):(\d{1,5})$/.exec(address) ?? []
+  if (host && port) return { host, port: Number(port) }
+  throw new LaunchProblem(
+    'Isi SETARA_CLAMD tidak sah.',
+    'Isi dengan jalur soket (/run/clamav/clamd.ctl) atau host:porta (127.0.0.1:3310), atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
+  )
+}
+
+function ask(at: NetConnectOpts, bytes: Uint8Array): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(at)
     let said = ''

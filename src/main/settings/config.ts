@@ -60,7 +60,7 @@ const SETTINGS = {
   clamd: textSetting(
     'SETARA_CLAMD',
     '',
-    'Alamat ClamAV (`clamd`), misalnya `127.0.0.1:3310`. Pindaian dan surat yang diunggah petugas lalu diperiksa dari virus; selama ClamAV diam, berkas belum diterima. Kosong: tidak diperiksa.',
+    'Alamat ClamAV (`clamd`), soket seperti `/run/clamav/clamd.ctl` atau `127.0.0.1:3310`. Pindaian dan surat yang diunggah petugas lalu diperiksa dari virus; selama ClamAV diam, berkas belum diterima. Kosong: tidak diperiksa.',
   ),
   oidc_penerbit: textSetting(
     'SETARA_OIDC_PENERBIT',
@@ -77,7 +77,7 @@ const SETTINGS = {
   oidc_acr: textSetting(
     'SETARA_OIDC_ACR',
     '',
-    'Nilai `acr` yang berarti dua faktor pada layanan itu, dipisah spasi; diminta dan harus dijawab. Kosong: `amr` harus memuat `mfa`. Tanpa faktor kedua tidak ada yang masuk.',
+    'Nilai `acr` yang berarti dua faktor pada layanan itu, dipisah spasi; diminta dan harus dijawab. Kosong: `amr` harus memuat `mfa`, atau dua jenis faktor seperti `pwd` dan `otp`. Tanpa faktor kedua tidak ada yang masuk.',
   ),
   dukcapil_url: addressSetting(
     'SETARA_DUKCAPIL_URL',
