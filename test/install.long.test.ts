@@ -259,6 +259,15 @@ async function outlive(place: {
 
   writeFileSync(join(second, 'kertas'), place.recoveryKey)
   const restore = () => runCommand(second, 'pulihkan', ...files, '--kunci', join(second, 'kertas'))
+  for (const file of files) {
+    const whole = readFileSync(file)
+    for (const size of [300, Math.floor(whole.length / 2), whole.length - 1]) {
+      writeFileSync(file, whole.subarray(0, size))
+      const { code, stderr } = await restore()
+      assert.deepEqual([code, stderr.startsWith(`Berkas cadangan ${file} tidak utuh`)], [1, true], stderr)
+    }
+    writeFileSync(file, whole)
+  }
   const restored = await restore()
   assert.equal(restored.code, 0, restored.stderr)
   assert.match((await restore()).stderr, /sudah ada register/, 'only into an empty one')

@@ -144,7 +144,7 @@ async function* dataEntries(
 }
 
 async function* dumpEntries(ownerUrl: string, args: readonly string[]): AsyncGenerator<Entry> {
-  const { child, ended } = startTool('pg_dump', ownerUrl, ['--format=custom', '--compress=1', ...args])
+  const { child, ended } = await startTool('pg_dump', ownerUrl, ['--format=custom', '--compress=1', ...args])
   ended.catch(() => {}) // awaited below
   let n = 0
   for await (const isi of cutChunks(child.stdout, PART_BYTES))

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findPostgres } from '../db/find-postgres.mjs'
 import { LaunchProblem } from '../db/launch-problem.ts'
+import { withClient } from '../db/prepare-database.ts'
 
 type Tool = 'pg_dump' | 'pg_restore'
 
@@ -11,14 +12,25 @@ type Tool = 'pg_dump' | 'pg_restore'
  * Starts a tool of PostgreSQL, connected with `url` unless it is null. `ended` rejects with a LaunchProblem when it
  * fails.
  */
-export function startTool(tool: Tool, url: string | null, args: readonly string[]) {
+export async function startTool(tool: Tool, url: string | null, args: readonly string[]) {
+  // A newer tool writes settings that an older server refuses.
+  const major = url === null ? undefined : await readMajor(url)
   const secret = url === null ? null : hidePassword(url)
   const target = secret ? [`--dbname=${secret.url}`] : []
-  const child = spawn(join(findPostgres()?.bin ?? '', tool), [...target, ...args])
+  const child = spawn(join(findPostgres(major)?.bin ?? '', tool), [...target, ...args])
   // When the tool ends early, its exit code says so; a broken pipe says nothing more.
   child.stdin.on('error', () => {})
   const ended = waitFor(tool, child).finally(() => secret?.forget())
   return { child, ended }
+}
+
+async function readMajor(url: string): Promise<string | undefined> {
+  const { rows } = await withClient(url, (client) =>
+    client.query<{ major: string }>(
+      `select (current_setting('server_version_num')::int / 10000)::text as major`,
+    ),
+  )
+  return rows[0]?.major
 }
 
 /** Everybody on the machine can read a program's arguments, so the password goes into a file that only we can read. */

@@ -2,6 +2,7 @@ import type { KeyObject } from 'node:crypto'
 import { createReadStream, createWriteStream } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { pipeline } from 'node:stream/promises'
+import { LaunchProblem } from '../db/launch-problem.ts'
 import { createHeader, decryptChunks, encryptChunks, type FileKey, HEAD_BYTES, openHeader } from './age.ts'
 import { type Entry, packEntries, unpackEntries } from './bundle.ts'
 import { DUMP, type Keterangan } from './keterangan.ts'
@@ -49,8 +50,19 @@ export async function openSealed(path: string, identity: KeyObject): Promise<Fil
 }
 
 /** The entries of a file. Throws when a byte was changed or the end is missing. */
-export function readSealed(path: string, fileKey: FileKey): AsyncGenerator<Entry> {
-  return unpackEntries(decryptChunks(fileKey, createReadStream(path, { start: fileKey.start })))
+export async function* readSealed(path: string, fileKey: FileKey): AsyncGenerator<Entry> {
+  const entries = unpackEntries(decryptChunks(fileKey, createReadStream(path, { start: fileKey.start })))
+  try {
+    yield* entries
+  } catch (error) {
+    // What the disk refuses has a message of its own.
+    if (error instanceof Error && 'syscall' in error) throw error
+    throw new LaunchProblem(
+      `Berkas cadangan ${path} tidak utuh: terpotong saat disalin, atau rusak.`,
+      'Bandingkan ukurannya dengan aslinya dan salin lagi, atau pakai cadangan hari sebelumnya. Tidak ada data yang diubah.',
+      error,
+    )
+  }
 }
 
 /** The first entry of a file with this name, if it stands before the dump; '' when there is none. */
@@ -75,7 +87,7 @@ export async function restoreDump(
   onOther: (entry: Entry) => Promise<void>,
 ): Promise<void> {
   const target = ownerUrl === null ? ['--file=-'] : ['--no-owner', '--exit-on-error', '--single-transaction']
-  const { child, ended } = startTool('pg_restore', ownerUrl, target)
+  const { child, ended } = await startTool('pg_restore', ownerUrl, target)
   child.stdout.resume()
   async function* dump() {
     for await (const entry of entries)

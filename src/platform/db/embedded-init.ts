@@ -1,7 +1,8 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { giveTo, type RunUser, spawnAs } from './embedded-user.ts'
+import { readDataVersion } from './find-postgres.mjs'
 import { LaunchProblem } from './launch-problem.ts'
 
 /**
@@ -27,9 +28,8 @@ export async function initData(
   user: RunUser,
   password: string,
 ): Promise<boolean> {
-  const versionFile = join(data, 'PG_VERSION')
-  if (existsSync(versionFile)) {
-    const found = readFileSync(versionFile, 'utf8').trim()
+  const found = readDataVersion(data)
+  if (found !== undefined) {
     if (found === binary.major) return false
     throw new LaunchProblem(
       `Data di ${data} dibuat oleh PostgreSQL ${found}, sedangkan yang ditemukan di mesin ini PostgreSQL ${binary.major}. Data tidak diubah.`,
@@ -52,6 +52,12 @@ export async function initData(
   return true
 }
 
+/** Sorts text the same way on every machine, whatever its locale. Before version 17 the system must know the letters. */
+function chooseLocale({ major }: PostgresBinary): string[] {
+  if (Number(major) >= 17) return ['--locale=C', '--locale-provider=builtin', '--builtin-locale=C.UTF-8']
+  return process.platform === 'linux' ? ['--locale=C', '--lc-ctype=C.UTF-8'] : ['--locale=C']
+}
+
 function runInitdb(
   binary: PostgresBinary,
   draft: string,
@@ -60,8 +66,7 @@ function runInitdb(
 ): Promise<void> {
   const args = [
     ...['-D', draft, '-U', SUPERUSER, '--pwfile', passwordFile, '--auth', 'scram-sha-256', '-E', 'UTF8'],
-    // Sort text the same way on every machine, whatever its locale.
-    ...['--locale', 'C', '--locale-provider', 'builtin', '--builtin-locale', 'C.UTF-8'],
+    ...chooseLocale(binary),
     ...['--no-instructions'],
   ]
   return new Promise((resolve, reject) => {

@@ -37,7 +37,6 @@ export function serverSettings(port: number, durable: boolean, socketFolder: str
     'jit=off',
     ...(durable
       ? ['fsync=on', 'synchronous_commit=on', 'full_page_writes=on']
-      : // tests connect thousands of times, and what they are given to sign in is random anyway
-        ['fsync=off', 'synchronous_commit=off', 'full_page_writes=off', 'scram_iterations=1']),
+      : ['fsync=off', 'synchronous_commit=off', 'full_page_writes=off']),
   ]
 }

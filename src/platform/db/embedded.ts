@@ -16,7 +16,8 @@ import {
 import { serverSettings } from './embedded-settings.ts'
 import { findSocketFolder, hostOf } from './embedded-socket.ts'
 import { findRunUser, type RunUser } from './embedded-user.ts'
-import { findPostgres, OLDEST } from './find-postgres.mjs'
+import { findPostgres, OLDEST, readDataVersion } from './find-postgres.mjs'
+import { adviseInstall } from './install-advice.mjs'
 import { LaunchProblem } from './launch-problem.ts'
 import { readOrCreateSecret } from './secret-file.ts'
 import { isStandby } from './standby.ts'
@@ -87,7 +88,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<Cluster> 
       if (joined || !isRefused(error)) throw error
       // The folder with the password was lost. Whoever may start the server may also set a new one; the keys of people are checked later.
       await stopPostmaster(place.data)
-      setPassword(getPostgres(), place.data, user, password)
+      setPassword(getPostgres(place.data), place.data, user, password)
       return use()
     })
   })
@@ -105,7 +106,7 @@ async function start(
   password: string,
   logFile: string,
 ): Promise<'baru' | 'mulai'> {
-  const made = await initData(getPostgres(), place.data, user, password)
+  const made = await initData(getPostgres(place.data), place.data, user, password)
   for (let attempt = 1; attempt <= PORT_TRIES; attempt++) {
     const port = await findPort(attempt === 1 ? (options.port ?? 0) : 0)
     if (await startOn(port, options, place, user, logFile)) return made ? 'baru' : 'mulai'
@@ -115,12 +116,12 @@ async function start(
   throw didNotStart(logFile)
 }
 
-function getPostgres(): PostgresBinary {
-  const binary = findPostgres()
+function getPostgres(data: string): PostgresBinary {
+  const binary = findPostgres(readDataVersion(data))
   if (binary) return binary
   throw new LaunchProblem(
     `PostgreSQL ${OLDEST} atau yang lebih baru tidak ada di mesin ini.`,
-    'Pasang dari paket sistem Anda, atau pakai server yang sudah ada: isi DATABASE_URL.',
+    `Pasang (${adviseInstall({ node: false, postgres: true })}), atau pakai server yang sudah ada: isi DATABASE_URL.`,
   )
 }
 
@@ -134,6 +135,8 @@ async function startOn(
 ): Promise<boolean> {
   const listen = (socketFolder: string) => {
     const settings = serverSettings(port, options.durable ?? true, socketFolder)
+    // tests connect thousands of times, and what they are given to sign in is random anyway
+    if (options.durable === false && readDataVersion(data) !== '15') settings.push('scram_iterations=1')
     return startWith(settings, data, user, logFile)
   }
   if (await listen(findSocketFolder(data))) return true
@@ -142,7 +145,7 @@ async function startOn(
 
 async function startWith(settings: string[], data: string, user: RunUser, logFile: string): Promise<boolean> {
   clearStalePid(data)
-  const child = startPostmaster(getPostgres().bin, data, logFile, user, settings)
+  const child = startPostmaster(getPostgres(data).bin, data, logFile, user, settings)
   let ended = false
   child.on('error', () => {
     ended = true

@@ -1,10 +1,10 @@
 // Plain JavaScript, because bin/setup.mjs needs it before Node 24 is there.
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-/** The oldest PostgreSQL that we start ourselves: older ones don't know the locale provider `builtin`. */
-export const OLDEST = 17
+/** The oldest PostgreSQL that knows all that the migrations use. */
+export const OLDEST = 15
 
 const PROGRAM = process.platform === 'win32' ? 'postgres.exe' : 'postgres'
 /** Folders with one subfolder for each installed version: Debian, Homebrew on both kinds of Mac, Windows. */
@@ -17,24 +17,39 @@ const PACKAGED = [
 
 /**
  * Finds the programs of PostgreSQL (`postgres`, `initdb`, `pgbench`) on this machine: beside the running Node, as in a
- * conda environment, then on the search path (`bin` is empty), then where the systems' packages put them, newest first.
+ * conda environment, then on the search path (`bin` is empty), then where the systems' packages put them. It takes the
+ * version `wanted`, which made some data, and without one the newest.
  *
+ * @param {string} [wanted]
  * @returns {{ bin: string, major: string } | null}
  */
-export function findPostgres() {
+export function findPostgres(wanted) {
+  let newest = null
   for (const bin of [dirname(process.execPath), '', ...packaged()]) {
     const { stdout } = spawnSync(join(bin, PROGRAM), ['--version'], { encoding: 'utf8', cwd: '/' })
     const major = /\) (\d+)/.exec(stdout ?? '')?.[1]
-    if (major !== undefined && Number(major) >= OLDEST) return { bin, major }
+    if (major === undefined || Number(major) < OLDEST) continue
+    if (major === wanted) return { bin, major }
+    if (newest === null || Number(major) > Number(newest.major)) newest = { bin, major }
   }
-  return null
+  return newest
+}
+
+/**
+ * The version that made a data folder; undefined when there is none yet.
+ *
+ * @param {string} data
+ * @returns {string | undefined}
+ */
+export function readDataVersion(data) {
+  const file = join(data, 'PG_VERSION')
+  return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined
 }
 
 function packaged() {
-  const found = PACKAGED.filter((folder) => existsSync(folder)).flatMap((folder) =>
+  return PACKAGED.filter((folder) => existsSync(folder)).flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => /^(postgresql@)?\d+$/.test(name))
-      .map((name) => ({ bin: join(folder, name, 'bin'), major: Number(name.replace('postgresql@', '')) })),
+      .map((name) => join(folder, name, 'bin')),
   )
-  return found.toSorted((a, b) => b.major - a.major).map(({ bin }) => bin)
 }

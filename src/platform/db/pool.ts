@@ -38,13 +38,13 @@ const NASIONAL = 4
  * A page reads few rows: starting parallel workers would take longer than it saves, and would use processor cores
  * that other requests need.
  */
-const ONE_PROCESS = '-c max_parallel_workers_per_gather=0'
+const ONE_PROCESS = 'set max_parallel_workers_per_gather = 0'
 
 /**
  * The monthly decision keeps the facts of a regency in temporary tables, and reads them a dozen times. PostgreSQL takes this memory only
  * where such a table is filled, and the size can't be changed afterwards.
  */
-const TEMPORARY = '-c temp_buffers=64MB'
+const TEMPORARY = `set temp_buffers = '64MB'`
 
 const DATE = 1082
 const DATE_ARRAY = 1182
@@ -65,16 +65,18 @@ export function openDatabase(
   sizes: PoolSizes,
   onError: (error: Error) => void = () => {},
 ): Database {
-  const open = (url: string, max: number, statementLimitMs: number, options?: string) => {
+  const open = (url: string, max: number, statementLimitMs: number, setting = '') => {
+    // Set after connecting, because PgBouncer refuses them as parameters of a connection.
+    const settings = `set statement_timeout = ${statementLimitMs};
+      set idle_in_transaction_session_timeout = ${statementLimitMs}; ${setting}`
     const pool = new pg.Pool({
       connectionString: url,
-      ...(options !== undefined && { options }),
+      // oxlint-disable-next-line typescript/no-misused-promises -- the pool waits for it, though its type says void
+      onConnect: (client) => client.query(settings),
       max,
       types,
       application_name: 'setara',
       connectionTimeoutMillis: 10_000,
-      statement_timeout: statementLimitMs,
-      idle_in_transaction_session_timeout: statementLimitMs,
       keepAlive: true,
       keepAliveInitialDelayMillis: ALIVE_MS,
       stream: () => openSocket(statementLimitMs + GRACE_MS),

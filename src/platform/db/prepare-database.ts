@@ -1,4 +1,5 @@
 import pg from 'pg'
+import { explainPooler, requireOwnSessions } from './check-pooler.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { installJobs } from './install-jobs.ts'
 import { type Migration, migrate } from './migrate.ts'
@@ -52,6 +53,12 @@ export async function prepareEmpty(
   const admin = await connectAdmin(options.adminUrl)
   try {
     await checkVersion(admin)
+    const other = await connectAdmin(options.adminUrl)
+    try {
+      await requireOwnSessions(admin, other)
+    } finally {
+      await other.end()
+    }
     // Processes that start at the same time take turns: in PostgreSQL, concurrent grants on one object fail.
     await admin.query('select pg_advisory_lock($1)', [PREPARE_LOCK])
     const passwords = await ensureRoles(admin, options.keyDir, prefix)
@@ -74,7 +81,9 @@ export async function withClient<T>(
 ): Promise<T> {
   const client = new pg.Client({ connectionString, application_name: 'setara' })
   client.on('error', () => {})
-  await client.connect()
+  await client.connect().catch((error: unknown) => {
+    throw explainPooler(error) ?? error
+  })
   try {
     return await fn(client)
   } finally {
@@ -117,11 +126,15 @@ async function connectAdmin(connectionString: string): Promise<pg.Client> {
     const beside = new URL(connectionString)
     beside.pathname = '/postgres'
     // The database does not exist yet, so connect to `postgres`, which always exists, to create it.
-    if (code === '3D000' && beside.href !== new URL(connectionString).href) return connectAdmin(beside.href)
-    throw new LaunchProblem(
-      `Server basis data tidak bisa dihubungi (${code}).`,
-      'Periksa alamat, nama, dan sandi pada DATABASE_URL, dan apakah servernya menyala, lalu ulangi. Yang tersimpan di sana tidak hilang.',
-      error,
+    const isMissing = code === '3D000' || /^database ".*" does not exist/.test(Object(error).message)
+    if (isMissing && beside.href !== new URL(connectionString).href) return connectAdmin(beside.href)
+    throw (
+      explainPooler(error) ??
+      new LaunchProblem(
+        `Server basis data tidak bisa dihubungi (${code}).`,
+        'Periksa alamat, nama, dan sandi pada DATABASE_URL, dan apakah servernya menyala, lalu ulangi. Yang tersimpan di sana tidak hilang.',
+        error,
+      )
     )
   }
 }

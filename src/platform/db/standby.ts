@@ -14,7 +14,7 @@ import {
 } from './embedded-process.ts'
 import { serverSettings } from './embedded-settings.ts'
 import { findRunUser, giveTo, type RunUser, spawnAs } from './embedded-user.ts'
-import { findPostgres } from './find-postgres.mjs'
+import { findPostgres, readDataVersion } from './find-postgres.mjs'
 import { LaunchProblem } from './launch-problem.ts'
 import { withClient } from './prepare-database.ts'
 import { readOrCreateSecret } from './secret-file.ts'
@@ -113,7 +113,7 @@ async function startStandby({ data, user, logFile }: Standby): Promise<void> {
   if (findPostmaster(data)) return
   clearStalePid(data)
   const settings = [...serverSettings(await findPort(0), true, ''), `cluster_name=${NAME}`]
-  const child = startPostmaster(findPostgres()?.bin ?? '', data, logFile, user, settings)
+  const child = startPostmaster(findPostgres(readDataVersion(data))?.bin ?? '', data, logFile, user, settings)
   let ended = false
   child.on('exit', () => {
     ended = true

@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { openSetara } from '../src/main/assembly/setara.ts'
+import { createSetaraApp } from '../src/main/server/public-app.ts'
+import { readConfig } from '../src/main/settings/config.ts'
+import { startWorker } from '../src/main/worker/worker.ts'
+import { startEmbedded } from '../src/platform/db/embedded.ts'
+import { initData } from '../src/platform/db/embedded-init.ts'
+import { findPlace } from '../src/platform/db/embedded-place.ts'
+import { findPort } from '../src/platform/db/embedded-process.ts'
+import { findRunUser, spawnAs } from '../src/platform/db/embedded-user.ts'
+import { findPostgres } from '../src/platform/db/find-postgres.mjs'
+import { withClient } from '../src/platform/db/prepare-database.ts'
+import { readOrCreateSecret } from '../src/platform/db/secret-file.ts'
+import { remove } from './support/cluster.ts'
+import { freshHome } from './support/launch.ts'
+
+const PGBOUNCER = '/usr/sbin/pgbouncer'
+const homes: string[] = []
+after(async () => {
+  for (const home of homes) await remove(home)
+})
+
+function newHome(): string {
+  homes.push(freshHome())
+  return homes.at(-1) ?? ''
+}
+
+/** Opens a register, serves a page from it and runs its worker. Returns what a citizen's connection is set to. */
+async function serve(env: Record<string, string>) {
+  const setara = await openSetara(readConfig({ ...env, SETARA_LOG: 'silent' }))
+  try {
+    const app = createSetaraApp(setara)
+    assert.equal((await app.inject('/angka')).statusCode, 200)
+    await app.close()
+    await (await startWorker(setara)).stop()
+    const { rows } = await setara.db.publik.query(
+      `select current_setting('server_version_num')::int / 10000 as major, lower('É') as lower,
+        current_setting('statement_timeout') as limit`,
+    )
+    return rows[0]
+  } finally {
+    await setara.close()
+  }
+}
+
+const older = ['15', '16'].map((major) => findPostgres(major)).find((found) => Number(found?.major) < 17)
+test('a register is made by PostgreSQL 15 or 16, and stays with it beside a newer one', {
+  skip: older ? false : 'neither version is installed',
+}, async () => {
+  assert.ok(older)
+  const home = newHome()
+  const user = findRunUser()
+  await initData(older, findPlace(home, user).data, user, readOrCreateSecret(join(home, 'kunci'), 'pg-inti'))
+  assert.deepEqual(await serve({ SETARA_DATA: home }), {
+    major: Number(older.major),
+    lower: 'é',
+    limit: '5s',
+  })
+})
+
+async function startPgBouncer(server: { adminUrl: string; port: number }, settings: string[]) {
+  const { username, password } = new URL(server.adminUrl)
+  const home = newHome()
+  const port = await findPort(0)
+  writeFileSync(join(home, 'users'), `"${username}" "${password}"\n`)
+  const lines = [
+    '[databases]',
+    `* = host=127.0.0.1 port=${server.port}`,
+    '[pgbouncer]',
+    'listen_addr = 127.0.0.1',
+    `listen_port = ${port}`,
+    'unix_socket_dir =',
+    'auth_type = scram-sha-256',
+    `auth_file = ${join(home, 'users')}`,
+    ...settings,
+  ]
+  writeFileSync(join(home, 'ini'), `${lines.join('\n')}\n`)
+  const child: ChildProcess = spawn(PGBOUNCER, [join(home, 'ini')], spawnAs(findRunUser()))
+  await new Promise<void>((resolve, reject) => {
+    child.stderr?.on('data', (text) => String(text).includes('process up') && resolve())
+    child.once('exit', () => reject(new Error(readFileSync(join(home, 'ini'), 'utf8'))))
+  })
+  const stop = () => child.kill('SIGKILL') && once(child, 'exit')
+  return { url: `postgres://${username}:${password}@127.0.0.1:${port}/setara`, stop }
+}
+
+test('behind PgBouncer the site works in session mode, and names the cause otherwise', {
+  skip: existsSync(PGBOUNCER) ? false : 'PgBouncer is not installed',
+}, async () => {
+  const server = await startEmbedded({ home: newHome(), durable: false })
+  const home = newHome()
+  const behind = async (...settings: string[]) => {
+    const pooler = await startPgBouncer(server, settings)
+    try {
+      return await serve({ SETARA_DATA: home, DATABASE_URL: pooler.url })
+    } finally {
+      await pooler.stop()
+    }
+  }
+  try {
+    await withClient(server.adminUrl, (admin) => admin.query('create database setara'))
+    const lookUp = 'auth_user = setara_inti'
+    assert.equal((await behind('pool_mode = session', lookUp)).limit, '5s')
+    await assert.rejects(behind('pool_mode = transaction', lookUp), /PgBouncer.*mode session/)
+    await assert.rejects(behind('pool_mode = session'), /PgBouncer\) menolak/)
+  } finally {
+    await server.close()
+  }
+})
