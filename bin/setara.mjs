@@ -1,19 +1,51 @@
-// Entry point of the program: installs packages if needed, finds Node 24, and continues in TypeScript
+#!/usr/bin/env node
+// Entry point of the program: finds Node 24, installs packages if needed, and continues in TypeScript
 // (src/main/cli.ts).
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { asksHelp, printShortHelp } from './help.mjs'
 import { serve } from './serve.mjs'
-import { findNode, findOwner, install, IS_SERVICE, root, run } from './setup.mjs'
+import {
+  findNode,
+  findOwner,
+  findTools,
+  HAS_NEW_NODE,
+  hasPackages,
+  install,
+  IS_SERVICE,
+  leaveReadOnlyFolder,
+  root,
+  run,
+} from './setup.mjs'
 
-install()
-const hook = pathToFileURL(join(root, 'bin', 'tsx-hook.mjs')).href
-const cli = join(root, 'src', 'main', 'cli.ts')
-// Through the IPC channel the program notices when this process ends, so that even kill -9 leaves no server running.
-// Rows of an import or a response are short-lived objects: a larger young generation makes an import about 14 %
-// faster.
-const flags = ['--max-semi-space-size=32', '--import', hook]
-const start = IS_SERVICE && process.argv[2] === 'server' ? serve : run
-process.exitCode = await start(findNode(), [...flags, cli, ...process.argv.slice(2)], {
-  ...{ ...findOwner(process.argv[2]), cwd: process.cwd() },
-  stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
-})
+/** These make a register, and say what the machine lacks before anything is installed. */
+const FIRST_COMMANDS = ['mulai', 'latihan', 'pasang']
+
+const argv = process.argv.slice(2)
+if (asksHelp(argv)) {
+  const node = HAS_NEW_NODE ? process.execPath : findTools()
+  if (node && hasPackages()) await continueWith(node)
+  else console.log(printShortHelp(argv))
+} else {
+  const isFirst = FIRST_COMMANDS.includes(argv[0])
+  if (leaveReadOnlyFolder() && isFirst)
+    console.error(`Folder ini hanya bisa dibaca / is read-only: SETARA_DATA=${process.env.SETARA_DATA}`)
+  const node = findNode(isFirst)
+  install()
+  await continueWith(node)
+}
+
+async function continueWith(node) {
+  const hook = pathToFileURL(join(root, 'bin', 'tsx-hook.mjs')).href
+  const cli = join(root, 'src', 'main', 'cli.ts')
+  // Through the IPC channel the program notices when this process ends, so that even kill -9 leaves no server running.
+  // Rows of an import or a response are short-lived objects: a larger young generation makes an import about 14 %
+  // faster.
+  const flags = ['--max-semi-space-size=32', '--import', hook]
+  const start = IS_SERVICE && argv[0] === 'server' ? serve : run
+  process.exitCode = await start(node, [...flags, cli, ...argv], {
+    ...findOwner(argv[0]),
+    cwd: process.cwd(),
+    stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
+  })
+}

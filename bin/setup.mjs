@@ -1,23 +1,36 @@
 // Shared by setara.mjs and test.mjs. It must work before anything is installed, so it is plain JavaScript for Node
-// 20.19 and imports no packages.
+// 18 and imports no packages.
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, utimesSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+} from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { findPostgres, OLDEST } from '../src/platform/db/find-postgres.mjs'
+import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/find-postgres.mjs'
+import { adviseInstall } from '../src/platform/db/install-advice.mjs'
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
+
+/** Installed by npm, which has brought the packages too. Nothing is written into such a folder. */
+const IS_PACKAGE = root.split(sep).includes('node_modules')
+const CACHE = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'setara')
+export const HAS_NEW_NODE = Number(process.versions.node.split('.')[0]) >= 24
 
 /**
  * Node 24 and PostgreSQL 18 from conda-forge, for machines that lack one of them. All clones on a machine share them.
  * Root keeps them where other users can run them, because neither PostgreSQL nor a service runs as root.
  */
 const SHARED = '/var/lib/setara/alat'
-const TOOLS =
-  process.getuid?.() === 0
-    ? SHARED
-    : join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'setara', 'alat')
+const TOOLS = process.getuid?.() === 0 ? SHARED : join(CACHE, 'alat')
 const WANTED = ['nodejs=24', 'postgresql=18']
 const NAME = WANTED.join('-').replaceAll('=', '')
 const READY = join(TOOLS, NAME)
@@ -28,11 +41,17 @@ const STOPPING = ['SIGINT', 'SIGTERM', 'SIGHUP']
 /** A service installs nothing by itself. */
 export const IS_SERVICE = process.env.NODE_ENV === 'production'
 
-/** Installs packages when node_modules is missing or older than the lock file. Install scripts are not needed. */
+const MARK = join(root, 'node_modules', '.package-lock.json')
+
+/** Is node_modules there, and not older than the lock file? */
+export function hasPackages() {
+  const lock = statSync(join(root, 'package-lock.json'), { throwIfNoEntry: false })
+  return IS_PACKAGE || (existsSync(MARK) && statSync(MARK).mtimeMs >= (lock?.mtimeMs ?? 0))
+}
+
+/** Installs packages when they are missing. Install scripts are not needed. */
 export function install() {
-  const mark = join(root, 'node_modules', '.package-lock.json')
-  const lock = join(root, 'package-lock.json')
-  if (existsSync(mark) && statSync(mark).mtimeMs >= statSync(lock).mtimeMs) return
+  if (hasPackages()) return
   if (IS_SERVICE) stop('Paket program belum terpasang.', 'Jalankan: npm ci --omit=dev --ignore-scripts')
   console.log('Memasang paket (sekali saja, beberapa menit) ...')
   const done = spawnSync(
@@ -44,44 +63,83 @@ export function install() {
       shell: process.platform === 'win32',
     },
   )
-  if (done.status !== 0 || !existsSync(mark)) {
+  if (done.status !== 0 || !existsSync(MARK)) {
     stop(
       'Paket belum terpasang.',
       'Periksa sambungan internet dan hak tulis pada folder ini, lalu ulangi perintah yang sama.',
     )
   }
-  utimesSync(mark, new Date(), new Date())
+  utimesSync(MARK, new Date(), new Date())
 }
 
 /**
  * Path of Node 24 or newer: the running one, if PostgreSQL is on this machine too or DATABASE_URL names a server;
- * otherwise the one that comes with PostgreSQL from conda-forge, which is installed the first time.
+ * otherwise the one that comes with PostgreSQL from conda-forge, which is installed the first time. Unless
+ * `needsPostgres`, a machine without it may go on: a command that opens a register then says what is missing.
  */
-export function findNode() {
-  const isNew = Number(process.versions.node.split('.')[0]) >= 24
-  if (isNew && (hasServer() || findPostgres())) return process.execPath
-  const within = process.platform === 'win32' ? 'node.exe' : join('bin', 'node')
-  const made = [READY, join(SHARED, NAME)].map((folder) => join(folder, within)).find(existsSync)
+export function findNode(needsPostgres = true) {
+  const hasOwn = hasServer()
+  const wanted = readDataVersion(join(dataFolder(), 'pg', 'data'))
+  const postgres = hasOwn ? null : findPostgres(wanted)
+  const made = findTools()
+  // Data of an unknown version may have been made by conda-forge's server, on a machine whose own is older.
+  const fits = wanted === undefined ? Number(postgres?.major) >= 17 : wanted === postgres?.major
+  if (HAS_NEW_NODE && (hasOwn || fits)) return process.execPath
   if (made) return made
-  if (!IS_SERVICE && installTools()) return join(READY, within)
+  if (HAS_NEW_NODE && (postgres || (!needsPostgres && !findInstaller()))) return process.execPath
+  if (!IS_SERVICE && installTools()) return findTools()
+  return stopForMissing({ node: !HAS_NEW_NODE, postgres: needsPostgres && !hasOwn && !postgres })
+}
+
+/** The Node from conda-forge, if it has been installed. */
+export function findTools() {
+  const within = process.platform === 'win32' ? 'node.exe' : join('bin', 'node')
+  return [READY, join(SHARED, NAME)].map((folder) => join(folder, within)).find(existsSync)
+}
+
+function stopForMissing(missing) {
+  const names = [missing.node && 'Node 24', missing.postgres && `PostgreSQL ${OLDEST}+`].filter(Boolean)
   return stop(
-    `Program ini memerlukan Node 24 (ada: ${process.versions.node}) dan PostgreSQL ${OLDEST} atau yang lebih baru (${findPostgres() ? 'ada' : 'tidak ada'}).`,
+    `Setara memerlukan ${names.join(' dan ')}. Belum ada yang dipasang. Jalankan perintah di bawah, lalu ulangi.`,
     [
-      'Pilih satu cara, lalu ulangi perintah yang sama:',
-      '- pasang micromamba; keduanya lalu dipasang sendiri dari conda-forge;',
-      '- pasang keduanya dari paket sistem Anda (Debian 13: apt install postgresql; macOS: brew install node@24 postgresql@18);',
-      '- pakai server PostgreSQL yang sudah ada: pasang Node 24 dan isi DATABASE_URL.',
+      `Setara needs ${names.join(' and ')}. Nothing was installed. Run this command, then try again.`,
+      '',
+      `  ${adviseInstall(missing)}`,
+      '',
+      'Dengan micromamba atau conda, Setara memasangnya sendiri. Server PostgreSQL yang sudah ada: isi DATABASE_URL.',
+      'With micromamba or conda, Setara installs it by itself. To use a PostgreSQL server that exists, set DATABASE_URL.',
     ].join('\n'),
   )
 }
 
+function dataFolder() {
+  return process.env.SETARA_DATA?.trim() || '.setara'
+}
+
+/** A register can't be made in a read-only folder. It then has one place for each user, and true is returned. */
+export function leaveReadOnlyFolder() {
+  if (process.env.SETARA_DATA?.trim() || existsSync('.setara')) return false
+  try {
+    accessSync('.', constants.W_OK)
+    return false
+  } catch {
+    process.env.SETARA_DATA = join(process.env.XDG_DATA_HOME ?? join(homedir(), '.local', 'share'), 'setara')
+    return true
+  }
+}
+
 /** Does the register use a database server of its own: now, or since `setara pasang` stored it? */
 function hasServer() {
-  const settings = join(process.env.SETARA_DATA?.trim() || '.setara', 'pengaturan.env')
+  const settings = join(dataFolder(), 'pengaturan.env')
   return Boolean(
     process.env.DATABASE_URL ||
       (existsSync(settings) && /^DATABASE_URL='?\w/m.test(readFileSync(settings, 'utf8'))),
   )
+}
+
+function findInstaller() {
+  const shell = process.platform === 'win32'
+  return INSTALLERS.find((name) => spawnSync(name, ['--version'], { shell }).status === 0)
 }
 
 /**
@@ -90,7 +148,7 @@ function hasServer() {
  */
 function installTools() {
   const shell = process.platform === 'win32'
-  const installer = INSTALLERS.find((name) => spawnSync(name, ['--version'], { shell }).status === 0)
+  const installer = findInstaller()
   if (installer === undefined) return false
   console.log('Memasang Node 24 dan PostgreSQL 18 dari conda-forge (sekali saja) ...')
   mkdirSync(TOOLS, { recursive: true })
@@ -122,7 +180,7 @@ function installTools() {
  */
 export function findOwner(command) {
   if (process.getuid?.() !== 0 || command === 'perbarui') return {}
-  const home = statSync(process.env.SETARA_DATA?.trim() || '.setara', { throwIfNoEntry: false })
+  const home = statSync(dataFolder(), { throwIfNoEntry: false })
   return home && home.uid !== 0 ? { uid: home.uid, gid: home.gid } : {}
 }
 
@@ -134,7 +192,7 @@ export function script(packageName, command) {
 }
 
 /** Node keeps compiled code here, which halves the start of a process. Without write access there is no cache. */
-process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules', '.cache', 'node')
+process.env.NODE_COMPILE_CACHE ??= join(IS_PACKAGE ? CACHE : join(root, 'node_modules', '.cache'), 'node')
 
 /** Runs a program in the project folder, forwards signals, and returns its exit code. */
 export function run(command, args, options = {}) {

@@ -4,8 +4,8 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { findNode, install, root, run, script } from './setup.mjs'
 
-install()
 const node = findNode()
+install()
 const migrations = readdirSync(join(root, 'migrations')).map((name) => join('migrations', name))
 const chosen = process.argv.slice(2)
 

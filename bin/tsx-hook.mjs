@@ -1,5 +1,5 @@
 // Loads .tsx files: esbuild converts JSX to function calls, so no build step is needed. (Node itself removes the
-// types from .ts files.) Each call of esbuild starts a process, so the result is cached under the hash of the file
+// types from .ts files, but not below node_modules, where npm installs the program.) Each call of esbuild starts a process, so the result is cached under the hash of the file
 // (so that a new version finds what did not change), beside the code that Node keeps: a service can't write to the
 // program's own folder.
 import { createHash } from 'node:crypto'
@@ -14,9 +14,13 @@ const cache = join(
   `tsx-${version}`,
 )
 
+const SOURCE = new URL('../src/', import.meta.url).href
+const isPackage = SOURCE.includes('/node_modules/')
+
 registerHooks({
   load(url, context, nextLoad) {
-    if (!url.endsWith('.tsx')) return nextLoad(url, context)
+    const isOurs = url.endsWith('.tsx') || (isPackage && url.startsWith(SOURCE) && url.endsWith('.ts'))
+    if (!isOurs) return nextLoad(url, context)
     const path = fileURLToPath(url)
     const name = basename(path)
     const text = readFileSync(path, 'utf8')
@@ -26,7 +30,8 @@ registerHooks({
 })
 
 function transform(sourcefile, text) {
-  const options = { loader: 'tsx', format: 'esm', target: 'node24', sourcemap: 'inline', sourcefile }
+  const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
+  const options = { loader, format: 'esm', target: 'node24', sourcemap: 'inline', sourcefile }
   return transformSync(text, { ...options, jsx: 'automatic', jsxImportSource: 'preact' }).code
 }
 

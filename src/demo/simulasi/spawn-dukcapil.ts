@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
+import { TYPESCRIPT_FLAGS } from '../../platform/lib/package-install.ts'
 import type { ModeDukcapil } from './dukcapil-server.ts'
 
 export interface DukcapilProcess {
@@ -16,7 +17,8 @@ export interface DukcapilProcess {
 
 /** Starts the fake civil registry as a separate process on a free port of 127.0.0.1. It ends when its parent ends. */
 export async function spawnDukcapil(file: string): Promise<DukcapilProcess> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, 'dukcapil-child.ts'), file, '0'], {
+  const program = join(import.meta.dirname, 'dukcapil-child.ts')
+  const child = spawn(process.execPath, [...TYPESCRIPT_FLAGS, program, file, '0'], {
     // through the channel it notices that its parent has ended, however that happened
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   })

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, setPriority } from 'node:os'
+import { TYPESCRIPT_FLAGS } from '../../platform/lib/package-install.ts'
 import { beginsAsFoto, FOTO_SMALL_PX, FOTO_SISI_PX } from './foto.ts'
 
 /** When this many pictures are waiting, the next sender is asked to try again later. */
@@ -59,7 +60,7 @@ export class FotoRecoder {
   }
 
   #start(): ChildProcess {
-    const child = fork(PROCESS, { env: {}, execArgv: [], serialization: 'advanced' })
+    const child = fork(PROCESS, { env: {}, execArgv: [...TYPESCRIPT_FLAGS], serialization: 'advanced' })
     this.#child = child
     for (const end of ['exit', 'error']) child.on(end, () => (this.#child = null))
     if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW)

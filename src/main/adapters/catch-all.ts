@@ -1,7 +1,9 @@
+import { endProgram, isEnding } from './end-program.ts'
 import { explain } from './explain.ts'
 
 // Node would print the error with all its properties, and errors of PostgreSQL contain the row.
 process.on('uncaughtException', (error) => {
+  if (isEnding()) return
   console.error(explain(error))
-  process.exit(1)
+  void endProgram(1)
 })

@@ -11,6 +11,7 @@ import {
 import { findOpenLogSettings } from '../../platform/db/server-log.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { type Config, keyDir } from '../settings/config.ts'
+import { holdUntilEnd } from '../adapters/end-program.ts'
 import { createLog, type Log, logDestination } from '../adapters/log.ts'
 import { loadReference } from './load-reference.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
@@ -88,6 +89,7 @@ export async function openServer(config: Config, onRevived = () => {}): Promise<
     const database = new URL(config.database_url).pathname.slice(1) || 'setara'
     return { adminUrl: config.database_url, database, close: async () => {} }
   }
-  const { adminUrl, close } = await startEmbedded({ home: config.data, port: config.pg_port, onRevived })
+  const starting = startEmbedded({ home: config.data, port: config.pg_port, onRevived })
+  const { adminUrl, close } = await holdUntilEnd(starting)
   return { adminUrl, database: 'setara', close }
 }

@@ -1,12 +1,18 @@
 import { globSync } from 'node:fs'
-import { BENCH_NAMES, findBenches, runBenches } from '../../../bench/run.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { IS_PACKAGE } from '../../platform/lib/package-install.ts'
 import type { CommandInput } from './command.ts'
 import { readNumber } from './option.ts'
 
 const MOST = 140_000_000
 
 export async function run({ options, arguments: [name] }: CommandInput): Promise<void> {
+  if (IS_PACKAGE)
+    throw new LaunchProblem(
+      'Paket ini tidak memuat alat ukur.',
+      'Di klon repositorinya, jalankan: npm run bench',
+    )
+  const { BENCH_NAMES, findBenches, runBenches } = await import('../../../bench/run.ts')
   if (name !== undefined && findBenches(name).length === 0) {
     throw new LaunchProblem(`Tidak ada ukuran bernama ${name}.`, `Yang ada: ${BENCH_NAMES.join(', ')}.`)
   }

@@ -2,6 +2,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { createPublicParts } from '../assembly/citizen.ts'
+import { endProgram, isEnding } from '../adapters/end-program.ts'
 import type { CommandInput } from './command.ts'
 import { type Demo, planLastMonths, requireDemo, startDemo } from '../demo/demo.ts'
 import type { DemoNotes } from '../demo/demo-notes.ts'
@@ -43,11 +44,15 @@ async function serve(setara: Setara): Promise<void> {
     day = hari
   })
   registry = demo.registry
+  let isOver = false
   void tellEnd(setara, address, demo).then((found) => {
+    isOver = true
     day = null
     played = found
   })
   await serveUntilStopped(setara, app, demo, startSms(setara, publik))
+  // The months would go on asking a site that is closed. The next start continues them.
+  if (!isOver) await endProgram(0)
 }
 
 /** The site keeps running when a month fails, so that the finished part can be looked at. */
@@ -57,6 +62,7 @@ async function tellEnd(setara: Setara, address: string, demo: Demo): Promise<Dem
     console.log(`\n${formatTryOuts(address, notes, loadWilayah(), setara.purpose)}`)
     return notes
   } catch (err) {
+    if (isEnding()) return null
     setara.log.error({ err }, 'contoh.terputus')
     if (err instanceof LaunchProblem) console.error(err.message)
     console.error('Bulan contoh terputus. Situs tetap berjalan; mulai lagi untuk meneruskannya (npm start).')

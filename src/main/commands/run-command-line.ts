@@ -4,6 +4,8 @@ import { findCommand, printCommandHelp, printHelp, readInput } from './command.t
 import { COMMANDS } from './command-list.ts'
 import { readConfig } from '../settings/config.ts'
 import { explain } from '../adapters/explain.ts'
+import { isEnding } from '../adapters/end-program.ts'
+import { asTypedHere } from '../../platform/lib/package-install.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { readSettings } from '../settings/settings-file.ts'
 
@@ -19,14 +21,14 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
   const wantsHelp = argv.includes('--help') || argv.includes('-h')
   const found = findCommand(COMMANDS, argv)
   if (!found) {
-    const list = printHelp(COMMANDS)
+    const list = asTypedHere(printHelp(COMMANDS))
     if (wantsHelp || argv.length === 0) console.log(list)
     else console.error(`Perintah tidak dikenal: ${argv[0]}\n\n${list}`)
     return wantsHelp || argv.length === 0 ? 0 : 2
   }
   const [command, rest] = found
   if (wantsHelp) {
-    console.log(printCommandHelp(command))
+    console.log(asTypedHere(printCommandHelp(command)))
     return 0
   }
   try {
@@ -45,7 +47,7 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
       await traces?.stop()
     }
   } catch (error) {
-    console.error(explain(error))
+    if (!isEnding()) console.error(asTypedHere(explain(error)))
     return 1
   }
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { asTypedHere } from '../../platform/lib/package-install.ts'
 
 /** Docker and Podman put one of these into each container, also into those that have nothing to do with deploy/. */
 const CONTAINER_SIGNS = ['/.dockerenv', '/run/.containerenv']
@@ -17,5 +18,5 @@ export function writeCommand(command: string, home: string): string {
       : `docker compose exec situs node bin/setara.mjs ${command}`
   const sudo = process.env['SUDO_USER'] === undefined ? '' : 'sudo '
   const place = home === resolve('.setara') ? '' : `SETARA_DATA=${home} `
-  return `${sudo}${place}npm run setara -- ${command}`
+  return asTypedHere(`${sudo}${place}npm run setara -- ${command}`)
 }

@@ -3,6 +3,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { SmsDoor } from '../../channels/citizen/sms/smpp.ts'
 import { openModelIndividu } from '../assembly/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
+import { endProgram } from '../adapters/end-program.ts'
 import { untilStopped } from '../adapters/until-stopped.ts'
 import type { Worker } from '../worker/worker.ts'
 
@@ -46,7 +47,7 @@ export async function serveUntilStopped(
   log.info('server.berhenti')
   setTimeout(() => {
     log.error('server.berhenti_paksa')
-    process.exit(1)
+    void endProgram(1)
   }, STOP_LIMIT_MS).unref()
   await Promise.all([app?.close(), worker?.stop(), sms?.stop()])
 }
