@@ -51,14 +51,19 @@ export function readSignature(bytes: Buffer): Signature | null {
     if (others.length > 0) return null
     return {
       own: own ? bodyOf(readDer(bodyOf(own, TAGGED_0)), OCTETS) : null,
-      certificates: readDerList(bodyOf(certificates, TAGGED_0)).map(
-        ({ bytes: one }) => new X509Certificate(one),
-      ),
+      certificates: readDerList(bodyOf(certificates, TAGGED_0)).map(readCertificate),
       signer: readSigner(bodyOf(signer, SEQUENCE)),
     }
   } catch {
     return null // not DER, or another structure: not accepted as a signature
   }
+}
+
+function readCertificate({ bytes }: Der): X509Certificate {
+  const certificate = new X509Certificate(bytes)
+  // the key is decoded only when it is used, and a damaged one throws then
+  certificate.publicKey.export({ type: 'spki', format: 'der' })
+  return certificate
 }
 
 function readSigner(bytes: Buffer): Signer {
@@ -100,6 +105,8 @@ export function bodyOf(value: Der | undefined, tag: number): Buffer {
 export function isSignedBy({ publicKey }: X509Certificate, signer: Signer, content: Buffer): boolean {
   const { hash, isPss, attributes, digest, signature } = signer
   if (!createHash(hash).update(content).digest().equals(digest)) return false
+  // other kinds of key take no hash, and throw
+  if (!['rsa', 'rsa-pss', 'ec', 'dsa'].includes(publicKey.asymmetricKeyType ?? '')) return false
   if (!isPss) return verify(hash, attributes, publicKey, signature)
   const key = {
     key: publicKey,
