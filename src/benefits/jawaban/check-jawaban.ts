@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
+import { LIMITS } from '../../platform/lib/limits.ts'
 import { type Act, getFileStore, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
@@ -17,7 +18,7 @@ import type { Row } from './read-rows.ts'
 
 const ProgramField = Type.String({ pattern: '^[A-Z][A-Z0-9_]+$', maxLength: 24 })
 /** A million rows with NIK, card, name and status. */
-const MOST_BYTES = 90_000_000
+const MOST_BYTES = LIMITS.answerBytes
 /** A larger file is compared by a job, so that no request waits for it. */
 const BYTES_AT_ONCE = 200_000
 

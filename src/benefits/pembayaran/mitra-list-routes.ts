@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { sql } from 'kysely'
+import { LIMITS } from '../../platform/lib/limits.ts'
 import { type Act, type ActDeps, getFileStore, runAct } from '../../platform/audit/act.ts'
 import { jsonAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { sendDownload } from '../../platform/http/download.ts'
@@ -17,7 +18,7 @@ import { readNews } from './record-pembayaran.ts'
 import { listFile, sidikFile } from './send-list.ts'
 import { noteTaken, openTaken } from './take-penerima.ts'
 
-const FILE_BYTES = 20_000_000
+const FILE_BYTES = LIMITS.fileBytes
 /** Lists in one answer. */
 const AT_ONCE = 1000
 /** Transactions that are still running have an earlier time. */

@@ -1,6 +1,8 @@
 import { type Static, type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml'
+import { type Document, isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml'
+import { type LimitName, LimitProblem } from '../../platform/lib/limits.ts'
+import { findYamlLimit } from './yaml-limits.ts'
 
 const Kata = Type.String({ minLength: 1 })
 const Kode = Type.String({ pattern: '^[a-z][a-z0-9_]*$' })
@@ -121,6 +123,8 @@ export interface ReadFile {
 
 /** Reads a file strictly: a key that is not known is most often a text that YAML cut at a comma. */
 export function readProgramFile(text: string): ReadFile | readonly Fault[] {
+  const passed = findYamlLimit(text)
+  if (passed) return [limitFault(passed.limit, text.slice(0, passed.offset))]
   const lines = new LineCounter()
   const document = parseDocument(text, { lineCounter: lines })
   const pointAt = (offset: number) => {
@@ -150,7 +154,8 @@ export function readProgramFile(text: string): ReadFile | readonly Fault[] {
     },
   })
   if (dotted.length > 0) return dotted
-  const isi: unknown = document.toJS()
+  const isi = valuesOf(document)
+  if (isi === BAD_ALIAS) return [{ baris: 1, kolom: 1, kata: BAD_ALIAS }]
   if (Value.Check(Schema, isi)) return { isi, placeOf }
   return Value.Errors(Schema, isi).flatMap((error) => {
     const path = error.instancePath
@@ -162,6 +167,24 @@ export function readProgramFile(text: string): ReadFile | readonly Fault[] {
       kata,
     }))
   })
+}
+
+/** A limit that is passed right after the text `before`. */
+export function limitFault(limit: LimitName, before = ''): Fault {
+  const { pesan, langkah } = new LimitProblem(limit)
+  const lines = before.split('\n')
+  return { baris: lines.length, kolom: (lines.at(-1)?.length ?? 0) + 1, kata: `${pesan} ${langkah}` }
+}
+
+const BAD_ALIAS = 'alias (*nama) tidak dikenal, atau terlalu sering diulang; tulis nilainya langsung'
+
+function valuesOf(document: Document): unknown {
+  try {
+    return document.toJS()
+  } catch (error) {
+    if (error instanceof ReferenceError) return BAD_ALIAS
+    throw error
+  }
 }
 
 function sayYaml(code: string): string {

@@ -4,7 +4,7 @@ import { dataFolder } from '../../platform/lib/data-folder.ts'
 import { factsIn } from './facts-in.ts'
 import { listPrograms, ownPrograms, SHIPPED } from './own-programs.ts'
 import type { Program } from './program.ts'
-import { isFaulty, readProgram, tellFault } from './read-program.ts'
+import { isFaulty, readProgramAt, tellFault } from './read-program.ts'
 
 /** Programmes by the path of their file. */
 type ByFile = ReadonlyMap<string, Program>
@@ -16,7 +16,7 @@ export function readFolders(): { programs: ByFile; faults: readonly string[] } {
   for (const folder of [SHIPPED, ownPrograms(dataFolder(process.env))])
     for (const name of listPrograms(folder)) {
       const path = join(folder, name)
-      const read = readProgram(readFileSync(path, 'utf8'))
+      const read = readProgramAt(path, (file) => readFileSync(file, 'utf8'))
       if (isFaulty(read)) faults.push(...read.map((fault) => tellFault(path, fault)))
       else programs.set(path, read)
     }

@@ -1,4 +1,5 @@
 import { parse } from '@bufbuild/cel'
+import { LIMITS, LimitProblem } from '../../platform/lib/limits.ts'
 import { FACTS, type FactType, type Subject } from './facts.ts'
 import type { Comparison, Constant, FactRef, OrderKey, Tree } from './tree.ts'
 
@@ -55,6 +56,10 @@ export function readOrder(cel: string, options: Options): OrderKey {
 
 /** Exported for the tests, which hold our answers equal to the ones of CEL itself. */
 export function parseCel(cel: string): Parsed {
+  if (cel.length > LIMITS.ruleCharacters) {
+    const { pesan, langkah } = new LimitProblem('ruleCharacters')
+    throw new RuleFault(`${pesan} ${langkah}`, 1, 1)
+  }
   try {
     return parse(cel)
   } catch (error) {

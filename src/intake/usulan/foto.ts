@@ -1,7 +1,9 @@
+import { LIMITS } from '../../platform/lib/limits.ts'
+
 /** Maximum number of photos per case. */
 export const MAX_FOTO = 3
 /** Upload limit. A phone's photo has 2 to 6 MB. */
-export const FOTO_MASUK_BYTES = 8_000_000
+export const FOTO_MASUK_BYTES = LIMITS.fotoBytes
 /** The longer side of a stored picture: enough to see a floor, a wall, a roof. */
 export const FOTO_SISI_PX = 1280
 /** The longer side of the small picture beside a decision. */

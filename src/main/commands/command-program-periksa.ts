@@ -4,7 +4,7 @@ import type { Cell } from '../../core/perkara/look.ts'
 import { lookProgram } from '../../benefits/program/look-program.ts'
 import { ownPrograms } from '../../benefits/program/own-programs.ts'
 import { findClashes, readFolders } from '../../benefits/program/program-folder.ts'
-import { isFaulty, readProgram, tellFault } from '../../benefits/program/read-program.ts'
+import { isFaulty, readProgramAt, tellFault } from '../../benefits/program/read-program.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { CommandInput } from './command.ts'
 import { readNamedFile } from './option.ts'
@@ -18,7 +18,7 @@ export async function run({ config, arguments: files }: CommandInput): Promise<n
     // a draft takes the place of the office's file with the same name
     const replaced = join(ownPrograms(config.data), basename(file))
     const others = new Map([...programs].filter(([path]) => path !== replaced))
-    const read = readProgram(readNamedFile(file))
+    const read = readProgramAt(file, readNamedFile)
     const faults = isFaulty(read)
       ? read.map((fault) => tellFault(file, fault))
       : [

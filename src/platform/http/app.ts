@@ -2,6 +2,7 @@ import formbody from '@fastify/formbody'
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox'
 import fastify, { type FastifyBaseLogger, type FastifyInstance, LogController } from 'fastify'
 import type { Service } from '../web/page.tsx'
+import { checkJsonLimits } from '../lib/json-limits.ts'
 import { uuid7 } from '../lib/uuid.ts'
 import { networkOf, RateLimit, takeOrRefuse } from './rate-limit.ts'
 import { addErrorHandler, answerBadAddress } from './error-handler.ts'
@@ -61,6 +62,7 @@ export function createApp(deps: AppDeps): FastifyInstance {
   app.decorateRequest('bench', null)
   app.decorate('service', deps.service ?? (() => ({ kantor: null, home: null, nomorSms: '' })))
   app.register(formbody, { bodyLimit: BODY_LIMIT_BYTES })
+  addJsonParser(app)
   addHeaders(app)
   addAccessLog(app)
   addErrorHandler(app)
@@ -71,6 +73,19 @@ export function createApp(deps: AppDeps): FastifyInstance {
   addStyleRoute(app)
   for (const route of deps.routes) route(app)
   return app
+}
+
+/** Fastify's own parser, after a look at the limits. */
+function addJsonParser(app: FastifyInstance): void {
+  const parse = app.getDefaultJsonParser('error', 'error')
+  app.addContentTypeParser('application/json', { parseAs: 'string' }, (request, body: string, done) => {
+    try {
+      checkJsonLimits(body)
+    } catch (error) {
+      return done(error as Error)
+    }
+    return parse(request, body, done)
+  })
 }
 
 /** Not allowed, and too often: the log says which officer it was, under a pseudonym. */

@@ -1,6 +1,7 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { problemOfDatabase } from '../db/constraint.ts'
 import { describeError } from '../lib/describe-error.ts'
+import { sayBytes } from '../lib/limits.ts'
 import { Problem } from '../lib/problem.ts'
 import { sendAnswer } from './answer.ts'
 import { HEADERS } from './headers.ts'
@@ -12,7 +13,7 @@ import { problemAnswer } from './problem-page.tsx'
  */
 export function addErrorHandler(app: FastifyInstance): void {
   app.setErrorHandler<FastifyError | Problem>((error, request, reply) => {
-    const problem = toProblem(error)
+    const problem = nameSize(toProblem(error), request)
     if (problem.status >= 500) request.log.error(describeError(error), 'gagal')
     const wait = problem.data['tunggu_s']
     if (problem.status === 429 && wait !== undefined) reply.header('retry-after', String(wait))
@@ -21,6 +22,15 @@ export function addErrorHandler(app: FastifyInstance): void {
   app.setNotFoundHandler((request, reply) =>
     sendAnswer(reply, problemAnswer(new Problem('halaman.tidak_ada'), request)),
   )
+}
+
+/** A body that is too large is told how large it may be at this address. */
+export function nameSize(problem: Problem, { routeOptions }: FastifyRequest): Problem {
+  if (problem.code !== 'masukan.terlalu_besar' && problem.code !== 'impor.berkas_terlalu_besar')
+    return problem
+  const named = new Problem(problem.code, { ...problem.data, batas_bita: routeOptions.bodyLimit })
+  named.message = `${problem.pesan} Batasnya ${sayBytes(routeOptions.bodyLimit)}.`
+  return named
 }
 
 /**

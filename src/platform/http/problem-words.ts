@@ -1,5 +1,6 @@
+import { sayBytes } from '../lib/limits.ts'
 import type { Problem } from '../lib/problem.ts'
-import { type Bahasa, findText } from '../web/words/words.ts'
+import { type Bahasa, fill, findText, textOf } from '../web/words/words.ts'
 
 interface ProblemWords {
   pesan: string
@@ -13,6 +14,10 @@ interface ProblemWords {
 export function sayProblem(bahasa: Bahasa, problem: Problem): ProblemWords & { bahasa: Bahasa } {
   const pesan = findText(bahasa, `masalah.${problem.code}.pesan`)
   const langkah = findText(bahasa, `masalah.${problem.code}.langkah`)
-  if (pesan && langkah) return { pesan, langkah, bahasa }
+  const most = problem.data['batas_bita']
+  const limit = most
+    ? ` ${fill(textOf(bahasa, 'masalah.palingBesar'), { ukuran: sayBytes(Number(most)) })}`
+    : ''
+  if (pesan && langkah) return { pesan: pesan + limit, langkah, bahasa }
   return { pesan: problem.pesan, langkah: problem.langkah, bahasa: 'id' }
 }

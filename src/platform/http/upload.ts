@@ -1,5 +1,6 @@
 import multipart, { type Multipart, type MultipartFile, type MultipartValue } from '@fastify/multipart'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { checkLimit } from '../lib/limits.ts'
 import { Problem } from '../lib/problem.ts'
 
 /** Texts by name, a list for a name that came more than once, and a file as its bytes. An empty file is left out. */
@@ -56,9 +57,10 @@ export async function readForm(request: FastifyRequest): Promise<Form> {
 
 async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {
   const form: Record<string, string | string[] | Buffer> = {}
-  let isEmpty = true
+  let count = 0
   for await (const part of parts) {
-    isEmpty = false
+    count += 1
+    checkLimit('listItems', count)
     if (part.type === 'file') {
       const bytes = await part.toBuffer()
       if (bytes.length > 0) form[part.fieldname] = bytes
@@ -67,9 +69,10 @@ async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {
     const text = textOf(part)
     const known = form[part.fieldname]
     if (known === undefined || known === '') form[part.fieldname] = text
-    else if (!Buffer.isBuffer(known) && text !== '') form[part.fieldname] = [known, text].flat()
+    else if (Array.isArray(known) && text !== '') known.push(text)
+    else if (typeof known === 'string' && text !== '') form[part.fieldname] = [known, text]
   }
-  if (isEmpty) throw new Problem('masukan.tidak_sah')
+  if (count === 0) throw new Problem('masukan.tidak_sah')
   return form
 }
 

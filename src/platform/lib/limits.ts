@@ -6,6 +6,15 @@ export const LIMITS = {
   importBytes: 500_000_000,
   /** A table or scan in an officer's form or a partner's request. It is held in memory. */
   fileBytes: 20_000_000,
+  /** The ministry's answer for a whole regency. */
+  answerBytes: 90_000_000,
+  fotoBytes: 8_000_000,
+  /** A companion's form with its proof of consent. */
+  consentBytes: 15_000_000,
+  /** An officer's form without a file. */
+  formBytes: 1_000_000,
+  /** A partner's message by the DCI standard. */
+  messageBytes: 1_000_000,
   workbookBytes: 20_000_000,
   /** All parts of a workbook, unpacked. */
   unpackedBytes: 300_000_000,
@@ -33,8 +42,11 @@ export const LIMITS = {
   listItems: 10_000,
   /** All values of a JSON text together. */
   jsonValues: 500_000,
-  yamlBytes: 200_000,
+  yamlBytes: 100_000,
+  yamlKeys: 500,
   yamlAliases: 50,
+  /** One condition of a programme. */
+  ruleCharacters: 4_000,
 } as const
 
 export type LimitName = keyof typeof LIMITS
@@ -47,6 +59,11 @@ const SAVE_AGAIN = 'Salin isinya ke berkas baru, lalu kirim lagi.'
 const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, langkah: string]>> = {
   importBytes: ['Ukuran berkas', 'bita', SPLIT],
   fileBytes: ['Ukuran berkas', 'bita', SPLIT],
+  answerBytes: ['Ukuran berkas jawaban', 'bita', SPLIT],
+  fotoBytes: ['Ukuran foto', 'bita', 'Perkecil fotonya, lalu kirim lagi.'],
+  consentBytes: ['Ukuran bukti persetujuan', 'bita', 'Perkecil berkasnya, lalu kirim lagi.'],
+  formBytes: ['Ukuran isian', 'bita', SPLIT],
+  messageBytes: ['Ukuran pesan', 'bita', SPLIT],
   workbookBytes: ['Ukuran berkas lembar kerja', 'bita', AS_CSV],
   unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
   workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
@@ -66,6 +83,8 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   listItems: ['Panjang satu daftar', 'butir', SPLIT],
   jsonValues: ['Jumlah nilai dalam JSON', 'nilai', SPLIT],
   yamlBytes: ['Ukuran berkas YAML', 'bita', 'Tulis satu program saja dalam satu berkas.'],
+  yamlKeys: ['Jumlah kunci dalam satu bagian YAML', 'kunci', 'Hapus kunci yang tidak dipakai.'],
+  ruleCharacters: ['Panjang satu syarat', 'huruf', 'Bagi menjadi beberapa syarat.'],
   yamlAliases: ['Jumlah alias (*nama) dalam YAML', 'alias', 'Tulis nilainya langsung, tanpa alias.'],
 }
 
@@ -92,8 +111,12 @@ export class LimitProblem extends Problem {
 }
 
 function sayAmount(most: number, unit: string): string {
-  if (unit !== 'bita') return `${most.toLocaleString('id')} ${unit}`
-  return most < 1_000_000 ? `${most / 1_000} kB` : `${most / 1_000_000} MB`
+  return unit === 'bita' ? sayBytes(most) : `${most.toLocaleString('id')} ${unit}`
+}
+
+/** Rounded down: "16 kB", "500 MB". */
+export function sayBytes(bytes: number): string {
+  return bytes < 1_000_000 ? `${Math.floor(bytes / 1_000)} kB` : `${Math.floor(bytes / 1_000_000)} MB`
 }
 
 function sayPlace({ baris, kolom }: LimitPlace): string {

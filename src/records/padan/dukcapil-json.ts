@@ -1,3 +1,4 @@
+import { checkJsonLimits } from '../../platform/lib/json-limits.ts'
 import type { Flags, DataPadan, DukcapilAnswer, OtherAnswer, PadanColumn, PersonAsked } from './pemadanan.ts'
 import { isReason, readFlag, readRemark } from './read-remark.ts'
 
@@ -72,6 +73,7 @@ type ParseWithSource = (
 ) => unknown
 
 function parseNumbersAsText(text: string): unknown {
+  checkJsonLimits(text)
   const parse: ParseWithSource = JSON.parse
   return parse(text, (_key, value, context) => (typeof value === 'number' ? context?.source : value))
 }

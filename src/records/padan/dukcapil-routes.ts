@@ -5,6 +5,7 @@ import { type Act, runAct } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
+import { LimitProblem } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findNikOwners } from '../../core/penduduk/nik-store.ts'
 import { readNikList } from './dukcapil-json.ts'
@@ -43,7 +44,8 @@ function readBody(body: unknown): string[] {
   try {
     const nikList = readNikList(typeof body === 'string' ? body : '')
     if (nikList.length <= NIK_MAX) return nikList
-  } catch {
+  } catch (error) {
+    if (error instanceof LimitProblem) throw error
     // the Problem below reports it without the sent text, which may contain NIKs
   }
   throw new Problem('masukan.tidak_sah', { isian: 'NIK' })

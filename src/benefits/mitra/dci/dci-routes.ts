@@ -1,9 +1,10 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { toProblem } from '../../../platform/http/error-handler.ts'
+import { nameSize, toProblem } from '../../../platform/http/error-handler.ts'
 import { FOR_MITRA } from '../../../platform/http/session.ts'
 import { describeError } from '../../../platform/lib/describe-error.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
@@ -20,7 +21,7 @@ import { PageMemory } from './page-memory.ts'
 import { MessageFault, readMessage } from './read-message.ts'
 import { jwksOf } from './sign-message.ts'
 
-const BODY_BYTES = 1_000_000
+const BODY_BYTES = LIMITS.messageBytes
 /** Who waits for an answer does not wait longer; bigger questions are answered later. */
 const PATIENCE = { statement_timeout: '30s' }
 
@@ -117,7 +118,7 @@ function answerFault(
 function faultOf(error: FastifyError | Problem, reply: FastifyReply): MessageFault {
   if ('statusCode' in error && error.statusCode === 415)
     return new MessageFault(415, 'err.request.bad', 'Content-Type is application/json')
-  const { status, pesan, langkah, data } = toProblem(error)
+  const { status, pesan, langkah, data } = nameSize(toProblem(error), reply.request)
   if (data['tunggu_s'] !== undefined) reply.header('retry-after', String(data['tunggu_s']))
   return new MessageFault(status, CODES[status] ?? 'err.request.bad', `${pesan} ${langkah}`)
 }

@@ -1,4 +1,5 @@
 import { Value } from 'typebox/value'
+import { checkJsonLimits } from '../../../platform/lib/json-limits.ts'
 import type { Mitra } from '../mitra.ts'
 import { type Action, Encrypted, type Header, type Message, MESSAGES } from './message.ts'
 import { findSignatureFault } from './sign-message.ts'
@@ -39,6 +40,7 @@ export function readMessage<A extends Action>(action: A, text: string, mitra: Mi
 }
 
 function parse(text: string): unknown {
+  checkJsonLimits(text)
   try {
     return JSON.parse(text)
   } catch {

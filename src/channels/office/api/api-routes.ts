@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
@@ -11,7 +12,7 @@ import { type Call, operationsOf } from './operations.ts'
 import { mostBytes } from '../forms/take-form.ts'
 
 /** Large enough for a table of numbers as text. */
-const JSON_BYTES = 8_000_000
+const JSON_BYTES = LIMITS.jsonBytes
 
 /**
  * The API of the officers' acts: requests with a token, answers in JSON. GET /api is its documentation, GET

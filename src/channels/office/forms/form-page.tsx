@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { problemOfDatabase } from '../../../platform/db/constraint.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
@@ -62,7 +63,7 @@ export interface FormPage {
 }
 
 /** Maximum size of a form: texts for twenty-five people, or a scanned letter. */
-const FORM_BYTES = 1_000_000
+const FORM_BYTES = LIMITS.formBytes
 
 /**
  * GET shows the page, POST processes the form. When a rule refuses, the page comes back with everything that was

@@ -1,4 +1,5 @@
 import type { TProperties, TSchema } from 'typebox'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -103,7 +104,7 @@ export function hasFile(act: AnyAct): boolean {
   return mediaIn(act).length > 0
 }
 
-const FILE_BYTES = 20_000_000
+const FILE_BYTES = LIMITS.fileBytes
 
 /** The largest upload that one of these acts takes. */
 export function mostBytes(acts: readonly AnyAct[]): number {

@@ -3,6 +3,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
@@ -35,7 +36,7 @@ import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
 import { resultXlsx } from '../write-result.ts'
 
-const UPLOAD_BYTES_MAX = 500_000_000
+const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
 const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream']
 const SAFE_NAME = /[^\p{L}\p{N} ._()-]/gu
@@ -121,6 +122,8 @@ function readPurpose(fields: ReadonlyMap<string, string>): Partial<ImporInput> {
 function bodyOf(request: FastifyRequest): AsyncIterable<Buffer> {
   const body = isFileForm(request) ? request.raw : request.body
   if (!(body instanceof Readable)) throw new Problem('masukan.tidak_sah', { isian: 'berkas' })
+  if (Number(request.headers['content-length']) > UPLOAD_BYTES_MAX)
+    throw new Problem('impor.berkas_terlalu_besar')
   return limitBytes(body)
 }
 
