@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
+import { LIMITS } from '../../platform/lib/limits.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { acceptFiles, readForm } from '../../platform/http/upload.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
@@ -20,6 +21,7 @@ import { correctClient } from './correct-client.ts'
 import { CORRECTION_FIELDS, CorrectPage, HandOverPage, type TypedCorrection } from './correct-pages.tsx'
 import { readFormulir } from './read-form.ts'
 import { readIsian } from './form.ts'
+import { showBirthBack } from '../../platform/web/words/say-birth.ts'
 import { IsianPage } from './form-pages.tsx'
 import { getClientCase, listClientCases } from './client-store.ts'
 import type { Pendamping } from './pendamping.ts'
@@ -32,7 +34,7 @@ import { isSent, startDampingan } from './start-case.ts'
 import { KnownSheetPage, ReceiptPage } from './receipt-pages.tsx'
 
 /** Enough for a photo, a one-minute recording or a short video from a telephone. */
-const UPLOAD_BYTES_MAX = 15_000_000
+const UPLOAD_BYTES_MAX = LIMITS.consentBytes
 const Tiket = Type.Object({ tiket: Type.String({ maxLength: 40 }) })
 const AnswerBody = Type.Object({
   id: Uuid,
@@ -158,12 +160,16 @@ async function takeUsulan(
     // Check this before asking for missing fields: after a reload of the receipt page the file is missing, but the
     // form was already saved.
     if (await isSent(act, pendamping, isian.id ?? '')) return 'sent'
-    return readIsian(isian, bukti, { today: dateOf(act.now), isDesa })
+    const today = dateOf(act.now)
+    const whole = readIsian(isian, bukti, { today, isDesa })
+    return whole && 'input' in whole ? (showBirthBack(context.bahasa, isian, today) ?? whole) : whole
   })
   if (read === null) throw new Problem('masukan.tidak_sah')
   if (read === 'sent') return sendPage(reply, <KnownSheetPage context={context} />)
   if ('galat' in read)
     return sendPage(reply, <IsianPage {...{ context, isian, desa, id: isian.id ?? '', ...read }} />, 422)
+  if ('dibaca' in read)
+    return sendPage(reply, <IsianPage context={context} desa={desa} id={isian.id ?? ''} {...read} />)
   const receipt = await startDampingan(deps, { berkas: deps.berkas, pendamping }, read.input)
   if (receipt === null) return sendPage(reply, <KnownSheetPage context={context} />)
   const alamat = `${deps.asal.origin}${addressOf(context.bahasa, '/kasus/cabut')}`

@@ -2,6 +2,7 @@ import { Button } from '../../platform/web/components/button/button.tsx'
 import { DateInput } from '../../platform/web/components/date-input/date-input.tsx'
 import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
+import { NotificationBanner } from '../../platform/web/components/notification-banner/notification-banner.tsx'
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { Select } from '../../platform/web/components/select/select.tsx'
 import { addressOf, type Words as Catalogue, fill, wordsIn } from '../../platform/web/words/words.ts'
@@ -16,6 +17,8 @@ export interface IsianProps {
   desa: readonly { kode: string; nama: string }[]
   isian?: TypedForm
   galat?: FieldErrors
+  /** Says how the birth date was read, before anything is stored. */
+  dibaca?: string
 }
 
 /** One page with the client's data and the consent. */
@@ -34,6 +37,12 @@ export function IsianPage(props: IsianProps) {
       kembali={addressOf(context.bahasa, '/pendamping')}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
+      {props.dibaca && (
+        <NotificationBanner title={umum.penting}>
+          <p class="govuk-body">{props.dibaca}</p>
+          {props.isian?.cara !== 'dua_saksi' && <p class="govuk-body">{kata.baru.lampirkanLagi}</p>}
+        </NotificationBanner>
+      )}
       <h1 class="govuk-heading-l">{kata.baru.judul}</h1>
       <p class="govuk-body">
         {fill(kata.baru.batas, { sehari: String(MOST_A_DAY), terbuka: String(MOST_OPEN) })}
@@ -58,6 +67,7 @@ const FIELDS = [
   ['nama_lengkap', 'nama_lengkap'],
   ['tanggal_lahir', 'tanggal_lahir-hari'],
   ['nik', 'nik'],
+  ['telepon', 'telepon'],
   ['catatan', 'catatan'],
   ['cara', 'cara'],
   ['bukti', 'bukti'],
@@ -65,12 +75,13 @@ const FIELDS = [
 
 type Words = Readonly<Record<keyof FieldErrors, string>>
 
-function wordsOf({ pendamping: { baru, setuju }, cek }: Catalogue): Words {
+function wordsOf({ pendamping: { baru, setuju }, cek, formulir }: Catalogue): Words {
   return {
     kode_desa: baru.desaGalat,
     nama_lengkap: cek.namaGalat,
     tanggal_lahir: cek.lahirGalat,
     nik: baru.nikGalat,
+    telepon: formulir.entri.galat.telepon,
     catatan: baru.catatanGalat,
     cara: setuju.caraGalat,
     bukti: setuju.buktiGalat,
@@ -141,6 +152,7 @@ function KeteranganInput(props: Section) {
         hint={{ text: baru.teleponPetunjuk }}
         value={isian?.telepon}
         autocomplete="off"
+        error={errorOf(props, 'telepon')}
       />
       <Input name="alamat" label={small(baru.alamat)} value={isian?.alamat} autocomplete="off" />
       <Input

@@ -55,15 +55,21 @@ test('a year alone is accepted; a day without its month, an impossible date and 
   const { klien } = input({ hari: '', bulan: '', tahun: '1961' })
   assert.deepEqual([klien.tanggal_lahir, klien.presisi_tanggal], ['1961-01-01', 'tahun'])
   const wrong: TypedForm[] = [
-    { hari: '', bulan: '8', tahun: '1961' },
     { hari: '17', bulan: '', tahun: '1961' },
     { hari: '31', bulan: '2', tahun: '1961' },
-    { hari: '17', bulan: '8', tahun: '61' },
+    { hari: '17', bulan: '8', tahun: '961' },
     { hari: '17', bulan: '8', tahun: '1879' },
     { hari: '11', bulan: '11', tahun: '2026' },
   ]
   for (const change of wrong) assert.deepEqual(galat(change), { tanggal_lahir: true }, JSON.stringify(change))
   assert.equal(input({ hari: '10', bulan: '11', tahun: '2026' }).klien.tanggal_lahir, '2026-11-10')
+})
+
+test('a date and a telephone number are read as on every other form', () => {
+  const { klien } = input({ bulan: 'agustus', tahun: '60', telepon: '81234567890' })
+  assert.deepEqual([klien.tanggal_lahir, klien.telepon], ['1960-08-17', '6281234567890'])
+  assert.equal(input({ telepon: 'gak punya' }).klien.telepon, null)
+  assert.deepEqual(galat({ telepon: '0812' }), { telepon: true })
 })
 
 test('a NIK is optional and may contain dots, but must have sixteen digits', () => {

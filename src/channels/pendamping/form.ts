@@ -1,6 +1,8 @@
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { readTypedPhone } from '../../platform/lib/phone-number.ts'
+import { readBirthBoxes } from '../../platform/lib/text/typed-birth.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { WAYS, hasBukti, type Purpose, type NewPersetujuan } from './pendamping.ts'
 import type { NewClientCase } from './start-case.ts'
@@ -29,7 +31,10 @@ export type TypedForm = Readonly<Partial<Record<(typeof FORM_FIELDS)[number], st
 
 /** The fields with errors; the texts are in the catalogue. */
 export type FieldErrors = Partial<
-  Record<'kode_desa' | 'nama_lengkap' | 'tanggal_lahir' | 'nik' | 'catatan' | 'cara' | 'bukti', true>
+  Record<
+    'kode_desa' | 'nama_lengkap' | 'tanggal_lahir' | 'nik' | 'telepon' | 'catatan' | 'cara' | 'bukti',
+    true
+  >
 >
 
 export const DURATIONS = ['30', '90', '180', '365'] as const
@@ -52,6 +57,7 @@ export function readIsian(
   if (!UUID.test(id)) return null
   const nik = readDigits(typedNik.trim())
   const lahir = readLahir(isian, context.today)
+  const telepon = readTypedPhone(isian.telepon ?? '')
   const persetujuan = readPersetujuan(isian, bukti, context.today)
   const galat: FieldErrors = {
     ...(!context.isDesa(kode_desa) && { kode_desa: true }),
@@ -60,6 +66,7 @@ export function readIsian(
     }),
     ...(lahir === null && { tanggal_lahir: true }),
     ...(nik !== '' && !isWellFormed(nik) && { nik: true }),
+    ...(telepon === null && { telepon: true }),
     ...((catatan.length > MAX_TEXT_CHARACTERS || findSensitive(catatan).length > 0) && { catatan: true }),
     ...(typeof persetujuan === 'string' && { [persetujuan]: true }),
   }
@@ -70,7 +77,7 @@ export function readIsian(
     nik: nik === '' ? null : nik,
     ...lahir,
     jenis_kelamin: null,
-    telepon: textOf(isian.telepon),
+    telepon: telepon || null,
     alamat: textOf(isian.alamat),
   }
   const jalur = isian.jalur === 'khusus' ? 'khusus' : 'langsung'
@@ -82,23 +89,17 @@ function textOf(typed: string | undefined): string | null {
 }
 
 /**
- * A whole date, only a year, or nothing, because many people don't know their birth day. Null when the input can't be
+ * A date as far as it is known, or nothing, because many people don't know their birth day. Null when the input can't be
  * a date.
  */
 function readLahir(
-  { hari = '', bulan = '', tahun = '' }: TypedForm,
+  isian: TypedForm,
   today: string,
 ): Pick<IndividuFakta, 'tanggal_lahir' | 'presisi_tanggal'> | null {
-  const [day, month, year] = [hari.trim(), bulan.trim(), tahun.trim()]
-  if (day === '' && month === '' && year === '') return { tanggal_lahir: null, presisi_tanggal: 'perkiraan' }
-  const isYearAlone = day === '' && month === ''
-  const typed = `${year}-${(month || '1').padStart(2, '0')}-${(day || '1').padStart(2, '0')}`
-  const read = new Date(`${typed}T00:00:00Z`)
-  const exists =
-    /^\d{4}-\d\d-\d\d$/.test(typed) && !Number.isNaN(read.getTime()) && read.toISOString().startsWith(typed)
-  if (!exists || Number(year) < 1880 || typed > today || (!isYearAlone && (day === '' || month === '')))
-    return null
-  return { tanggal_lahir: typed, presisi_tanggal: isYearAlone ? 'tahun' : 'hari' }
+  const birth = readBirthBoxes(isian, today)
+  if (birth === 'kosong') return { tanggal_lahir: null, presisi_tanggal: 'perkiraan' }
+  if (typeof birth === 'string') return null
+  return { tanggal_lahir: birth.tanggal_lahir, presisi_tanggal: birth.presisi_tanggal }
 }
 
 function readPersetujuan(

@@ -1,4 +1,6 @@
 import { Type } from 'typebox'
+import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { isNone } from '../../platform/lib/text/everyday.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -30,7 +32,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     jenis_kelamin: Type.Optional(Type.Enum(['P', 'L'])),
     nama_ibu_kandung: Type.Optional(Type.String({ maxLength: 200 })),
     alamat: Type.Optional(Type.String({ maxLength: 200 })),
-    telepon: Type.Optional(Type.String({ pattern: '^(\\+?62|0)8[0-9]{7,11}$' })),
+    telepon: Type.Optional(Type.String({ maxLength: 40 })),
     /** What is very difficult or impossible for the person, by functioning and not by diagnosis. */
     disabilitas: Type.Optional(Type.Array(Type.Enum([...RANAH]))),
     /** When a child is expected. */
@@ -48,7 +50,8 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     if (tanggal_lahir !== null && tanggal_lahir > dateOf(act.now))
       throw new Problem('masukan.tidak_sah', { isian: 'tanggal_lahir' })
     if (perkiraan_lahir !== undefined) requireMother({ jenis_kelamin, tanggal_lahir }, dateOf(act.now))
-    const telepon = typed?.replace(/^(\+?62|0)/, '62') ?? null
+    const telepon = readPhoneNumber(typed ?? '')
+    if (telepon === null && !isNone(typed ?? '')) throw new Problem('masukan.tidak_sah', { isian: 'telepon' })
     const fakta = {
       ...{ ...NOT_ASKED, presisi_tanggal: 'hari' as const },
       ...said,

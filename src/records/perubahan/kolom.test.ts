@@ -26,7 +26,7 @@ test('what is no such value is refused: today may be a birthday, tomorrow not', 
     ['nik', '320101570861000'],
     ['pekerjaan', 'penjaga mercusuar'],
     ['nama_lengkap', '---'],
-    ['telepon', 'belum punya'],
+    ['telepon', 'nomor anak saya'],
   ] as const)
     assert.equal(read(kolom, text), null, text)
 })

@@ -7,7 +7,8 @@ import {
   occupationReader,
   type Reader,
 } from '../../core/penduduk/code-tables.ts'
-import { isFullTanggal, readTanggal, toIso } from '../../platform/lib/date.ts'
+import { readTypedPhone } from '../../platform/lib/phone-number.ts'
+import { readBirth } from '../../platform/lib/text/typed-birth.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
@@ -42,8 +43,6 @@ const CODES: Partial<Record<KolomFakta, Reader>> = {
   pekerjaan: occupationReader(),
 }
 const readSex = jenisKelaminReader()
-/** A number as people write it, with spaces or dashes. */
-const PHONE = /^[0-9+][0-9 -]{5,18}$/
 
 /**
  * The fact that a person wrote, as the register stores it. An empty text clears it: nobody knows it, or it should not be there.
@@ -64,8 +63,9 @@ export function readNilai(kolom: KolomFakta, text: string, today: string): Parti
     return isWellFormed(nik) ? { nik } : null
   }
   if (kolom === 'nama_lengkap' && normalizeNama(typed).norm === '') return null
-  if (kolom === 'telepon' && !PHONE.test(typed)) return null
-  return { [kolom]: typed }
+  if (kolom !== 'telepon') return { [kolom]: typed }
+  const telepon = readTypedPhone(typed)
+  return telepon === null ? null : { telepon: telepon || null }
 }
 
 function clear(kolom: KolomFakta): Partial<IndividuFakta> | null {
@@ -78,9 +78,10 @@ function found(kolom: KolomFakta, code: number): Partial<IndividuFakta> | null {
 }
 
 function readLahir(typed: string, today: string): Partial<IndividuFakta> | null {
-  const tanggal = readTanggal(typed.replaceAll(/\s+/g, '-'), Number(today.slice(0, 4)))
-  if (tanggal <= 0 || toIso(tanggal) > today) return null
-  return { tanggal_lahir: toIso(tanggal), presisi_tanggal: isFullTanggal(tanggal) ? 'hari' : 'tahun' }
+  const birth = readBirth(typed, today)
+  // an age would give another date on each day that it is read
+  if (birth === null || typeof birth === 'string' || birth.age) return null
+  return { tanggal_lahir: birth.tanggal_lahir, presisi_tanggal: birth.presisi_tanggal }
 }
 
 /** The words for a code, to choose from; undefined for a fact that is typed. */

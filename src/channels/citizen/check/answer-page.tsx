@@ -45,10 +45,15 @@ export function renderAnswer(context: PageContext, jawaban: CheckAnswer): string
 }
 
 /** Repeats the question, with a button that opens the form with the same answers to correct them. */
-export function renderAsked(bahasa: Bahasa, isian: TypedCheck, tempat: string): string {
+export function renderAsked(
+  bahasa: Bahasa,
+  isian: TypedCheck,
+  tempat: string,
+  tanggal_lahir: string,
+): string {
   const { cek, bantuan } = wordsIn(bahasa)
   const { judul } = bantuan.kantorDesa
-  const lahir = [isian.hari, isian.bulan, isian.tahun].map((part) => part.trim()).join('-')
+  const lahir = tanggal_lahir.split('-').map(Number).toReversed().join('-')
   return render(
     <>
       <SummaryList

@@ -127,12 +127,12 @@ test('an answer repeats the question, is never cached, and leads to the form wit
 })
 
 test('missing or invalid fields are asked for again, with what was typed', async () => {
-  const answer = await post('/cek', form({ ...SARIYEM, nama: '' }, { tahun: '61' }))
+  const answer = await post('/cek', form({ ...SARIYEM, nama: '' }, { tahun: '961' }))
   assert.equal(answer.statusCode, 422)
   assert.match(answer.body, /<title>Kesalahan: /)
   assert.match(answer.body, /href="#nama_lengkap"[^>]*>Isi nama lengkap</)
   assert.match(answer.body, /href="#tanggal_lahir-hari"/)
-  assert.match(answer.body, /name="tahun"[^>]*value="61"/)
+  assert.match(answer.body, /name="tahun"[^>]*value="961"/)
   assert.match(answer.body, /name="kode_desa" value="3201011003"/)
   const kept = await post('/en/cek', form({ ...SARIYEM, nama: '<b>"Siti"' }, { hari: '40' }))
   assert.match(kept.body, /value="&lt;b>&quot;Siti&quot;"/)

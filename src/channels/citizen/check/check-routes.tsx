@@ -125,7 +125,8 @@ class Cek {
     const weighed = this.#weigh(request, read.tanya, isian, { tugas, jawaban })
     if (typeof weighed === 'object') return sendHtml(reply, 200, weighed)
     const found = weighed === 'boleh' ? await this.#ask(request, read.tanya) : 'coba_lagi'
-    const asked = renderAsked(context.bahasa, isian, wilayah.path(desa.kode).toReversed().join(', '))
+    const tempat = wilayah.path(desa.kode).toReversed().join(', ')
+    const asked = renderAsked(context.bahasa, isian, tempat, read.tanya.tanggal_lahir)
     return sendAnswer(reply, this.#jawaban.get(context, found, acceptsGzip(request), asked))
   }
 

@@ -43,7 +43,7 @@ test('birth dates at the limits', () => {
     { hari: 'tujuh' },
   ])
     assert.deepEqual(faults(part), { tanggal_lahir: 'lahirGalat' }, JSON.stringify(part))
-  assert.deepEqual(faults({ tahun: '61' }), { tanggal_lahir: 'lahirTahun' })
+  assert.deepEqual(faults({ tahun: '961' }), { tanggal_lahir: 'lahirTahun' })
   assert.deepEqual(faults({ hari: '' }), { tanggal_lahir: 'lahirKurang' }, 'only the year is known')
   assert.deepEqual(faults({ hari: '21', bulan: '11', tahun: '2026' }), {}, 'born today')
   assert.deepEqual(faults({ hari: '22', bulan: '11', tahun: '2026' }), { tanggal_lahir: 'lahirDepan' })

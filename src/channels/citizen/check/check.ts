@@ -1,4 +1,5 @@
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
 
 /** The four possible answers of the public check; there are no others. */
 export const CHECK_ANSWERS = ['terdaftar', 'tidak_ditemukan', 'coba_lagi', 'gangguan'] as const
@@ -63,17 +64,16 @@ function nameFault(typed: string, norm: string): CheckFaults['nama_lengkap'] {
 
 type Lahir = { tanggal: string } | { galat: NonNullable<CheckFaults['tanggal_lahir']> }
 
-function readLahir({ hari, bulan, tahun }: TypedCheck, today: string): Lahir {
-  const parts = [tahun, bulan, hari].map((part) => part.trim())
-  if (parts.every((part) => part === '')) return { galat: 'lahirKosong' }
-  if (parts.includes('')) return { galat: 'lahirKurang' }
-  const [year = '', month = '', day = ''] = parts
-  if (/^\d{1,3}$/.test(year)) return { galat: 'lahirTahun' }
-  if (!/^\d{4}$/.test(year) || !/^\d{1,2}$/.test(month) || !/^\d{1,2}$/.test(day))
-    return { galat: 'lahirGalat' }
-  const tanggal = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
-  const read = new Date(`${tanggal}T00:00:00Z`)
-  const exists = !Number.isNaN(read.getTime()) && read.toISOString().startsWith(tanggal)
-  if (!exists || Number(year) < 1880) return { galat: 'lahirGalat' }
-  return tanggal > today ? { galat: 'lahirDepan' } : { tanggal }
+const BIRTH_FAULTS = {
+  kosong: 'lahirKosong',
+  kurang: 'lahirKurang',
+  tahun: 'lahirTahun',
+  kalender: 'lahirGalat',
+  depan: 'lahirDepan',
+} as const
+
+function readLahir(isian: TypedCheck, today: string): Lahir {
+  const birth = readBirthBoxes(isian, today)
+  if (typeof birth === 'string') return { galat: BIRTH_FAULTS[birth] }
+  return birth.presisi_tanggal === 'hari' ? { tanggal: birth.tanggal_lahir } : { galat: 'lahirKurang' }
 }

@@ -4,7 +4,7 @@ import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
 import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
-import type { FormWords, QuestionWords } from './question-words.ts'
+import { type FormWords, type QuestionWords, sayFault } from './question-words.ts'
 import type { GivenAnswer, FieldControl } from './journey.ts'
 import { PICTURES } from './pictures.ts'
 
@@ -156,5 +156,5 @@ function hintOf({ isAlone, tanya, kendali }: ControlProps) {
 
 function errorOf({ bahasa, galat, kata, kendali }: ControlProps) {
   const key = galat[kendali.isian]
-  return key === undefined ? undefined : { text: kata.galat[key] ?? key, prefix: wordsIn(bahasa).umum.galat }
+  return key === undefined ? undefined : { text: sayFault(kata, key), prefix: wordsIn(bahasa).umum.galat }
 }

@@ -188,6 +188,7 @@ export class FormPages {
         pertanyaan,
         jawaban: draft.answers[pertanyaan.nama] ?? {},
         sayDesa: (kode) => this.#tempat.say(kode),
+        today: dateOf(this.#deps.now()),
       }),
     }))
     return sendPage(reply, 200, <ReviewPage {...context} rows={rows} />)

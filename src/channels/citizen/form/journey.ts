@@ -1,3 +1,5 @@
+import type { Bahasa } from '../../../platform/web/words/words.ts'
+
 /** The answers to one question, by field, in parsed form. */
 export type GivenAnswer = Readonly<Record<string, string>>
 /** All answers so far, by question. A question with a key was answered, even if all its fields are empty. */
@@ -8,10 +10,13 @@ export type FieldControl =
   | { kendali: 'pilih'; isian: string; pilihan: readonly string[] }
   | { kendali: 'centang'; isian: string; pilihan: readonly string[] }
   | { kendali: 'teks'; isian: string; angka?: true; pendek?: true; autocomplete?: string }
-  | { kendali: 'panjang'; isian: string }
+  | { kendali: 'panjang'; isian: string; explain?: (text: string, bahasa: Bahasa, today: string) => string }
   | { kendali: 'tanggal'; isian: 'hari' | 'bulan' | 'tahun'; bagian: readonly ['hari', 'bulan', 'tahun'] }
 
-/** The result of parsing typed fields: the answer, or for each wrong field the key of its error text. */
+/**
+ * The result of parsing typed fields: the answer, or for each wrong field the key of its error text.
+ * A second line after the key is the part of the field that the error is about.
+ */
 export type Reading = { jawaban: GivenAnswer } | { galat: Readonly<Record<string, string>> }
 
 /** One question of a form: what it asks, when it is asked, and how its answer is parsed. */

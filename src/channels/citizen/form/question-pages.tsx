@@ -8,7 +8,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type ReadOut, Voice } from '../help/voice.tsx'
 import { ServedNote } from '../place/outside-pages.tsx'
 import { anchorOf, ControlField } from './controls.tsx'
-import { type FormWords, wordsOfQuestion } from './question-words.ts'
+import { type FormWords, sayFault, wordsOfQuestion } from './question-words.ts'
 import type { GivenAnswer, Question } from './journey.ts'
 
 /** What each page of a form knows: its texts, and its base URL. */
@@ -89,7 +89,7 @@ export function QuestionPage(props: QuestionProps) {
   const step = { ke: String(props.step.ke), semua: String(props.step.semua) }
   const isHeading = pertanyaan.kendali.length === 1
   const list = Object.entries(galat).map(([isian, key]) => {
-    const text = kata.galat[key] ?? key
+    const text = sayFault(kata, key)
     // on a page with several choices, the same few words would stand for each of them
     const asked = [pertanyaan, ...beside].find((one) => one.kendali.some((field) => field.isian === isian))
     const isVague = key === 'pilih' && beside.length > 0 && asked !== undefined
@@ -183,7 +183,7 @@ export function ReviewPage(props: FormContext & { rows: readonly { nama: string;
       <SummaryList
         rows={rows.map(({ nama, value }) => ({
           key: wordsOfQuestion(kata, nama).singkat,
-          value: value === '' ? usul.tidakDiisi : value,
+          value: value.includes('\n') ? <span class="isi-asli">{value}</span> : value || usul.tidakDiisi,
           actions: [
             {
               href: addressOf(context.bahasa, `${dasar}/${nama}`),

@@ -23,6 +23,13 @@ export interface FormWords {
   pertanyaan: Readonly<Record<string, QuestionWords>>
 }
 
+/** The text of an error, after the part of the field that it is about. */
+export function sayFault(kata: Pick<FormWords, 'galat'>, fault: string): string {
+  const [key = '', part] = fault.split('\n')
+  const text = kata.galat[key] ?? key
+  return part === undefined ? text : `"${part}": ${text}`
+}
+
 /** The texts of a question. Throws when the catalogue has none; a test finds this first. */
 export function wordsOfQuestion(kata: Pick<FormWords, 'pertanyaan'>, nama: string): QuestionWords {
   const tanya = kata.pertanyaan[nama]

@@ -1,12 +1,19 @@
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
-import { daysInMonth } from '../../../platform/lib/date.ts'
+import { readTypedPhone } from '../../../platform/lib/phone-number.ts'
+import { checkAge } from '../../../platform/lib/text/typed-age.ts'
+import {
+  type Birth,
+  type BirthFault,
+  birthAt,
+  boxesOf,
+  readBirth,
+  readBirthBoxes,
+} from '../../../platform/lib/text/typed-birth.ts'
 import type { PresisiTanggal } from '../../../core/penduduk/individu.ts'
 import type { Reading, GivenAnswer } from './journey.ts'
 
 export const MAX_NAMA = 100
-const EARLIEST_YEAR = 1880
-const MAX_AGE = 130
 
 /** One option from a list. No choice is an error unless `isOptional`. */
 export function readPicked(
@@ -56,50 +63,56 @@ export function readMonth(typed: GivenAnswer, isian: string): Reading {
   return /^[1-9]?$/.test(value) ? { jawaban: { [isian]: value } } : { galat: { [isian]: 'hamil' } }
 }
 
-/** A telephone number of 8 to 15 digits, with or without a plus (E.164), or nothing. */
+/** A telephone number, or nothing: an empty field, or words such as "gak punya". */
 export function readPhone(typed: GivenAnswer, isian: string): Reading {
-  const value = squeeze(typed[isian]).replace(/[\s().-]/g, '')
-  if (value === '') return { jawaban: { [isian]: '' } }
-  return /^\+?\d{8,15}$/.test(value) ? { jawaban: { [isian]: value } } : { galat: { [isian]: 'telepon' } }
+  const value = readTypedPhone(squeeze(typed[isian]))
+  if (value === null) return { galat: { [isian]: 'telepon' } }
+  return { jawaban: { [isian]: value.replace(/[\s().-]/g, '') } }
 }
 
-/**
- * A birth date as far as it is known: day, month and year; month and year; the year; or an age. The year has four
- * digits, and the date is not after `today`.
- */
+const BIRTH_FAULTS: Readonly<Record<BirthFault, string>> = {
+  kosong: 'lahirKosong',
+  kurang: 'lahirKosong',
+  tahun: 'tahun',
+  kalender: 'lahir',
+  depan: 'lahirDepan',
+}
+
+/** A birth date as far as it is known: day, month and year; month and year; the year; or an age. */
 export function readLahir(typed: GivenAnswer, today: string): Reading {
-  const [hari, bulan, tahun, umur] = ['hari', 'bulan', 'tahun', 'umur'].map((part) => squeeze(typed[part]))
-  if (!hari && !bulan && !tahun) return readAge(umur ?? '')
-  if (!/^\d{4}$/.test(tahun ?? '') || Number(tahun) < EARLIEST_YEAR) return { galat: { hari: 'tahun' } }
-  if (hari && !bulan) return { galat: { hari: 'lahir' } }
-  const year = Number(tahun)
-  const month = bulan ? Number(bulan) : 1
-  const isDay =
-    (!bulan || /^\d{1,2}$/.test(bulan)) && month >= 1 && month <= 12 && (!hari || /^\d{1,2}$/.test(hari))
-  if (!isDay || (hari && (Number(hari) < 1 || Number(hari) > daysInMonth(year, month))))
-    return { galat: { hari: 'lahir' } }
-  const jawaban = { hari: hari ?? '', bulan: bulan ?? '', tahun: tahun ?? '', umur: '' }
-  return isoOf(jawaban) > today ? { galat: { hari: 'lahirDepan' } } : { jawaban }
+  const birth = readBirthBoxes(typed, today)
+  const umur = squeeze(typed['umur'])
+  if (birth === 'kosong' && umur !== '') return readAge(umur, today)
+  if (typeof birth === 'string') return { galat: { hari: BIRTH_FAULTS[birth] } }
+  return { jawaban: { ...boxesOf(birth), umur: '' } }
 }
 
-function readAge(umur: string): Reading {
-  if (umur === '') return { galat: { hari: 'lahirKosong' } }
-  if (!/^\d{1,3}$/.test(umur) || Number(umur) > MAX_AGE) return { galat: { umur: 'umur' } }
-  return { jawaban: { hari: '', bulan: '', tahun: '', umur: String(Number(umur)) } }
+/** An age in years is kept as its number, any other with its unit: "8 bulan". */
+function readAge(typed: string, today: string): Reading {
+  const birth = birthOfAge(typed, today)
+  if (birth === null) return { galat: { umur: 'umur' } }
+  if (!birth.age) return { jawaban: { ...boxesOf(birth), umur: '' } }
+  const { count, unit } = birth.age
+  return {
+    jawaban: { hari: '', bulan: '', tahun: '', umur: unit === 'tahun' ? String(count) : `${count} ${unit}` },
+  }
+}
+
+function birthOfAge(umur: string, today: string): Birth | null {
+  const age = /^\d{1,3}$/.test(umur) ? checkAge({ count: Number(umur), unit: 'tahun' }) : null
+  const birth = age ? birthAt(age, today) : readBirth(umur, today)
+  return typeof birth === 'string' ? null : birth
 }
 
 /**
- * The birth date of an answer, and its precision; null when nothing is known. From an age, the year is computed back from `today`, and the date
- * is 1 January.
+ * The birth date of an answer, and its precision; null when nothing is known. An age is computed back from `today`.
  */
 export function lahirOf(
   jawaban: GivenAnswer,
   today: string,
 ): { tanggal_lahir: string | null; presisi_tanggal: PresisiTanggal } {
-  if (jawaban['umur']) {
-    const year = Number(today.slice(0, 4)) - Number(jawaban['umur'])
-    return { tanggal_lahir: `${year}-01-01`, presisi_tanggal: 'perkiraan' }
-  }
+  const estimate = jawaban['umur'] ? birthOfAge(jawaban['umur'], today) : null
+  if (estimate) return { tanggal_lahir: estimate.tanggal_lahir, presisi_tanggal: 'perkiraan' }
   if (!jawaban['tahun']) return { tanggal_lahir: null, presisi_tanggal: 'perkiraan' }
   const presisi_tanggal = jawaban['hari'] ? 'hari' : jawaban['bulan'] ? 'bulan' : 'tahun'
   return { tanggal_lahir: isoOf(jawaban), presisi_tanggal }

@@ -9,6 +9,8 @@ interface SayInput {
   pertanyaan: Question
   jawaban: GivenAnswer
   sayDesa(kode: string): string
+  /** With it, a text is told as it was understood on that day, not as it was typed. */
+  today?: string
 }
 
 /** An answer as text, for the list of answers; '' when it is empty. */
@@ -25,7 +27,7 @@ export function sayAnswer(input: SayInput): string {
   return [...desa, ...parts].filter(Boolean).join('. ').replaceAll('.. ', '. ')
 }
 
-function sayControl({ bahasa, tanya, jawaban }: SayInput, kendali: FieldControl): string {
+function sayControl({ bahasa, tanya, jawaban, today }: SayInput, kendali: FieldControl): string {
   const value = jawaban[kendali.isian] ?? ''
   switch (kendali.kendali) {
     case 'pilih':
@@ -40,15 +42,17 @@ function sayControl({ bahasa, tanya, jawaban }: SayInput, kendali: FieldControl)
     case 'teks':
       return sayNumber(bahasa, kendali.isian, value)
     case 'panjang':
-      return value
+      return today && kendali.explain ? kendali.explain(value, bahasa, today) : value
   }
 }
 
 /** A number that says nothing alone. */
 function sayNumber(bahasa: Bahasa, isian: string, value: string): string {
-  const { kiraUmur, hamilBulan } = wordsIn(bahasa).usul
+  const { kiraUmur, kira, hamilBulan } = wordsIn(bahasa).usul
   if (value === '') return ''
-  if (isian === 'umur') return fill(kiraUmur, { umur: value })
+  const [umur = '', unit = ''] = value.split(' ')
+  const finer: Readonly<Record<string, string>> = kira
+  if (isian === 'umur') return fill(finer[unit] ?? kiraUmur, { umur })
   return isian === 'hamil_bulan' ? fill(hamilBulan, { bulan: value }) : value
 }
 

@@ -9,6 +9,7 @@ import { ErrorSummary } from '../../../platform/web/components/error-summary/err
 import { Fieldset } from '../../../platform/web/components/fieldset/fieldset.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Label } from '../../../platform/web/components/label/label.tsx'
+import { NotificationBanner } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Select } from '../../../platform/web/components/select/select.tsx'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
@@ -21,6 +22,8 @@ interface EntryProps {
   context: PageContext
   isian: TypedSheet
   galat?: EntryFaults
+  /** Says how the birth date was read, before anything is stored. */
+  dibaca?: string
   /** The regency of the typed village, when it is not served. */
   outside?: string | undefined
 }
@@ -51,6 +54,11 @@ export function EntryPage(props: EntryProps) {
   return (
     <Page context={context} judul={formulir.entri.judul} hasError={list.length > 0}>
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
+      {props.dibaca && (
+        <NotificationBanner title={umum.penting}>
+          <p class="govuk-body">{props.dibaca}</p>
+        </NotificationBanner>
+      )}
       <h1 class="govuk-heading-l">{formulir.entri.judul}</h1>
       {props.outside && <OutsideSection context={context} daerah={props.outside} />}
       <p class="govuk-body">{formulir.entri.pembuka}</p>

@@ -278,3 +278,19 @@ test('a paper that asks to correct a birth date becomes a correction, and no sec
   assert.equal(await openTicket(regency.setara, first.tiket, first.pin), null)
   assert.ok(await openTicket(regency.setara, renewed.tiket, renewed.pin))
 })
+
+test('a date in words or with a short year is shown back before anything is stored', async () => {
+  const fields = paper({
+    nama_lengkap: 'Enok Rukmini',
+    hari: '17',
+    bulan: 'agustus',
+    tahun: '60',
+    telepon: 'gak punya',
+  })
+  const { body } = await post(fields)
+  assert.match(body, /kami baca: 17 Agustus 1960[^]*value="1960"/)
+  const stored = "select tanggal_lahir::text from individu where nama_lengkap = 'Enok Rukmini'"
+  assert.deepEqual((await testDb.owner.query(stored)).rows, [])
+  await post({ ...fields, bulan: '8', tahun: '1960' })
+  assert.deepEqual((await testDb.owner.query(stored)).rows, [{ tanggal_lahir: '1960-08-17' }])
+})

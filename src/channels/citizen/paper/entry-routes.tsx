@@ -23,6 +23,7 @@ import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { showBirthBack } from '../../../platform/web/words/say-birth.ts'
 import { isOutside } from '../place/outside-pages.tsx'
 import { declareUsulan, type Declared } from '../propose/declare-usulan.ts'
 import { type EntryFaults, type TypedSheet, SHEET_FIELDS, isScanned, readEntry, YA } from './entry.ts'
@@ -109,11 +110,15 @@ async function keyIn(
   if (deps.wilayah.isDesa(kode_desa) && isOutside(pageContext(request), kode_desa))
     return formAnswer(request, isian, { desa: true }, deps.wilayah.nama(kode_desa.slice(0, 4)))
   const isInScope = scopeOf(actor)
+  const today = dateOf(await runAct(deps, actor, async ({ now }) => now))
   const read = readEntry(isian, {
-    today: dateOf(await runAct(deps, actor, async ({ now }) => now)),
+    today,
     isDesa: (kode) => deps.wilayah.isDesa(kode) && isInScope(kode),
   })
   if ('galat' in read) return formAnswer(request, isian, read.galat)
+  const context = pageContext(request)
+  const shown = showBirthBack(context.bahasa, isian, today)
+  if (shown) return htmlAnswer(renderPage(<EntryPage context={context} {...shown} />))
   const { pernyataan, koreksi } = read
   if (koreksi === null && sama !== SOMEBODY_ELSE) {
     const mirip = await findSimilarRecords(deps, actor, request, pernyataan)

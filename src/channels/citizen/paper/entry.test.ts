@@ -59,7 +59,7 @@ test('a birth date may be only the year, or unknown when the paper says so', () 
   const none = { hari: '', bulan: '', tahun: '' }
   assert.deepEqual(galat(none), { lahir: true })
   assert.equal(read({ ...none, lahir_tidak_tahu: 'ya' }).tanggal_lahir, null)
-  for (const odd of [{ hari: '31', bulan: '2' }, { tahun: '61' }, { tahun: '2027' }, { hari: '' }])
+  for (const odd of [{ hari: '31', bulan: '2' }, { tahun: '961' }, { tahun: '2027' }, { bulan: '' }])
     assert.deepEqual(galat(odd), { lahir: true })
 })
 

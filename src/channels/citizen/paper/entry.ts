@@ -10,6 +10,8 @@ import type { Declared } from '../propose/declare-usulan.ts'
 import { tellHealth } from '../propose/read-answers.ts'
 import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
 import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { isNone } from '../../../platform/lib/text/everyday.ts'
+import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
 import { WAYS, FOR_WHOM } from '../propose/questions.ts'
 
 /** The fields of the page in the order of the paper; a tick is 'ya'. */
@@ -61,7 +63,7 @@ export function readEntry(
   const kode_desa = readDigits(isian.kode_desa.trim())
   const lahir = readTypedBirth(isian, tahu.today)
   const nik = isian.tanpa_nik === YA && isian.nik.trim() === '' ? null : readDigits(isian.nik.trim())
-  const telepon = isian.telepon.trim() === '' ? null : readPhoneNumber(isian.telepon)
+  const telepon = readPhoneNumber(isian.telepon)
   const untuk = FOR_WHOM.find((kode) => kode === isian.untuk)
   const keliru = KOLOM_PERUBAHAN.find((kode) => kode === isian.keliru)
   const galat: EntryFaults = {
@@ -72,7 +74,7 @@ export function readEntry(
     ...(lahir === null && { lahir: true }),
     ...(nik !== null && !isWellFormed(nik) && { nik: true }),
     ...(!/^[1-9]?$/.test(isian.hamil_bulan.trim()) && { hamil: true }),
-    ...(telepon === null && isian.telepon.trim() !== '' && { telepon: true }),
+    ...(telepon === null && !isNone(isian.telepon) && { telepon: true }),
     ...(keliru === undefined && (isian.benar + isian.salah).trim() !== '' && { keliru: true }),
     ...(isian.setuju !== YA && { setuju: true }),
   }
@@ -140,19 +142,15 @@ function isNama(nama_lengkap: string, today: string): boolean {
 
 type Lahir = Pick<Declared, 'tanggal_lahir' | 'presisi_tanggal'>
 
-/** A whole date, only the year, or no date when the paper says that it is unknown. Null when the input is invalid. */
+/** A date as far as it is known, or no date when the paper says that it is unknown. Null when the input is invalid. */
 export function readTypedBirth(
   { hari, bulan, tahun, lahir_tidak_tahu }: Pick<TypedSheet, 'hari' | 'bulan' | 'tahun' | 'lahir_tidak_tahu'>,
   today: string,
 ): Lahir | null {
-  const parts = [hari, bulan, tahun].map((part) => part.trim())
-  if (parts.every((part) => part === ''))
-    return lahir_tidak_tahu === YA ? { tanggal_lahir: null, presisi_tanggal: 'hari' } : null
-  const isYear = parts[0] === '' && parts[1] === ''
-  const typed = isYear ? { hari: '1', bulan: '1', tahun } : { hari, bulan, tahun }
-  const read = readCheck({ kode_desa: '', nama_lengkap: 'a', ...typed }, today)
-  if ('galat' in read) return null
-  return { tanggal_lahir: read.tanya.tanggal_lahir, presisi_tanggal: isYear ? 'tahun' : 'hari' }
+  const birth = readBirthBoxes({ hari, bulan, tahun }, today)
+  if (birth === 'kosong' && lahir_tidak_tahu === YA) return { tanggal_lahir: null, presisi_tanggal: 'hari' }
+  if (typeof birth === 'string') return null
+  return { tanggal_lahir: birth.tanggal_lahir, presisi_tanggal: birth.presisi_tanggal }
 }
 
 /** Null when no box was ticked. */

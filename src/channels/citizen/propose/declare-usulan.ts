@@ -15,7 +15,7 @@ export interface Declared extends Partial<Pick<IndividuFakta, 'disabilitas' | 'h
   kode_desa: string
   nama_lengkap: string
   tanggal_lahir: string | null
-  presisi_tanggal: 'hari' | 'tahun'
+  presisi_tanggal: IndividuFakta['presisi_tanggal']
   alamat: string | null
   nik: string | null
   nama_ibu_kandung: string | null

@@ -542,3 +542,39 @@ test('the others of a new family are entered with it; what is no list of people 
     ],
   )
 })
+
+test('what was typed about the birthday, the family and the telephone is asked or shown back, and stored as shown', async () => {
+  const reader = new Reader(app)
+  const isi: FormAnswers = {
+    ...SARIYEM,
+    nama: { nama_lengkap: 'Imas Masitoh' },
+    lahir: { hari: '17', bulan: 'agustus', tahun: '60' },
+    keadaan: { anggota: 'Ujang 12 tahun anak\nAlm. Karta, 70 tahun, suami' },
+    kabar: { telepon: '81234567890' },
+  }
+  await assert.rejects(
+    propose(reader, isi),
+    /422[^]*Alm\. Karta, 70 tahun, suami&quot;: Apakah orang ini sudah meninggal/,
+  )
+  const anggota = 'Ujang 12 tahun anak\nNeng Lilis, 8 bulan, anak\nKarta, suami, sudah meninggal'
+  let page = await reader.post('/usul/keadaan', { anggota })
+  while (!reader.path.endsWith('periksa'))
+    page = await reader.post(reader.path, isi[reader.path.slice(6)] ?? assert.fail(reader.path))
+  for (const shown of [
+    '17 Agustus 1960',
+    'Ujang: kira-kira 12 tahun, anak',
+    'Neng Lilis: kira-kira 8 bulan, anak',
+    'sudah meninggal, tidak dihitung',
+    '6281234567890',
+  ])
+    assert.ok(page.body.includes(shown), shown)
+  await reader.post('/usul/kirim')
+  const { rows } = await testDb.owner.query(
+    `select nama_lengkap as nama, extract(year from age(jam(), tanggal_lahir))::int as umur from individu
+     where nama_lengkap in ('Ujang', 'Neng Lilis', 'Karta') order by 1`,
+  )
+  assert.deepEqual(rows, [
+    { nama: 'Neng Lilis', umur: 0 },
+    { nama: 'Ujang', umur: 12 },
+  ])
+})

@@ -19,6 +19,8 @@ import {
 } from '../form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
+import { readAnggotaLines } from './read-anggota.ts'
+import { sayAnggota } from './say-anggota.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
@@ -146,14 +148,11 @@ const DETAILS: readonly Question[] = [
     nama: 'keadaan',
     kendali: [
       { kendali: 'centang', isian: 'keadaan', pilihan: KRITERIA_262 },
-      { kendali: 'panjang', isian: 'anggota' },
+      { kendali: 'panjang', isian: 'anggota', explain: sayAnggota },
     ],
     isAsked: isUsulan,
-    read: (typed) =>
-      together(
-        { jawaban: readTicks(typed, 'keadaan', KRITERIA_262) },
-        readTyped(typed, 'anggota', MAX_STORY),
-      ),
+    read: (typed, today) =>
+      together({ jawaban: readTicks(typed, 'keadaan', KRITERIA_262) }, readFamily(typed, today)),
   },
   kesulitan(
     [{ kendali: 'teks', isian: 'hamil_bulan', angka: true, pendek: true }],
@@ -246,6 +245,14 @@ function readPlace(typed: GivenAnswer): Reading {
     readPicked(typed, 'alamat_jenis', ADDRESS_KINDS),
     readTyped(typed, 'alamat', MAX_ADDRESS),
   )
+}
+
+/** The first line that is unclear is asked about. */
+function readFamily(typed: GivenAnswer, today: string): Reading {
+  const read = readTyped(typed, 'anggota', MAX_STORY)
+  if ('galat' in read) return read
+  const unclear = readAnggotaLines(read.jawaban['anggota'] ?? '', today).find((line) => line.jenis === 'ragu')
+  return unclear ? { galat: { anggota: `${unclear.doubt}\n${unclear.typed}` } } : read
 }
 
 function readWays(typed: GivenAnswer): Reading {

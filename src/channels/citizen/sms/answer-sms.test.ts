@@ -283,3 +283,21 @@ test('when the database is down, the sender is asked to try again, and nothing i
   await testDb.owner.query('grant insert on individu to setara_petugas')
   assert.match((await send(meja, nomor, '602914', 'g')) ?? '', /Tiket/, 'delivered again it succeeds')
 })
+
+test('a proposal that began as a sentence is stored with an age, or without a birthday', async () => {
+  const meja = createDesk()
+  for (const [nama, lahir] of [
+    ['Aki Sarmad', '65 thn'],
+    ['Nini Iyah', 'lupa'],
+  ] as const)
+    for (const text of ['pak sy mau daftar pkh gmn caranya', DESA, 'maksudnya gmn?', nama, lahir, '602914'])
+      await send(meja, '62800000077', text)
+  const { rows } = await testDb.owner.query(
+    `select extract(year from age(jam(), tanggal_lahir))::int as umur, presisi_tanggal from individu
+     where nama_lengkap in ('Aki Sarmad', 'Nini Iyah') order by nama_lengkap`,
+  )
+  assert.deepEqual(rows, [
+    { umur: 65, presisi_tanggal: 'perkiraan' },
+    { umur: null, presisi_tanggal: 'perkiraan' },
+  ])
+})

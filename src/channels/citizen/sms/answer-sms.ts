@@ -5,7 +5,7 @@ import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { senderIndex, stopTarget } from '../../../core/kabar/sms-target.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { readPhoneNumber, readSenderNumber } from '../../../platform/lib/phone-number.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { findCatatan } from '../../../core/perkara/catatan.ts'
@@ -144,8 +144,10 @@ export class SmsDesk {
     switch (tugas.tugas) {
       case 'stop':
         return { jawab: wordsIn(bahasa).sms.selesai, usul: null, isStop: true }
-      case 'cek':
-        return { jawab: sayAnswer(bahasa, await this.#cek(asal, tugas.tanya)), usul: null, isStop: false }
+      case 'cek': {
+        const jawab = sayAnswer(bahasa, await this.#cek(asal, tugas.tanya), langkah.lahir)
+        return { jawab, usul: null, isStop: false }
+      }
       case 'status':
         return { jawab: await this.#status(asal, bahasa, tugas), usul: null, isStop: false }
       case 'lupa':
@@ -201,13 +203,13 @@ export class SmsDesk {
   /** Creates the case in the same transaction that records this message as answered. */
   async #propose(
     act: Act,
-    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin }: Usul,
+    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal = 'hari', pin }: Usul,
     { nomor }: IncomingSms,
     bahasa: Bahasa,
   ): Promise<string> {
     const receipt = await declareUsulan(act, {
       ...{ perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin, telepon: nomor },
-      ...{ kanal: 'sms', jalur: 'langsung', presisi_tanggal: 'hari' },
+      ...{ kanal: 'sms', jalur: 'langsung', presisi_tanggal },
       ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },
     })
     return fill(wordsIn(bahasa).sms.usulJadi, { tiket: receipt.tiket })
@@ -235,8 +237,12 @@ async function namesOther(act: Act, perkara: PerkaraRow, asal: string): Promise<
   const read = form && readStatement(form.isi)
   const typed = read && ('usul' in read ? read.usul['kabar']?.['telepon'] : read.kertas.telepon)
   const telepon = typed || (await findPhone(act, perkara))
-  const nomor = telepon ? readPhoneNumber(telepon) : null
-  return nomor !== null && senderIndex(act.keystore, nomor).toString('hex') !== asal
+  // a stored number has its country code and no plus, as a sender's has
+  const readings = [readPhoneNumber(telepon ?? ''), readSenderNumber(telepon ?? '')].filter(
+    (one) => one !== null,
+  )
+  const isSender = (nomor: string) => senderIndex(act.keystore, nomor).toString('hex') === asal
+  return readings.length > 0 && !readings.some(isSender)
 }
 
 /** The person's telephone as the register had it when the case began. */

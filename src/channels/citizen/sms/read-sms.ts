@@ -1,4 +1,5 @@
 import { readTiket } from '../../../platform/lib/crockford.ts'
+import { fold } from '../../../platform/lib/text/everyday.ts'
 import { isPin } from '../../../core/perkara/tiket.ts'
 import type { Bahasa } from '../../../platform/web/words/words.ts'
 
@@ -19,7 +20,7 @@ const KEYWORDS: readonly (readonly [SmsCommand, Bahasa | null, string])[] = [
   ['cek', 'id', 'cek periksa'], ['cek', 'en', 'check'], ['cek', 'jv', 'priksa mriksa'], ['cek', 'su', 'pariksa'],
   ['usul', 'id', 'usul usulan daftar ajukan'], ['usul', 'en', 'apply propose'], ['usul', 'jv', 'ngusul ngusulake ngusulaké'], ['usul', 'su', 'ngusulkeun ngajukeun'],
   ['lupa', 'id', 'lupa hilang'], ['lupa', 'en', 'lost forgot'], ['lupa', 'jv', 'supe kesupen lali'], ['lupa', 'su', 'hilap poho'],
-  ['stop', null, 'stop'], ['stop', 'id', 'keluar batal berhenti selesai'], ['stop', 'en', 'quit cancel'], ['stop', 'jv', 'mandeg metu'], ['stop', 'su', 'eureun kaluar'],
+  ['stop', null, 'stop setop stopp sotp stpo unreg'], ['stop', 'id', 'keluar batal berhenti selesai'], ['stop', 'en', 'quit cancel'], ['stop', 'jv', 'mandeg metu'], ['stop', 'su', 'eureun kaluar'],
   ['bahasa', 'id', 'indonesia'], ['bahasa', 'en', 'english inggris'], ['bahasa', 'jv', 'jawa'], ['bahasa', 'su', 'sunda'],
 ]
 const LIST = KEYWORDS.flatMap(([command, bahasa, words]) =>
@@ -27,6 +28,8 @@ const LIST = KEYWORDS.flatMap(([command, bahasa, words]) =>
 )
 /** Shorter words are too similar to other words for correcting typing errors. */
 const GUESS_LETTERS = 4
+/** `stok`, `bakal` and `kelar` are words of their own. */
+const STOP_GUESS_LETTERS = 6
 
 /**
  * The command at the start of a message; case, spaces and punctuation don't matter. When the sender is answering a
@@ -36,20 +39,17 @@ export function readCommand(text: string, isAnswer: boolean): ReadCommand | null
   const [, word = '', sisa = ''] = /^[^\p{L}\p{N}]*([\p{L}]+)[.!?,:;\s]*(.*)$/su.exec(text) ?? []
   const folded = fold(word)
   const exact = LIST.find(({ kata }) => fold(kata) === folded)
+  // "stop bantuan sy knp" and "keluar?" ask about aid, and must not end the news
+  const isAlone = !/[\p{L}\p{N}]/u.test(sisa) && !text.includes('?')
+  if (exact?.command === 'stop' && !isAlone) return null
   if (isAnswer) {
     const isPlain =
       sisa.trim() === '' || sisa.includes('#') || (exact?.command === 'status' && readStatus(sisa))
     return exact && isPlain ? { ...exact, sisa } : null
   }
   const found = exact ?? guess(folded)
-  return found ? { ...found, sisa } : null
-}
-
-function fold(word: string): string {
-  return word
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .toLowerCase()
+  const isDoubtful = !exact && found?.command === 'stop' && (!isAlone || folded.length < STOP_GUESS_LETTERS)
+  return found && !isDoubtful ? { ...found, sisa } : null
 }
 
 /** The command that is one typing error away; undefined when there are several. */
@@ -84,20 +84,6 @@ export function readStatus(text: string): { tiket: string; pin: string } | null 
   const pin = letters.slice(TIKET_CHARACTERS)
   const tiket = readTiket(letters.slice(0, TIKET_CHARACTERS))
   return tiket !== null && pin.length === PIN_DIGITS && /^\d+$/.test(pin) ? { tiket, pin } : null
-}
-
-// biome-ignore format: twelve months, as three languages and their short forms begin
-const BULAN = [/^(jan|januari)/, /^(feb|peb)/, /^mar|^mrt/, /^ap/, /^me[iy]|^may/, /^jun/, /^jul/, /^ag|^aug/, /^sep/, /^o[kc]t/, /^no[pv]/, /^d[ei]s|^dec/]
-
-/** The parts of a date as people type it: 17-8-1975, 17 agustus 1975, 17081975. Empty parts when it is not a date. */
-export function readLahir(text: string): { hari: string; bulan: string; tahun: string } {
-  const plain =
-    /^\D*(\d{2})(\d{2})(\d{4})\D*$/.exec(text) ??
-    /(\d{1,2})[^\p{L}\d]+(\d{1,2})[^\p{L}\d]+(\d{4})/u.exec(text)
-  if (plain) return { hari: plain[1] ?? '', bulan: plain[2] ?? '', tahun: plain[3] ?? '' }
-  const [, hari = '', word = '', tahun = ''] = /(\d{1,2})[\s.,-]*(\p{L}+)[\s.,-]*(\d{4})/u.exec(text) ?? []
-  const at = BULAN.findIndex((month) => month.test(fold(word)))
-  return at < 0 ? { hari: '', bulan: '', tahun: '' } : { hari, bulan: String(at + 1), tahun }
 }
 
 /** The fields of `desa#nama#17-8-1975`. Only fields at the end may be left out. */

@@ -1,12 +1,17 @@
 import { isServed } from '../../../platform/db/layanan.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
+import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
+import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { sayBirth } from '../../../platform/web/words/say-birth.ts'
 import { formatTanggalOf } from '../../../platform/web/words/format.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
-import { type CheckQuestion, type CheckAnswer, readCheck } from '../check/check.ts'
+import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { wordsOfStatus } from '../case/status-words.ts'
-import { type SmsCommand, readIsian, readLahir, readCommand, readPin, readStatus } from './read-sms.ts'
+import { type Intent, isAboutAid, isErrand, isTalk, readIntent } from './read-intent.ts'
+import { readBirthReply, readNameReply, readPlaceReply } from './read-replies.ts'
+import { type ReadCommand, readIsian, readCommand, readPin, readStatus } from './read-sms.ts'
 
 /**
  * The SMS conversation as a pure rule: from the message and the state of the conversation it computes the answer, the
@@ -24,6 +29,8 @@ export interface SmsDraft {
   nama_lengkap: string | null
   /** YYYY-MM-DD. */
   tanggal_lahir: string | null
+  /** Set unless a whole date was typed in plain numbers. Then the next answer shows what was read. */
+  lahir?: Birth | 'unknown' | undefined
 }
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
@@ -32,13 +39,21 @@ export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
 export type SmsTask =
   | { tugas: 'cek'; tanya: CheckQuestion }
   | { tugas: 'status'; tiket: string; pin: string }
-  | { tugas: 'usul'; kode_desa: string; nama_lengkap: string; tanggal_lahir: string; pin: string }
+  | {
+      tugas: 'usul'
+      kode_desa: string
+      nama_lengkap: string
+      tanggal_lahir: string | null
+      /** Without it, the day is known. */
+      presisi_tanggal?: Birth['presisi_tanggal']
+      pin: string
+    }
   /** The ticket or PIN is lost: this becomes the PIN of the latest proposal whose news goes to the sender. */
   | { tugas: 'lupa'; pin: string }
   | { tugas: 'stop' }
 
-/** An answer, or a task to do first; and the next state of the conversation. */
-export type SmsStep = { dialog: SmsDialog } & ({ jawab: string } | { tugas: SmsTask })
+/** An answer, or a task to do first; and the next state of the conversation. `lahir` is a date to show back. */
+export type SmsStep = { dialog: SmsDialog } & ({ jawab: string } | { tugas: SmsTask; lahir?: string })
 
 export interface SmsContext {
   findDesa(typed: string): VillageSearch
@@ -49,10 +64,12 @@ export interface SmsContext {
 }
 
 const MIN_VILLAGE_LETTERS = 3
+/** Eight joined messages. An operator may hand over much more, which no person has typed. */
+const MOST_CHARACTERS = 1_280
 
 /** The next step. It ends the form as soon as its village is known not to be served. */
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
-  const step = takeStep(dialog, text, tahu)
+  const step = takeStep(dialog, text.slice(0, MOST_CHARACTERS), tahu)
   const kode_desa = step.dialog.isian?.kode_desa ?? ('tugas' in step ? villageOf(step.tugas) : null)
   const isOutside = kode_desa !== null && tahu.layanan !== undefined && !isServed(tahu.layanan, kode_desa)
   return isOutside ? say({ ...step.dialog, isian: null }, 'desaLuar') : step
@@ -64,19 +81,40 @@ function villageOf(task: SmsTask): string | null {
 }
 
 function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
-  const read = readCommand(text, dialog.isian !== null)
-  if (!read) return dialog.isian ? answerIsian(dialog, dialog.isian, text, tahu) : say(dialog, 'belumPaham')
+  const { isian } = dialog
+  const read = readCommand(text, isian !== null)
+  // in a form, "lupa" answers the question
+  const isReply = isian !== null && isian.untuk !== 'lupa' && read?.command === 'lupa'
+  if (isian && (!read || isReply)) return answerIsian(dialog, isian, text, tahu)
+  if (!read) return follow(dialog, text, readIntent(text), tahu)
   const now: SmsDialog = { bahasa: read.bahasa ?? dialog.bahasa, isian: null }
   // Indonesian keywords work in every language, so they don't change a language that the sender chose.
   if (read.bahasa === 'id' && read.command !== 'bahasa') now.bahasa = dialog.bahasa
-  return obey(now, dialog, read.command, read.sisa, tahu)
+  const intent = isSentence(read) ? readIntent(text) : null
+  const isOwn = intent === null || intent === 'bantuan' || intent === read.command
+  return isOwn ? obey(now, dialog, read, tahu) : follow(now, text, intent, tahu)
+}
+
+/** A keyword is often only the first word of a sentence: "tolong bpjs sy mati". Fields and villages are no sentence. */
+function isSentence({ command, sisa }: ReadCommand): boolean {
+  if (command === 'cek' || command === 'usul')
+    return readIsian(sisa).length === 1 && (isTalk(sisa) || isAboutAid(sisa))
+  return sisa.trim() !== '' && readStatus(sisa) === null
+}
+
+/** Starts the dialogue that a sentence asks for, or says where to go. */
+function follow(dialog: SmsDialog, text: string, intent: Intent | null, tahu: SmsContext): SmsStep {
+  const ticket = readStatus(text)
+  if (ticket) return { dialog, tugas: { tugas: 'status', ...ticket } }
+  if (intent === 'cek' || intent === 'usul' || intent === 'lupa' || intent === 'status')
+    return obey(dialog, dialog, { command: intent, sisa: '' }, tahu)
+  return say(dialog, intent ?? 'belumPaham')
 }
 
 function obey(
   now: SmsDialog,
   before: SmsDialog,
-  command: SmsCommand,
-  sisa: string,
+  { command, sisa }: Pick<ReadCommand, 'command' | 'sisa'>,
   tahu: SmsContext,
 ): SmsStep {
   switch (command) {
@@ -96,72 +134,114 @@ function obey(
       return say({ ...now, isian: { untuk: 'lupa', ...EMPTY } }, 'tanyaPin')
     case 'cek':
     case 'usul':
-      return fillAll({ ...now, isian: { untuk: command, ...EMPTY } }, readIsian(sisa), tahu)
+      return fillAll(now, { untuk: command, ...EMPTY }, readIsian(sisa), tahu)
   }
 }
 
 const EMPTY = { kode_desa: null, nama_lengkap: null, tanggal_lahir: null }
 
 /** Reads all fields of one message, and asks for the first one that is missing or invalid. */
-function fillAll(dialog: SmsDialog, parts: readonly string[], tahu: SmsContext): SmsStep {
-  const { isian } = dialog
-  if (!isian) return say(dialog, 'belumPaham')
+function fillAll(dialog: SmsDialog, isian: SmsDraft, parts: readonly string[], tahu: SmsContext): SmsStep {
   const [desa = '', nama = '', lahir = ''] = parts
-  const kept: SmsDraft = {
-    ...isian,
-    nama_lengkap: readNama(nama, tahu),
-    tanggal_lahir: readTanggal(lahir, tahu),
-  }
-  const found = desa === '' ? null : readDesa(desa, tahu)
-  if (typeof found !== 'string') return next({ ...dialog, isian: kept }, found?.galat ?? null, found?.desa)
-  return next(
-    { ...dialog, isian: { ...kept, kode_desa: found } },
-    lahir !== '' && !kept.tanggal_lahir ? 'lahirGalat' : null,
-  )
+  const named = { ...isian, nama_lengkap: readNameReply(nama) }
+  const born = withBirth(named, lahir, tahu)
+  const kept = typeof born === 'string' ? named : born
+  // "cek bansos" names no village
+  const isPlace = desa !== '' && (parts.length > 1 || !(isTalk(desa) || isAboutAid(desa)))
+  const found = isPlace ? readDesa(desa, tahu) : null
+  if (typeof found !== 'string') return next(dialog, kept, found?.galat, found?.desa)
+  const isWrong = lahir !== '' && typeof born === 'string' && kept.nama_lengkap !== null
+  return next(dialog, { ...kept, kode_desa: found }, isWrong ? born : undefined)
 }
 
 /** Reads the answer to the last question. */
 function answerIsian(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
   if (isian.untuk === 'lupa') {
     const pin = readPin(text, '')
-    return pin === null
-      ? say(dialog, 'pinGalat')
-      : { dialog: { ...dialog, isian: null }, tugas: { tugas: 'lupa', pin } }
+    if (pin === null) return askAgain(dialog, text, 'jelasPin', 'pinGalat')
+    return { dialog: { ...dialog, isian: null }, tugas: { tugas: 'lupa', pin } }
   }
   if (isian.kode_desa === null) {
-    const found = readDesa(text, tahu)
-    return typeof found === 'string'
-      ? next({ ...dialog, isian: { ...isian, kode_desa: found } }, null)
-      : next(dialog, found.galat, found.desa)
+    const place = readPlaceReply(text)
+    const found = readDesa(place, tahu)
+    // a word of talk may be part of a village's name, but alone it is talk
+    const isNamed = !isTalk(place) || (/\S\s+\S/.test(place) && !place.includes('?'))
+    if (typeof found === 'string' && isNamed) return next(dialog, { ...isian, kode_desa: found })
+    if (typeof found === 'string' || isTalk(place)) return askAgain(dialog, text, 'jelasDesa', 'jelasDesa')
+    return next(dialog, isian, found.galat, found.desa)
   }
-  if (isian.nama_lengkap === null)
-    return next({ ...dialog, isian: { ...isian, nama_lengkap: readNama(text, tahu) } }, null)
-  if (isian.tanggal_lahir === null) {
-    const tanggal_lahir = readTanggal(text, tahu)
-    return next(
-      { ...dialog, isian: { ...isian, tanggal_lahir } },
-      tanggal_lahir === null ? 'lahirGalat' : null,
-    )
+  if (isian.nama_lengkap === null) {
+    const nama_lengkap = readNameReply(text)
+    if (nama_lengkap !== null) return next(dialog, { ...isian, nama_lengkap })
+    return askAgain(dialog, text, 'jelasNama', /[\p{L}\d]/u.test(text) ? 'jelasNama' : 'tanyaNama')
   }
-  const { kode_desa, nama_lengkap, tanggal_lahir } = isian
-  const pin = readPin(text, tanggal_lahir)
-  if (pin === null) return say(dialog, 'pinGalat')
+  if (hasBirth(isian)) return answerPin(dialog, isian, text, tahu)
+  const born = withBirth(isian, text, tahu)
+  if (typeof born !== 'string') return next(dialog, born)
+  return born === 'lahirGalat' ? askAgain(dialog, text, 'jelasLahir', born) : say(dialog, born)
+}
+
+/** The last answer of a proposal. A date in its place corrects the one that was shown back. */
+function answerPin(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
+  const { kode_desa, nama_lengkap, tanggal_lahir, lahir } = isian
+  const isDate = /\d/.test(text) && !/^[\d\s]*$|pin/i.test(text)
+  const born = isDate ? withBirth(isian, text, tahu) : 'lahirGalat'
+  if (typeof born !== 'string')
+    return next(dialog, { ...born, lahir: readBirthReply(text, tahu.today) ?? undefined })
+  const pin = readPin(text, tanggal_lahir ?? '')
+  if (pin === null || kode_desa === null || nama_lengkap === null)
+    return askAgain(dialog, text, 'jelasPin', 'pinGalat')
+  const presisi_tanggal = lahir === 'unknown' ? 'perkiraan' : (lahir?.presisi_tanggal ?? 'hari')
+  const usul = { tugas: 'usul', kode_desa, nama_lengkap, tanggal_lahir, pin } as const
   return {
     dialog: { ...dialog, isian: null },
-    tugas: { tugas: 'usul', kode_desa, nama_lengkap, tanggal_lahir, pin },
+    tugas: presisi_tanggal === 'hari' ? usul : { ...usul, presisi_tanggal },
   }
 }
 
+/** The reply was no answer. It may be about something else, or a question; the answers so far are kept. */
+function askAgain(dialog: SmsDialog, text: string, help: Saying, fault: Saying): SmsStep {
+  const intent = readIntent(text)
+  if (isErrand(intent) && intent !== 'keData') return say(dialog, intent)
+  return say(dialog, isTalk(text) ? help : fault)
+}
+
+function hasBirth({ tanggal_lahir, lahir }: SmsDraft): boolean {
+  return tanggal_lahir !== null || lahir === 'unknown'
+}
+
+/** The form with this birth date, or what to answer. A proposal goes on without the day; the check can't. */
+function withBirth(isian: SmsDraft, text: string, { today }: SmsContext): SmsDraft | Saying {
+  const birth = readBirthReply(text, today)
+  if (birth === null) return 'lahirGalat'
+  const isWhole = birth !== 'unknown' && birth.presisi_tanggal === 'hari'
+  if (isian.untuk === 'cek' && !isWhole) return 'lahirLengkap'
+  if (birth === 'unknown') return { ...isian, tanggal_lahir: null, lahir: birth }
+  const isPlain = isWhole && !birth.isRewritten
+  return { ...isian, tanggal_lahir: birth.tanggal_lahir, lahir: isPlain ? undefined : birth }
+}
+
 /** Asks for what is missing. When the form is complete, returns its task; a proposal also needs a PIN first. */
-function next(dialog: SmsDialog, galat: Saying | null, desa = ''): SmsStep {
-  const { isian } = dialog
-  if (!isian) return say(dialog, 'belumPaham')
-  if (isian.kode_desa === null) return say(dialog, galat ?? 'tanyaDesa', desa)
-  if (isian.nama_lengkap === null) return say(dialog, galat ?? 'tanyaNama')
-  if (isian.tanggal_lahir === null) return say(dialog, galat ?? 'tanyaLahir')
-  if (isian.untuk === 'usul') return say(dialog, 'tanyaPin')
-  const tanya = questionOf(isian.kode_desa, isian.nama_lengkap, isian.tanggal_lahir)
-  return { dialog: { ...dialog, isian: null }, tugas: { tugas: 'cek', tanya } }
+function next({ bahasa }: SmsDialog, isian: SmsDraft, galat?: Saying, desa = ''): SmsStep {
+  const dialog = { bahasa, isian }
+  const { kode_desa, nama_lengkap, tanggal_lahir, lahir } = isian
+  if (kode_desa === null) return say(dialog, galat ?? 'tanyaDesa', desa)
+  if (nama_lengkap === null) return say(dialog, galat ?? 'tanyaNama')
+  if (lahir === 'unknown') return say(dialog, 'tanyaPinTanpaLahir')
+  if (tanggal_lahir === null) return say(dialog, galat ?? 'tanyaLahir')
+  if (isian.untuk === 'usul') {
+    if (!lahir) return say(dialog, 'tanyaPin')
+    return {
+      dialog,
+      jawab: fill(wordsIn(bahasa).sms.tanyaPinLahir, { lahir: toGsm7(sayBirth(bahasa, lahir)) }),
+    }
+  }
+  const tanya = { kode_desa, nama_norm: normalizeNama(nama_lengkap).norm, tanggal_lahir }
+  return {
+    dialog: { bahasa, isian: null },
+    tugas: { tugas: 'cek', tanya },
+    ...(lahir && { lahir: tanggal_lahir }),
+  }
 }
 
 /** The code of the village; or what to answer, with the name of a village that is spelled alike. */
@@ -175,23 +255,6 @@ function readDesa(text: string, tahu: SmsContext): string | { galat: Saying; des
   return desa.length === 1 ? first.kode : { galat: 'desaBanyak' }
 }
 
-function readNama(text: string, { today }: SmsContext): string | null {
-  const read = readCheck({ kode_desa: '', nama_lengkap: text, hari: '1', bulan: '1', tahun: '1990' }, today)
-  return 'tanya' in read ? text.trim() : null
-}
-
-function readTanggal(text: string, { today }: SmsContext): string | null {
-  const read = readCheck({ kode_desa: '', nama_lengkap: 'a', ...readLahir(text) }, today)
-  return 'tanya' in read ? read.tanya.tanggal_lahir : null
-}
-
-function questionOf(kode_desa: string, nama_lengkap: string, tanggal_lahir: string): CheckQuestion {
-  const [tahun = '', bulan = '', hari = ''] = tanggal_lahir.split('-')
-  const read = readCheck({ kode_desa, nama_lengkap, hari, bulan, tahun }, tanggal_lahir)
-  if ('galat' in read) throw new RangeError('what was read before can be read again')
-  return read.tanya
-}
-
 type Saying = {
   [K in keyof ReturnType<typeof wordsIn>['sms']]: ReturnType<typeof wordsIn>['sms'][K] extends string
     ? K
@@ -202,9 +265,10 @@ function say(dialog: SmsDialog, ucapan: Saying, desa = ''): SmsStep {
   return { dialog, jawab: wordsIn(dialog.bahasa).sms[ucapan].replace('{desa}', desa) }
 }
 
-/** One of the four answers of the public check; there are no others. */
-export function sayAnswer(bahasa: Bahasa, jawaban: CheckAnswer): string {
-  return wordsIn(bahasa).sms.cek[jawaban]
+/** One of the four answers of the public check; there are no others. `lahir` (YYYY-MM-DD) is shown before it. */
+export function sayAnswer(bahasa: Bahasa, jawaban: CheckAnswer, lahir?: string): string {
+  const text = wordsIn(bahasa).sms.cek[jawaban]
+  return lahir === undefined ? text : `(${lahir.split('-').map(Number).toReversed().join('-')}) ${text}`
 }
 
 /** The status of a case and the next step: no reason, no programme, no name. */

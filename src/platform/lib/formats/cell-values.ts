@@ -5,13 +5,13 @@ import type { FileRecord } from './csv-file.ts'
 /** Each month: its names, of which three letters or more stand for it, and other short forms. */
 const MONTHS: readonly (readonly string[])[] = [
   ['januari', 'january'],
-  ['februari', 'pebruari', 'february'],
+  ['februari', 'pebruari', 'febuari', 'pebuari', 'february'],
   ['maret', 'march', 'mrt'],
   ['april'],
   ['mei', 'may'],
   ['juni', 'june'],
   ['juli', 'july'],
-  ['agustus', 'august', 'agst', 'agts'],
+  ['agustus', 'augustus', 'agst', 'agts'],
   ['september'],
   ['oktober', 'october'],
   ['november', 'nopember'],

@@ -1,0 +1,215 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import type { PDU } from 'smpp'
+import { BAHASA, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { CHECK_ANSWERS } from '../check/check.ts'
+import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
+import { converse, sayAnswer, SMS_START, type SmsStep } from './sms.ts'
+import { SmsParts } from './sms-parts.ts'
+
+const desa = new CariDesa(loadWilayah())
+const tahu = { findDesa: (typed: string) => desa.find(typed), today: '2026-11-21' }
+const { sms } = wordsIn('id')
+const DESA = '3201011003'
+
+function talk(...texts: string[]): SmsStep {
+  return texts.reduce<SmsStep>(({ dialog }, text) => converse(dialog, text, tahu), {
+    dialog: SMS_START,
+    jawab: '',
+  })
+}
+
+/** The name of the answer's text in any language, or of the task. */
+function answerTo(...texts: string[]): string {
+  const step = talk(...texts)
+  if ('tugas' in step) return step.tugas.tugas
+  const [name = step.jawab] =
+    Object.entries(wordsIn(step.dialog.bahasa).sms).find(([, text]) => text === step.jawab) ?? []
+  return name === 'tanyaDesa' || name === 'tanyaPin' ? `${name} ${step.dialog.isian?.untuk}` : name
+}
+
+/** Each answer, with its messages separated by `|`. */
+function assertAnswers(before: string[], expected: Readonly<Record<string, string>>): void {
+  const wrong = Object.entries(expected).flatMap(([answer, texts]) =>
+    texts
+      .split(/\s*\|\s*/)
+      .filter((text) => answerTo(...before, text) !== answer)
+      .map((text) => `${text}: ${answerTo(...before, text)}, not ${answer}`),
+  )
+  assert.deepEqual(wrong, [])
+}
+
+test('STOP ends the news only when it stands alone', () => {
+  assertAnswers([], {
+    stop: 'stop | STOP. | setop | berhenti | Eureun!',
+    keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya | keluar? |
+      metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae`,
+    stopCara: 'jangan kirim sms lagi | stop sms | stop pak | tolong stop sms nya',
+    belumPaham: 'stok | bakal | selesai makan',
+  })
+})
+
+test('an everyday sentence starts the fitting dialogue', () => {
+  assertAnswers([], {
+    'tanyaDesa usul': `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
+      kulo badhe ndaftar pkh | abdi hoyong daptar bansos kumaha carana | mohon bantuan sembako pak | mau dftr bpjs gratis |
+      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt`,
+    'tanyaDesa cek': `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar | cek bpjs |
+      tlg cek nama sy | cek nik 3201010101010001 | aku entuk bantuan ora | cek desil | mau cek bansos | cek penerima blt`,
+    'tanyaPin lupa': 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',
+    statusCara: 'usulan sy sampai mana | status usulan saya gmn | cek status usulan',
+    bantuan: 'maksudnya gmn? | assalamualaikum | halo min | info bansos | ini nomor apa',
+    terimaKasih: 'makasih pak | hatur nuhun',
+  })
+  assert.equal(answerTo('cek Sukamaju Jonggol'), 'tanyaNama')
+})
+
+test('what SMS cannot do is answered with where to go', () => {
+  assertAnswers([], {
+    keJaminan:
+      'bpjs sy mati tlg | tolong kis anak sy tdk aktif | bpjsku ra iso dinggo | bpjs abdi teu aktip | cek bpjs sy kok nonaktif',
+    keAduan: `lapor pak bantuan dipotong | ada pungli di desa | kartu kks dipegang ketua kelompok | lapor |
+      bantuan sy disunat rt | duite dijaluki pak dukuh | mau ngadu | diminta 20rb sm pendamping`,
+    keSanggah:
+      'sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
+    keKeberatan: 'usulan sy ditolak knp | saya keberatan',
+    keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh',
+    keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',
+    keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos',
+    keDarurat: 'tolong darurat ibu sy di igd',
+  })
+})
+
+test('a question is help, never a name or a village, and the answers so far are kept', () => {
+  assertAnswers(['usul', DESA], {
+    jelasNama: `maksudnya gmn? | maksudnya gmn | nama siapa | nama saya atau suami | piye carane | kumaha | ok | ya pak |
+      gak tau | lupa | 17-8-1960 | sebentar pak | mksudnya | apa | sy mau daftar pkh | saha | assalamualaikum | nama lengkap`,
+    keJaminan: 'bpjs sy mati',
+  })
+  assertAnswers(['usul'], {
+    jelasDesa: 'maksudnya gmn? | desa apa | gak tau',
+    tanyaNama: 'sy tinggal di sukamaju jonggol pak',
+  })
+  assertAnswers(['usul', DESA, 'Sariyem'], {
+    jelasLahir: 'maksudnya gmn? | lahir siapa',
+    lahirGalat: '65 | 17-8 | 31-2-1961',
+  })
+  assertAnswers(['usul', DESA, 'Sariyem', '7-3-1961'], {
+    jelasPin: 'pin apa? | lupa',
+    pinGalat: '1975 | 123456',
+  })
+  assert.equal(answerTo('usul', DESA, 'maksudnya gmn?', 'Sariyem'), 'tanyaLahir')
+})
+
+test('a name is taken without the words around it, also one that is an everyday word', () => {
+  const same = [
+    'Abdi Negara',
+    'Mau Bere',
+    'Cek Mat',
+    'Bu Sariyem',
+    'Dana',
+    'Sy. Aminah',
+    'Siti Dewi Oleh',
+    'I Putu Dana Kaya',
+    'Agus Salim Kasar',
+  ]
+  for (const [typed = '', nama = typed] of [
+    ...same.map((one) => [one]),
+    ['nama saya Siti Aminah pak', 'Siti Aminah'],
+    ['nami abdi Euis', 'Euis'],
+    ['a.n. Karta', 'Karta'],
+    ['NAMA: Apa Lupa', 'Apa Lupa'],
+  ])
+    assert.equal(talk('usul', DESA, typed).dialog.isian?.nama_lengkap, nama, typed)
+})
+
+test('a proposal goes on with a year, an age or no birthday, and shows what was read', () => {
+  const asked = ['usul', DESA, 'Sariyem']
+  for (const [typed, shown, tanggal_lahir, presisi_tanggal] of [
+    ['1950', '1950', '1950-01-01', 'tahun'],
+    ['65 thn', 'kira-kira 65 tahun', '1961-01-01', 'perkiraan'],
+    ['17-8-60', '17 Agustus 1960', '1960-08-17', undefined],
+    ['agustus 1960', 'Agustus 1960', '1960-08-01', 'bulan'],
+    ...[
+      'tidak tahu',
+      'lupa',
+      'gatau pak',
+      'mboten ngertos',
+      'teu terang',
+      'hilap',
+      'ga inget',
+      'ora ngerti',
+    ].map((text) => [text, null, null, 'perkiraan'] as const),
+  ] as const) {
+    const step = talk(...asked, typed)
+    const answer = shown === null ? sms.tanyaPinTanpaLahir : fill(sms.tanyaPinLahir, { lahir: shown })
+    assert.equal('jawab' in step && step.jawab, answer, typed)
+    const done = talk(...asked, typed, '602914')
+    const usul = 'tugas' in done && done.tugas.tugas === 'usul' ? done.tugas : assert.fail(typed)
+    assert.deepEqual([usul.tanggal_lahir, usul.presisi_tanggal], [tanggal_lahir, presisi_tanggal], typed)
+  }
+  assert.equal(talk(...asked, '17-8-20', 'lahir 17-8-1920').dialog.isian?.tanggal_lahir, '1920-08-17')
+})
+
+test('the check needs the whole date, and shows one that it completed', () => {
+  assertAnswers(['cek', DESA, 'Sariyem'], { lahirLengkap: '1950 | 65 thn | lupa', cek: '7-3-61' })
+  const step = talk('cek', DESA, 'Sariyem', '7-3-61')
+  assert.equal('lahir' in step && step.lahir, '1961-03-07')
+  for (const bahasa of BAHASA) {
+    const longest = fill(wordsIn(bahasa).sms.tanyaPinLahir, { lahir: 'kinten-kinten 100 minggu' })
+    for (const text of [longest, ...CHECK_ANSWERS.map((one) => sayAnswer(bahasa, one, '1961-12-17'))])
+      assert.ok((countSeptets(text) ?? Infinity) <= SMS_SEPTETS, text)
+  }
+})
+
+test('any messages in any form give one SMS or a task, and only a word alone ends the news', () => {
+  const piece = fc.oneof(
+    fc.constantFrom(
+      ...'stop cek usul lupa nama: sy ? # 17 8 60 1960 thn bulan - / agustus setengah pin 602914 jawa'.split(
+        ' ',
+      ),
+    ),
+    fc.string({ unit: 'binary', maxLength: 6 }),
+  )
+  const message = fc
+    .tuple(fc.array(piece, { maxLength: 6 }), fc.constantFrom(' ', '', '-'))
+    .map(([all, gap]) => all.join(gap))
+  const start = fc.nat(4).map((count) => ['usul', DESA, 'Sariyem', '1950'].slice(0, count))
+  fc.assert(
+    fc.property(start, message, (before, text) => {
+      const step = talk(...before, text)
+      if ('jawab' in step) assert.ok((countSeptets(step.jawab) ?? Infinity) <= SMS_SEPTETS, step.jawab)
+      else if (step.tugas.tugas === 'stop') assert.equal(text.match(/[\p{L}\p{N}]+/gu)?.length, 1)
+    }),
+    { numRuns: 1_500, seed: 34 },
+  )
+})
+
+test("any parts from an operator give a sender's message or nothing", () => {
+  const small = fc.option(fc.integer({ min: -1, max: 9 }), { nil: undefined })
+  const header = fc.tuple(fc.constantFrom(0, 8, 5), fc.array(fc.nat(4), { maxLength: 6 }))
+  const pdu = fc.record({
+    source_addr: fc.oneof(fc.constant('62800000001'), fc.string()),
+    short_message: fc.record({
+      message: fc.oneof(fc.string(), fc.constant(Buffer.of(0, 255))),
+      udh: fc.array(
+        header.map(([kind, rest]) => Buffer.of(kind, ...rest)),
+        { maxLength: 2 },
+      ),
+    }),
+    sar_msg_ref_num: small,
+    sar_total_segments: small,
+    sar_segment_seqnum: small,
+  })
+  const parts = new SmsParts(() => 0)
+  fc.assert(
+    fc.property(pdu, (one) => {
+      const read = parts.read(one as PDU)
+      assert.ok(read === null || (/^\d+$/.test(read.nomor) && typeof read.text === 'string'))
+    }),
+    { numRuns: 2_000, seed: 34 },
+  )
+})
