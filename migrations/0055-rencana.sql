@@ -2,6 +2,7 @@
 
 -- kemendagri works for the whole nation as setara_petugas, to whom the nation is no scope: it reads no region's rows.
 -- An appointment to a region would open them, and only Pusdatin or an operator can appoint for the nation.
+-- squawk-ignore ban-drop-constraint
 alter table penugasan drop constraint penugasan_nasional;
 alter table penugasan add constraint penugasan_nasional check (
   kode_wilayah <> '' or peran in ('pemilik_program', 'pusdatin', 'menteri', 'kemendagri')) not valid;

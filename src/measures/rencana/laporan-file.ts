@@ -85,7 +85,7 @@ export function readLaporanFile(bytes: Buffer): LaporanFile {
   const { diperbarui, mutakhir, tertunda } = isi.angka ?? {}
   if ([diperbarui, mutakhir, tertunda].some((one) => one && one.part > one.whole))
     throw refuseFile('papan.berkas_rusak')
-  return { ...isi, kunci, tanda } as LaporanFile
+  return { ...isi, kunci, tanda }
 }
 
 function parse(text: string): unknown {

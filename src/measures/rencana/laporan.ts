@@ -18,7 +18,7 @@ export const HAMBATAN = {
   koordinasi: 'Koordinasi',
   dukcapil: 'Akses data Dukcapil',
 } as const
-export type HambatanName = keyof typeof HAMBATAN
+type HambatanName = keyof typeof HAMBATAN
 export const HAMBATAN_NAMES = Object.keys(HAMBATAN) as HambatanName[]
 
 const Level = Type.Enum(['lancar', 'mengganggu', 'menghentikan'])
