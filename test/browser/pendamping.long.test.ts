@@ -113,7 +113,7 @@ test('a case from the form to the receipt; only its companion has it in the list
   assert.equal(await page.locator('.govuk-error-summary li').count(), 3)
   await page.selectOption('#kode_desa', '3201011001')
   await page.fill('#nama_lengkap', 'Bu Sariyem')
-  await page.fill('#tanggal_lahir-tahun', '1961')
+  await page.fill('#tanggal_lahir-tahun', '61')
   await page.fill('#catatan', 'dia waria, butuh KTP')
   await page.check('input[value=cap_jempol]')
   await page.setInputFiles('#bukti', {
@@ -125,6 +125,13 @@ test('a case from the form to the receipt; only its companion has it in the list
   assert.match(await page.innerText('.govuk-error-summary'), /hal yang sangat pribadi/)
   await page.fill('#catatan', 'Butuh KTP dan kursi roda.')
   assert.ok(await page.isChecked('input[value=cap_jempol]'), 'what was typed is still there')
+  await page.setInputFiles('#bukti', {
+    name: 'jempol.png',
+    mimeType: 'image/png',
+    buffer: Buffer.from('foto'),
+  })
+  await press(page, 'Kirim usulan')
+  assert.match(await page.innerText('.govuk-notification-banner'), /kami baca: 1961[^]*Lampirkan lagi/)
   await page.setInputFiles('#bukti', {
     name: 'jempol.png',
     mimeType: 'image/png',

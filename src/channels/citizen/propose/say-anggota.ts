@@ -5,7 +5,7 @@ import { type AnggotaLine, readAnggotaLines } from './read-anggota.ts'
 
 /** How each line about the family was understood, to be checked before sending. */
 export function sayAnggota(text: string, bahasa: Bahasa, today: string): string {
-  const lines = readAnggotaLines(text, today).map((line) => sayLine(line, bahasa))
+  const lines = readAnggotaLines(text, today).map((line) => `• ${sayLine(line, bahasa)}`)
   return lines.length === 0 ? '' : [wordsIn(bahasa).usul.anggota.dibaca, ...lines].join('\n')
 }
 
