@@ -9,7 +9,7 @@ import { findPerson } from '../../records/individu/open-person.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { FileField, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { FileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { compareFile, compareTyped } from './compare-jawaban.ts'
 import { findById } from './find-people.ts'
 import { JAWABAN_JOB, type Jawaban, MINISTRY_PROGRAMS } from './jawaban.ts'
@@ -35,7 +35,7 @@ export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
     program_jawaban: ProgramField,
     wilayah: Type.String({ pattern: '^[0-9]{4}([0-9]{2}([0-9]{4})?)?$' }),
     tanggal_jawaban: Tanggal,
-    berkas_jawaban: FileField('.csv,.xlsx'),
+    berkas_jawaban: FileField(TABLE_FILES),
   },
   async run(
     act,

@@ -33,8 +33,10 @@ export interface Jawaban {
 export interface Layout {
   dibaca: string[]
   tidak_dibaca: string[]
-  /** The sheets with content that were not read. */
+  /** The sheets that were not read, and may be about people. */
   lembar: string[]
+  /** The account of rows and sheets, in sentences. */
+  rincian?: string[]
 }
 
 /** Why the officers must say in so many words that the stops are right. */

@@ -1,5 +1,6 @@
 import { readCell } from '../../core/penduduk/cell.ts'
 import { findKolom, type Kolom } from '../../intake/impor/read/column-names.ts'
+import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { type Jawaban, MINISTRY_PROGRAMS } from './jawaban.ts'
@@ -31,6 +32,12 @@ export function wrongFile(kode: string, ...values: readonly (string | number)[])
   return new Problem('masukan.tidak_sah', {}, undefined, { berkas_jawaban: galat })
 }
 
+/** What a heading means: a column of an import, or one with the answer or its reason. */
+export function nameOfHeading(heading: string): string {
+  const key = headingKey(heading)
+  return findKolom(heading) || (STATUS.test(key) || REASON.test(key) ? key : '')
+}
+
 /** Is this row the names of the columns? */
 export function isHead(cells: readonly string[]): boolean {
   return cells.some((cell) => ['nik', 'no_kk'].includes(findKolom(cell)))
@@ -42,11 +49,7 @@ export function readColumns(
   { program, cakupan }: Pick<Jawaban, 'program' | 'cakupan'>,
 ): Columns {
   const known = head.map(findKolom)
-  const names = head.map((cell) =>
-    readCell(cell)
-      .toLowerCase()
-      .replace(/[^a-z0-9]/g, ''),
-  )
+  const names = head.map(headingKey)
   const about = head.map(programOfHeading)
   const where = (is: (name: string, at: number) => boolean) =>
     names.flatMap((name, at) => (is(name, at) ? at : []))

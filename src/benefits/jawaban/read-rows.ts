@@ -1,14 +1,16 @@
 import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
-import { openRecords } from '../../intake/impor/read/open-file.ts'
-import { HEAD_WITHIN } from '../../intake/impor/read/susunan.ts'
-import type { FileRecord, FileSource } from '../../platform/lib/formats/csv-file.ts'
+import { galatOfFile } from '../../core/perkara/read-table.ts'
+import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
+import { type Account, countRow, createAccount, tellAccount } from '../../platform/lib/formats/table-account.ts'
+import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
+import { findHead, type Head, HEAD_WITHIN, isBlankRecord, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
+import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
+import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
-import { readXlsxSheets } from '../../platform/lib/formats/xlsx.ts'
-import { openXlsx } from '../../platform/lib/formats/xlsx-package.ts'
-import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import { isForFamily, type Jawaban, type Layout } from './jawaban.ts'
-import { type Columns, isHead, programOfHeading, readColumns, wrongFile } from './read-columns.ts'
+import { type Columns, isHead, nameOfHeading, programOfHeading, readColumns, wrongFile } from './read-columns.ts'
 import { hasReason, joinMarks, type Mark, readMark } from './read-mark.ts'
 
 /** A row of an answer. What it lacks is ''. */
@@ -27,7 +29,6 @@ export interface Row {
 
 type Scope = Pick<Jawaban, 'program' | 'cakupan'>
 
-const PIECE_BYTES = 256 * 1024
 const LONGEST_WORDS = 1_000
 const SCIENTIFIC = /^\d[.,]?\d*E\+?\d+$/i
 const TOTAL = /^\s*(jumlah|total)( (total|seluruhnya|penerima))?\s*:?\s*$/i
@@ -35,61 +36,70 @@ const TOTAL = /^\s*(jumlah|total)( (total|seluruhnya|penerima))?\s*:?\s*$/i
 const LONG_NUMBER = /(\d\D?){6}/
 
 /**
- * The rows of a CSV or .xlsx in batches, without titles, repeated heads, totals and signatures. `layout` is filled in on the
- * way. Problem masukan.tidak_sah.
+ * The rows of the first visible sheet with a head, in batches, without titles, repeated heads, totals and signatures. Other sheets may be
+ * about something else, so they are only named. `layout` is filled in on the way. Problem masukan.tidak_sah.
  */
 export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): AsyncGenerator<Row[]> {
-  let readRow: ((record: FileRecord) => Row | null) | undefined
-  let titles = 0
-  for await (const records of readRecords(bytes, layout)) {
-    const rows: Row[] = []
-    for (const record of records) {
-      if (isBlank(record)) continue
-      if (readRow) {
-        const row = readRow(record)
-        if (row) rows.push(row)
-      } else if (isHead(record.cells)) readRow = readerOf(record.cells, scope, layout)
-      else if ((titles += 1) > HEAD_WITHIN) throw wrongFile('jawaban_tanpa_judul')
-    }
-    yield rows
-  }
-  if (!readRow) throw wrongFile('jawaban_tanpa_judul')
-}
-
-async function* readRecords(bytes: Buffer, layout: Layout): AsyncGenerator<FileRecord[]> {
-  const source: FileSource = async function* () {
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES) yield bytes.subarray(at, at + PIECE_BYTES)
-  }
   try {
-    const read = await openRecords(source)
-    if (read === 'xls_lama') throw wrongFile('jawaban_xls')
-    yield* bytes.subarray(0, 4).toString('latin1') === 'PK\x03\x04' ? readFirstSheet(source, layout) : read()
+    const file = await openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => nameOfHeading(cell) !== '').length)
+    const account = createAccount(file.format)
+    for (const sheet of file.sheets) {
+      const head = findHead(await readFirstRecords(sheet), nameOfHeading, 1)
+      const isTable = head !== null && head.names.some((name) => name === 'nik' || name === 'no_kk')
+      const isRead = isTable && !sheet.isHidden && account.sheets.every((one) => !one.isRead)
+      const entry = { nama: sheet.nama, rows: 0, isHidden: sheet.isHidden, isRead }
+      const before = countAll(account)
+      if (isRead) yield* readSheet(sheet, head, { scope, layout, account })
+      else if ((await skipSheet(sheet, account)) || head !== null) layout.lembar.push(sheet.nama)
+      account.sheets.push({ ...entry, rows: countAll(account) - before })
+    }
+    if (account.sheets.every(({ isRead }) => !isRead)) throw wrongFile('jawaban_tanpa_judul')
+    layout.rincian = tellAccount(account)
   } catch (error) {
     if (error instanceof CsvFault) throw wrongFile('jawaban_terpotong', error.baris)
-    if (!(error instanceof XlsxFault)) throw error
-    throw wrongFile(`xlsx_${error.fault}`)
+    const [kode, ...values] = galatOfFile(error)?.replace('galat.', '').split('=') ?? []
+    throw kode ? wrongFile(kode, ...values) : error
   }
 }
 
-/** The first visible sheet with content. The others that have any are named in `layout`: they may be about something else. */
-async function* readFirstSheet(source: FileSource, layout: Layout): AsyncGenerator<FileRecord[]> {
-  let isRead = false
-  for (const { nama, isHidden, read } of await readXlsxSheets(await openXlsx(source))) {
-    const isOurs: boolean = !isRead && !isHidden
-    for await (const records of read()) {
-      if (records.every(isBlank)) continue
-      if (!isOurs) {
-        layout.lembar.push(nama)
-        break
-      }
-      isRead = true
-      yield records
+function countAll({ rows }: Account): number {
+  return Object.values(rows).reduce((sum, count) => sum + count, 0)
+}
+
+async function* readSheet(
+  sheet: TableSheet,
+  head: Head,
+  { scope, layout, account }: { scope: Scope; layout: Layout; account: Account },
+): AsyncGenerator<Row[]> {
+  const judge = rowJudge(head)
+  // a heading of two rows may be known by one of them only
+  const headings = head.headings.map((text, n) => (nameOfHeading(text) === '' && head.names[n]) || text)
+  const readRow = readerOf(headings, scope, layout)
+  const unheaded = new Set<number>()
+  for await (const records of sheet.read())
+    yield records.flatMap((record) => {
+      const kind = judge(record)
+      if (kind === 'kosong') return []
+      // the end of a cut file can look like anything
+      const row = kind === 'isi' || record.isCut ? readRow(record) : null
+      countRow(account, row ? 'isi' : kind === 'isi' ? 'catatan' : kind, record)
+      if (row) for (const [n, cell] of record.cells.entries()) if (!headings[n] && cell.trim() !== '') unheaded.add(n)
+      return row ?? []
+    })
+  layout.tidak_dibaca.push(...[...unheaded].map((n) => `kolom ke-${n + 1} (tanpa judul)`))
+}
+
+/** Counts the rows of a sheet that is not read. True when they may be about people; a short cover without numbers is not. */
+async function skipSheet(sheet: TableSheet, account: Account): Promise<boolean> {
+  let rows = 0
+  let hasNumber = false
+  for await (const records of sheet.read())
+    for (const record of records.filter((one) => !isBlankRecord(one))) {
+      countRow(account, 'lembar_lain', record)
+      rows += 1
+      hasNumber ||= record.cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell))
     }
-  }
-}
-
-function isBlank({ cells }: FileRecord): boolean {
-  return cells.every((cell) => cell.trim() === '')
+  return hasNumber || rows > HEAD_WITHIN
 }
 
 function readerOf(head: readonly string[], scope: Scope, layout: Layout): (record: FileRecord) => Row | null {
@@ -100,8 +110,11 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
     if (name !== '' && !LONG_NUMBER.test(name))
       (used.includes(at) ? layout.dibaca : layout.tidak_dibaca).push(name.slice(0, 60))
   const markOf = markerOf(columns, scope)
-  return ({ baris, cells, isCut }) => {
+  return (record) => {
+    const { baris, cells, isCut } = record
     const [nik, no_kk] = [readNumber(cells[columns.nik], baris), readNumber(cells[columns.no_kk], baris)]
+    if (record.numbers && (hasLostDigits(record, columns.nik) || hasLostDigits(record, columns.no_kk)))
+      throw wrongFile('jawaban_dibulatkan')
     const hasNumber = LONG_NUMBER.test(nik) || LONG_NUMBER.test(no_kk)
     const nama_lengkap = readOptionalCell(cells[columns.nama_lengkap])
     const isNumbered = hasNumber || /^\d{3,}$/.test(nik || no_kk)

@@ -1,6 +1,11 @@
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import type { Account } from '../../platform/lib/formats/table-account.ts'
+import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import type { Section } from '../../core/perkara/look.ts'
 import { readTable } from '../../core/perkara/read-table.ts'
+import type { RowPlace } from '../../core/perkara/table-gather.ts'
+import { accountSection, firstRowsSection, tellSkipped } from '../../core/perkara/tell-table.ts'
 
 /** What BPJS is asked to do. */
 export type Change = 'TAMBAH' | 'HAPUS' | 'AKTIFKAN' | 'BAYI'
@@ -38,7 +43,7 @@ export function writeBpjsFile(rows: readonly SentRow[]): string {
 const STATUS = { AKTIF: 'aktif', NONAKTIF: 'nonaktif', GAGAL: 'perlu_perbaikan' } as const
 
 /** A row of BPJS's answer. */
-export interface AnswerRow extends Acuan {
+export interface AnswerRow extends Acuan, RowPlace {
   /** The row in error messages. */
   at: string
   nik: string
@@ -52,31 +57,57 @@ const ACUAN = /^([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-([0-9]{1,6})$/
 /** The field with BPJS's answer. */
 export const ANSWER_FIELD = 'jawaban_bpjs'
 
+interface BpjsAnswer {
+  rows: AnswerRow[]
+  account: Account
+}
+
 /** Reads BPJS's answer. Problem masukan.tidak_sah names each wrong cell by row and column. */
-export async function readBpjsAnswer(text: string | Buffer, field = ANSWER_FIELD): Promise<AnswerRow[]> {
+export async function readBpjsAnswer(text: string | Buffer, field = ANSWER_FIELD): Promise<BpjsAnswer> {
   const seen = new Set<string>()
-  const rows = await readTable(text, {
+  const { rows, account } = await readTable(text, {
     field,
     columns: ['acuan', 'nik', 'status', 'keterangan'],
+    headings: { acuan: 'noacuan nomoracuan', status: 'statuspeserta statuskepesertaan hasil', keterangan: 'ket alasan' },
+    kinds: { nik: 'code' },
     missing: 'galat.kolom_bpjs',
     check({ acuan, nik, status, keterangan }, fault) {
       if (!ACUAN.test(acuan.toLowerCase())) fault('acuan', 'galat.acuan')
       else if (seen.has(acuan.toLowerCase())) fault('acuan', 'galat.dua_kali')
       if (!/^([0-9]{16})?$/.test(nik)) fault('nik', 'galat.enam_belas')
-      if (!isStatus(status.toUpperCase())) fault('status', 'galat.status_bpjs')
-      else if (status.toUpperCase() === 'GAGAL' && keterangan === '') fault('keterangan', 'galat.required')
+      if (!findStatus(status)) fault('status', 'galat.status_bpjs')
+      else if (findStatus(status) === STATUS.GAGAL && keterangan === '') fault('keterangan', 'galat.required')
       seen.add(acuan.toLowerCase())
     },
   })
-  return rows.flatMap(({ at, acuan, nik, status, keterangan }) => {
-    const said = status.toUpperCase()
+  const answers = rows.flatMap(({ at, baris, lembar, acuan, nik, status, keterangan }) => {
+    const ke = findStatus(status)
     const [, perkara_id = '', urutan] = ACUAN.exec(acuan.toLowerCase()) ?? []
-    return isStatus(said)
-      ? [{ at, perkara_id, urutan: Number(urutan), nik, ke: STATUS[said], keterangan }]
-      : []
+    return ke ? [{ at, baris, lembar, perkara_id, urutan: Number(urutan), nik, ke, keterangan }] : []
   })
+  return { rows: answers, account }
 }
 
-function isStatus(text: string): text is keyof typeof STATUS {
-  return Object.hasOwn(STATUS, text)
+/** Also as "Non-Aktif". */
+function findStatus(text: string): AnswerRow['ke'] | undefined {
+  return Object.entries(STATUS).find(([word]) => headingKey(word) === headingKey(text))?.[1]
+}
+
+function wordOf({ ke }: AnswerRow): string {
+  return Object.entries(STATUS).find(([, status]) => status === ke)?.[0] ?? ''
+}
+
+/** The answers as a CSV with our own columns. */
+export function writeBpjsAnswer(rows: readonly AnswerRow[]): string {
+  const lines = rows.map((row) => [`${row.perkara_id}-${row.urutan}`, row.nik, wordOf(row), row.keterangan])
+  return [['acuan', 'nik', 'status', 'keterangan'], ...lines].map(csvLine).join('')
+}
+
+/** An answer as it was understood. `waiting`: the cases that wait for one. */
+export function tellBpjsAnswer({ rows, account }: BpjsAnswer, waiting: ReadonlySet<string>): Section[] {
+  const skipped = rows.filter(({ perkara_id }) => !waiting.has(perkara_id))
+  return [
+    accountSection(account, tellSkipped(skipped, 'kasusnya tidak menunggu jawaban ini')),
+    firstRowsSection(['NIK', 'Status', 'Keterangan'], rows, (row) => [row.nik, wordOf(row), row.keterangan]),
+  ]
 }

@@ -18,15 +18,16 @@ export interface BpjsFile {
   kode_kabkota: string
 }
 
-export const sidikOf = (isi: string) => createHash('sha256').update(isi).digest('hex')
+export const sidikOf = (isi: string | Buffer) => createHash('sha256').update(isi).digest('hex')
 
-/** Stores a file, encrypted with a key of its own. Returns false when it is stored already. */
+/** Stores a file, encrypted with a key of its own. `sent`: its bytes, if they were no text. Returns false when it is stored already. */
 export async function insertBpjsFile(
   act: Act,
   { isi, ...file }: Pick<BpjsFile, 'berkas_id' | 'arah' | 'jumlah' | 'kode_kabkota'> & { isi: string },
+  sent: string | Buffer = isi,
 ): Promise<boolean> {
   const { berkas_id, arah, jumlah, kode_kabkota } = file
-  const sidik = sidikOf(isi)
+  const sidik = sidikOf(sent)
   const { rows } = await sql`
     select from bpjs_berkas where berkas_id = ${berkas_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   if (rows.length > 0) return false

@@ -1,10 +1,10 @@
 import { Type } from 'typebox'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
-import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
-import { FileField, KodeKabkota } from '../../core/perkara/fields.ts'
+import { FileField, KodeKabkota, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
-import { type AnswerRow, readBpjsAnswer } from './bpjs-file.ts'
+import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { readBpjsAnswer, tellBpjsAnswer } from './bpjs-file.ts'
 import { findWaiting, takeAnswers } from './record-jawaban.ts'
 
 const FIELD = 'berkas_jawaban_bpjs'
@@ -15,21 +15,25 @@ const FIELD = 'berkas_jawaban_bpjs'
  */
 export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs', {
   pihak: 'bpjs',
-  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(`text/csv,${XLSX_TYPE}`) },
-  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer() }),
+  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(TABLE_FILES) },
+  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer(), ...RINCIAN }),
+  async preview(act, input) {
+    const answer = await readAnswers(act, input[FIELD])
+    return tellBpjsAnswer(answer, await findWaiting(act, input.kode_kabkota, answer.rows, FIELD))
+  },
   async check(act, input) {
-    await findWaiting(act, input.kode_kabkota, await readAnswers(act, input[FIELD]), FIELD)
+    await findWaiting(act, input.kode_kabkota, (await readAnswers(act, input[FIELD])).rows, FIELD)
   },
   async run(act, input) {
-    const rows = await readAnswers(act, input[FIELD])
+    const { rows, account } = await readAnswers(act, input[FIELD])
     const jawaban_dicatat = await takeAnswers(act, input.kode_kabkota, input.peristiwa_id, rows)
-    return { jawaban_dicatat, baris_dilewati: rows.length - jawaban_dicatat }
+    return { jawaban_dicatat, baris_dilewati: rows.length - jawaban_dicatat, ...handAccount(account) }
   },
 })
 
-async function readAnswers(act: Act, berkas: string): Promise<AnswerRow[]> {
+async function readAnswers(act: Act, berkas: string) {
   const bytes = await getFileStore(act).get(berkas)
-  const rows = bytes ? await readBpjsAnswer(bytes, FIELD) : []
-  if (rows.length === 0) throw wrongTable(FIELD, [[FIELD, 'galat.kolom_bpjs']])
-  return rows
+  const answer = bytes && (await readBpjsAnswer(bytes, FIELD))
+  if (!answer?.rows.length) throw wrongTable(FIELD, [[FIELD, 'galat.kolom_bpjs']])
+  return answer
 }

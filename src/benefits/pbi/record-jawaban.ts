@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
@@ -7,9 +8,10 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
-import { Catatan, KodeKabkota } from '../../core/perkara/fields.ts'
-import { wrongTable } from '../../core/perkara/read-table.ts'
-import { ANSWER_FIELD, type AnswerRow, readBpjsAnswer } from './bpjs-file.ts'
+import { Catatan, KodeKabkota, TableField } from '../../core/perkara/fields.ts'
+import { openSentTable, wrongTable } from '../../core/perkara/read-table.ts'
+import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { ANSWER_FIELD, type AnswerRow, readBpjsAnswer, tellBpjsAnswer, writeBpjsAnswer } from './bpjs-file.ts'
 import { insertBpjsFile, openBpjsFile, sidikOf } from './bpjs-store.ts'
 import { isDelivered } from './deliver-bpjs.ts'
 import { pbi } from './steps.ts'
@@ -18,7 +20,6 @@ import { confirmInsured, insureBeside, releasePlaces } from './tempat.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
-const MOST_BYTES = 5_000_000
 
 /** BPJS has done what it was asked, or says why not. */
 export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
@@ -47,7 +48,7 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
 })
 
 /**
- * An officer uploads BPJS's answer: a CSV with the columns `acuan`, `nik`, `status` (AKTIF, NONAKTIF, GAGAL) and
+ * An officer uploads BPJS's answer: a table with the columns `acuan`, `nik`, `status` (AKTIF, NONAKTIF, GAGAL) and
  * `keterangan`. With one error nothing is stored, and each error has its row and column. `sidik_bpjs`: the SHA-256 that BPJS
  * gives with the file, if it does. Answers that are recorded already change nothing. Problem masukan.tidak_sah.
  */
@@ -57,23 +58,36 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
   fields: {
     kode_kabkota: KodeKabkota,
     sidik_bpjs: Type.Optional(Type.String({ pattern: '^[0-9a-fA-F]{64}$' })),
-    jawaban_bpjs: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+    jawaban_bpjs: TableField,
   },
-  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer() }),
-  async run(act, { peristiwa_id: berkas_id, kode_kabkota, sidik_bpjs, jawaban_bpjs: isi }) {
-    requireTugas(act, kode_kabkota)
-    if (sidik_bpjs !== undefined && sidik_bpjs.toLowerCase() !== sidikOf(isi))
-      throw wrongTable(ANSWER_FIELD, [['sidik_bpjs', 'galat.sidik']])
-    const rows = await readBpjsAnswer(isi)
-    const waiting = await findWaiting(act, kode_kabkota, rows)
-    const hasil = { jawaban_dicatat: waiting.size, baris_dilewati: rows.length - waiting.size }
+  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer(), ...RINCIAN }),
+  async preview(act, input) {
+    const { answer, waiting } = await readSent(act, input)
+    return tellBpjsAnswer(answer, waiting)
+  },
+  async run(act, input) {
+    const { peristiwa_id: berkas_id, kode_kabkota } = input
+    const { bytes, answer, waiting } = await readSent(act, input)
+    const { rows, account } = answer
+    const hasil = { jawaban_dicatat: waiting.size, baris_dilewati: rows.length - waiting.size, ...handAccount(account) }
     if (waiting.size === 0) return hasil
     const file = { berkas_id, arah: 'jawaban', jumlah: rows.length, kode_kabkota } as const
-    if (await insertBpjsFile(act, { ...file, isi }))
+    const isi = account.format === 'csv' && isUtf8(bytes) ? bytes.toString() : writeBpjsAnswer(rows)
+    if (await insertBpjsFile(act, { ...file, isi }, bytes))
       await enqueue(act.tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id })
     return hasil
   },
 })
+
+async function readSent(act: Act, sent: { kode_kabkota: string; sidik_bpjs?: string; jawaban_bpjs: string }) {
+  const { kode_kabkota, sidik_bpjs } = sent
+  requireTugas(act, kode_kabkota)
+  const bytes = await openSentTable(act, ANSWER_FIELD, sent.jawaban_bpjs)
+  if (sidik_bpjs !== undefined && sidik_bpjs.toLowerCase() !== sidikOf(bytes))
+    throw wrongTable(ANSWER_FIELD, [['sidik_bpjs', 'galat.sidik']])
+  const answer = await readBpjsAnswer(bytes)
+  return { bytes, answer, waiting: await findWaiting(act, kode_kabkota, answer.rows) }
+}
 
 interface Known {
   perkara_id: string
@@ -121,7 +135,7 @@ export async function runAnswers(setara: ActDeps, sistem: Actor, isi: unknown): 
   const { berkas_id, kode_kabkota } = isi
   await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
     const { isi: tabel } = await openBpjsFile(act, berkas_id)
-    await takeAnswers(act, kode_kabkota, berkas_id, await readBpjsAnswer(tabel))
+    await takeAnswers(act, kode_kabkota, berkas_id, (await readBpjsAnswer(tabel)).rows)
   })
 }
 

@@ -1,17 +1,18 @@
 import { Type } from 'typebox'
-import { requireTugas } from '../../platform/audit/act.ts'
+import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { KodeKabkota, Tanggal } from '../../core/perkara/fields.ts'
-import { readTable } from '../../core/perkara/read-table.ts'
+import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
+import { openSentTable, readTable } from '../../core/perkara/read-table.ts'
+import { accountSection, firstRowsSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
 import { noteInsured } from './note-insured.ts'
 import { confirmInsured, findInsured, insureBeside, takePlaces } from './tempat.ts'
 
-const MOST_BYTES = 5_000_000
+const FIELD = 'peserta_bpjs'
 
 /**
- * BPJS's own list of whom the state insures in a regency: a CSV with the column `nik`. It fills the ledger when a
+ * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. It fills the ledger when a
  * regency begins, and adds who is missing later. It ends nobody's insurance. People who are not in the register are
  * counted. Problem masukan.tidak_sah.
  */
@@ -20,30 +21,24 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
   fields: {
     kode_kabkota: KodeKabkota,
     tanggal: Tanggal,
-    peserta_bpjs: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+    peserta_bpjs: TableField,
   },
   hands: Type.Object({
     peserta_dicatat: Type.Integer(),
     peserta_belum_tercatat: Type.Integer(),
     baris_dilewati: Type.Integer(),
+    ...RINCIAN,
   }),
+  async preview(act, { kode_kabkota, peserta_bpjs }) {
+    const { rows, account, owners } = await readPeserta(act, kode_kabkota, peserta_bpjs)
+    const unknown = rows.filter(({ nik }) => owners.get(nik)?.kode_kabkota !== kode_kabkota)
+    return [
+      accountSection(account, tellSkipped(unknown, 'orangnya tidak ada di register')),
+      firstRowsSection(['NIK'], rows, ({ nik }) => [nik]),
+    ]
+  },
   async run(act, { kode_kabkota, tanggal, peserta_bpjs }) {
-    requireTugas(act, kode_kabkota)
-    const seen = new Set<string>()
-    const rows = await readTable(peserta_bpjs, {
-      field: 'peserta_bpjs',
-      columns: ['nik'],
-      missing: 'galat.kolom_nik',
-      check({ nik }, fault) {
-        if (!/^[0-9]{16}$/.test(nik)) fault('nik', 'galat.enam_belas')
-        else if (seen.has(nik)) fault('nik', 'galat.dua_kali')
-        seen.add(nik)
-      },
-    })
-    const owners = await findByNikBulk(
-      act,
-      rows.map(({ nik }) => nik),
-    )
+    const { rows, account, owners } = await readPeserta(act, kode_kabkota, peserta_bpjs)
     const own = [...owners.values()].filter((one) => one.kode_kabkota === kode_kabkota)
     const ids = [...new Set(own.map(({ individu_id }) => individu_id))]
     const known = await findInsured(act, kode_kabkota, ids)
@@ -59,6 +54,23 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     const hasil = { peserta_dicatat, peserta_belum_tercatat, baris_dilewati }
     const isi = { ...hasil, tanggal }
     await recordAudit(act, { jenis: 'pbi.record_peserta', kode_kabkota, subject_id: null, isi })
-    return hasil
+    return { ...hasil, ...handAccount(account) }
   },
 })
+
+async function readPeserta(act: Act, kode_kabkota: string, sent: string) {
+  requireTugas(act, kode_kabkota)
+  const seen = new Set<string>()
+  const { rows, account } = await readTable(await openSentTable(act, FIELD, sent), {
+    field: FIELD,
+    columns: ['nik'],
+    kinds: { nik: 'code' },
+    missing: 'galat.kolom_nik',
+    check({ nik }, fault) {
+      if (!/^[0-9]{16}$/.test(nik)) fault('nik', 'galat.enam_belas')
+      else if (seen.has(nik)) fault('nik', 'galat.dua_kali')
+      seen.add(nik)
+    },
+  })
+  return { rows, account, owners: await findByNikBulk(act, [...seen]) }
+}

@@ -1,6 +1,7 @@
 /**
  * What a programme can say about somebody's aid. The fifteen with a name in `siks` are the payment statuses of SIKS-NG; the
- * other three are what programmes report by themselves. What people read stands in src/platform/web/words under `pembayaran.<code>`.
+ * next three are what programmes report by themselves; `lain` is any other, kept in the sender's words.
+ * What people read stands in src/platform/web/words under `pembayaran.<code>`.
  */
 export const KEADAAN = {
   calon_penerima: { siks: 'SK / CALON PENERIMA', next: 'program', contest: null, isServed: true },
@@ -23,6 +24,7 @@ export const KEADAAN = {
   dibayar: { siks: null, next: null, contest: 'pengaduan', isServed: true },
   tidak_transaksi: { siks: 'TIDAK TRANSAKSI', next: 'orangnya', contest: 'pengaduan', isServed: null },
   dikembalikan: { siks: null, next: 'orangnya', contest: 'pengaduan', isServed: null },
+  lain: { siks: null, next: null, contest: 'keberatan', isServed: null },
 } as const satisfies Readonly<Record<string, Keadaan>>
 
 interface Keadaan {
@@ -37,15 +39,12 @@ interface Keadaan {
 }
 
 export type KodeKeadaan = keyof typeof KEADAAN
-const CODES = Object.keys(KEADAAN) as KodeKeadaan[]
+/** The statuses that we know. */
+export const CODES = (Object.keys(KEADAAN) as KodeKeadaan[]).filter((kode) => kode !== 'lain')
 
 /** A status by our code or by its name in SIKS-NG, however it is spaced and capitalised. */
 export function findKeadaan(text: string): KodeKeadaan | undefined {
-  const asked = flat(text)
-  return (
-    CODES.find((kode) => [kode, KEADAAN[kode].siks ?? kode].some((name) => flat(name) === asked)) ??
-    OTHERS[asked]
-  )
+  return BY_NAME.get(flat(text))
 }
 
 /** Other names that lists use for the same. */
@@ -56,6 +55,11 @@ const OTHERS: Readonly<Record<string, KodeKeadaan>> = {
   paid: 'dibayar',
   returned: 'dikembalikan',
 }
+
+const BY_NAME: ReadonlyMap<string, KodeKeadaan> = new Map([
+  ...Object.entries(OTHERS),
+  ...CODES.flatMap((kode) => [kode, KEADAAN[kode].siks ?? kode].map((name) => [flat(name), kode] as const)),
+])
 
 function flat(text: string): string {
   return text.trim() === '-'

@@ -19,8 +19,8 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)
-    .map(({ program, keadaan, periode, jumlah, lewat, tanggal }) => [
-      ...[nameOfProgram(program), tellKeadaan(keadaan), formatPeriode(periode)],
+    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal }) => [
+      ...[nameOfProgram(program), kata_pengirim ?? tellKeadaan(keadaan), formatPeriode(periode)],
       ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString('id')}`, lewat ?? '', tanggal],
     ])
   return [

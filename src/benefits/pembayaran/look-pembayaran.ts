@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { tellPlaces } from '../../core/perkara/tell-table.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { KEADAAN, type KodeKeadaan, tellKeadaan } from './keadaan.ts'
+import { CODES, tellKeadaan } from './keadaan.ts'
 import { COLUMNS } from './read-payments.ts'
-import { tellRows } from './record-pembayaran.ts'
 
 const MOST = 24
 
@@ -27,7 +27,7 @@ export async function lookPembayaran(act: Act): Promise<Look> {
     rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
       dateOf(waktu),
       ...[jumlah, dicatat].map((count) => count.toLocaleString('id')),
-      tanpa_orang.length > 0 ? `baris ${tellRows(tanpa_orang)}` : 'tidak ada',
+      tanpa_orang.length > 0 ? `baris ${tellPlaces(tanpa_orang.map((baris) => ({ baris, lembar: '' })))}` : 'tidak ada',
     ]),
   }
   return { sections: [files, HOW] }
@@ -41,8 +41,8 @@ const HOW: Section = {
     [COLUMNS[0], 'NIK penerima, 16 angka; atau acuan dari Daftar penerima'],
     [COLUMNS[1], 'Kode program, misalnya PKH atau BPNT'],
     [COLUMNS[2], 'Bulan bantuannya, misalnya 2026-10'],
-    [COLUMNS[3], `Salah satu: ${(Object.keys(KEADAAN) as KodeKeadaan[]).map(tellKeadaan).join(', ')}`],
-    [COLUMNS[4], 'Hari kejadiannya, misalnya 2026-10-21'],
+    [COLUMNS[3], `Salah satu: ${CODES.map(tellKeadaan).join(', ')}. Keadaan lain disimpan seperti tertulis`],
+    [COLUMNS[4], 'Hari kejadiannya, misalnya 21/10/2026 atau 2026-10-21'],
     [COLUMNS[5], 'Rupiah; wajib untuk "dibayar"'],
     [COLUMNS[6], 'bank, pos, desa, atau bpjs; boleh kosong'],
   ],

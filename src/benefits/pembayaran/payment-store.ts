@@ -13,7 +13,7 @@ import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
 
 /** What a programme said about somebody's aid. */
-export interface Payment extends Omit<PaymentRow, 'baris' | 'nik'> {
+export interface Payment extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik'> {
   /** The person, or their family: one of them is null. */
   individu_id: string | null
   keluarga_id: string | null
@@ -34,7 +34,7 @@ export async function recordPayments(
   act: Act,
   rows: readonly PaymentRow[],
   { berkas_id, personal, mitra_id }: Source,
-): Promise<{ dicatat: number; unknown: number[] }> {
+): Promise<{ dicatat: number; unknown: PaymentRow[] }> {
   const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
   const named = rows.map((row) => {
     const one = recipients.get(row.nik)
@@ -44,8 +44,8 @@ export async function recordPayments(
   const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
   const unknown = about
     .filter(({ one, whose }) => !whose || one?.isSealed !== false)
-    .map(({ row }) => row.baris)
-  const stored = about.flatMap(({ row: { nik: _nik, baris: _baris, ...said }, one, whose }) => {
+    .map(({ row }) => row)
+  const stored = about.flatMap(({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose }) => {
     if (!one || !whose) return []
     const { program, periode, keadaan, tanggal, jumlah, lewat } = said
     const content = [
@@ -56,6 +56,7 @@ export async function recordPayments(
       tanggal,
       jumlah,
       lewat,
+      ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
     ]
     const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
     const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
@@ -137,7 +138,7 @@ export async function findPayments(
   since: string,
 ): Promise<Payment[]> {
   const { rows } = await sql<Payment>`
-    select program, periode, keadaan, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
+    select program, periode, keadaan, kata_pengirim, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
     where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
     order by tanggal desc, waktu desc, pembayaran_id`.execute(tx)

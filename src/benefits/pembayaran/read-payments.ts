@@ -1,7 +1,11 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isDate } from '../../platform/lib/date.ts'
+import type { Account } from '../../platform/lib/formats/table-account.ts'
+import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { readTable } from '../../core/perkara/read-table.ts'
+import type { RowPlace } from '../../core/perkara/table-gather.ts'
+import { nameOfProgram } from '../program/load-programs.ts'
 import { findKeadaan, type KodeKeadaan } from './keadaan.ts'
 import { isAcuan } from './receivers.ts'
 
@@ -10,16 +14,35 @@ export const FILE_FIELD = 'berkas_pembayaran'
 export const COLUMNS = ['nik', 'program', 'periode', 'keadaan', 'tanggal', 'jumlah', 'lewat'] as const
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 const MOST_RUPIAH = 100_000_000
+const LONGEST_STATUS = 100
+
+/** How banks and programmes head the same columns. */
+const HEADINGS = {
+  program: 'kodeprogram namaprogram bansos jenisbansos jenisbantuan programbansos',
+  periode: 'bulan periodesalur periodepenyaluran periodebantuan bulanbantuan',
+  keadaan: 'status statuspembayaran statusbayar statuspenyaluran statussalur statustransaksi',
+  tanggal: 'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi',
+  jumlah: 'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp',
+  lewat: 'melalui penyalur lembagapenyalur bankpenyalur',
+}
+
+/** The banks and the post that pay aid, by the names that their own lists use. */
+const PAYERS: readonly (readonly [RegExp, (typeof WAYS)[number]])[] = [
+  [/^(pt)?bank|^(himbara|bri|bni|btn|bsi|mandiri)$/, 'bank'],
+  [/^(pt|kantor)?pos(indonesia)?$/, 'pos'],
+  [/^(kantor)?desa$/, 'desa'],
+  [/^bpjs(kesehatan)?$/, 'bpjs'],
+]
 
 /** One row of a programme's file: what it says about a recipient's aid. */
-export interface PaymentRow {
-  /** The row's number in the file, as a spreadsheet shows it. */
-  baris: number
+export interface PaymentRow extends RowPlace {
   /** 16 digits, or the reference of our list. */
   nik: string
   program: string
   periode: string
   keadaan: KodeKeadaan
+  /** The status as the sender wrote it, when `keadaan` is `lain`. */
+  kata_pengirim: string | null
   tanggal: string
   jumlah: number | null
   lewat: (typeof WAYS)[number] | null
@@ -33,41 +56,70 @@ export async function readPayments(
   { now }: Pick<Act, 'now'>,
   file: Buffer,
   { own, all, byNik }: { own: readonly string[]; all: readonly string[]; byNik: boolean },
-): Promise<PaymentRow[]> {
+): Promise<{ rows: PaymentRow[]; account: Account }> {
   const [today, month] = [dateOf(now), periodeOf(now)]
-  const rows = await readTable(file, {
+  const findProgram = programFinder(all)
+  const { rows, account } = await readTable(file, {
     field: FILE_FIELD,
-    columns: COLUMNS,
+    columns: ['nik', 'program', 'periode', 'keadaan', 'tanggal'],
+    others: ['jumlah', 'lewat'],
+    headings: HEADINGS,
+    kinds: { nik: 'code', periode: 'month', tanggal: 'date', jumlah: 'number' },
     missing: 'galat.kolom_pembayaran',
     check({ nik, program, periode, keadaan, tanggal, jumlah, lewat }, fault) {
       const kode = findKeadaan(keadaan)
       if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik)) fault('nik', 'galat.nik_acuan')
       else if (!byNik && !isAcuan(nik)) fault('nik', 'galat.tanpa_nik')
-      if (!all.includes(program.toUpperCase())) fault('program', 'galat.kode_program')
-      else if (!own.includes(program.toUpperCase())) fault('program', 'galat.program_lain')
+      if (findProgram(program) === '') fault('program', 'galat.kode_program')
+      else if (!own.includes(findProgram(program))) fault('program', 'galat.program_lain')
       if (!/^[0-9]{4}-(0[1-9]|1[0-2])$/.test(periode)) fault('periode', 'galat.bulan')
       else if (periode > month) fault('periode', 'galat.belum_terjadi')
-      if (!kode) fault('keadaan', 'galat.keadaan')
+      if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
       if (!isDate(tanggal)) fault('tanggal', 'galat.hari')
       else if (tanggal > today) fault('tanggal', 'galat.belum_terjadi')
-      if (
-        jumlah === ''
-          ? kode === 'dibayar'
-          : !(Number(digits(jumlah)) > 0 && Number(digits(jumlah)) <= MOST_RUPIAH)
-      )
-        fault('jumlah', 'galat.rupiah')
-      if (lewat !== '' && !WAYS.some((way) => way === lewat.toLowerCase())) fault('lewat', 'galat.lewat')
+      const isAmount = /^\d+$/.test(jumlah) && Number(jumlah) <= MOST_RUPIAH
+      if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah))) fault('jumlah', 'galat.rupiah')
+      if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
     },
   })
-  return rows.map(({ at, nik, program, periode, keadaan, tanggal, jumlah, lewat }) => ({
-    ...{ baris: Number(at.split('.')[1]) + 1, nik, periode, tanggal, program: program.toUpperCase() },
-    keadaan: findKeadaan(keadaan) ?? 'terdaftar',
-    jumlah: jumlah === '' ? null : Number(digits(jumlah)),
-    lewat: WAYS.find((way) => way === lewat.toLowerCase()) ?? null,
-  }))
+  const read = rows.map(({ baris, lembar, nik, program, periode, keadaan, tanggal, jumlah, lewat }): PaymentRow => {
+    const kode = findKeadaan(keadaan)
+    return {
+      baris,
+      lembar,
+      nik,
+      periode,
+      tanggal,
+      program: findProgram(program),
+      keadaan: kode ?? 'lain',
+      kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
+      // a bank writes 0 where nothing was paid
+      jumlah: Number(jumlah) || null,
+      lewat: findWay(lewat),
+    }
+  })
+  for (const [kata, same] of Map.groupBy(read, ({ kata_pengirim }) => kata_pengirim))
+    if (kata !== null) account.words.push({ kolom: 'keadaan', kata, rows: same.length })
+  if (account.words.length > 0) account.notes.push(KEPT)
+  return { rows: read, account }
 }
 
-/** `600000`, `600.000` or `Rp600.000`. */
-function digits(jumlah: string): string {
-  return /^(rp\.? ?)?(\d+|\d{1,3}(\.\d{3})+)$/i.test(jumlah) ? jumlah.replace(/\D/g, '') : ''
+const KEPT =
+  'Keadaan yang tidak dikenal disimpan seperti tertulis, dan dibaca begitu oleh orangnya. Itu tidak dihitung sebagai dibayar, dan tidak menghentikan bantuan.'
+
+/** A programme by its code or its name; '' for none. */
+function programFinder(all: readonly string[]): (text: string) => string {
+  const names = new Map(all.map((program) => [headingKey(nameOfProgram(program)), program]))
+  for (const program of all) names.set(headingKey(program), program)
+  return (text) => all.find((program) => program === text.toUpperCase()) ?? names.get(headingKey(text)) ?? ''
+}
+
+/** Words that can be shown as a status. A spreadsheet's error, a shifted cell or a remark with somebody's number are none. */
+function isStatus(text: string): boolean {
+  return text.length <= LONGEST_STATUS && /\p{L}{2}/u.test(text) && !/^#|\d{6}/.test(text)
+}
+
+function findWay(text: string): PaymentRow['lewat'] {
+  const key = headingKey(text)
+  return PAYERS.find(([pattern]) => pattern.test(key))?.[1] ?? null
 }

@@ -163,7 +163,7 @@ test('the files hold exactly the endorsed people, with nothing that marks or fin
   ])
   assert.equal(rows.at(-1)?.['nama_lengkap'], 'Bu Ningsih', 'she stands in the village that she chose')
   assert.doesNotMatch(JSON.stringify(rows), /rumah aman|segel|"khusus"/)
-  const sheet = await readTable((await take(hendra, first, 'daftar.xlsx')).rawPayload, {
+  const { rows: sheet } = await readTable((await take(hendra, first, 'daftar.xlsx')).rawPayload, {
     field: 'daftar',
     columns: ['nomor'],
     missing: '',

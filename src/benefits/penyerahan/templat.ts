@@ -3,15 +3,14 @@ import { type Static, Type } from 'typebox'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { openRecords, sampleRecords } from '../../intake/impor/read/open-file.ts'
 import { findKolom } from '../../intake/impor/read/column-names.ts'
-import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
+import { explainFault } from '../../platform/lib/formats/table-fault.ts'
+import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
+import { readFirstRecords } from '../../platform/lib/formats/table-head.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
-import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../pengesahan/pengesahan.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { FileField, KodeKabkota } from '../../core/perkara/fields.ts'
+import { FileField, KodeKabkota, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { requirePenyerah } from './assign-penyerahan.ts'
 import { COLUMN_NAMES, COLUMNS } from './columns.ts'
@@ -38,7 +37,7 @@ const ABOUT = { kode_kabkota: KodeKabkota, kegiatan: Type.Enum(KEGIATAN_PENGESAH
 export const uploadTemplat = defineOfficeAct('penyerahan', 'uploadTemplat', {
   pihak: 'kementerian',
   oleh: ['kepala_opd', 'verifikator'],
-  fields: { ...ABOUT, berkas_templat: FileField(`${XLSX_TYPE},text/csv`) },
+  fields: { ...ABOUT, berkas_templat: FileField(TABLE_FILES) },
   async run(act, input) {
     await requirePenyerah(act, input.kode_kabkota)
     const headings = await readHeadings(await getFileStore(act).get(input.berkas_templat))
@@ -64,12 +63,8 @@ export const mapTemplat = defineOfficeAct('penyerahan', 'mapTemplat', {
 async function readHeadings(bytes: Buffer | null): Promise<string[]> {
   const wrong = new Problem('penyerahan.templat_salah', { isian: 'berkas_templat' })
   if (!bytes) throw wrong
-  const read = await openRecords(async function* () {
-    yield bytes
-  })
-  if (read === 'xls_lama') throw wrong
-  const records = await sampleRecords(read).catch((error: unknown) => {
-    throw error instanceof CsvFault || error instanceof XlsxFault ? wrong : error
+  const records = await readStart(bytes).catch((error: unknown) => {
+    throw explainFault(error) ? wrong : error
   })
   const rows = records.map(({ cells }) => cells.map((cell) => cell.replaceAll(/\s+/g, ' ').trim()))
   const filled = (cells: readonly string[]) => cells.filter((cell) => cell !== '').length
@@ -79,6 +74,12 @@ async function readHeadings(bytes: Buffer | null): Promise<string[]> {
   const isText = headings.every((cell) => !/\d{16}|\p{Cc}/u.test(cell))
   if (filled(headings) < 2 || headings.length > MOST_COLUMNS || !isText) throw wrong
   return headings.map((cell, n) => cell.slice(0, MOST_LETTERS) || `Kolom ${n + 1}`)
+}
+
+async function readStart(bytes: Buffer) {
+  const { sheets } = await openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => findKolom(cell) !== '').length)
+  const sheet = sheets.find(({ isHidden }) => !isHidden)
+  return sheet ? readFirstRecords(sheet) : []
 }
 
 function guess(judul_kolom: string): Static<typeof Mapped> {

@@ -78,6 +78,8 @@ export interface AnyAct {
   readonly hands?: TSchema
   /** The size of the largest file that it takes, where that is more than a scanned letter's. */
   readonly fileBytes?: number
+  /** Officers with a passkey sign it. */
+  readonly isSigned?: boolean
   /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. */
   preview?(act: Act, sent: Sent): Promise<readonly Section[]>
   /** Validates the input and runs the act. Returns a result for each case, in order. */
@@ -203,7 +205,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
      * the root of the list that they endorse; the signature covers this and the input.
      */
     tanda?: (act: Act, input: OfficeInput<F>) => Promise<JsonObject> | JsonObject
-    /** As in AnyAct. It needs `tanda`, which refuses a wrong list too: who signs sees the rows with what they sign. */
+    /** As in AnyAct. Who signs sees the rows with what they sign, so `tanda` must refuse a wrong list too. */
     preview?: (act: Act, input: OfficeInput<F>) => Promise<readonly Section[]>
     /** Checks what the first of two officers proposes and throws a Problem. `run` must check it again. */
     check?: (act: Act, input: OfficeInput<F>) => Promise<void>
@@ -251,7 +253,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     preview: async (act: Act, sent: Sent) =>
       preview(act, readOffice(spec.fields, (await findProposed(act, tindakan, sent))?.isi ?? sent)),
   }
-  return { ...more, ...shown, noun, tindakan, ke: {}, call: traced }
+  return { ...more, ...shown, noun, tindakan, isSigned: spec.tanda !== undefined, ke: {}, call: traced }
 }
 
 /** Takes an act of one officer for a page of its own, and returns what the act hands over. */

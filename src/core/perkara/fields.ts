@@ -1,4 +1,5 @@
 import { Type } from 'typebox'
+import { LIMITS } from '../../platform/lib/limits.ts'
 
 /** Fields that many acts use. A field name has the same meaning in all acts of a kind. */
 export const Uuid = Type.String({ pattern: '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' })
@@ -14,6 +15,10 @@ export const Dasar = Type.String({ minLength: 3, maxLength: 200 })
 /** A text for the person. The person reads it, so it can't be empty. */
 export const Kata = Type.String({ minLength: 1, maxLength: 8000, pattern: '\\S' })
 export const Catatan = Type.String({ maxLength: 8000 })
+/** What a browser offers for a table. Its format follows from its content. */
+export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
+/** A table as the text of a CSV, or as the name of a stored file in any format; `openSentTable` gives its bytes. */
+export const TableField = Type.String({ minLength: 1, maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv' })
 /**
  * A file of this type. Pages upload it with the form, API clients at POST /api/v1/berkas. The act gets the name
  * of the stored file and reads it with `getFileStore(act).get(...)`.

@@ -1,96 +1,85 @@
-import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv-file.ts'
+import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
-import { Problem } from '../../platform/lib/problem.ts'
-import { readXlsx } from '../../platform/lib/formats/xlsx.ts'
+import { explainFault } from '../../platform/lib/formats/table-fault.ts'
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { type CellKind, cellReader } from './table-cells.ts'
+import { type Columns, gatherRows, type RowPlace } from './table-gather.ts'
 
 const MOST_FAULTS = 50
 
 /** A row's cells, without spaces around them, by the name of their column. */
 export type TableRow<C extends string> = Readonly<Record<C, string>>
-/** `at`: the row in error messages, `<field>.<row>`. */
-export type ReadRow<C extends string> = TableRow<C> & { at: string }
+/** `at`: the row in error messages, `<field>.<row>`; with several sheets `<field>.@<sheet>.<row>`. */
+export type ReadRow<C extends string> = TableRow<C> & RowPlace & { at: string }
 /** Says what is wrong with a cell: a key of the officers' words. */
 export type Fault<C extends string> = (column: C, galat: string) => void
 
-interface Wanted<C extends string> {
+interface Wanted<C extends string> extends Columns<C> {
   /** The form's field with the table. */
   field: string
-  columns: readonly C[]
-  /** Columns that may be missing; their cells are then ''. */
-  others?: readonly C[]
-  /** The column that a heading means; without it, the heading in small letters. */
-  nameOf?: (heading: string) => string
-  /** The error for a file without these columns: a key of the officers' words. */
+  /** These cells come to `check` in one spelling, if they can be read. */
+  kinds?: Partial<Record<NoInfer<C>, CellKind>>
+  /** The error for a file without the columns: a key of the officers' words. */
   missing: string
   check(row: TableRow<C>, fault: Fault<C>): void
 }
 
 /**
- * Reads an uploaded table, the text of a CSV or the bytes of a CSV or .xlsx, that has at least these columns, in any order. With one
- * error nothing is returned: Problem masukan.tidak_sah names each as `<field>.<row>.<column>`; the first row is 0, as in every list.
+ * Reads an uploaded table in any format that `openTableFile` knows: the rows of all visible sheets that have the columns, and the account
+ * of everything else. With one error nothing is returned: Problem masukan.tidak_sah names each as `<field>.<row>.<column>`; the first
+ * row is 0, as in every list.
  */
 export async function readTable<C extends string>(
   table: string | Buffer,
-  { field, columns, others = [], nameOf = lower, missing, check }: Wanted<C>,
-): Promise<ReadRow<C>[]> {
-  const all = [...columns, ...others]
-  const find = (cells: readonly string[]) => {
-    const names = cells.map((cell) => nameOf(cell.trim()))
-    return columns.every((column) => names.includes(column))
-      ? all.map((column) => names.indexOf(column))
-      : undefined
-  }
-  const faults: [string, string][] = []
+  wanted: Wanted<C>,
+): Promise<{ rows: ReadRow<C>[]; account: Account }> {
+  const { field, kinds = {}, missing } = wanted
+  const bytes = typeof table === 'string' ? Buffer.from(table) : table
+  const { found, account } = await gatherRows(bytes, wanted).catch((error: unknown) => {
+    if (error instanceof CsvFault && error.fault === 'quote_open')
+      throw wrongTable(field, [[`${field}.${error.baris - 1}`, 'galat.kutip']])
+    const galat = galatOfFile(error)
+    throw galat ? wrongTable(field, [[field, galat]]) : error
+  })
+  const readSheets = account.sheets.filter(({ isRead }) => isRead).length
+  if (readSheets === 0) throw wrongTable(field, [[field, missing]])
+  const readCells = cellReader(found, kinds, account)
+  const faults = new Map<string, string>()
   const rows: ReadRow<C>[] = []
-  let places: readonly number[] | undefined
-  for await (const { baris, cells } of readRows(table, field, find)) {
-    if (!places) {
-      places = find(cells)
-      if (!places) throw wrongTable(field, [[field, missing]])
-      continue
-    }
-    const found = places
-    const row = Object.fromEntries(
-      all.map((column, n) => [column, cells[found[n] ?? -1]?.trim() ?? '']),
-    ) as Record<C, string>
-    const at = `${field}.${baris - 1}`
-    check(row, (column, galat) => faults.push([`${at}.${column}`, galat]))
-    if (faults.length >= MOST_FAULTS) break
-    rows.push({ ...row, at })
+  for (const one of found) {
+    const { baris } = one
+    const lembar = readSheets > 1 ? one.lembar : ''
+    const at = [field, ...(lembar === '' ? [] : [`@${lembar.replaceAll('.', ' ')}`]), baris - 1].join('.')
+    const row = readCells(one)
+    wanted.check(row, (column, galat) => faults.set(`${at}.${column}`, galat))
+    // the cause says more than the check of its effect
+    for (const [column, galat] of one.faults ?? []) faults.set(`${at}.${column}`, galat)
+    if (faults.size >= MOST_FAULTS) break
+    rows.push({ ...row, at, baris, lembar })
   }
-  if (faults.length > 0) throw wrongTable(field, faults)
-  return rows
+  if (faults.size > 0) throw wrongTable(field, [...faults])
+  return { rows, account }
 }
 
-const lower = (heading: string) => heading.toLowerCase()
+const STORED_NAME = /^[0-9a-f]{64}$/
 
-/** Where the columns stand, if this row has their names. */
-type FindColumns = (cells: readonly string[]) => readonly number[] | undefined
-
-/** The rows that are not empty. */
-async function* readRows(
-  table: string | Buffer,
-  field: string,
-  find: FindColumns,
-): AsyncGenerator<FileRecord> {
-  try {
-    for await (const records of await openTable(Buffer.from(table), find))
-      yield* records.filter(({ cells }) => cells.some((cell) => cell.trim() !== ''))
-  } catch (error) {
-    if (error instanceof CsvFault) throw wrongTable(field, [[`${field}.${error.baris - 1}`, 'galat.kutip']])
-    throw error instanceof XlsxFault ? wrongTable(field, [[field, `galat.xlsx_${error.fault}`]]) : error
-  }
+/** The bytes of a `TableField`. Problem masukan.tidak_sah for the name of a file that was never uploaded. */
+export async function openSentTable(act: Act, field: string, sent: string): Promise<Buffer> {
+  if (!STORED_NAME.test(sent)) return Buffer.from(sent)
+  const bytes = await getFileStore(act).get(sent)
+  if (!bytes) throw wrongTable(field, [[field, 'galat.belum_diunggah']])
+  return bytes
 }
 
-const XLSX = Buffer.from('PK\x03\x04', 'latin1')
-
-async function openTable(bytes: Buffer, find: FindColumns): Promise<AsyncGenerator<FileRecord[]>> {
-  const source = async function* () {
-    yield bytes
-  }
-  if (bytes.subarray(0, XLSX.length).equals(XLSX)) return readXlsx(source)
-  return readCsv(source, await detectEncoding(source), (cells) => (find(cells) ? 1 : 0))
+/** Why a file can't be read, as the error of its field; null for an error that is a bug. */
+export function galatOfFile(error: unknown): string | null {
+  if (error instanceof XlsxFault) return `galat.xlsx_${error.fault}`
+  const refusal = explainFault(error)
+  if (!refusal) return null
+  const place = error instanceof CsvFault ? `Baris ${error.baris}: ` : ''
+  return `galat.berkas_ditolak=${place}${refusal.pesan} ${refusal.langkah}`
 }
 
 /** The errors of an uploaded table. Nothing was stored. */

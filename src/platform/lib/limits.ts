@@ -31,6 +31,8 @@ export const LIMITS = {
   rows: 16_000_000,
   /** As many as a spreadsheet has. */
   sheetRows: 1_048_576,
+  /** Of a table in an officer's form or a partner's request. They are held in memory. */
+  formRows: 500_000,
   columns: 512,
   /** As many as a spreadsheet's cell holds. */
   cellCharacters: 32_767,
@@ -75,6 +77,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   sheets: ['Jumlah lembar', 'lembar', SPLIT],
   rows: ['Jumlah baris', 'baris', SPLIT],
   sheetRows: ['Jumlah baris dalam satu lembar', 'baris', 'Pakai CSV, atau bagi menjadi beberapa berkas.'],
+  formRows: ['Jumlah baris', 'baris', SPLIT],
   columns: ['Jumlah kolom', 'kolom', 'Hapus kolom yang tidak dipakai, lalu kirim lagi.'],
   cellCharacters: ['Isi satu sel', 'huruf', 'Pendekkan isi sel itu, lalu kirim lagi.'],
   rowCharacters: ['Isi satu baris', 'huruf', 'Pendekkan isi baris itu, lalu kirim lagi.'],

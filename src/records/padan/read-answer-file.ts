@@ -1,11 +1,12 @@
-import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv-file.ts'
+import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
-import { readXlsxSheets } from '../../platform/lib/formats/xlsx.ts'
-import { openXlsx } from '../../platform/lib/formats/xlsx-package.ts'
-import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
+import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
+import { findHead, isBlankRecord } from '../../platform/lib/formats/table-head.ts'
+import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
-import { wrongTable } from '../../core/perkara/read-table.ts'
-import { roleOf } from './answer-columns.ts'
+import { galatOfFile, wrongTable } from '../../core/perkara/read-table.ts'
+import { type ColumnRole, roleOf } from './answer-columns.ts'
 import { LIST_MAX } from './daftar-padan.ts'
 import { type AnswerColumn, DOUBT, type ReadRow, readAnswerRow } from './read-answer-row.ts'
 import { readFlag } from './read-remark.ts'
@@ -13,16 +14,18 @@ import { readFlag } from './read-remark.ts'
 /** The form's field with the file. */
 export const ANSWER_FIELD = 'berkas_padan'
 
-/** One sheet of the office's file. Every row that is not empty is a title, a row of headings, or in `rows`. */
+/** One sheet of the office's file. Every row that is not empty is in `others` or in `rows`. */
 export interface AnswerSheet {
   /** '' for a CSV. */
   nama: string
   /** Why its rows give no answers; null: they were read. */
   unread: 'tersembunyi' | 'tanpa_nik' | 'tanpa_hasil' | null
   columns: readonly AnswerColumn[]
-  /** The numbers of the rows with headings and of those above the first one; of all rows when it is not read. */
+  /** The numbers of the rows with titles, headings, totals and signatures; of all rows when it is not read. */
   others: readonly number[]
   rows: readonly (ReadRow & { baris: number })[]
+  /** The numbers of the hidden rows, which are read like the others. */
+  hidden: readonly number[]
 }
 
 interface RawSheet {
@@ -33,15 +36,15 @@ interface RawSheet {
 
 /** Room for a whole list that comes back beside its answers. */
 const ROWS_MAX = 3 * LIST_MAX
-const XLSX = Buffer.from('PK\x03\x04', 'latin1')
 
-/** Reads a CSV, or every sheet of an .xlsx, in the office's own layout. Problem masukan.tidak_sah for a damaged file. */
+/** Reads every sheet of a table file, in the office's own layout. Problem masukan.tidak_sah for a damaged file. */
 export async function readAnswerFile(bytes: Buffer): Promise<AnswerSheet[]> {
   try {
     return (await openSheets(bytes)).map(readSheet)
   } catch (error) {
     if (error instanceof CsvFault) throw wrongFile('galat.padan_csv')
-    throw error instanceof XlsxFault ? wrongFile(`galat.xlsx_${error.fault}`) : error
+    const galat = galatOfFile(error)
+    throw galat ? wrongFile(galat) : error
   }
 }
 
@@ -50,27 +53,20 @@ export function wrongFile(galat: string): Problem {
 }
 
 async function openSheets(bytes: Buffer): Promise<RawSheet[]> {
-  const source = async function* () {
-    yield bytes
-  }
   let count = 0
   const collect = async (batches: AsyncIterable<FileRecord[]>) => {
     const records: FileRecord[] = []
     for await (const batch of batches)
       for (const record of batch) {
-        if (record.cells.every((cell) => cell.trim() === '')) continue
+        if (isBlankRecord(record)) continue
         count += 1
         if (count > ROWS_MAX) throw wrongFile('galat.padan_besar')
         records.push(record)
       }
     return records
   }
-  if (!bytes.subarray(0, XLSX.length).equals(XLSX)) {
-    const records = await collect(readCsv(source, await detectEncoding(source), countKnown))
-    return [{ nama: '', isHidden: false, records }]
-  }
   const sheets: RawSheet[] = []
-  for (const { nama, isHidden, read } of await readXlsxSheets(await openXlsx(source)))
+  for (const { nama, isHidden, read } of (await openTableFile(sourceOf(bytes), countKnown)).sheets)
     sheets.push({ nama, isHidden, records: await collect(read()) })
   return sheets
 }
@@ -81,7 +77,7 @@ function countKnown(cells: readonly string[]): number {
 
 function readSheet({ nama, isHidden, records }: RawSheet): AnswerSheet {
   const unread = (why: AnswerSheet['unread']): AnswerSheet => {
-    return { nama, unread: why, columns: [], others: records.map(({ baris }) => baris), rows: [] }
+    return { nama, unread: why, columns: [], others: records.map(({ baris }) => baris), rows: [], hidden: [] }
   }
   if (isHidden) return unread('tersembunyi')
   const starts = records.flatMap((record, n) => (isHeadings(record) ? [n] : []))
@@ -89,37 +85,53 @@ function readSheet({ nama, isHidden, records }: RawSheet): AnswerSheet {
   // a sheet may hold several tables, each under its own headings
   const tables = starts.map((start, n) => readTable(nama, records.slice(start, starts[n + 1])))
   const columns = tables.flatMap((table) => table.columns)
+  const rows = tables.flatMap((table) => table.rows)
+  const read = new Set(rows.map(({ baris }) => baris))
   return {
     nama,
     unread: columns.some(({ role, isMark }) => isMark && role !== 'lain') ? null : 'tanpa_hasil',
     columns: [...new Map(columns.map((column) => [`${column.heading} ${column.isMark}`, column])).values()],
-    others: records.filter((_, n) => n < (starts[0] ?? 0) || starts.includes(n)).map(({ baris }) => baris),
-    rows: tables.flatMap((table) => table.rows),
+    others: records.map(({ baris }) => baris).filter((baris) => !read.has(baris)),
+    rows,
+    hidden: records.filter((one) => one.isHidden && read.has(one.baris)).map(({ baris }) => baris),
   }
 }
 
 /** A row of data may say "NIK" too, in its remark. */
-function isHeadings({ cells }: FileRecord): boolean {
-  return !cells.some((cell) => /\d{6}/.test(cell)) && cells.some((cell) => roleOf(cell) === 'nik')
+function isHeadings({ cells, merged }: FileRecord): boolean {
+  const isNik = (cell: string, n: number) => roleOf(cell) === 'nik' && !merged?.includes(n)
+  return !cells.some((cell) => /\d{6}/.test(cell)) && cells.some(isNik)
 }
 
-function readTable(
-  nama: string,
-  [head, ...body]: readonly FileRecord[],
-): Pick<AnswerSheet, 'columns' | 'rows'> {
-  const headings = (head?.cells ?? []).map((cell) => cell.trim())
+function knownRole(heading: string): ColumnRole | '' {
+  const role = roleOf(heading)
+  return role === 'lain' ? '' : role
+}
+
+function readTable(nama: string, records: readonly FileRecord[]): Pick<AnswerSheet, 'columns' | 'rows'> {
+  const [first] = records
+  const joined = findHead(records, knownRole, 1)
+  const head = joined?.baris === first?.baris ? joined : findHead(records.slice(0, 1), knownRole, 1)
+  if (!head) return { columns: [], rows: [] }
+  const judge = rowJudge(head)
+  const body = records.filter((record) => judge(record) === 'isi' || (record.isCut && record.baris > head.last))
+  const { headings } = head
   const columns = headings
     .slice(0, headings.findLastIndex((heading) => heading !== '') + 1)
     .map((heading, n) => {
-      const role = roleOf(heading)
+      // a remark in brackets may turn a column's meaning, so only a head of several rows is read by its parts
+      const role = head.last > head.baris ? head.names[n] || 'lain' : roleOf(heading)
       const isMark = role === 'hasil' || body.some(({ cells }) => readFlag(cells[n] ?? '') !== null)
       return { heading, role, isMark }
     })
   // on a sheet called "Meninggal" the name is the answer, and we don't guess that
   const isDoubted = DOUBT.test(nama)
-  const rows = body.map(({ baris, cells, isCut }) => {
+  const rows = body.map((record) => {
+    const { baris, cells, isCut } = record
     const row = readAnswerRow(columns, cells)
     if (isCut) return { ...row, baris, answer: 'terpotong' as const }
+    if (columns.some(({ role }, n) => role === 'nik' && hasLostDigits(record, n)))
+      return { ...row, baris, nik: '', answer: 'nik_rusak' as const }
     const isSilent = typeof row.answer === 'string' ? row.answer === 'kosong' : row.answer.status === 'padan'
     return { ...row, baris, answer: isDoubted && isSilent ? ('tidak_jelas' as const) : row.answer }
   })

@@ -3,8 +3,7 @@ import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
-import { FileField } from '../../core/perkara/fields.ts'
+import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { FILE_JOB } from './enqueue-padan.ts'
 import { joinCurrent } from './pemadanan-store.ts'
@@ -25,7 +24,7 @@ interface SentFile {
  */
 export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
   pihak: 'dukcapil',
-  fields: { [ANSWER_FIELD]: FileField(`text/csv,.csv,${XLSX_TYPE},.xlsx`) },
+  fields: { [ANSWER_FIELD]: FileField(TABLE_FILES) },
   // who signs sees the preview with it, and signs these very answers
   tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),
   async preview(act, input) {

@@ -108,14 +108,15 @@ function tellWords(sheets: readonly AnswerSheet[]): Cell[][] {
   return [...rows, [`${rest.length} kata lain`, String(rest.flat().length), 'Lihat barisnya di atas']]
 }
 
-function tellSheet({ nama, unread, columns, others, rows }: AnswerSheet): Section {
+function tellSheet({ nama, unread, columns, others, rows, hidden }: AnswerSheet): Section {
   const state: Cell = unread ? { text: `${UNREAD[unread]} `, tag: 'tidak dibaca', tone: 'warn' } : 'Dibaca'
   return {
     title: nama === '' ? 'Berkas' : `Lembar ${nama}`,
     rows: [
       ['Keadaan', others.length === 0 ? 'Kosong' : state],
       ['Baris isi', String(rows.length)],
-      [columns.length > 0 ? 'Baris judul' : 'Baris yang dilewati', tellRanges(others) || '–'],
+      [columns.length > 0 ? 'Baris judul, jumlah, dan tanda tangan' : 'Baris yang dilewati', tellRanges(others) || '–'],
+      ...(hidden.length > 0 ? [['Baris tersembunyi, ikut dibaca', tellRanges(hidden)]] : []),
       ...columns.map((column) => [`Kolom ${column.heading || 'tanpa judul'}`, tellColumn(column)]),
     ],
   }

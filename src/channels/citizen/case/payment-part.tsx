@@ -25,7 +25,7 @@ export function PaymentPart(props: {
   return (
     <>
       <p class="govuk-body">
-        <strong>{words.nama}</strong> {sayPayment(bahasa, newest)}
+        <strong>{sayStatus(bahasa, newest)}</strong> {sayPayment(bahasa, newest)}
       </p>
       <p class="govuk-body">
         {next && kata.giliran[next]} {words.langkah}{' '}
@@ -41,7 +41,7 @@ export function PaymentPart(props: {
           <ul class="govuk-list govuk-list--bullet tindakan__isi">
             {earlier.slice(0, MOST_EARLIER).map((one) => (
               <li>
-                {kata.keadaan[one.keadaan].nama} {sayPayment(bahasa, one)}
+                {sayStatus(bahasa, one)} {sayPayment(bahasa, one)}
               </li>
             ))}
           </ul>
@@ -58,6 +58,10 @@ export const CONTEST = `#${anchorOfForm({ tindakan: 'contestAid', fields: { prog
 export const CORRECT = '/usul?untuk=diri&minta=perubahan'
 
 const PAGES = { perubahan: CORRECT, pengaduan: '/aduan' } as const
+
+function sayStatus(bahasa: Bahasa, { keadaan, kata_pengirim }: Payment): string {
+  return fill(wordsIn(bahasa).kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })
+}
 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
 function sayPayment(bahasa: Bahasa, { jumlah, periode, lewat, tanggal }: Payment): string {

@@ -1,6 +1,7 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { RINCIAN } from '../../../core/perkara/tell-table.ts'
 import type { Usul } from '../../../core/perkara/usul-store.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { ActForm, type ActFormProps } from './act-form.tsx'
@@ -170,7 +171,7 @@ export function handedOver(verdicts: readonly Verdict[]): [name: string, value: 
   return all
     .map((hasil) => Object.entries(hasil && typeof hasil === 'object' ? hasil : { hasil }))
     .map((said) => said.map(([name, value]): [string, string] => [name, String(value)]))
-    .map((said) => said.filter(([, value]) => !NOT_SAID.test(value)))
+    .map((said) => said.filter(([name, value]) => !NOT_SAID.test(value) && !(name in RINCIAN)))
     .filter((said) => said.length > 0)
 }
 

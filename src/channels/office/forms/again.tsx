@@ -54,9 +54,10 @@ function Said({ problem, more }: { problem: Problem; more: readonly Problem[] })
 function tellPlace(name: string, body: Sent['body']): string {
   // as the form calls it: a day alone is no first day
   const field = name === 'mulai' && !('sampai' in body) ? ['mulai.saja'] : name.split('.')
-  const parts = field.map((part) =>
-    /^\d+$/.test(part) ? say('baris_ke', { nomor: Number(part) + 1 }) : findWords(part),
-  )
+  const parts = field.map((part) => {
+    if (part.startsWith('@')) return say('di_lembar', { tertulis: part.slice(1) })
+    return /^\d+$/.test(part) ? say('baris_ke', { nomor: Number(part) + 1 }) : findWords(part)
+  })
   return parts.filter((part) => part !== undefined).join(', ')
 }
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
+import { TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { isUuid } from '../frame/office.ts'
@@ -239,8 +240,9 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
         ))}
       </select>
     )
-  if (contentMediaType)
-    return <FileControl same={same} accept={contentMediaType} typed={isWrong ? undefined : typed} />
+  const accept = contentMediaType === 'text/csv' ? TABLE_FILES : contentMediaType
+  if (accept)
+    return <FileControl same={same} accept={accept} typed={isWrong ? undefined : typed} />
   if (format === 'date') return <input {...same} type="date" value={typed} />
   if (maxLength > ONE_LINE)
     return (

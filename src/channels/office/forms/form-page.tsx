@@ -79,7 +79,7 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     if (typeof tanda === 'string' && typeof isi_tanda === 'string')
       await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
     const list = page.acts.find(({ preview }) => preview)
-    if (list && dilihat === undefined && !(await runAct(deps, actor, mustSign))) {
+    if (list && dilihat === undefined && !(list.isSigned && (await runAct(deps, actor, mustSign)))) {
       const shown = await previewList(deps, request, body, list).catch(refusalOf)
       if (typeof shown !== 'string') return show(request, reply, { body, ...shown })
       return sendAnswer(reply, htmlAnswer(shown))
@@ -92,7 +92,8 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const next = await runAct(deps, actor, (act) => taken.next(act))
     if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
     const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
-    const done = <DonePage {...{ frame, verdicts, next, list: list?.tindakan }} />
+    const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
+    const done = <DonePage {...{ frame, verdicts, next, list: slips }} />
     return sendAnswer(reply, htmlAnswer(renderPage(done)))
   })
 
@@ -117,7 +118,7 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
   }
 }
 
-/** A list that was sent, for officers who don't sign: they see it before anything is done. */
+/** A list that was sent, where nothing is signed: the officer sees it before anything is done. */
 function previewList(deps: OfficeDeps, request: FormRequest, body: FormBody, list: AnyAct): Promise<string> {
   return runAct(deps, requireActor(request), async (act) => {
     requirePart(act, list)

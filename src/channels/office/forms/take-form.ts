@@ -11,7 +11,7 @@ import { recordedSteps } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
 
-/** A table of numbers (CSV) is not stored as a file: its text is passed to the act. */
+/** A `TableField`: programs may send its text instead of a stored file. */
 const TABLE = 'text/csv'
 
 export type FormBody = FormState['body']
@@ -89,9 +89,11 @@ export async function keepFiles(
   const texts = new Set(acts.flatMap(({ fields, ke }) => [fields, ...Object.values(ke)]).flatMap(textFiles))
   const kept: Record<string, string | readonly string[]> = {}
   for (const [name, value] of Object.entries(body))
-    if (!Buffer.isBuffer(value)) kept[name] = value
-    else if (texts.has(name.split('.').at(-1) ?? '')) kept[name] = value.toString('utf8')
-    else kept[name] = await getFileStore(deps).receive(value)
+    if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value)
+    // a browser would change the line breaks of a text that the preview sends again
+    else if (texts.has(name) && typeof value === 'string' && value.includes('\n'))
+      kept[name] = await getFileStore(deps).receive(Buffer.from(value))
+    else kept[name] = value
   return kept
 }
 

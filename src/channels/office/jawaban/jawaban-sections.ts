@@ -18,7 +18,7 @@ const tellCount = (count = 0) => count.toLocaleString('id')
 export function lookSummary(jawaban: Jawaban, wilayah: WilayahList): Section[] {
   const { ringkasan, cakupan } = jawaban
   if (!ringkasan) return []
-  const { jumlah, rentan, baris, dibaca, tidak_dibaca } = ringkasan
+  const { jumlah, rentan, baris, dibaca, tidak_dibaca, rincian } = ringkasan
   const warnings = tellWarnings(jawaban, ringkasan, wilayah)
   const counted = effectsOf(ringkasan, cakupan === 'satu' ? [] : ALWAYS).map((efek) => [
     EFEK[efek],
@@ -29,7 +29,7 @@ export function lookSummary(jawaban: Jawaban, wilayah: WilayahList): Section[] {
     tellCount(count),
   ])
   const read = [
-    [say('jawaban.baris'), tellCount(baris)],
+    [say('jawaban.baris'), rincian?.join(' ') ?? tellCount(baris)],
     [say('jawaban.dibaca'), dibaca.join(', ')],
     [say('jawaban.tidak_dibaca'), tidak_dibaca.join(', ') || '-'],
   ]

@@ -2,14 +2,14 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { Dasar, FileField, Tanggal } from '../../../core/perkara/fields.ts'
+import { Dasar, FileField, TABLE_FILES, Tanggal } from '../../../core/perkara/fields.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
+import { accountSection } from '../../../core/perkara/tell-table.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { ADMIN, invitedId, inviteNew } from './petugas-acts.ts'
-import { dutyOf, type Listed, type PetugasList, readPetugasList } from './read-petugas-list.ts'
+import { dutyOf, type Listed, readPetugasList } from './read-petugas-list.ts'
 import { say } from '../frame/words.ts'
 
 const MOST_LETTERS = 200_000
@@ -22,7 +22,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
   oleh: ADMIN,
   fields: {
     daftar_petugas: Type.Optional(Type.String({ maxLength: MOST_LETTERS })),
-    berkas_petugas: Type.Optional(FileField(`text/csv,.csv,${XLSX_TYPE},.xlsx`)),
+    berkas_petugas: Type.Optional(FileField(TABLE_FILES)),
     mulai: Tanggal,
     sampai: Type.Optional(Tanggal),
     dasar: Dasar,
@@ -40,18 +40,19 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
     return {}
   },
   async preview(act, input) {
-    const rows = await readInvited(act, input)
+    const { listed, account } = await readPetugasList(act, input)
+    const rows = await readInvited(act, input, listed)
     const fresh = rows.filter(({ isKnown }) => !isKnown).length
     const title = say('undang.daftar', { jumlah: fresh, dilewati: rows.length - fresh })
     const hasSurel = rows.some(({ surel }) => surel !== undefined)
     const columns = ['nama', 'peran', 'wilayah', ...(hasSurel ? ['surel'] : [])]
     const cells = rows.map((row) => tellRow(row).slice(0, columns.length))
-    return [{ title, columns: columns.map((name) => say(name)), rows: cells }]
+    return [{ title, columns: columns.map((name) => say(name)), rows: cells }, accountSection(account)]
   },
   async run(act, input) {
     const { mulai, sampai, dasar } = input
     const term = { mulai, dasar, ...(sampai !== undefined && { sampai }) }
-    const rows = await readInvited(act, input)
+    const rows = await readInvited(act, input, (await readPetugasList(act, input)).listed)
     const handed = []
     for (const one of rows.filter(({ isKnown }) => !isKnown)) {
       const { undangan } = await inviteNew(act, { ...one, ...term })
@@ -69,8 +70,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
 type Invited = Listed & { peristiwa_id: string; isKnown: boolean }
 
 /** The rows of the list, each with the id of its own invitation. */
-async function readInvited(act: Act, input: PetugasList & { peristiwa_id: string }): Promise<Invited[]> {
-  const listed = await readPetugasList(act, input)
+async function readInvited(act: Act, input: { peristiwa_id: string }, listed: readonly Listed[]): Promise<Invited[]> {
   const places = [...new Set(listed.map(({ kode_wilayah }) => kode_wilayah))]
   const { rows } = await sql<Listed & { petugas_id: string; has_kunci: boolean }>`
     select p.petugas_id, p.nama, g.peran, g.kode_wilayah,

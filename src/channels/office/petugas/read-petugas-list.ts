@@ -1,5 +1,6 @@
 import { Value } from 'typebox/value'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import type { Account } from '../../../platform/lib/formats/table-account.ts'
 import { readTable, wrongTable } from '../../../core/perkara/read-table.ts'
 import { isPeranPetugas, type PeranPetugas } from '../../../core/petugas/petugas.ts'
 import { SurelField } from '../../../core/petugas/surel.ts'
@@ -17,7 +18,7 @@ export interface Listed {
 }
 
 /** The list as it was pasted, or as a stored file. */
-export interface PetugasList {
+interface PetugasList {
   daftar_petugas?: string
   berkas_petugas?: string
 }
@@ -31,18 +32,18 @@ const OPERATOR = 'operator_desa'
 const ALONE_ONLY = 'pemilik_program'
 
 /** How offices head their columns. */
-const HEADINGS: Readonly<Record<string, string>> = {
-  ...{ 'nama lengkap': 'nama', 'nama petugas': 'nama', 'nama operator': 'nama' },
-  ...{ 'kode desa': 'desa', 'nama desa': 'desa', 'desa kelurahan': 'desa', 'desa atau kelurahan': 'desa' },
-  ...{ kelurahan: 'desa', wilayah: 'desa', 'kode wilayah': 'desa', 'nama kecamatan': 'kecamatan' },
-  ...{ email: 'surel', 'e mail': 'surel', 'alamat email': 'surel', 'alamat surel': 'surel' },
+const HEADINGS = {
+  nama: 'namalengkap namapetugas namaoperator',
+  desa: 'kodedesa namadesa desakelurahan desaataukelurahan kelurahandesa kelurahan wilayah kodewilayah',
+  kecamatan: 'namakecamatan kec',
+  surel: 'email alamatemail alamatsurel',
 }
 
 /**
  * Reads a list of officers with their regions by name or code. Who has no role in it is a village's operator. Problem masukan.tidak_sah
  * names each wrong row and column.
  */
-export async function readPetugasList(act: Act, sent: PetugasList): Promise<Listed[]> {
+export async function readPetugasList(act: Act, sent: PetugasList): Promise<{ listed: Listed[]; account: Account }> {
   const field = sent.berkas_petugas === undefined ? 'daftar_petugas' : 'berkas_petugas'
   const table = sent.berkas_petugas
     ? await getFileStore(act).get(sent.berkas_petugas)
@@ -52,11 +53,13 @@ export async function readPetugasList(act: Act, sent: PetugasList): Promise<List
   const placeOf = placeFinder(act)
   const listed: Listed[] = []
   const seen = new Set<string>()
-  await readTable(table, {
+  const { account } = await readTable(table, {
     field,
     columns: ['nama', 'desa'],
     others: ['kecamatan', 'peran', 'surel'],
-    nameOf: readHeading,
+    headings: HEADINGS,
+    takesFirst: 'desa',
+    kinds: { desa: 'code' },
     missing: 'galat.kolom_petugas',
     check(row, fault) {
       const { nama, surel } = row
@@ -79,20 +82,12 @@ export async function readPetugasList(act: Act, sent: PetugasList): Promise<List
   })
   if (listed.length === 0) throw wrongTable(field, [[field, 'galat.minItems']])
   if (listed.length > MOST_ROWS) throw wrongTable(field, [[field, 'galat.maxItems']])
-  return listed
+  return { listed, account }
 }
 
 /** Who does what where: equal for the same person with the same duty. */
 export function dutyOf({ nama, peran, kode_wilayah }: Listed): string {
   return [peran, kode_wilayah, nama.toLowerCase().replace(/\s+/g, ' ')].join('/')
-}
-
-function readHeading(heading: string): string {
-  const words = heading
-    .toLowerCase()
-    .replace(/[^a-z]+/g, ' ')
-    .trim()
-  return HEADINGS[words] ?? words
 }
 
 /** A role by its name on our pages or its code, if this officer may give it. */

@@ -3,13 +3,15 @@ import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
-import { readTable } from '../../../core/perkara/read-table.ts'
+import { openSentTable, readTable } from '../../../core/perkara/read-table.ts'
+import { accountSection, firstRowsSection, handAccount, RINCIAN } from '../../../core/perkara/tell-table.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 
-const MOST_BYTES = 1_000_000
 const MOST_PEOPLE = 20_000_000
 const FIELD = 'tabel_penduduk'
 
@@ -24,14 +26,29 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
     tahun: Type.Integer({ minimum: 2000, maximum: 2100 }),
     sumber_penduduk: Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' }),
     jumlah_penduduk: Type.Integer({ minimum: 1, maximum: MOST_PEOPLE }),
-    [FIELD]: Type.Optional(Type.String({ maxLength: MOST_BYTES, contentMediaType: 'text/csv' })),
+    [FIELD]: Type.Optional(Type.String({ maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv' })),
   },
-  hands: Type.Object({ dicatat: Type.Integer() }),
+  hands: Type.Object({ dicatat: Type.Integer(), ...RINCIAN }),
+  async preview(act, input) {
+    requireTugas(act, input.kode_kabkota)
+    const table = await readPlaces(act, input[FIELD], input.kode_kabkota)
+    if (!table) return []
+    const wilayah = loadWilayah()
+    return [
+      accountSection(table.account),
+      firstRowsSection(['Kode', 'Wilayah', 'Penduduk'], table.rows, ({ kode_wilayah, jumlah }) => [
+        kode_wilayah,
+        wilayah.find(kode_wilayah)?.nama ?? 'tidak dikenal',
+        Number(jumlah).toLocaleString('id'),
+      ]),
+    ]
+  },
   async run(act, { peristiwa_id, kode_kabkota, tahun, sumber_penduduk: sumber, jumlah_penduduk, ...more }) {
     const tugas = requireTugas(act, kode_kabkota)
     if (tahun > act.now.getUTCFullYear())
       throw new Problem('masukan.tidak_sah', {}, undefined, { tahun: 'galat.tahun_depan' })
-    const inside = more[FIELD]?.trim() ? await readPlaces(more[FIELD], kode_kabkota) : []
+    const table = await readPlaces(act, more[FIELD], kode_kabkota)
+    const inside = (table?.rows ?? []).map(({ kode_wilayah, jumlah }) => ({ kode_wilayah, jumlah: Number(jumlah) }))
     const { petugas_id, peran } = act.actor
     const shared = { peristiwa_id, tahun, sumber, petugas_id, peran, tugas, kode_kabkota }
     const places = [{ kode_wilayah: kode_kabkota, jumlah: jumlah_penduduk }, ...inside]
@@ -46,33 +63,32 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
         ...{ jenis: 'jumlah_penduduk.record', kode_kabkota, subject_id: null },
         isi: { peristiwa_id, tahun, sumber, dicatat },
       })
-    return { dicatat }
+    return { dicatat, ...(table && handAccount(table.account)) }
   },
 })
 
-async function readPlaces(text: string, kode_kabkota: string) {
+/** Null without a table. */
+async function readPlaces(act: Act, sent: string | undefined, kode_kabkota: string) {
+  if (!sent?.trim()) return null
   const seen = new Set<string>()
-  const rows = await readTable(text, {
+  return readTable(await openSentTable(act, FIELD, sent), {
     field: FIELD,
     columns: ['kode_wilayah', 'jumlah'],
+    headings: {
+      kode_wilayah: 'kode kodedesa kodekelurahan kodedesakelurahan kodekecamatan kodekemendagri',
+      jumlah: 'jml total penduduk jumlahpenduduk jmlpenduduk totalpenduduk jiwa jumlahjiwa',
+    },
+    kinds: { kode_wilayah: 'code', jumlah: 'number' },
     missing: 'galat.kolom_penduduk',
-    check({ kode_wilayah, jumlah }, fault) {
-      const kode = plain(kode_wilayah)
+    check({ kode_wilayah: kode, jumlah }, fault) {
       if (!/^[0-9]{6}([0-9]{4})?$/.test(kode) || !kode.startsWith(kode_kabkota))
         fault('kode_wilayah', 'galat.kode_di_sini')
       else if (seen.has(kode)) fault('kode_wilayah', 'galat.dua_kali')
-      if (!/^[1-9][0-9]{0,7}$/.test(plain(jumlah))) fault('jumlah', 'galat.jumlah_orang')
+      if (!/^[1-9][0-9]{0,7}$/.test(jumlah)) fault('jumlah', 'galat.jumlah_orang')
       seen.add(kode)
     },
   })
-  return rows.map(({ kode_wilayah, jumlah }) => ({
-    kode_wilayah: plain(kode_wilayah),
-    jumlah: Number(plain(jumlah)),
-  }))
 }
-
-/** Codes and numbers are often written with dots: 32.01.01, 12.345. */
-const plain = (text: string) => text.replaceAll('.', '')
 
 /** The newest number of each regency that the officer works for, and how many places inside it have one. */
 export async function lookPenduduk({ tx }: Act): Promise<Look> {

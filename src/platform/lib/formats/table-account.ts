@@ -1,3 +1,4 @@
+import type { FileRecord } from './csv-file.ts'
 import type { TableFile } from './table-file.ts'
 import type { RowKind } from './table-rows.ts'
 
@@ -16,6 +17,15 @@ export interface Account {
   /** Words that are not understood, and in how many rows. */
   words: { kolom: string; kata: string; rows: number }[]
   notes: string[]
+}
+
+export function createAccount(format: TableFile['format']): Account {
+  return { format, sheets: [], rows: {}, hidden: 0, columns: [], words: [], notes: [] }
+}
+
+export function countRow(account: Account, fate: RowFate, { isHidden }: FileRecord): undefined {
+  account.rows[fate] = (account.rows[fate] ?? 0) + 1
+  if (isHidden && fate === 'isi') account.hidden += 1
 }
 
 const FATES: readonly (readonly [RowFate, string])[] = [

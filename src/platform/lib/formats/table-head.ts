@@ -1,4 +1,5 @@
 import type { FileRecord } from './csv-file.ts'
+import type { TableSheet } from './table-sheet.ts'
 
 /** The head is looked for in so many records that are not empty. */
 export const HEAD_WITHIN = 20
@@ -43,6 +44,8 @@ export function findHead<C extends string>(
   const filled = records.filter((record) => !isBlankRecord(record)).slice(0, HEAD_WITHIN + HEAD_ROWS_MAX)
   let best: { head: Head<C>; score: number } | null = null
   for (const [at, top] of filled.slice(0, HEAD_WITHIN).entries()) {
+    // the words in a person's row may be names of columns too: PKH, Desa
+    if (top.cells.some((cell) => /^'?\d{10,16}$/.test(cell))) continue
     const rows = [top]
     for (;;) {
       const head = joinRows(rows, nameOf)
@@ -57,6 +60,16 @@ export function findHead<C extends string>(
     }
   }
   return best?.head ?? null
+}
+
+/** The records of a sheet in which its head is looked for. */
+export async function readFirstRecords(sheet: TableSheet): Promise<FileRecord[]> {
+  let first: FileRecord[] = []
+  for await (const batch of sheet.read()) {
+    first = first.concat(batch.filter((record) => !isBlankRecord(record)))
+    if (first.length >= HEAD_WITHIN + HEAD_ROWS_MAX) break
+  }
+  return first.slice(0, HEAD_WITHIN + HEAD_ROWS_MAX)
 }
 
 function joinRows<C extends string>(rows: readonly FileRecord[], nameOf: NameOf<C>): Head<C> {

@@ -1,0 +1,74 @@
+import {
+  type DateOrder,
+  hasLostDigits,
+  judgeDateOrder,
+  readDateCell,
+  readMonthCell,
+  readNumberCell,
+} from '../../platform/lib/formats/cell-values.ts'
+import type { Account } from '../../platform/lib/formats/table-account.ts'
+import { readDigits } from '../../platform/lib/nik.ts'
+import { readCell } from '../penduduk/cell.ts'
+import { addFault, type FoundRow } from './table-gather.ts'
+
+/** `code`: a NIK, a card's number or a region's code, as digits. `date`: YYYY-MM-DD. `month`: YYYY-MM. `number`: as JavaScript writes it. */
+export type CellKind = 'code' | 'date' | 'month' | 'number'
+
+/** Some programs write ="0123" so that a spreadsheet keeps the text. */
+const TEXT_FORMULA = /^="(.*)"$/
+
+/**
+ * Returns a function that gives the cells of a row in one spelling; a cell that can't be read stays as it is. The order of day and month
+ * is judged from all these rows, and noted in the account.
+ */
+export function cellReader<C extends string>(
+  found: readonly FoundRow<C>[],
+  kinds: Partial<Record<C, CellKind>>,
+  account: Account,
+): (row: FoundRow<C>) => Record<C, string> {
+  const columns = Object.keys(found[0]?.cells ?? {}) as C[]
+  const dates = columns.filter((column) => kinds[column] === 'date')
+  const order = judgeOrder(new Set(found.flatMap(({ cells }) => dates.map((column) => readCell(cells[column])))), account)
+  return (row) => {
+    const cells = { ...row.cells }
+    for (const column of columns) {
+      const text = readCell(cells[column]).replace(TEXT_FORMULA, '$1')
+      const isNumber = row.numbers?.includes(column) ?? false
+      const kind = kinds[column]
+      if (kind === 'code' && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
+        addFault(row, column, 'galat.angka_rusak')
+      cells[column] = kind ? (readKind(kind, text, isNumber, order) ?? text) : text
+    }
+    return cells
+  }
+}
+
+function readKind(kind: CellKind, text: string, isNumber: boolean, order: DateOrder): string | null {
+  switch (kind) {
+    case 'code': {
+      const digits = readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, ''))
+      return /^\d+$/.test(digits) ? digits : null
+    }
+    case 'date':
+      return readDateCell(text, order)
+    case 'month':
+      return readMonthCell(text)
+    case 'number':
+      // 1200.000 is not understood, and must not pass as it is
+      return text === '' || text === '-' ? '' : String(readNumberCell(text, isNumber) ?? Number.NaN)
+  }
+}
+
+/** The day comes first, unless the file shows the opposite. Where that decides a date, the officer is told with an example. */
+function judgeOrder(dates: ReadonlySet<string>, { notes }: Account): DateOrder {
+  const shown = judgeDateOrder(dates)
+  const order = shown === 'bulan' ? 'bulan' : 'hari'
+  const example = [...dates].find((text) => readDateCell(text, 'hari') !== readDateCell(text, 'bulan'))
+  if (example !== undefined && shown !== 'hari')
+    notes.push(`Tanggal dibaca dengan ${order} di depan: ${example} berarti ${sayDay(readDateCell(example, order))}.`)
+  return order
+}
+
+function sayDay(day: string | null): string {
+  return day === null ? 'tidak ada' : new Date(day).toLocaleDateString('id', { dateStyle: 'long', timeZone: 'UTC' })
+}
