@@ -112,6 +112,7 @@ const USULAN = {
 const said = (keadaan: Payment['keadaan'], tanggal: string, jumlah: number | null = null): Payment => ({
   ...{ program: 'PKH', periode: '2026-10', keadaan, tanggal, jumlah, lewat: jumlah === null ? null : 'bank' },
   ...{ individu_id: null, keluarga_id: '' },
+  kata_pengirim: null,
 })
 const aidOf = (kode: string, jumlah: number | null, alasan: string, payments: readonly Payment[] = []) => ({
   ...{

@@ -41,7 +41,7 @@ export async function openOffice(regency: Regency, hari: string) {
   async function sendByTwo(path: string, fields: Readonly<Record<string, string>>) {
     const peristiwa_id = randomUUID()
     const first = await budi.send(path, { ...fields, peristiwa_id })
-    return first.statusCode === 200 ? hendra.send(path, { peristiwa_id }) : first
+    return first.statusCode === 200 ? hendra.send(path, { peristiwa_id, dilihat: 'ya' }) : first
   }
 
   const record = (path: string, fields: Readonly<Record<string, string>>) =>

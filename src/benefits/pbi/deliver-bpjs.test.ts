@@ -86,7 +86,7 @@ test('an addition under an unknown quota goes to BPJS by file, and is in the led
   const answer = async (status: string) => {
     const text = `acuan,nik,status,keterangan\n${acuan},,${status},`
     const berkas_jawaban_bpjs = await upload(regency, Buffer.from(text))
-    return record('/petugas/peserta/recordDaftarBpjs', { ...BOGOR, berkas_jawaban_bpjs })
+    return record('/petugas/peserta/recordDaftarBpjs', { ...BOGOR, berkas_jawaban_bpjs, dilihat: 'ya' })
   }
   assert.equal((await answer('MUNGKIN')).statusCode, 422)
   const alone = await budi.send('/petugas/peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs: 'acuan' })

@@ -1,5 +1,6 @@
 import { type TProperties, Type } from 'typebox'
 import { PeriodeDaftar, Uuid } from '../../core/perkara/fields.ts'
+import { RINCIAN } from '../../core/perkara/tell-table.ts'
 import { BENTUK } from './list-file.ts'
 
 const Wilayah = Type.String({ pattern: '^([0-9]{2}){0,3}$|^[0-9]{10}$' })
@@ -29,6 +30,7 @@ const Lists = Type.Object({
 const Taken = Type.Object({
   ...{ dicatat: Type.Integer(), sudah_tercatat: Type.Integer() },
   tanpa_orang: Type.Array(Type.Integer()),
+  ...RINCIAN,
 })
 const FILE = { '*/*': {} }
 

@@ -24,7 +24,7 @@ import { readXlsx } from '../../platform/lib/formats/xlsx.ts'
 import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
-import { KEADAAN } from './keadaan.ts'
+import { CODES, KEADAAN } from './keadaan.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -91,7 +91,7 @@ test('with one wrong cell nothing is stored, and each is named by row and column
   const good = `${nikOf(sariyem)};BPNT;2026-11;SI;2026-11-20;;`
   const wrong = [
     '32010;BPNT;2026-11;dibayar;2026-11-20;;',
-    `${nikOf(sariyem)};XYZ;2026-13;LUNAS;2026-02-30;-5;kurir`,
+    `${nikOf(sariyem)};XYZ;2026-13;#N/A;2026-02-30;-5;kurir`,
   ]
   const { statusCode, body } = await upload([HEAD, good, ...wrong].join('\n'))
   assert.equal(statusCode, 422)
@@ -108,7 +108,8 @@ test('with one wrong cell nothing is stored, and each is named by row and column
 })
 
 test('every status of SIKS-NG is stored and has its own words; the same file, as CSV or XLSX, changes nothing again', async () => {
-  const rows = Object.entries(KEADAAN).map(([kode, { siks }], n) => {
+  const rows = CODES.map((kode, n) => {
+    const { siks } = KEADAAN[kode]
     const jumlah = kode === 'dibayar' ? 'Rp200.000' : ''
     return [nikOf(RECEIVING[n % 3] ?? ''), 'bpnt', '2026-11', siks ?? kode, '2026-11-20', jumlah, 'bank']
   })
@@ -157,6 +158,27 @@ test('the person reads how much, when, through whom, and what to do; the registe
     `/petugas/individu/${kasusOf(pakMade).warga.individu_id}?keperluan=diperiksa`,
   )
   assert.match(plain(page.body), /Kabar pembayaran .* TIDAK LAYAK GIS November 2026 pos 20 November 2026/)
+})
+
+test('a status that we don’t know is kept in the sender’s words, ends no aid, and can be contested', async () => {
+  const { keluarga_id, individu_id } = kasusOf('Pak Made').warga
+  const served = async () => (await testDb.owner.query('select from kepesertaan where keluarga_id = $1', [keluarga_id])).rowCount
+  const before = await served()
+  await testDb.setJam('2026-11-21T09:00:00+07:00')
+  const table = `${HEAD}\n${nikOf('Pak Made')};BPNT;2026-11;EXCLUDE JUDOL <b>{kata};21/11/2026;0;`
+  const { hasil } = (await upload(table)).body
+  assert.equal(hasil.pembayaran_dicatat, 1)
+  assert.match(hasil.rincian, /Kata "EXCLUDE JUDOL <b>\{kata\}" di kolom keadaan tidak dikenal \(1 baris\)/)
+  assert.equal((await upload(table)).body.hasil.sudah_tercatat, 1)
+  assert.equal(await served(), before)
+  for (const path of ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus'])
+    assert.match(
+      (await openCase(app, kasusOf('Pak Made'), path)).body,
+      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="[^"]*\/aduan"/s,
+    )
+  const page = await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
+  assert.match(page.body, /EXCLUDE JUDOL/)
+  await testDb.setJam('2026-11-20T09:00:00+07:00')
 })
 
 test('who answers for a programme sends news of that one only, and sees only their own files', async () => {

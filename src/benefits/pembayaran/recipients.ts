@@ -85,6 +85,33 @@ export async function* readRecipients(
   written: readonly Written[],
   mark: Mark,
 ): AsyncGenerator<Recipient[]> {
+  for await (const { wanted, villages } of walkVillages(run, ask, written)) {
+    const rows = await run((act) => readVillages(act, wanted, villages, mark))
+    yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
+  }
+}
+
+/** Has the list more rows than this? It is read only when the counts of its villages leave a doubt, and only that far. */
+export async function isLongerThan(act: Act, ask: ListAsk, written: readonly Written[], most: number): Promise<boolean> {
+  let bothMonths = 0
+  for (const regency of written) {
+    for (const { jumlah } of await countVillages(act, ask, regency)) bothMonths += jumlah
+    if (bothMonths > most) break
+  }
+  if (bothMonths <= most) return false
+  let rows = 0
+  for await (const { wanted, villages } of walkVillages((fn) => fn(act), ask, written)) {
+    rows += (await findListed(act, wanted, villages)).length
+    if (rows > most) return true
+  }
+  return false
+}
+
+async function* walkVillages(
+  run: RunAct,
+  ask: ListAsk,
+  written: readonly Written[],
+): AsyncGenerator<{ wanted: Wanted; villages: string[] }> {
   for (const regency of written) {
     const findProgram = async (periode: string) =>
       (await run((act) => readDecided(act, { ...regency, periode }))).find(
@@ -94,12 +121,8 @@ export async function* readRecipients(
     if (!program) continue
     const before = regency.periode_lalu === null ? undefined : await findProgram(regency.periode_lalu)
     const isRepriced = before?.file.jumlah?.nilai !== program.file.jumlah?.nilai
-    const villages = await run((act) => countVillages(act, ask, regency))
-    for (const own of groupVillages(villages)) {
-      const wanted = { ask, regency, program, mark, isRepriced }
-      const rows = await run((act) => readVillages(act, wanted, own))
-      yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
-    }
+    const counted = await run((act) => countVillages(act, ask, regency))
+    for (const villages of groupVillages(counted)) yield { wanted: { ask, regency, program, isRepriced }, villages }
   }
 }
 
@@ -160,16 +183,19 @@ interface Wanted {
   ask: ListAsk
   regency: Written
   program: Program
-  mark: Mark
   /** Everybody gets another amount than in the month before. */
   isRepriced: boolean
 }
 
-async function readVillages(act: Act, wanted: Wanted, villages: readonly string[]): Promise<Recipient[]> {
-  const { ask, program, mark } = wanted
-  const lines = (await findLines(act, wanted, villages))
+async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
+  return (await findLines(act, wanted, villages))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
-    .filter(({ perubahan }) => ask.isi_daftar === 'semua' || perubahan !== 'tetap')
+    .filter(({ perubahan }) => wanted.ask.isi_daftar === 'semua' || perubahan !== 'tetap')
+}
+
+async function readVillages(act: Act, wanted: Wanted, villages: readonly string[], mark: Mark): Promise<Recipient[]> {
+  const { ask, program } = wanted
+  const lines = await findListed(act, wanted, villages)
   const ids = lines.map(({ line }) => line.individu_id)
   const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
   const { file, komponen, isPersonal } = program

@@ -4,13 +4,14 @@ import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { LIMITS, LimitProblem } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { PeriodeDaftar } from '../../core/perkara/fields.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { BENTUK, type Bentuk } from './list-file.ts'
 import { openMark } from './mark.ts'
-import { findWritten, type ListAsk, type Written } from './recipients.ts'
+import { findWritten, isLongerThan, type ListAsk, type Written } from './recipients.ts'
 
 const LISTED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
 
@@ -51,13 +52,16 @@ interface Taker {
   tujuan?: string
 }
 
-/** Remembers that somebody takes a list, so that the people in it can read it. */
+/** Remembers that somebody takes a list, so that the people in it can read it. LimitProblem for more rows than an .xlsx has. */
 export async function noteTaken(
   act: Act,
   list: Omit<TakenList, 'sidik'>,
   written: readonly Written[],
   taker: Taker,
 ): Promise<void> {
+  // one row has the names of the columns
+  if (list.bentuk === 'xlsx' && (await isLongerThan(act, list, written, LIMITS.sheetRows - 1)))
+    throw new LimitProblem('sheetRows')
   const { kode } = openMark(act.keystore, taker.pengambil_id)
   const rows = written.map(({ kode_kabkota, isRecorded }) => ({
     ...list,

@@ -5,16 +5,15 @@ import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import type { NewDesil } from '../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { KodeKabkota, Tanggal } from '../../core/perkara/fields.ts'
-import { readTable } from '../../core/perkara/read-table.ts'
+import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
+import { openSentTable, readTable } from '../../core/perkara/read-table.ts'
+import { accountSection, firstRowsSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
 
 const Nama = Type.String({ minLength: 1, maxLength: 40, pattern: '^\\S' })
-/** About 200,000 families; larger tables are sent as several files with the same version. */
-const MOST_BYTES = 5_000_000
 const BATCH = 5000
 
 /**
- * Stores the desil of a regency's families from an external source: a CSV with the columns `no_kk` and `desil`, 1 to
+ * Stores the desil of a regency's families from an external source: a table with the columns `no_kk` and `desil`, 1 to
  * 10 or empty when the source has no rank for the family. With one error nothing is stored; each error has its row
  * and column. Families that are not in the register are skipped and counted. An existing version is not changed.
  * Problem masukan.tidak_sah.
@@ -26,12 +25,26 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     sumber_desil: Nama,
     versi: Nama,
     tanggal: Tanggal,
-    tabel: Type.String({ minLength: 1, maxLength: MOST_BYTES, contentMediaType: 'text/csv' }),
+    tabel: TableField,
   },
-  hands: Type.Object({ dicatat: Type.Integer(), dilewati: Type.Integer() }),
+  hands: Type.Object({ dicatat: Type.Integer(), dilewati: Type.Integer(), ...RINCIAN }),
+  async preview(act, { tabel, kode_kabkota }) {
+    requireTugas(act, kode_kabkota)
+    const { rows, account } = await readDesil(act, tabel)
+    const known = new Set<string>()
+    for (let at = 0; at < rows.length; at += BATCH) {
+      const cards = rows.slice(at, at + BATCH).map(({ no_kk }) => no_kk)
+      for (const one of await findKeluargaOfCards(act, cards)) if (one.kode_kabkota === kode_kabkota) known.add(one.no_kk)
+    }
+    const unknown = rows.filter(({ no_kk }) => !known.has(no_kk))
+    return [
+      accountSection(account, tellSkipped(unknown, 'keluarganya tidak ada di register')),
+      firstRowsSection(['No. KK', 'Desil'], rows, ({ no_kk, desil }) => [no_kk, desil || 'belum ada']),
+    ]
+  },
   async run(act, { tabel, kode_kabkota, sumber_desil: sumber, versi, tanggal }) {
     requireTugas(act, kode_kabkota)
-    const read = await readDesil(tabel)
+    const { read, account } = await readDesil(act, tabel)
     let dicatat = 0
     for (let at = 0; at < read.length; at += BATCH) {
       const rows = await findFamilies(act, kode_kabkota, new Map(read.slice(at, at + BATCH)))
@@ -43,7 +56,7 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     const hasil = { dicatat, dilewati: read.length - dicatat }
     const isi = { ...hasil, sumber, tanggal, versi }
     await recordAudit(act, { jenis: 'desil.record_desil', kode_kabkota, subject_id: null, isi })
-    return hasil
+    return { ...hasil, ...handAccount(account) }
   },
 })
 
@@ -60,12 +73,14 @@ async function findFamilies(
     .map(({ no_kk, keluarga_id }) => ({ keluarga_id, desil: desilOf.get(no_kk) ?? null, kode_kabkota }))
 }
 
-/** The table as [no_kk, desil]. */
-async function readDesil(tabel: string): Promise<[string, number | null][]> {
+/** `read`: the table as [no_kk, desil]. */
+async function readDesil(act: Act, tabel: string) {
   const seen = new Set<string>()
-  const rows = await readTable(tabel, {
+  const { rows, account } = await readTable(await openSentTable(act, 'tabel', tabel), {
     field: 'tabel',
     columns: ['no_kk', 'desil'],
+    headings: { desil: 'desilkesejahteraan desilnasional desildtsen peringkatdesil' },
+    kinds: { no_kk: 'code' },
     missing: 'galat.kolom_desil',
     check({ no_kk, desil }, fault) {
       if (!/^[0-9]{16}$/.test(no_kk)) fault('no_kk', 'galat.enam_belas')
@@ -74,5 +89,6 @@ async function readDesil(tabel: string): Promise<[string, number | null][]> {
       seen.add(no_kk)
     },
   })
-  return rows.map(({ no_kk, desil }) => [no_kk, desil === '' ? null : Number(desil)])
+  const read = rows.map(({ no_kk, desil }) => [no_kk, desil === '' ? null : Number(desil)] as const)
+  return { read, rows, account }
 }

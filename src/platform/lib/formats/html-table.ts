@@ -1,6 +1,5 @@
 import { Parser } from 'htmlparser2'
 import { checkLimit, LIMITS } from '../limits.ts'
-import { CsvFault } from './csv-splitter.ts'
 import type { FileRecord } from './csv-file.ts'
 import { FormatFault } from './table-fault.ts'
 import { putCell, SheetCollector, type TableSheet } from './table-sheet.ts'
@@ -10,13 +9,13 @@ type Attributes = Record<string, string>
 
 /**
  * Reads the tables of a web page, which many programs save as ".xls". As in Excel, they stand below each other on one sheet.
- * Throws FormatFault, LimitProblem, and CsvFault when the page ends inside a table.
+ * Throws FormatFault, also when the page ends inside a table, and LimitProblem.
  */
 export async function readHtmlTables(pieces: AsyncIterable<string>): Promise<TableSheet[]> {
   const reader = new HtmlReader()
   const parser = new Parser(reader)
   for await (const piece of pieces) parser.write(piece)
-  if (reader.isInTable) throw new CsvFault('cut', reader.baris)
+  if (reader.isInTable) throw new FormatFault('rusak', 'halaman web (HTML)')
   parser.end()
   if (reader.baris === 0) throw new FormatFault('bukan_tabel', 'halaman web (HTML) tanpa tabel')
   reader.collector.endSheet('', false)

@@ -99,7 +99,7 @@ function explainFormat({ fault: kode, format }: FormatFault): TableRefusal {
     case 'xls_lama':
       return {
         kode,
-        pesan: `Berkas ${format} ini rusak, atau tidak bisa dibaca dengan aman.`,
+        pesan: `Berkas ${format} ini rusak atau terpotong, sehingga tidak bisa dibaca dengan aman.`,
         langkah: SAVE_AGAIN,
       }
   }

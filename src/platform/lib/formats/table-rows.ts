@@ -48,8 +48,9 @@ export function rowJudge(head: Head): (record: FileRecord) => RowKind {
     if (isTotal(texts)) return 'jumlah'
     if (texts.length <= SIGNERS_MAX) {
       // one row of names follows the offices of those who sign
-      isNameDue = texts.every(isSignature)
-      if (isNameDue || (wasNameDue && isNames(texts, width))) return 'tanda_tangan'
+      const isSigner = texts.every(isSignature)
+      isNameDue = isSigner && !/^nip/i.test(texts[0] ?? '')
+      if (isSigner || (wasNameDue && isNames(texts, width))) return 'tanda_tangan'
     }
     return isNote(record, texts, width) ? 'catatan' : 'isi'
   }

@@ -1,3 +1,4 @@
+import { checkLimit } from '../limits.ts'
 import { writeZip } from './zip-write.ts'
 
 /** A spreadsheet: its only sheet, and how wide each column is, in characters. */
@@ -6,6 +7,8 @@ export interface Sheet {
   widths: readonly number[]
   /** The first row is the names of the columns. */
   rows: Iterable<SheetRow> | AsyncIterable<SheetRow>
+  /** How many rows a stream will give at least, the first included. */
+  count?: number
 }
 /** Texts stay texts, so that no formula runs and no digit of a NIK is lost. */
 type SheetRow = readonly (string | number | null | Formula)[]
@@ -15,8 +18,6 @@ interface Formula {
   value: number
 }
 
-/** Rows that Excel opens, the names of the columns included. */
-export const XLSX_ROWS_MAX = 1_048_576
 export const XLSX_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 const XML = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
@@ -32,15 +33,16 @@ const STYLES = `<styleSheet ${MAIN}><fonts count="2"><font/><font><b/></font></f
 <cellXfs count="4"><xf/><xf numFmtId="49" applyNumberFormat="1"/><xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1"/><xf numFmtId="3" applyNumberFormat="1"/></cellXfs>
 </styleSheet>`
 
-/** Writes an .xlsx piece by piece; memory use does not grow with its rows. Throws RangeError above XLSX_ROWS_MAX. */
+/** Writes an .xlsx piece by piece; memory use does not grow with its rows. Throws LimitProblem for too many rows, at once if it knows their number. */
 export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
+  checkLimit('sheetRows', Array.isArray(sheet.rows) ? sheet.rows.length : (sheet.count ?? 0))
   const relation = (id: string, type: string, target: string) =>
     `<Relationship Id="${id}" Type="${OFFICE}/${type}" Target="${target}"/>`
   const relations = (...list: readonly string[]) =>
     `${XML}<Relationships xmlns="${PACKAGE}/relationships">${list.join('')}</Relationships>`
   const type = (name: string, part: string) =>
     `<Override PartName="/xl/${name}.xml" ContentType="${PART}.${part}+xml"/>`
-  const types = [type('workbook', 'sheet.main'), type('styles', 'styles'), type('sheet1', 'worksheet')].join(
+  const types = [type('workbook', 'sheet.main'), type('styles', 'styles'), type('worksheets/sheet1', 'worksheet')].join(
     '',
   )
   const defaults =
@@ -53,10 +55,11 @@ export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
     file('xl/workbook.xml', `${XML}<workbook ${MAIN} xmlns:r="${OFFICE}">${sheets}</workbook>`),
     file(
       'xl/_rels/workbook.xml.rels',
-      relations(relation('r1', 'worksheet', 'sheet1.xml'), relation('r2', 'styles', 'styles.xml')),
+      relations(relation('r1', 'worksheet', 'worksheets/sheet1.xml'), relation('r2', 'styles', 'styles.xml')),
     ),
     file('xl/styles.xml', XML + STYLES),
-    { name: 'xl/sheet1.xml', pieces: sheetXml(sheet) },
+    // some readers look for a sheet at this path only
+    { name: 'xl/worksheets/sheet1.xml', pieces: sheetXml(sheet) },
   ])
 }
 
@@ -66,13 +69,14 @@ async function* sheetXml({ widths, rows }: Sheet): AsyncGenerator<string> {
   const columns = widths.map(
     (width, n) => `<col min="${n + 1}" max="${n + 1}" width="${width}" customWidth="1"/>`,
   )
+  const cols = columns.length > 0 ? `<cols>${columns.join('')}</cols>` : ''
   const view =
     '<sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView>'
-  let piece = `${XML}<worksheet ${MAIN}><sheetViews>${view}</sheetViews><cols>${columns.join('')}</cols><sheetData>`
+  let piece = `${XML}<worksheet ${MAIN}><sheetViews>${view}</sheetViews>${cols}<sheetData>`
   let count = 0
   for await (const row of rows) {
     count += 1
-    if (count > XLSX_ROWS_MAX) throw new RangeError('more rows than a spreadsheet has')
+    checkLimit('sheetRows', count)
     const cells = row.map((cell, n) => cellXml(cell, `${columnName(n)}${count}`, count === 1 ? 2 : 1))
     piece += `<row r="${count}">${cells.join('')}</row>`
     if (count % ROWS_PER_PIECE > 0) continue

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import ExcelJS from 'exceljs'
 import { type LimitName, LimitProblem } from '../limits.ts'
 import { readXlsx } from './xlsx.ts'
 import { XlsxFault } from './xlsx-fault.ts'
@@ -59,6 +60,23 @@ test('a spreadsheet that we write is read again as it was: texts, numbers, empty
     [3, '', '', '=1+1'],
   ])
   await assert.rejects(writeFile(path, writeXlsx({ nama: 'A', widths: [], rows: failing() })), /lost/)
+})
+
+test('ExcelJS opens a spreadsheet that we write, and finds each cell in its place', async () => {
+  const wide = Array.from({ length: 28 }, (_, n) => `k${n}`)
+  await writeFile(path, writeXlsx({ nama: 'A & B', widths: [18], rows: [wide, ['0201015505900001', null, 7, '=1+1']] }))
+  const { worksheets } = await new ExcelJS.Workbook().xlsx.readFile(path)
+  assert.deepEqual(worksheets.map(({ name }) => name), ['A & B'])
+  const values = ['AB1', 'A2', 'B2', 'C2', 'D2'].map((at) => worksheets[0]?.getCell(at).value)
+  assert.deepEqual(values, ['k27', '0201015505900001', null, 7, '=1+1'])
+})
+
+test('more rows than a spreadsheet has are refused before the first byte', () => {
+  const write = (count: number) => writeXlsx({ nama: 'A', widths: [], rows: failing(), count })
+  assert.ok(write(1_048_576))
+  assert.throws(() => write(1_048_577), /melewati batas 1\.048\.576 baris/)
+  const rows = Array.from({ length: 1_048_577 }, (): string[] => [])
+  assert.throws(() => writeXlsx({ nama: 'A', widths: [], rows }), { limit: 'sheetRows' })
 })
 
 async function* failing(): AsyncGenerator<string[]> {

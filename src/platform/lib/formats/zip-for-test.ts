@@ -38,3 +38,19 @@ export function zipForTest(parts: readonly ZipPart[]): Buffer {
   end.writeUInt32LE(offset, 16)
   return Buffer.concat([...locals, central, end])
 }
+
+/** An .ods with one sheet that has this XML. */
+export function odsForTest(table: string): Buffer {
+  const body = `<office:spreadsheet><table:table table:name="Data">${table}</table:table></office:spreadsheet>`
+  return zipForTest([{ name: 'content.xml', body }])
+}
+
+/** An .xlsx with one sheet that has this XML. */
+export function xlsxForTest(sheet: string | Buffer, more: readonly ZipPart[] = []): Buffer {
+  return zipForTest([
+    { name: 'xl/workbook.xml', body: '<workbook><sheet name="Data" r:id="r1"/></workbook>' },
+    { name: 'xl/_rels/workbook.xml.rels', body: '<Relationship Id="r1" Target="sheet1.xml"/>' },
+    { name: 'xl/sheet1.xml', body: sheet },
+    ...more,
+  ])
+}

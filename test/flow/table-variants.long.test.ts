@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../support/database.ts'
+import { createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { OFFICE_INPUTS } from '../support/office-inputs.ts'
+import { createRegency, type OfficerName, runWithout } from '../support/regency.ts'
+import { sendTable } from '../support/table-form.ts'
+import { variantsOf } from '../support/table-variants.ts'
+import { createFamily, createAnswerDesk } from '../support/jawaban.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const app = createOfficeApp(doorsOf(regency))
+const [periode, hari] = ['2026-11', '2026-11-10']
+const family = await createFamily(regency, 'Pak Ahmad', '3201011001', { program: 'PKH' })
+const other = await createFamily(regency, 'Pak Bejo', '3201011001')
+const BOGOR = { kode_kabkota: '3201' }
+const DOKUMEN = { nomor_dokumen: '460/12', tanggal_dokumen: hari }
+
+const tableOf = (text: string) => text.trim().split('\n').map((line) => line.split(','))
+const rowsOf = async (text: string) => (await testDb.owner.query({ text, rowMode: 'array' })).rows
+const inputOf = async (tindakan: string): Promise<Record<string, unknown>> =>
+  (await OFFICE_INPUTS[tindakan]?.({ regency, periode, hari, isStandIn: false })) ?? {}
+
+/** Each variant must give what the clean CSV gives, and that must match `expected`. */
+async function assertAlike(clean: string, expected: RegExp, resultOf: (bytes: Buffer) => Promise<unknown>) {
+  const twin = JSON.stringify(await resultOf(Buffer.from(clean)))
+  assert.match(twin, expected)
+  for await (const [name, bytes] of variantsOf(tableOf(clean), clean.indexOf('\n')))
+    assert.equal(JSON.stringify(await resultOf(bytes)), twin, name)
+}
+
+/** The rows that a preview shows between these words, without their numbers. */
+async function shown(who: OfficerName, url: string, fields: Parameters<typeof sendTable>[3], part: RegExp) {
+  const { words } = await sendTable(app, who, `/petugas/${url}`, fields)
+  return words.match(part) ?? assert.fail(words)
+}
+
+let count = 0
+
+test('deciles', () =>
+  assertAlike(`no_kk,desil\n${family.no_kk},2\n${other.no_kk},10`, /^\[\[2\],\[10\]\]$/, async (tabel) => {
+    const versi = String((count += 1))
+    const sent = { ...BOGOR, sumber_desil: 'DTSEN', versi, tanggal: hari, tabel }
+    await (await sendTable(app, 'agus', '/petugas/desil/recordDesil', sent)).confirm()
+    return rowsOf(`select desil from desil where versi = '${versi}' order by desil`)
+  }))
+
+test('population', () =>
+  assertAlike('kode_wilayah,jumlah\n3201011001,8450\n32.01.01,380000', /8450.*380000/, async (tabel_penduduk) => {
+    const sumber_penduduk = `BPS ${(count += 1)}`
+    const sent = { ...BOGOR, tahun: '2025', sumber_penduduk, jumlah_penduduk: '5000000', tabel_penduduk }
+    await (await sendTable(app, 'agus', '/petugas/jumlah_penduduk/recordPenduduk', sent)).confirm()
+    return rowsOf(`select kode_wilayah, jumlah from jumlah_penduduk where sumber = '${sumber_penduduk}' order by jumlah`)
+  }))
+
+test('payments', () => {
+  const clean = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${family.nik},PKH,2026-10,dibayar,2026-10-21,600000,bank`
+  return assertAlike(clean, /^\[\["2026-10-21",600000\]\]$/, async (berkas_pembayaran) => {
+    await testDb.owner.query('delete from pembayaran')
+    await (await sendTable(app, 'agus', '/petugas/pembayaran/recordPembayaran', { berkas_pembayaran })).confirm()
+    return rowsOf('select tanggal::text, jumlah from pembayaran')
+  })
+})
+
+test('officers', () =>
+  assertAlike('nama,desa,peran\nEnok Waru,Karadenan,\nIis Randu,3201011001,operator desa', /Enok Waru.*Karadenan.*Iis Randu/, (berkas_petugas) =>
+    shown('agus', 'petugas/invitePetugasBulk', { berkas_petugas, mulai: hari, dasar: 'SK 9/2026' }, /Enok Waru.*?Isi berkas/),
+  ))
+
+test('BPJS’s list', () =>
+  assertAlike(`nik,nama\n${family.nik},Ahmad\n${other.nik},Bejo`, new RegExp(`${family.nik}.*${other.nik}`), async (peserta_bpjs) => {
+    const sent = { ...BOGOR, tanggal: hari, peserta_bpjs }
+    const { words, confirm } = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
+    assert.doesNotMatch(words, /dilewati/)
+    await confirm()
+    return words.match(/\d{16}/g)
+  }))
+
+test('BPJS’s answer, sent by one officer and recorded by two', async () => {
+  const clean = String((await inputOf('recordBerkasBpjs'))['jawaban_bpjs']).replace('AKTIF,', 'GAGAL,Nama berbeda')
+  const part = /\d baris data|dilewati|GAGAL Nama berbeda/g
+  await assertAlike(clean, /^\["1 baris data","GAGAL/, (jawaban_bpjs) => shown('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs }, part))
+  await runWithout(regency)
+  await assertAlike(clean, /^\["1 baris data","GAGAL/, (berkas_jawaban_bpjs) =>
+    shown('budi', 'peserta/recordDaftarBpjs', { ...BOGOR, ...DOKUMEN, berkas_jawaban_bpjs }, part),
+  )
+})
+
+test('matching by file', async () => {
+  const clean = await regency.setara.berkas.get(String((await inputOf('recordBerkasPadan'))['berkas_padan']))
+  await assertAlike(String(clean), /Cocok 1.*Baris isi 1/, (berkas_padan) =>
+    shown('budi', 'pemadanan/recordBerkasPadan', { ...DOKUMEN, berkas_padan }, /Cocok \d|Baris isi [1-9]/g),
+  )
+})
+
+test('the ministry’s answer', async () => {
+  await runWithout(regency)
+  const desk = createAnswerDesk(regency)
+  await assertAlike(`nik,status\n${other.nik},menerima`, /"hilang":1/, async (bytes) => desk.counts(await desk.compare(bytes, '3201011001')))
+})
