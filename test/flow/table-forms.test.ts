@@ -11,7 +11,9 @@ const desk = await createDesk()
 after(() => desk.close())
 const { owner } = desk.testDb
 const regency = await createRegency(desk.testDb)
-const app = createOfficeApp(doorsOf({ ...regency, setara: { ...regency.setara, keystore: desk.deps.keystore } }))
+const app = createOfficeApp(
+  doorsOf({ ...regency, setara: { ...regency.setara, keystore: desk.deps.keystore } }),
+)
 await desk.send('register', berkas('21a-penerima.csv'))
 await owner.query(`update installation set jenis = 'nyata'`)
 
@@ -23,7 +25,8 @@ const SOURCE = { kode_kabkota: '3204', sumber_desil: 'DTSEN', versi: '1', tangga
 test('21b: a bank’s list with a title, 21/10/2026 and 600.000,00 is shown first, and stored as its clean twin', async () => {
   const send = (name: string) =>
     sendTable(app, 'ratna', '/petugas/pembayaran/recordPembayaran', { berkas_pembayaran: file(name) })
-  const stored = () => rowsOf('select program, periode, keadaan, tanggal::text, jumlah, lewat from pembayaran')
+  const stored = () =>
+    rowsOf('select program, periode, keadaan, tanggal::text, jumlah, lewat from pembayaran')
   const { words, confirm } = await send('21b-pembayaran.csv')
   assert.match(words, /4 baris: 2 baris data, 2 judul\..*21 Oktober 2026 .*Rp600\.000/)
   assert.deepEqual(await stored(), [])
@@ -35,7 +38,10 @@ test('21b: a bank’s list with a title, 21/10/2026 and 600.000,00 is shown firs
 })
 
 test('21c: a workbook of deciles is stored', async () => {
-  const { words, confirm } = await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: file('21c-desil.xlsx') })
+  const { words, confirm } = await sendTable(app, 'ratna', DESIL, {
+    ...SOURCE,
+    tabel: file('21c-desil.xlsx'),
+  })
   assert.match(words, /Kolom yang dibaca: "no_kk", "desil"/)
   await confirm()
   assert.deepEqual(await rowsOf('select desil from desil'), [[4], [4]])
@@ -45,12 +51,21 @@ test('22: 8450.0 people are 8450', async () => {
   const about = { kode_kabkota: '3204', tahun: '2025', sumber_penduduk: 'BPS', jumlah_penduduk: '3700000' }
   const sent = { ...about, tabel_penduduk: file('22-penduduk-desimal.csv') }
   await (await sendTable(app, 'ratna', '/petugas/jumlah_penduduk/recordPenduduk', sent)).confirm()
-  assert.deepEqual(await rowsOf(`select jumlah from jumlah_penduduk where kode_wilayah = '3204092002'`), [[8450]])
+  assert.deepEqual(await rowsOf(`select jumlah from jumlah_penduduk where kode_wilayah = '3204092002'`), [
+    [8450],
+  ])
 })
 
 test('the page names the rows that will be skipped, a format that is no table, and a limit', async () => {
-  const wordsFor = async (text: string) => (await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: Buffer.from(text) })).words
-  assert.match(await wordsFor('No. KK;Desil\n3204091103159249;1\n3204091103159999;2'), /1 baris dilewati, karena keluarganya tidak ada di register: baris 3\./)
+  const wordsFor = async (text: string) =>
+    (await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: Buffer.from(text) })).words
+  assert.match(
+    await wordsFor('No. KK;Desil\n3204091103159249;1\n3204091103159999;2'),
+    /1 baris dilewati, karena keluarganya tidak ada di register: baris 3\./,
+  )
   assert.match(await wordsFor('%PDF-1.7'), /adalah dokumen PDF.*simpan sebagai \.xlsx atau CSV/)
-  assert.match(await wordsFor(`no_kk,desil\n1,${'x'.repeat(900_000)}`), /melewati batas 32\.767 huruf di baris 2, kolom 2/)
+  assert.match(
+    await wordsFor(`no_kk,desil\n1,${'x'.repeat(900_000)}`),
+    /melewati batas 32\.767 huruf di baris 2, kolom 2/,
+  )
 })

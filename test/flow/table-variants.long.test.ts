@@ -18,7 +18,11 @@ const other = await createFamily(regency, 'Pak Bejo', '3201011001')
 const BOGOR = { kode_kabkota: '3201' }
 const DOKUMEN = { nomor_dokumen: '460/12', tanggal_dokumen: hari }
 
-const tableOf = (text: string) => text.trim().split('\n').map((line) => line.split(','))
+const tableOf = (text: string) =>
+  text
+    .trim()
+    .split('\n')
+    .map((line) => line.split(','))
 const rowsOf = async (text: string) => (await testDb.owner.query({ text, rowMode: 'array' })).rows
 const inputOf = async (tindakan: string): Promise<Record<string, unknown>> =>
   (await OFFICE_INPUTS[tindakan]?.({ regency, periode, hari, isStandIn: false })) ?? {}
@@ -48,40 +52,65 @@ test('deciles', () =>
   }))
 
 test('population', () =>
-  assertAlike('kode_wilayah,jumlah\n3201011001,8450\n32.01.01,380000', /8450.*380000/, async (tabel_penduduk) => {
-    const sumber_penduduk = `BPS ${(count += 1)}`
-    const sent = { ...BOGOR, tahun: '2025', sumber_penduduk, jumlah_penduduk: '5000000', tabel_penduduk }
-    await (await sendTable(app, 'agus', '/petugas/jumlah_penduduk/recordPenduduk', sent)).confirm()
-    return rowsOf(`select kode_wilayah, jumlah from jumlah_penduduk where sumber = '${sumber_penduduk}' order by jumlah`)
-  }))
+  assertAlike(
+    'kode_wilayah,jumlah\n3201011001,8450\n32.01.01,380000',
+    /8450.*380000/,
+    async (tabel_penduduk) => {
+      const sumber_penduduk = `BPS ${(count += 1)}`
+      const sent = { ...BOGOR, tahun: '2025', sumber_penduduk, jumlah_penduduk: '5000000', tabel_penduduk }
+      await (await sendTable(app, 'agus', '/petugas/jumlah_penduduk/recordPenduduk', sent)).confirm()
+      return rowsOf(
+        `select kode_wilayah, jumlah from jumlah_penduduk where sumber = '${sumber_penduduk}' order by jumlah`,
+      )
+    },
+  ))
 
 test('payments', () => {
   const clean = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${family.nik},PKH,2026-10,dibayar,2026-10-21,600000,bank`
   return assertAlike(clean, /^\[\["2026-10-21",600000\]\]$/, async (berkas_pembayaran) => {
     await testDb.owner.query('delete from pembayaran')
-    await (await sendTable(app, 'agus', '/petugas/pembayaran/recordPembayaran', { berkas_pembayaran })).confirm()
+    await (
+      await sendTable(app, 'agus', '/petugas/pembayaran/recordPembayaran', { berkas_pembayaran })
+    ).confirm()
     return rowsOf('select tanggal::text, jumlah from pembayaran')
   })
 })
 
 test('officers', () =>
-  assertAlike('nama,desa,peran\nEnok Waru,Karadenan,\nIis Randu,3201011001,operator desa', /Enok Waru.*Karadenan.*Iis Randu/, (berkas_petugas) =>
-    shown('agus', 'petugas/invitePetugasBulk', { berkas_petugas, mulai: hari, dasar: 'SK 9/2026' }, /Enok Waru.*?Isi berkas/),
+  assertAlike(
+    'nama,desa,peran\nEnok Waru,Karadenan,\nIis Randu,3201011001,operator desa',
+    /Enok Waru.*Karadenan.*Iis Randu/,
+    (berkas_petugas) =>
+      shown(
+        'agus',
+        'petugas/invitePetugasBulk',
+        { berkas_petugas, mulai: hari, dasar: 'SK 9/2026' },
+        /Enok Waru.*?Isi berkas/,
+      ),
   ))
 
 test('BPJS’s list', () =>
-  assertAlike(`nik,nama\n${family.nik},Ahmad\n${other.nik},Bejo`, new RegExp(`${family.nik}.*${other.nik}`), async (peserta_bpjs) => {
-    const sent = { ...BOGOR, tanggal: hari, peserta_bpjs }
-    const { words, confirm } = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
-    assert.doesNotMatch(words, /dilewati/)
-    await confirm()
-    return words.match(/\d{16}/g)
-  }))
+  assertAlike(
+    `nik,nama\n${family.nik},Ahmad\n${other.nik},Bejo`,
+    new RegExp(`${family.nik}.*${other.nik}`),
+    async (peserta_bpjs) => {
+      const sent = { ...BOGOR, tanggal: hari, peserta_bpjs }
+      const { words, confirm } = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
+      assert.doesNotMatch(words, /dilewati/)
+      await confirm()
+      return words.match(/\d{16}/g)
+    },
+  ))
 
 test('BPJS’s answer, sent by one officer and recorded by two', async () => {
-  const clean = String((await inputOf('recordBerkasBpjs'))['jawaban_bpjs']).replace('AKTIF,', 'GAGAL,Nama berbeda')
+  const clean = String((await inputOf('recordBerkasBpjs'))['jawaban_bpjs']).replace(
+    'AKTIF,',
+    'GAGAL,Nama berbeda',
+  )
   const part = /\d baris data|dilewati|GAGAL Nama berbeda/g
-  await assertAlike(clean, /^\["1 baris data","GAGAL/, (jawaban_bpjs) => shown('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs }, part))
+  await assertAlike(clean, /^\["1 baris data","GAGAL/, (jawaban_bpjs) =>
+    shown('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs }, part),
+  )
   await runWithout(regency)
   await assertAlike(clean, /^\["1 baris data","GAGAL/, (berkas_jawaban_bpjs) =>
     shown('budi', 'peserta/recordDaftarBpjs', { ...BOGOR, ...DOKUMEN, berkas_jawaban_bpjs }, part),
@@ -98,5 +127,7 @@ test('matching by file', async () => {
 test('the ministry’s answer', async () => {
   await runWithout(regency)
   const desk = createAnswerDesk(regency)
-  await assertAlike(`nik,status\n${other.nik},menerima`, /"hilang":1/, async (bytes) => desk.counts(await desk.compare(bytes, '3201011001')))
+  await assertAlike(`nik,status\n${other.nik},menerima`, /"hilang":1/, async (bytes) =>
+    desk.counts(await desk.compare(bytes, '3201011001')),
+  )
 })

@@ -12,7 +12,9 @@ export async function sendTable(
   const headers = { cookie: `petugas=${tokenOf(who)}`, accept: 'text/html', origin: 'http://localhost:80' }
   const send = async (page: string, more: typeof fields) => {
     const form = new FormData()
-    for (const [, name = '', value = ''] of page.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g))
+    for (const [, name = '', value = ''] of page.matchAll(
+      /<input type="hidden" name="([^"]+)" value="([^"]*)"/g,
+    ))
       form.set(name, value)
     for (const [name, value] of Object.entries(more))
       form.set(name, typeof value === 'string' ? value : new File([new Uint8Array(value)], 'berkas.xls'))
@@ -30,5 +32,8 @@ export async function sendTable(
 
 function wordsOf(page: string): string {
   const main = page.slice(page.indexOf('<main'))
-  return main.replaceAll(/<[^>]+>/g, ' ').replaceAll('&quot;', '"').replaceAll(/\s+/g, ' ')
+  return main
+    .replaceAll(/<[^>]+>/g, ' ')
+    .replaceAll('&quot;', '"')
+    .replaceAll(/\s+/g, ' ')
 }

@@ -4,7 +4,16 @@ import fc from 'fast-check'
 
 type Table = readonly (readonly string[])[]
 
-const FORMATS = ['csv', 'semicolons', 'tabs in UTF-16', 'xlsx', 'second sheet', 'ods', 'biff8', 'html'] as const
+const FORMATS = [
+  'csv',
+  'semicolons',
+  'tabs in UTF-16',
+  'xlsx',
+  'second sheet',
+  'ods',
+  'biff8',
+  'html',
+] as const
 type Format = (typeof FORMATS)[number]
 
 const HABITS = fc.record({
@@ -42,7 +51,9 @@ function localCell(cell: string): string {
 
 async function write(format: Format, table: Table): Promise<Buffer> {
   const text = (delimiter: string, end: string) =>
-    table.map((row) => row.map((cell) => (cell.includes(delimiter) ? `"${cell}"` : cell)).join(delimiter) + end).join('')
+    table
+      .map((row) => row.map((cell) => (cell.includes(delimiter) ? `"${cell}"` : cell)).join(delimiter) + end)
+      .join('')
   if (format === 'csv') return Buffer.from(text(',', '\n'))
   if (format === 'semicolons') return Buffer.from(`\ufeff${text(';', '\r\n')}`)
   if (format === 'tabs in UTF-16') return Buffer.from(`\ufeff${text('\t', '\r\n')}`, 'utf16le')

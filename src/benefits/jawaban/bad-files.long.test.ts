@@ -100,7 +100,10 @@ test('an unread second sheet is named, and blocks every stop by absence; an empt
 
 test('a list on the second sheet is read as if it were alone, and its cover is named', async () => {
   const [first] = await createVillage(['Pak Oding', 'Pak Pepen'])
-  const id = await desk.compare(workbookOf({ Petunjuk: ['Lihat lembar Data'], Data: ['NIK', first.nik] }), first.kode_desa)
+  const id = await desk.compare(
+    workbookOf({ Petunjuk: ['Lihat lembar Data'], Data: ['NIK', first.nik] }),
+    first.kode_desa,
+  )
   assert.deepEqual(await desk.counts(id), { hilang: 1 })
   assert.match(await desk.page(`/petugas/jawaban/${id}`), /Petunjuk&quot; tidak dibaca/)
 })

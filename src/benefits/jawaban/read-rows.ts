@@ -3,14 +3,32 @@ import { galatOfFile } from '../../core/perkara/read-table.ts'
 import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
-import { type Account, countRow, createAccount, tellAccount } from '../../platform/lib/formats/table-account.ts'
+import {
+  type Account,
+  countRow,
+  createAccount,
+  tellAccount,
+} from '../../platform/lib/formats/table-account.ts'
 import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
-import { findHead, type Head, HEAD_WITHIN, isBlankRecord, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
+import {
+  findHead,
+  type Head,
+  HEAD_WITHIN,
+  isBlankRecord,
+  readFirstRecords,
+} from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import { isForFamily, type Jawaban, type Layout } from './jawaban.ts'
-import { type Columns, isHead, nameOfHeading, programOfHeading, readColumns, wrongFile } from './read-columns.ts'
+import {
+  type Columns,
+  isHead,
+  nameOfHeading,
+  programOfHeading,
+  readColumns,
+  wrongFile,
+} from './read-columns.ts'
 import { hasReason, joinMarks, type Mark, readMark } from './read-mark.ts'
 
 /** A row of an answer. What it lacks is ''. */
@@ -41,7 +59,10 @@ const LONG_NUMBER = /(\d\D?){6}/
  */
 export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): AsyncGenerator<Row[]> {
   try {
-    const file = await openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => nameOfHeading(cell) !== '').length)
+    const file = await openTableFile(
+      sourceOf(bytes),
+      (cells) => cells.filter((cell) => nameOfHeading(cell) !== '').length,
+    )
     const account = createAccount(file.format)
     for (const sheet of file.sheets) {
       const head = findHead(await readFirstRecords(sheet), nameOfHeading, 1)
@@ -83,7 +104,9 @@ async function* readSheet(
       // the end of a cut file can look like anything
       const row = kind === 'isi' || record.isCut ? readRow(record) : null
       countRow(account, row ? 'isi' : kind === 'isi' ? 'catatan' : kind, record)
-      if (row) for (const [n, cell] of record.cells.entries()) if (!headings[n] && cell.trim() !== '') unheaded.add(n)
+      if (row)
+        for (const [n, cell] of record.cells.entries())
+          if (!headings[n] && cell.trim() !== '') unheaded.add(n)
       return row ?? []
     })
   layout.tidak_dibaca.push(...[...unheaded].map((n) => `kolom ke-${n + 1} (tanpa judul)`))

@@ -68,7 +68,11 @@ export async function readBpjsAnswer(text: string | Buffer, field = ANSWER_FIELD
   const { rows, account } = await readTable(text, {
     field,
     columns: ['acuan', 'nik', 'status', 'keterangan'],
-    headings: { acuan: 'noacuan nomoracuan', status: 'statuspeserta statuskepesertaan hasil', keterangan: 'ket alasan' },
+    headings: {
+      acuan: 'noacuan nomoracuan',
+      status: 'statuspeserta statuskepesertaan hasil',
+      keterangan: 'ket alasan',
+    },
     kinds: { nik: 'code' },
     missing: 'galat.kolom_bpjs',
     check({ acuan, nik, status, keterangan }, fault) {

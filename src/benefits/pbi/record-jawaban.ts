@@ -69,7 +69,11 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     const { peristiwa_id: berkas_id, kode_kabkota } = input
     const { bytes, answer, waiting } = await readSent(act, input)
     const { rows, account } = answer
-    const hasil = { jawaban_dicatat: waiting.size, baris_dilewati: rows.length - waiting.size, ...handAccount(account) }
+    const hasil = {
+      jawaban_dicatat: waiting.size,
+      baris_dilewati: rows.length - waiting.size,
+      ...handAccount(account),
+    }
     if (waiting.size === 0) return hasil
     const file = { berkas_id, arah: 'jawaban', jumlah: rows.length, kode_kabkota } as const
     const isi = account.format === 'csv' && isUtf8(bytes) ? bytes.toString() : writeBpjsAnswer(rows)

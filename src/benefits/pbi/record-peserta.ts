@@ -5,7 +5,13 @@ import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
 import { openSentTable, readTable } from '../../core/perkara/read-table.ts'
-import { accountSection, firstRowsSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  firstRowsSection,
+  handAccount,
+  RINCIAN,
+  tellSkipped,
+} from '../../core/perkara/tell-table.ts'
 import { noteInsured } from './note-insured.ts'
 import { confirmInsured, findInsured, insureBeside, takePlaces } from './tempat.ts'
 

@@ -27,7 +27,9 @@ export async function lookPembayaran(act: Act): Promise<Look> {
     rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
       dateOf(waktu),
       ...[jumlah, dicatat].map((count) => count.toLocaleString('id')),
-      tanpa_orang.length > 0 ? `baris ${tellPlaces(tanpa_orang.map((baris) => ({ baris, lembar: '' })))}` : 'tidak ada',
+      tanpa_orang.length > 0
+        ? `baris ${tellPlaces(tanpa_orang.map((baris) => ({ baris, lembar: '' })))}`
+        : 'tidak ada',
     ]),
   }
   return { sections: [files, HOW] }

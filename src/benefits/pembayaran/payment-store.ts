@@ -42,26 +42,26 @@ export async function recordPayments(
   })
   const isServed = await findServed(act, named)
   const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
-  const unknown = about
-    .filter(({ one, whose }) => !whose || one?.isSealed !== false)
-    .map(({ row }) => row)
-  const stored = about.flatMap(({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose }) => {
-    if (!one || !whose) return []
-    const { program, periode, keadaan, tanggal, jumlah, lewat } = said
-    const content = [
-      whose.individu_id ?? whose.keluarga_id,
-      program,
-      periode,
-      keadaan,
-      tanggal,
-      jumlah,
-      lewat,
-      ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
-    ]
-    const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
-    const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
-    return [{ row, one, keluarga_id: familyOn(one, tanggal) }]
-  })
+  const unknown = about.filter(({ one, whose }) => !whose || one?.isSealed !== false).map(({ row }) => row)
+  const stored = about.flatMap(
+    ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose }) => {
+      if (!one || !whose) return []
+      const { program, periode, keadaan, tanggal, jumlah, lewat } = said
+      const content = [
+        whose.individu_id ?? whose.keluarga_id,
+        program,
+        periode,
+        keadaan,
+        tanggal,
+        jumlah,
+        lewat,
+        ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
+      ]
+      const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
+      const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
+      return [{ row, one, keluarga_id: familyOn(one, tanggal) }]
+    },
+  )
   // others first: whether a member of the family is protected changes no count
   const found = stored.toSorted((a, b) => Number(a.one.isSealed) - Number(b.one.isSealed))
   const written = await insertReturning<{ pembayaran_id: string }>(

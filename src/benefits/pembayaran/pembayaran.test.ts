@@ -162,7 +162,8 @@ test('the person reads how much, when, through whom, and what to do; the registe
 
 test('a status that we don’t know is kept in the sender’s words, ends no aid, and can be contested', async () => {
   const { keluarga_id, individu_id } = kasusOf('Pak Made').warga
-  const served = async () => (await testDb.owner.query('select from kepesertaan where keluarga_id = $1', [keluarga_id])).rowCount
+  const served = async () =>
+    (await testDb.owner.query('select from kepesertaan where keluarga_id = $1', [keluarga_id])).rowCount
   const before = await served()
   await testDb.setJam('2026-11-21T09:00:00+07:00')
   const table = `${HEAD}\n${nikOf('Pak Made')};BPNT;2026-11;EXCLUDE JUDOL <b>{kata};21/11/2026;0;`

@@ -21,7 +21,8 @@ const HEADINGS = {
   program: 'kodeprogram namaprogram bansos jenisbansos jenisbantuan programbansos',
   periode: 'bulan periodesalur periodepenyaluran periodebantuan bulanbantuan',
   keadaan: 'status statuspembayaran statusbayar statuspenyaluran statussalur statustransaksi',
-  tanggal: 'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi',
+  tanggal:
+    'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi',
   jumlah: 'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp',
   lewat: 'melalui penyalur lembagapenyalur bankpenyalur',
 }
@@ -78,26 +79,29 @@ export async function readPayments(
       if (!isDate(tanggal)) fault('tanggal', 'galat.hari')
       else if (tanggal > today) fault('tanggal', 'galat.belum_terjadi')
       const isAmount = /^\d+$/.test(jumlah) && Number(jumlah) <= MOST_RUPIAH
-      if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah))) fault('jumlah', 'galat.rupiah')
+      if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah)))
+        fault('jumlah', 'galat.rupiah')
       if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
     },
   })
-  const read = rows.map(({ baris, lembar, nik, program, periode, keadaan, tanggal, jumlah, lewat }): PaymentRow => {
-    const kode = findKeadaan(keadaan)
-    return {
-      baris,
-      lembar,
-      nik,
-      periode,
-      tanggal,
-      program: findProgram(program),
-      keadaan: kode ?? 'lain',
-      kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
-      // a bank writes 0 where nothing was paid
-      jumlah: Number(jumlah) || null,
-      lewat: findWay(lewat),
-    }
-  })
+  const read = rows.map(
+    ({ baris, lembar, nik, program, periode, keadaan, tanggal, jumlah, lewat }): PaymentRow => {
+      const kode = findKeadaan(keadaan)
+      return {
+        baris,
+        lembar,
+        nik,
+        periode,
+        tanggal,
+        program: findProgram(program),
+        keadaan: kode ?? 'lain',
+        kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
+        // a bank writes 0 where nothing was paid
+        jumlah: Number(jumlah) || null,
+        lewat: findWay(lewat),
+      }
+    },
+  )
   for (const [kata, same] of Map.groupBy(read, ({ kata_pengirim }) => kata_pengirim))
     if (kata !== null) account.words.push({ kolom: 'keadaan', kata, rows: same.length })
   if (account.words.length > 0) account.notes.push(KEPT)

@@ -92,7 +92,12 @@ export async function* readRecipients(
 }
 
 /** Has the list more rows than this? It is read only when the counts of its villages leave a doubt, and only that far. */
-export async function isLongerThan(act: Act, ask: ListAsk, written: readonly Written[], most: number): Promise<boolean> {
+export async function isLongerThan(
+  act: Act,
+  ask: ListAsk,
+  written: readonly Written[],
+  most: number,
+): Promise<boolean> {
   let bothMonths = 0
   for (const regency of written) {
     for (const { jumlah } of await countVillages(act, ask, regency)) bothMonths += jumlah
@@ -122,7 +127,8 @@ async function* walkVillages(
     const before = regency.periode_lalu === null ? undefined : await findProgram(regency.periode_lalu)
     const isRepriced = before?.file.jumlah?.nilai !== program.file.jumlah?.nilai
     const counted = await run((act) => countVillages(act, ask, regency))
-    for (const villages of groupVillages(counted)) yield { wanted: { ask, regency, program, isRepriced }, villages }
+    for (const villages of groupVillages(counted))
+      yield { wanted: { ask, regency, program, isRepriced }, villages }
   }
 }
 
@@ -193,7 +199,12 @@ async function findListed(act: Act, wanted: Wanted, villages: readonly string[])
     .filter(({ perubahan }) => wanted.ask.isi_daftar === 'semua' || perubahan !== 'tetap')
 }
 
-async function readVillages(act: Act, wanted: Wanted, villages: readonly string[], mark: Mark): Promise<Recipient[]> {
+async function readVillages(
+  act: Act,
+  wanted: Wanted,
+  villages: readonly string[],
+  mark: Mark,
+): Promise<Recipient[]> {
   const { ask, program } = wanted
   const lines = await findListed(act, wanted, villages)
   const ids = lines.map(({ line }) => line.individu_id)

@@ -8,7 +8,13 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
 import type { RowPlace } from '../../core/perkara/table-gather.ts'
-import { accountSection, firstRowsSection, handAccount, RINCIAN, tellPlaces } from '../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  firstRowsSection,
+  handAccount,
+  RINCIAN,
+  tellPlaces,
+} from '../../core/perkara/tell-table.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { tellKeadaan } from './keadaan.ts'
 import { recordPayments } from './payment-store.ts'
@@ -86,7 +92,11 @@ interface SentFile {
   nama_berkas: string
 }
 
-async function storeNews(act: Act, { berkas_id, nama_berkas }: SentFile, sender: Sender): Promise<ReadNews<RowPlace>> {
+async function storeNews(
+  act: Act,
+  { berkas_id, nama_berkas }: SentFile,
+  sender: Sender,
+): Promise<ReadNews<RowPlace>> {
   const { mitra_id } = sender
   const { rows, account } = await readFile(act, nama_berkas, sender)
   const source = { berkas_id, personal: PERSONAL, mitra_id }

@@ -43,7 +43,8 @@ test('families of the regency get their desil, or none; families that are not in
   assert.deepEqual(await send(tabel, 'v1'), {
     dicatat: 2,
     dilewati: 2,
-    rincian: '5 baris: 4 baris data, 1 judul.\nKolom yang dibaca: "desil", "no_kk".\nKolom berisi yang tidak dibaca: "nama".',
+    rincian:
+      '5 baris: 4 baris data, 1 judul.\nKolom yang dibaca: "desil", "no_kk".\nKolom berisi yang tidak dibaca: "nama".',
   })
   const stored = [
     [uuidFrom('keluarga', ranked), 4],

@@ -7,7 +7,13 @@ import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
 import { openSentTable, readTable } from '../../core/perkara/read-table.ts'
-import { accountSection, firstRowsSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  firstRowsSection,
+  handAccount,
+  RINCIAN,
+  tellSkipped,
+} from '../../core/perkara/tell-table.ts'
 
 const Nama = Type.String({ minLength: 1, maxLength: 40, pattern: '^\\S' })
 const BATCH = 5000
@@ -34,7 +40,8 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     const known = new Set<string>()
     for (let at = 0; at < rows.length; at += BATCH) {
       const cards = rows.slice(at, at + BATCH).map(({ no_kk }) => no_kk)
-      for (const one of await findKeluargaOfCards(act, cards)) if (one.kode_kabkota === kode_kabkota) known.add(one.no_kk)
+      for (const one of await findKeluargaOfCards(act, cards))
+        if (one.kode_kabkota === kode_kabkota) known.add(one.no_kk)
     }
     const unknown = rows.filter(({ no_kk }) => !known.has(no_kk))
     return [

@@ -77,7 +77,10 @@ async function readHeadings(bytes: Buffer | null): Promise<string[]> {
 }
 
 async function readStart(bytes: Buffer) {
-  const { sheets } = await openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => findKolom(cell) !== '').length)
+  const { sheets } = await openTableFile(
+    sourceOf(bytes),
+    (cells) => cells.filter((cell) => findKolom(cell) !== '').length,
+  )
   const sheet = sheets.find(({ isHidden }) => !isHidden)
   return sheet ? readFirstRecords(sheet) : []
 }

@@ -18,7 +18,11 @@ export const Catatan = Type.String({ maxLength: 8000 })
 /** What a browser offers for a table. Its format follows from its content. */
 export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
 /** A table as the text of a CSV, or as the name of a stored file in any format; `openSentTable` gives its bytes. */
-export const TableField = Type.String({ minLength: 1, maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv' })
+export const TableField = Type.String({
+  minLength: 1,
+  maxLength: LIMITS.fileBytes,
+  contentMediaType: 'text/csv',
+})
 /**
  * A file of this type. Pages upload it with the form, API clients at POST /api/v1/berkas. The act gets the name
  * of the stored file and reads it with `getFileStore(act).get(...)`.

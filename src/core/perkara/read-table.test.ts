@@ -40,48 +40,84 @@ async function workbookOf(sheets: readonly TestSheet[]): Promise<Buffer> {
 
 const NIK = '3204092511759251'
 const HEAD = ['No.', 'N.I.K', 'Jumlah (Rp)']
-const OTHERS: readonly Cells[] = [[], HEAD, [1, 2, 3], ['JUMLAH', '', 900], ['', 'Mengetahui,'], ['Catatan: cek']]
+const OTHERS: readonly Cells[] = [
+  [],
+  HEAD,
+  [1, 2, 3],
+  ['JUMLAH', '', 900],
+  ['', 'Mengetahui,'],
+  ['Catatan: cek'],
+]
 
 test('rows in = rows read + rows named, and every person of a visible sheet with a head is read', async () => {
   const person = fc.integer({ min: 1_000, max: 9_999 }).map((n): Cells => [n, `320409251175${n}`, n])
   const row = fc.record({ cells: fc.oneof(person, fc.constantFrom(...OTHERS)), isHidden: fc.boolean() })
-  const sheet = fc.record({ isHidden: fc.boolean(), hasHead: fc.boolean(), body: fc.array(row, { maxLength: 25 }) })
+  const sheet = fc.record({
+    isHidden: fc.boolean(),
+    hasHead: fc.boolean(),
+    body: fc.array(row, { maxLength: 25 }),
+  })
   const property = fc.asyncProperty(sheet, fc.array(sheet, { maxLength: 2 }), async (first, others) => {
-    const sheets = [{ ...first, isHidden: false, hasHead: true }, ...others].map(({ isHidden, hasHead, body }) => ({
-      isHidden,
-      isRead: hasHead && !isHidden,
-      rows: hasHead ? [{ cells: ['DAFTAR'] }, { cells: HEAD }, ...body] : body.filter(({ cells }) => cells !== HEAD),
-    }))
+    const sheets = [{ ...first, isHidden: false, hasHead: true }, ...others].map(
+      ({ isHidden, hasHead, body }) => ({
+        isHidden,
+        isRead: hasHead && !isHidden,
+        rows: hasHead
+          ? [{ cells: ['DAFTAR'] }, { cells: HEAD }, ...body]
+          : body.filter(({ cells }) => cells !== HEAD),
+      }),
+    )
     const { rows, account } = await read(await workbookOf(sheets))
     const filled = sheets.flatMap((one) => one.rows).filter(({ cells }) => cells.length > 0)
-    const people = sheets.flatMap((one) => (one.isRead ? one.rows : [])).filter(({ cells }) => /^3204/.test(String(cells[1])))
+    const people = sheets
+      .flatMap((one) => (one.isRead ? one.rows : []))
+      .filter(({ cells }) => /^3204/.test(String(cells[1])))
     const { isi = 0, ...named } = account.rows
-    assert.deepEqual(rows.map(({ nik }) => nik), people.map(({ cells }) => cells[1]))
+    assert.deepEqual(
+      rows.map(({ nik }) => nik),
+      people.map(({ cells }) => cells[1]),
+    )
     assert.equal(isi, rows.length)
-    assert.equal(Object.values(named).reduce((sum, count) => sum + count, isi), filled.length)
+    assert.equal(
+      Object.values(named).reduce((sum, count) => sum + count, isi),
+      filled.length,
+    )
     assert.equal(account.hidden, people.filter((one) => 'isHidden' in one && one.isHidden).length)
-    assert.deepEqual(account.sheets.map(({ isRead }) => isRead), sheets.map(({ isRead }) => isRead))
+    assert.deepEqual(
+      account.sheets.map(({ isRead }) => isRead),
+      sheets.map(({ isRead }) => isRead),
+    )
   })
   await fc.assert(property, { seed: 34, numRuns: 40 })
 })
 
 test('the order of day and month is judged for each file, and told where it decides a date', async () => {
-  const table = (...days: string[]) => ['nik,jumlah,tanggal', ...days.map((day) => `${NIK},1,${day}`)].join('\n')
+  const table = (...days: string[]) =>
+    ['nik,jumlah,tanggal', ...days.map((day) => `${NIK},1,${day}`)].join('\n')
   const daysOf = async (...days: string[]) => {
     const { rows, account } = await read(table(...days))
     return [rows[0]?.tanggal, ...account.notes]
   }
-  assert.deepEqual(await daysOf('03/04/2026', '04/13/2026'), ['2026-03-04', 'Tanggal dibaca dengan bulan di depan: 03/04/2026 berarti 4 Maret 2026.'])
+  assert.deepEqual(await daysOf('03/04/2026', '04/13/2026'), [
+    '2026-03-04',
+    'Tanggal dibaca dengan bulan di depan: 03/04/2026 berarti 4 Maret 2026.',
+  ])
   assert.deepEqual(await daysOf('03/04/2026', '13/04/2026'), ['2026-04-03'])
-  assert.deepEqual(await daysOf('03/04/2026'), ['2026-04-03', 'Tanggal dibaca dengan hari di depan: 03/04/2026 berarti 3 April 2026.'])
+  assert.deepEqual(await daysOf('03/04/2026'), [
+    '2026-04-03',
+    'Tanggal dibaca dengan hari di depan: 03/04/2026 berarti 3 April 2026.',
+  ])
   assert.deepEqual(await faultsOf(table('13/04/2026', '04/13/2026')), { 'tabel.2.tanggal': 'galat.hari' })
 })
 
 test('a NIK in a number cell, a number split by a comma, and two columns that disagree are refused with their place', async () => {
   const rows = (nik: string | number) => [{ cells: HEAD }, { cells: [1, nik, 5] }]
-  assert.deepEqual(await faultsOf(await workbookOf([{ rows: rows(NIK) }, { rows: rows(3204092511759250) }])), {
-    'tabel.@Dusun 2.1.nik': 'galat.angka_rusak',
-  })
+  assert.deepEqual(
+    await faultsOf(await workbookOf([{ rows: rows(NIK) }, { rows: rows(3204092511759250) }])),
+    {
+      'tabel.@Dusun 2.1.nik': 'galat.angka_rusak',
+    },
+  )
   assert.deepEqual(await faultsOf(`nik,jumlah\n${NIK},8,450`), { 'tabel.1.jumlah': 'galat.angka_terbelah' })
   assert.deepEqual(await faultsOf(`No KTP,NIK KPM,jumlah\n${NIK},${NIK},1\n${NIK},1,1`), {
     'tabel.2.nik': 'galat.kolom_ganda=No KTP (kolom ke-1)=NIK KPM (kolom ke-2)',

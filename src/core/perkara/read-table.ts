@@ -38,7 +38,7 @@ export async function readTable<C extends string>(
   const { field, kinds = {}, missing } = wanted
   const bytes = typeof table === 'string' ? Buffer.from(table) : table
   const { found, account } = await gatherRows(bytes, wanted).catch((error: unknown) => {
-    if (error instanceof CsvFault && (error.fault === 'quote_open' || (error.fault === 'cut')))
+    if (error instanceof CsvFault && (error.fault === 'quote_open' || error.fault === 'cut'))
       throw wrongTable(field, [[`${field}.${error.baris - 1}`, 'galat.kutip']])
     const galat = galatOfFile(error)
     throw galat ? wrongTable(field, [[field, galat]]) : error

@@ -28,7 +28,10 @@ export function cellReader<C extends string>(
 ): (row: FoundRow<C>) => Record<C, string> {
   const columns = Object.keys(found[0]?.cells ?? {}) as C[]
   const dates = columns.filter((column) => kinds[column] === 'date')
-  const order = judgeOrder(new Set(found.flatMap(({ cells }) => dates.map((column) => readCell(cells[column])))), account)
+  const order = judgeOrder(
+    new Set(found.flatMap(({ cells }) => dates.map((column) => readCell(cells[column])))),
+    account,
+  )
   return (row) => {
     const cells = { ...row.cells }
     for (const column of columns) {
@@ -65,10 +68,14 @@ function judgeOrder(dates: ReadonlySet<string>, { notes }: Account): DateOrder {
   const order = shown === 'bulan' ? 'bulan' : 'hari'
   const example = [...dates].find((text) => readDateCell(text, 'hari') !== readDateCell(text, 'bulan'))
   if (example !== undefined && shown !== 'hari')
-    notes.push(`Tanggal dibaca dengan ${order} di depan: ${example} berarti ${sayDay(readDateCell(example, order))}.`)
+    notes.push(
+      `Tanggal dibaca dengan ${order} di depan: ${example} berarti ${sayDay(readDateCell(example, order))}.`,
+    )
   return order
 }
 
 function sayDay(day: string | null): string {
-  return day === null ? 'tidak ada' : new Date(day).toLocaleDateString('id', { dateStyle: 'long', timeZone: 'UTC' })
+  return day === null
+    ? 'tidak ada'
+    : new Date(day).toLocaleDateString('id', { dateStyle: 'long', timeZone: 'UTC' })
 }

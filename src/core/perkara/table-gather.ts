@@ -1,7 +1,13 @@
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { type Account, countRow, createAccount } from '../../platform/lib/formats/table-account.ts'
 import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
-import { findHead, type Head, headingKey, isBlankRecord, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
+import {
+  findHead,
+  type Head,
+  headingKey,
+  isBlankRecord,
+  readFirstRecords,
+} from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { checkLimit } from '../../platform/lib/limits.ts'
@@ -43,7 +49,10 @@ export async function gatherRows<C extends string>(
   wanted: Columns<C>,
 ): Promise<{ found: FoundRow<C>[]; account: Account }> {
   const nameOf = namer(wanted)
-  const file = await openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => nameOf(cell) !== '').length)
+  const file = await openTableFile(
+    sourceOf(bytes),
+    (cells) => cells.filter((cell) => nameOf(cell) !== '').length,
+  )
   const account = createAccount(file.format)
   const found: FoundRow<C>[] = []
   let total = 0
@@ -67,10 +76,16 @@ export async function gatherRows<C extends string>(
   return { found, account }
 }
 
-function namer<C extends string>({ columns, others = [], headings }: Columns<C>): (heading: string) => C | '' {
+function namer<C extends string>({
+  columns,
+  others = [],
+  headings,
+}: Columns<C>): (heading: string) => C | '' {
   const known = new Map<string, C>()
   for (const column of [...columns, ...others])
-    for (const key of `${headingKey(column)} ${HEADINGS[column] ?? ''} ${headings?.[column] ?? ''}`.split(' '))
+    for (const key of `${headingKey(column)} ${HEADINGS[column] ?? ''} ${headings?.[column] ?? ''}`.split(
+      ' ',
+    ))
       if (key !== '') known.set(key, column)
   return (heading) => known.get(headingKey(heading)) ?? ''
 }
@@ -85,7 +100,9 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
     const sebagai = places.find(({ at }) => at[0] === n)?.column ?? ''
     const judul = head.headings[n] || `kolom ke-${n + 1}`
     const isHidden = sheet.hiddenColumns.includes(n)
-    const same = account.columns.find((one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden)
+    const same = account.columns.find(
+      (one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden,
+    )
     const entry = same ?? { judul, sebagai, filled: 0, isHidden }
     if (!same) account.columns.push(entry)
     return entry
@@ -97,7 +114,10 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
     if (kind !== 'isi') return undefined
     const { baris, cells, isCut } = record
     for (const [n, cell] of cells.entries()) if (cell.trim() !== '') (entries[n] ??= entryOf(n)).filled += 1
-    if (isCut) account.notes.push(`Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`)
+    if (isCut)
+      account.notes.push(
+        `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
+      )
     const row: FoundRow<C> = { baris, lembar: sheet.nama, cells: {} as Record<C, string> }
     for (const { column, at } of places) {
       const [first = -1, ...rivals] = at
@@ -105,15 +125,21 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
       row.cells[column] = text
       if (record.numbers?.includes(first)) row.numbers = [...(row.numbers ?? []), column]
       const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== text)
-      if (rival !== undefined) addFault(row, column, `galat.kolom_ganda=${tellHeading(head, first)}=${tellHeading(head, rival)}`)
-      if (account.format === 'csv' && isSplitNumber(cells, first, head)) addFault(row, column, 'galat.angka_terbelah')
+      if (rival !== undefined)
+        addFault(row, column, `galat.kolom_ganda=${tellHeading(head, first)}=${tellHeading(head, rival)}`)
+      if (account.format === 'csv' && isSplitNumber(cells, first, head))
+        addFault(row, column, 'galat.angka_terbelah')
     }
     return row
   }
 }
 
 /** The columns that may be this one; they must agree. One with our own name needs no other. */
-function placesOf<C extends string>(column: C, { names, headings }: Head<C>, { takesFirst }: Columns<C>): number[] {
+function placesOf<C extends string>(
+  column: C,
+  { names, headings }: Head<C>,
+  { takesFirst }: Columns<C>,
+): number[] {
   const all = names.flatMap((name, n) => (name === column ? [n] : []))
   if (column === takesFirst) return all.slice(0, 1)
   const own = all.filter((n) => headingKey(headings[n] ?? '') === headingKey(column))

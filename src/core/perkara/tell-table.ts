@@ -31,7 +31,8 @@ export function firstRowsSection<R extends RowPlace>(
   cellsOf: (row: R) => readonly string[],
 ): Section {
   return {
-    title: rows.length > FIRST_ROWS ? `${FIRST_ROWS} baris pertama, seperti yang dibaca` : 'Seperti yang dibaca',
+    title:
+      rows.length > FIRST_ROWS ? `${FIRST_ROWS} baris pertama, seperti yang dibaca` : 'Seperti yang dibaca',
     columns: ['Baris', ...columns],
     rows: rows.slice(0, FIRST_ROWS).map((row) => [tellPlaces([row]), ...cellsOf(row)]),
   }
@@ -40,11 +41,15 @@ export function firstRowsSection<R extends RowPlace>(
 /** `3, 8, 12`, or `3 (Dusun 1), 8 (Dusun 2)`: the first of them, and how many more there are. */
 export function tellPlaces(rows: readonly RowPlace[]): string {
   const more = rows.length > MOST_TOLD ? `, dan ${rows.length - MOST_TOLD} baris lain` : ''
-  const told = rows.slice(0, MOST_TOLD).map(({ baris, lembar }) => (lembar === '' ? baris : `${baris} (${lembar})`))
+  const told = rows
+    .slice(0, MOST_TOLD)
+    .map(({ baris, lembar }) => (lembar === '' ? baris : `${baris} (${lembar})`))
   return told.join(', ') + more
 }
 
 /** A sentence about rows that are left out, if there are any. */
 export function tellSkipped(rows: readonly RowPlace[], why: string): string[] {
-  return rows.length === 0 ? [] : [`${rows.length.toLocaleString('id')} baris dilewati, karena ${why}: baris ${tellPlaces(rows)}.`]
+  return rows.length === 0
+    ? []
+    : [`${rows.length.toLocaleString('id')} baris dilewati, karena ${why}: baris ${tellPlaces(rows)}.`]
 }

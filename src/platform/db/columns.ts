@@ -1179,6 +1179,7 @@ export const COLUMNS = {
     berkas_id: 'uuid',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    kata_pengirim: 'text',
     jatuh_tempo: 'date',
     jumlah_bulan: 'smallint',
   },

@@ -1280,6 +1280,7 @@ export interface Pembayaran {
   berkas_id: string
   waktu: Generated<Date>
   kode_kabkota: string
+  kata_pengirim: string | null
   jatuh_tempo: string | null
   jumlah_bulan: number | null
 }

@@ -114,7 +114,9 @@ function readTable(nama: string, records: readonly FileRecord[]): Pick<AnswerShe
   const head = joined?.baris === first?.baris ? joined : findHead(records.slice(0, 1), knownRole, 1)
   if (!head) return { columns: [], rows: [] }
   const judge = rowJudge(head)
-  const body = records.filter((record) => judge(record) === 'isi' || (record.isCut && record.baris > head.last))
+  const body = records.filter(
+    (record) => judge(record) === 'isi' || (record.isCut && record.baris > head.last),
+  )
   const { headings } = head
   const columns = headings
     .slice(0, headings.findLastIndex((heading) => heading !== '') + 1)

@@ -115,7 +115,10 @@ function tellSheet({ nama, unread, columns, others, rows, hidden }: AnswerSheet)
     rows: [
       ['Keadaan', others.length === 0 ? 'Kosong' : state],
       ['Baris isi', String(rows.length)],
-      [columns.length > 0 ? 'Baris judul, jumlah, dan tanda tangan' : 'Baris yang dilewati', tellRanges(others) || '–'],
+      [
+        columns.length > 0 ? 'Baris judul, jumlah, dan tanda tangan' : 'Baris yang dilewati',
+        tellRanges(others) || '–',
+      ],
       ...(hidden.length > 0 ? [['Baris tersembunyi, ikut dibaca', tellRanges(hidden)]] : []),
       ...columns.map((column) => [`Kolom ${column.heading || 'tanpa judul'}`, tellColumn(column)]),
     ],

@@ -241,8 +241,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
       </select>
     )
   const accept = contentMediaType === 'text/csv' ? TABLE_FILES : contentMediaType
-  if (accept)
-    return <FileControl same={same} accept={accept} typed={isWrong ? undefined : typed} />
+  if (accept) return <FileControl same={same} accept={accept} typed={isWrong ? undefined : typed} />
   if (format === 'date') return <input {...same} type="date" value={typed} />
   if (maxLength > ONE_LINE)
     return (

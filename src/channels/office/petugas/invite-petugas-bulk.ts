@@ -70,7 +70,11 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
 type Invited = Listed & { peristiwa_id: string; isKnown: boolean }
 
 /** The rows of the list, each with the id of its own invitation. */
-async function readInvited(act: Act, input: { peristiwa_id: string }, listed: readonly Listed[]): Promise<Invited[]> {
+async function readInvited(
+  act: Act,
+  input: { peristiwa_id: string },
+  listed: readonly Listed[],
+): Promise<Invited[]> {
   const places = [...new Set(listed.map(({ kode_wilayah }) => kode_wilayah))]
   const { rows } = await sql<Listed & { petugas_id: string; has_kunci: boolean }>`
     select p.petugas_id, p.nama, g.peran, g.kode_wilayah,

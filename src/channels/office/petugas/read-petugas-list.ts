@@ -43,7 +43,10 @@ const HEADINGS = {
  * Reads a list of officers with their regions by name or code. Who has no role in it is a village's operator. Problem masukan.tidak_sah
  * names each wrong row and column.
  */
-export async function readPetugasList(act: Act, sent: PetugasList): Promise<{ listed: Listed[]; account: Account }> {
+export async function readPetugasList(
+  act: Act,
+  sent: PetugasList,
+): Promise<{ listed: Listed[]; account: Account }> {
   const field = sent.berkas_petugas === undefined ? 'daftar_petugas' : 'berkas_petugas'
   const table = sent.berkas_petugas
     ? await getFileStore(act).get(sent.berkas_petugas)

@@ -48,7 +48,10 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
     if (tahun > act.now.getUTCFullYear())
       throw new Problem('masukan.tidak_sah', {}, undefined, { tahun: 'galat.tahun_depan' })
     const table = await readPlaces(act, more[FIELD], kode_kabkota)
-    const inside = (table?.rows ?? []).map(({ kode_wilayah, jumlah }) => ({ kode_wilayah, jumlah: Number(jumlah) }))
+    const inside = (table?.rows ?? []).map(({ kode_wilayah, jumlah }) => ({
+      kode_wilayah,
+      jumlah: Number(jumlah),
+    }))
     const { petugas_id, peran } = act.actor
     const shared = { peristiwa_id, tahun, sumber, petugas_id, peran, tugas, kode_kabkota }
     const places = [{ kode_wilayah: kode_kabkota, jumlah: jumlah_penduduk }, ...inside]

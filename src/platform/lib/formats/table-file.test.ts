@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import * as SheetJS from '@e965/xlsx'
 import ExcelJS from 'exceljs'
+import type { FileRecord } from './csv-file.ts'
 import { explainFault } from './table-fault.ts'
 import { openTableFile, sourceOf } from './table-file.ts'
 import { odsForTest, zipForTest } from './zip-for-test.ts'
@@ -10,8 +11,11 @@ import { odsForTest, zipForTest } from './zip-for-test.ts'
 async function read(file: string | Buffer) {
   const { format, sheets } = await openTableFile(sourceOf(Buffer.from(file)), () => 0)
   const whole = []
-  for (const { read: batches, ...sheet } of sheets)
-    whole.push({ ...sheet, records: (await Array.fromAsync(batches())).flat() })
+  for (const { read: batches, ...sheet } of sheets) {
+    const records: FileRecord[] = []
+    for await (const batch of batches()) records.push(...batch)
+    whole.push({ ...sheet, records })
+  }
   return { format, sheets: whole }
 }
 
@@ -47,13 +51,25 @@ test('a workbook of ExcelJS gives every sheet, hidden rows and columns, merged c
     { baris: 4, cells: [] },
     { baris: 5, cells: ['', 'Iis Waru', '#RUMUS'] },
   ])
-  assert.deepEqual(sheets[1], { nama: 'Kode', isHidden: true, hiddenColumns: [], records: [{ baris: 1, cells: ['x'] }] })
+  assert.deepEqual(sheets[1], {
+    nama: 'Kode',
+    isHidden: true,
+    hiddenColumns: [],
+    records: [{ baris: 1, cells: ['x'] }],
+  })
 })
 
-for (const [bookType, format] of [['biff8', 'xls'], ['xlml', 'xml'], ['ods', 'ods']] as const)
+for (const [bookType, format] of [
+  ['biff8', 'xls'],
+  ['xlml', 'xml'],
+  ['ods', 'ods'],
+] as const)
   test(`${format} gives its sheets, merged cells, dates and numbers`, async () => {
     const day = { t: 'n', v: 30_594, z: 'dd/mm/yyyy' }
-    const sheet = SheetJS.utils.aoa_to_sheet([[KK, 'Ma’ruf', day], [null, 'Wahyu', 8450]])
+    const sheet = SheetJS.utils.aoa_to_sheet([
+      [KK, 'Ma’ruf', day],
+      [null, 'Wahyu', 8450],
+    ])
     sheet['!merges'] = [SheetJS.utils.decode_range('A1:A2')]
     const book = SheetJS.utils.book_new(sheet, 'Satu')
     SheetJS.utils.book_append_sheet(book, SheetJS.utils.aoa_to_sheet([['x']]), 'Dua')
@@ -62,12 +78,13 @@ for (const [bookType, format] of [['biff8', 'xls'], ['xlml', 'xml'], ['ods', 'od
     assert.deepEqual([file.format, ...file.sheets.map(({ nama }) => nama)], [format, 'Satu', 'Dua'])
     assert.deepEqual(file.sheets[0]?.records, [
       { baris: 1, cells: [KK, 'Ma’ruf', '1983-10-05'] },
-      { baris: 2, cells: [KK, 'Wahyu', '8450'], numbers: [2, ], merged: [0] },
+      { baris: 2, cells: [KK, 'Wahyu', '8450'], numbers: [2], merged: [0] },
     ])
   })
 
 test('an .ods has repeated cells and rows, filtered rows, and comments that are not a cell’s text', async () => {
-  const cell = (text: string, more = '') => `<table:table-cell ${more}><text:p>${text}</text:p></table:table-cell>`
+  const cell = (text: string, more = '') =>
+    `<table:table-cell ${more}><text:p>${text}</text:p></table:table-cell>`
   const comment = '<office:annotation><text:p>cek</text:p></office:annotation>'
   const { sheets } = await read(
     odsForTest(`<table:table-column/><table:table-column table:visibility="collapse"/>
@@ -119,6 +136,9 @@ test('what is no table is refused with the name of its format and the way out', 
 test('a cell and a row are read up to their limits, and refused with their place one further', async () => {
   const columns = (count: number) => `${','.repeat(count - 1)}x`
   assert.ok(await read(`a\n1,${'x'.repeat(32_767)}\n${columns(512)}\n1${','.repeat(16_000)}\n`))
-  assert.match((await refusalOf(`a\n1,${'x'.repeat(32_768)}\n`))?.pesan ?? '', /32\.767 huruf di baris 2, kolom 2/)
+  assert.match(
+    (await refusalOf(`a\n1,${'x'.repeat(32_768)}\n`))?.pesan ?? '',
+    /32\.767 huruf di baris 2, kolom 2/,
+  )
   assert.match((await refusalOf(`a\n${columns(513)}\n`))?.pesan ?? '', /512 kolom di baris 2/)
 })

@@ -48,5 +48,8 @@ test('numbering, repeated heads, totals, signatures and notes are no data; whoev
   ]
   const records = recordsOf(...rows.map(([line]) => line))
   const judge = rowJudge(findHead(records, nameOf) ?? assert.fail('no head'))
-  assert.deepEqual(records.map((record) => [record.cells.join(';'), judge(record)]), rows)
+  assert.deepEqual(
+    records.map((record) => [record.cells.join(';'), judge(record)]),
+    rows,
+  )
 })

@@ -42,9 +42,11 @@ export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
     `${XML}<Relationships xmlns="${PACKAGE}/relationships">${list.join('')}</Relationships>`
   const type = (name: string, part: string) =>
     `<Override PartName="/xl/${name}.xml" ContentType="${PART}.${part}+xml"/>`
-  const types = [type('workbook', 'sheet.main'), type('styles', 'styles'), type('worksheets/sheet1', 'worksheet')].join(
-    '',
-  )
+  const types = [
+    type('workbook', 'sheet.main'),
+    type('styles', 'styles'),
+    type('worksheets/sheet1', 'worksheet'),
+  ].join('')
   const defaults =
     '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>'
   const sheets = `<sheets><sheet name="${escape(sheet.nama)}" sheetId="1" r:id="r1"/></sheets>`

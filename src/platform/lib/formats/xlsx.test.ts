@@ -64,9 +64,15 @@ test('a spreadsheet that we write is read again as it was: texts, numbers, empty
 
 test('ExcelJS opens a spreadsheet that we write, and finds each cell in its place', async () => {
   const wide = Array.from({ length: 28 }, (_, n) => `k${n}`)
-  await writeFile(path, writeXlsx({ nama: 'A & B', widths: [18], rows: [wide, ['0201015505900001', null, 7, '=1+1']] }))
+  await writeFile(
+    path,
+    writeXlsx({ nama: 'A & B', widths: [18], rows: [wide, ['0201015505900001', null, 7, '=1+1']] }),
+  )
   const { worksheets } = await new ExcelJS.Workbook().xlsx.readFile(path)
-  assert.deepEqual(worksheets.map(({ name }) => name), ['A & B'])
+  assert.deepEqual(
+    worksheets.map(({ name }) => name),
+    ['A & B'],
+  )
   const values = ['AB1', 'A2', 'B2', 'C2', 'D2'].map((at) => worksheets[0]?.getCell(at).value)
   assert.deepEqual(values, ['k27', '0201015505900001', null, 7, '=1+1'])
 })
