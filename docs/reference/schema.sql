@@ -2159,6 +2159,9 @@ create table impor (
   selesai_at timestamptz,
   kode_wilayah text not null,
   kode_kabkota text not null,
+  rincian_enc bytea,
+  penolakan_teks jsonb,
+  macet_di integer,
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -2182,7 +2185,7 @@ create policy lingkup on impor using (dalam_lingkup(kode_kabkota, null) and ((pe
       or ((peran_sesi() = 'pusdatin') and (terdaftar_sejak is not null))));
 grant insert, select, update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan,
     jumlah_diperbarui, jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id,
-      selesai_at) on impor to setara_nasional, setara_pekerja, setara_petugas;
+      selesai_at, rincian_enc, penolakan_teks, macet_di) on impor to setara_nasional, setara_pekerja, setara_petugas;
 
 create table impor_baris (
   impor_id uuid not null,

@@ -5,16 +5,21 @@ import { servedScopeOf } from '../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { type CheckInput, type CheckSummary, checkRecords, summarize } from './check/check-usulan-file.ts'
 import type { FileKeys } from './check/file-keys.ts'
-import { wilayahOf } from './import-regency.ts'
+import { openAccount } from './account/open-account.ts'
+import { tellImpor } from './account/tell-account.ts'
+import { kabkotaOf, wilayahOf } from './import-regency.ts'
 import { openResult } from './result-store.ts'
 import type { ImporDeps, ImporRun } from './store/impor-run.ts'
-import type { Impor } from './store/impor-store.ts'
+import { getImpor, type Impor } from './store/impor-store.ts'
 import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
-import type { Refusal } from './read/refusal.ts'
+import { type Refusal, tellRefusal } from './read/refusal.ts'
 import { type Progress, refusalOf, resumeImpor, runImpor } from './run-impor.ts'
 import { storedOf } from './store/stored-store.ts'
-import { type Seen, seeColumns } from './susunan/settle-susunan.ts'
-import { takeColumns, tellColumns } from './susunan/take-columns.ts'
+import { arrangeImpor, openWaiting } from './susunan/arrange-impor.ts'
+import { lacksVillage, proposeSusunan, type Said } from './susunan/propose-susunan.ts'
+import { knownFinder } from './susunan/settle-susunan.ts'
+import { tellFamilies, tellQuestion, tellWays } from './susunan/tell-proposal.ts'
+import { isReadable } from './read/column-names.ts'
 import { writeResult } from './write-result.ts'
 import { writeCodesCsv } from './check/write-codes-csv.ts'
 
@@ -35,6 +40,7 @@ export interface ImporUsulanInput {
   wilayah: WilayahList
   /** The columns are taken as they are recognised, when the file has other names. */
   acceptsColumns?: boolean
+  said?: Said
   onProgress?: Progress
 }
 
@@ -44,42 +50,48 @@ export interface Register {
   actor: Actor
 }
 
-/** `setara impor usulan FILE --uji`: checks and stores nothing. */
+/** `setara impor usulan FILE --uji`: reads and checks the file as storing does, and stores nothing. */
 export async function checkUsulan(
   input: ImporUsulanInput,
   register: Register | null = null,
 ): Promise<ImporUsulanReport> {
+  const { path: source, wilayah } = input
   const kode_wilayah = register ? wilayahOf(register.actor) : ''
-  const seen = await seeColumns(input, { ...input, kode_wilayah, tujuan: 'usulan' }, input.path)
-  const susunan = input.acceptsColumns ? (seen?.guess.susunan ?? null) : null
-  const own = { source: input.path, susunan }
-  const check = await checkRecords({ ...input, ...own, ...(register && (await registerOf(register))) })
+  const findKnown = register
+    ? knownFinder(runOf(register), { kode_wilayah, kode_kabkota: kabkotaOf(register.actor) })
+    : undefined
+  const proposal = await proposeSusunan(source, { ...input, kode_wilayah, tujuan: 'usulan', findKnown })
+  if (proposal && !isReadable(proposal.susunan.kolom))
+    return { kode_keluar: 2, laporan: tellQuestion(proposal, { tujuan: 'usulan', wilayah }) }
+  const { susunan, kamus = input.kamus } = proposal ?? {}
+  const check = await checkRecords({
+    ...input,
+    source,
+    susunan,
+    kamus,
+    ...(register && (await registerOf(register))),
+  })
   if (check.penolakan) return refused(check.penolakan)
-  const unread = input.acceptsColumns ? [] : tellUnread(seen)
+  const { keys, records, account } = check
   if (input.hasil?.toLowerCase().endsWith('.xlsx'))
-    await writeResult(input.hasil, { ...input, records: check.records, masksOf: masksReader(check.keys) })
-  else if (input.hasil !== undefined) await writeCodesCsv(input.hasil, check.keys)
-  return {
-    kode_keluar: 0,
-    laporan: [...report(summarize(check.keys)), ...unread, 'Tidak ada yang disimpan (--uji).'],
-  }
-}
-
-/** Columns that were left out, because they are recognised only by another name or by their content. */
-function tellUnread(seen: Seen | null): string[] {
-  if (!seen?.guess.isUnsure) return []
-  const { susunan, clues } = seen.guess
-  const left = susunan.kolom.filter((_, n) => clues[n] === 'nama_lain' || clues[n] === 'isi')
-  if (left.length === 0) return []
-  return [`Ada kolom lain yang dikenali: ${left.join(', ')}. Dengan --kolom-benar, kolom itu ikut dibaca.`]
+    await writeResult(input.hasil, { ...input, kamus, records, masksOf: masksReader(keys) })
+  else if (input.hasil !== undefined) await writeCodesCsv(input.hasil, keys)
+  const laporan = [
+    ...report(summarize(keys)),
+    ...tellImpor(account, { susunan: susunan ?? null, tujuan: 'usulan', wilayah }),
+    ...tellFamilies(proposal?.families ?? []),
+    ...tellWays(account),
+  ]
+  if (proposal?.isUnsure && !input.acceptsColumns)
+    laporan.push('Berkas ini baru disimpan bila cara membacanya dipastikan dengan --kolom-benar.')
+  if (!register) laporan.push('Tanpa --petugas, wilayah tugas dan isi register tidak ikut diperiksa.')
+  return { kode_keluar: 0, laporan: [...laporan, 'Tidak ada yang disimpan (--uji).'] }
 }
 
 /** `setara impor usulan FILE --petugas X`: checks and stores; continues an interrupted run. */
-export async function imporUsulan(
-  input: ImporUsulanInput,
-  { deps, actor }: Register,
-): Promise<ImporUsulanReport> {
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+export async function imporUsulan(input: ImporUsulanInput, register: Register): Promise<ImporUsulanReport> {
+  const { deps, actor } = register
+  const run = runOf(register)
   const begun = await runImpor(deps, actor, { ...input, chunks: readChunks(input.path) }, input.onProgress)
   const columns = await takeOrTellColumns(run, actor, begun, input.acceptsColumns)
   if (Array.isArray(columns)) return { kode_keluar: 2, laporan: columns }
@@ -87,7 +99,11 @@ export async function imporUsulan(
   const penolakan = refusalOf(impor)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, impor))
-  return { kode_keluar: 0, laporan: storedReport(impor) }
+  return { kode_keluar: 0, laporan: [...storedReport(impor), ...(await reportAccount(run, impor))] }
+}
+
+function runOf({ deps, actor }: Register): ImporRun {
+  return { ...deps, act: (fn) => runAct(deps, actor, fn) }
 }
 
 /** The import, ready to be checked; or what to say about its columns when nobody has confirmed them. */
@@ -98,7 +114,18 @@ export async function takeOrTellColumns(
   acceptsColumns = false,
 ): Promise<Impor | string[]> {
   if (impor.tahap !== 'disusun') return impor
-  return acceptsColumns ? takeColumns(run, actor, impor) : tellColumns(run, impor)
+  const waiting = await openWaiting(run, impor)
+  const { susunan, kamus } = waiting
+  const isComplete = isReadable(susunan.kolom) && !(impor.tujuan === 'register' && lacksVillage(waiting))
+  if (!acceptsColumns || !isComplete) return tellQuestion(waiting, { ...impor, wilayah: run.wilayah })
+  await arrangeImpor(run, actor, impor, { ...waiting, susunan: { ...susunan, tanya: false }, kamus })
+  return run.act((act) => getImpor(act, impor.impor_id))
+}
+
+/** The account of a checked file, and the options that would change it. */
+export async function reportAccount(run: ImporRun, impor: Impor): Promise<string[]> {
+  const { account, told } = await openAccount(run, impor)
+  return account ? [...told, ...tellWays(account)] : []
 }
 
 async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput>> {
@@ -121,10 +148,8 @@ function masksReader(keys: FileKeys) {
   }
 }
 
-export function refused({ pesan, langkah, kolom, baris }: Refusal): ImporUsulanReport {
-  const place = [kolom && `kolom ${kolom}`, baris && `baris ${baris}`].filter(Boolean).join(', ')
-  const where = place === '' ? '' : ` (${place})`
-  return { kode_keluar: 2, laporan: [`${pesan}${where}`, langkah, 'Tidak ada yang disimpan.'] }
+export function refused(penolakan: Refusal): ImporUsulanReport {
+  return { kode_keluar: 2, laporan: [tellRefusal(penolakan), penolakan.langkah, 'Tidak ada yang disimpan.'] }
 }
 
 function report({ jumlah, ditolak, per_kode }: CheckSummary): string[] {

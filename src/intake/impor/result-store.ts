@@ -32,7 +32,6 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
   )
   if (tujuan === 'register') await run.act((act) => noteForPeople(act, impor))
   const records = await openUsulanFile(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
-  if (records === 'xls_lama') throw new Problem('impor.belum_diperiksa')
   const perkaraOf = await run.act((act) => findPerkara(act, impor))
   return {
     ...{ records, kamus, tanggal, tujuan, wilayah: run.wilayah },

@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { barisReader, isEmptyRecord } from './read/row.ts'
+import { barisReader } from './read/row.ts'
 import { describeFinding, type Galat, placeColumns } from './check/finding.ts'
 import { readHeader } from './read/header.ts'
 import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
@@ -35,7 +35,6 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
     const masks = await input.masksOf(first, last)
     const tiket = await input.tiketOf?.(first, last)
     for (const record of batch) {
-      if (isEmptyRecord(record.cells)) continue
       if (describe) {
         const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input.tujuan)
         rows.push([...front, ...(tiket ? [tiket.get(record.baris) ?? ''] : []), ...record.cells])

@@ -22,6 +22,7 @@ import {
   markChecked,
   markDone,
   markRefused,
+  markStuck,
   noteRead,
 } from './store/impor-store.ts'
 import type { CheckCounts, Tujuan } from './check/check-types.ts'
@@ -32,6 +33,10 @@ import { checkDesil } from './register/check-desil.ts'
 import { saveCodes } from './store/save-codes.ts'
 import { storeRecords } from './store-records.ts'
 import { storedOf } from './store/stored-store.ts'
+import { type Account, hasOpenRows } from './account/account.ts'
+import { saveAccount } from './account/account-store.ts'
+import type { Said } from './susunan/propose-susunan.ts'
+import { saveSusunan } from './susunan/susunan-store.ts'
 import { settleSusunan } from './susunan/settle-susunan.ts'
 
 export interface ImporInput {
@@ -45,6 +50,8 @@ export interface ImporInput {
   tujuan?: Tujuan
   asal?: string
   terdaftar_sejak?: string | null
+  /** How the sender wants it read. The same bytes with other wishes are another import. */
+  said?: Said | undefined
   /** The row that this file corrects. */
   mengganti?: { mengganti_id: string; mengganti_baris: number }
 }
@@ -76,7 +83,10 @@ export async function runImpor(
   input: ImporInput,
   onProgress?: Progress,
 ): Promise<Impor> {
-  return resumeImpor(deps, actor, await startImpor(deps, actor, input), onProgress)
+  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const begun = await startImpor(deps, actor, input)
+  const settled = await settleSusunan(run, begun, await openKept(run, begun), { said: input.said })
+  return resumeImpor(deps, actor, settled, onProgress)
 }
 
 /** Stores the encrypted file and the row of the import. From then on, the import can be resumed. */
@@ -97,7 +107,7 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
       // the same file may be sent for another purpose
       sidik_bi: deps.keystore.blindIndex(
         'berkas',
-        (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex'),
+        (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex') + tellSaid(input.said),
       ),
       ...{ tujuan, asal, terdaftar_sejak },
       ...{ nama_berkas: input.nama_berkas, kamus: input.kamus ?? 'siak' },
@@ -112,6 +122,10 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
   return impor
 }
 
+function tellSaid(said: Said = {}): string {
+  return Object.keys(said).length === 0 ? '' : JSON.stringify(said)
+}
+
 /** Continues an import from the stored file: after an upload, or after a crash. */
 export async function resumeImpor(
   given: ImporDeps,
@@ -121,13 +135,23 @@ export async function resumeImpor(
 ): Promise<Impor> {
   const deps = { ...given, keystore: rememberBlindIndex(given.keystore) }
   const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  try {
+    return await takeSteps(run, actor, begun, onProgress)
+  } catch (error) {
+    // without the database it can't be noted, and the first error says more
+    await run.act((act) => markStuck(act, begun)).catch(() => {})
+    throw error
+  }
+}
+
+async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?: Progress): Promise<Impor> {
   const reread = () => run.act((act) => getImpor(act, begun.impor_id))
   const source = await openKept(run, begun)
   const settled = await settleSusunan(run, begun, source)
   if (settled.tahap === 'disusun') return settled
   if (settled.tahap === 'diperiksa') await checkStep(run, actor, settled, source)
   const checked = await reread()
-  if (checked.tahap === 'ditinjau') return checked
+  if (checked.tahap === 'ditinjau' || checked.tahap === 'disusun') return checked
   await storeRecords(run, checked, source, onProgress)
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
@@ -148,15 +172,25 @@ async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: File
     ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
     stored: storedOf((fn) => run.act(fn), run.keystore),
     isInScope: await run.act(async ({ layanan }) => servedScopeOf({ actor, layanan })),
-    ...{ kode_wilayah: impor.kode_wilayah, susunan: impor.susunan, tujuan: impor.tujuan },
+    kode_wilayah: impor.kode_wilayah,
+    susunan: impor.susunan ?? (impor.mengganti_id === null ? undefined : null),
+    tujuan: impor.tujuan,
     onRead: tellRead(run, impor),
   })
   if (check.penolakan) {
     await run.act((act) => markRefused(act, impor, check.penolakan))
     return
   }
-  const { keys } = check
-  await saveCheck(run, impor, keys, await countRecords(run, impor, source, keys))
+  const { keys, account } = check
+  const { susunan, kamus } = impor
+  if (susunan?.tanya && hasOpenRows(account)) {
+    await run.act(async (act) => {
+      await saveAccount(act, impor, account)
+      await saveSusunan(act, impor, { susunan: { ...susunan, tanya: false }, kamus }, 'disusun')
+    })
+    return
+  }
+  await saveCheck(run, impor, check, await countRecords(run, impor, source, keys))
 }
 
 /** After so many records, the page of the import says how far the check is. */
@@ -186,10 +220,16 @@ async function countRecords(
  * Saves all codes and the new stage in one transaction, so that after a crash there is either no check or a complete
  * one.
  */
-async function saveCheck(run: ImporRun, impor: Impor, keys: FileKeys, counts: CheckCounts): Promise<void> {
+async function saveCheck(
+  run: ImporRun,
+  impor: Impor,
+  { keys, account }: { keys: FileKeys; account: Account },
+  counts: CheckCounts,
+): Promise<void> {
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'diperiksa') return
     await saveCodes(act, impor, keys)
+    await saveAccount(act, impor, account)
     await markChecked(act, impor, counts)
   })
 }
@@ -206,12 +246,16 @@ async function recordDone(act: Act, { impor_id, kode_kabkota, sidik_bi }: Impor)
 }
 
 /** The reason why the whole file was refused, as text; null when it was not. */
-export function refusalOf({ penolakan, penolakan_kolom, penolakan_baris }: Impor): Refusal | null {
-  return (
-    penolakan &&
-    refuse(penolakan, {
-      ...(penolakan_kolom !== null && { kolom: penolakan_kolom }),
-      ...(penolakan_baris !== null && { baris: penolakan_baris }),
-    })
-  )
+export function refusalOf({
+  penolakan,
+  penolakan_kolom,
+  penolakan_baris,
+  penolakan_teks,
+}: Impor): Refusal | null {
+  if (penolakan === null) return null
+  const refusal = refuse(penolakan, {
+    ...(penolakan_kolom !== null && { kolom: penolakan_kolom }),
+    ...(penolakan_baris !== null && { baris: penolakan_baris }),
+  })
+  return { ...refusal, ...penolakan_teks }
 }

@@ -14,6 +14,7 @@ import { findActor } from '../../core/petugas/petugas-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { CommandInput } from './command.ts'
 import { createImporDeps } from '../assembly/impor-deps.ts'
+import { readSaid, withVillage } from './impor-options.ts'
 import { readChoice, readDay, wrong } from './option.ts'
 import { openSetara } from '../assembly/setara.ts'
 
@@ -31,7 +32,9 @@ export async function run(input: CommandInput): Promise<number> {
     )
   }
   const { kode_keluar, laporan } =
-    petugas === undefined ? await checkUsulan(usulan) : await runWithRegister(input, petugas, usulan)
+    petugas === undefined
+      ? await checkUsulan(withVillage(usulan, input.options, null))
+      : await runWithRegister(input, petugas, usulan)
   for (const line of laporan) (kode_keluar === 0 ? console.log : console.error)(line)
   return kode_keluar
 }
@@ -46,7 +49,10 @@ async function runWithRegister(
   try {
     const actor = await findActor(setara.db, await getPetugasId(setara.db, petugas), options['peran'])
     const register = { deps: createImporDeps(setara, usulan.wilayah), actor }
-    return await (switches.has('uji') ? checkUsulan : imporUsulan)(usulan, register)
+    return await (switches.has('uji') ? checkUsulan : imporUsulan)(
+      withVillage(usulan, options, actor),
+      register,
+    )
   } finally {
     endProgress()
     await setara.close()
@@ -79,6 +85,7 @@ export async function readUsulanInput({
     kamus: readChoice(options, 'kamus', ['siak', 'dtks']),
     wilayah: loadWilayah(),
     acceptsColumns: switches.has('kolom-benar'),
+    said: await readSaid(path, options, switches),
     onProgress: showProgress,
     ...(hasil === undefined ? {} : { hasil }),
   }

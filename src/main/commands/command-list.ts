@@ -2,6 +2,20 @@ import type { Command } from './command.ts'
 import { DEVELOPER_COMMANDS } from './developer-commands.ts'
 import { OPERATOR_COMMANDS } from './operator-commands.ts'
 
+/** How the file of an import is read. */
+const READING = {
+  'kolom-benar': { arti: 'Nama kolom berkas sudah dikenali dengan benar' },
+  desa: { nilai: 'KODE|NAMA', arti: 'Desa untuk baris yang tidak menyebut desanya' },
+  kata: { nilai: 'KOLOM:KATA=ARTI', arti: 'Arti kata yang tidak dikenal; beberapa dipisah titik koma' },
+  lembar: { nilai: 'NAMA', arti: 'Baca lembar ini saja; beberapa dipisah titik koma' },
+  tersembunyi: { arti: 'Baca juga baris yang tersembunyi' },
+  urutan: { nilai: 'hari|bulan', arti: 'Yang ditulis dahulu pada tanggal; tanpa ini, menurut isi berkas' },
+  'kk-turun': {
+    nilai: 'ya|tidak',
+    arti: 'Orang tanpa nomor KK ikut KK di atasnya; tanpa ini, menurut isi berkas',
+  },
+}
+
 /** Every command, in the order of --help. To add one, add an entry here and a file `command-<name>.ts`. */
 export const COMMANDS: readonly Command[] = [
   {
@@ -46,7 +60,7 @@ export const COMMANDS: readonly Command[] = [
         fallback: 'siak',
         arti: 'Daftar kode hubungan keluarga yang dipakai berkas',
       },
-      'kolom-benar': { arti: 'Nama kolom berkas sudah dikenali dengan benar' },
+      ...READING,
       petugas: { nilai: 'NAMA', arti: 'Petugas yang mengimpor; wajib bila disimpan' },
       peran: { nilai: 'PERAN', arti: 'Peran petugas itu, bila ia memegang lebih dari satu' },
     },
@@ -66,7 +80,7 @@ export const COMMANDS: readonly Command[] = [
         fallback: 'siak',
         arti: 'Daftar kode hubungan keluarga yang dipakai berkas',
       },
-      'kolom-benar': { arti: 'Nama kolom berkas sudah dikenali dengan benar' },
+      ...READING,
       desil: { arti: 'Berkas berisi desil keluarga yang sudah tercatat' },
       terdaftar: { nilai: 'TTTT-BB', arti: 'Orangnya ditetapkan dalam DTKS sejak bulan ini (Pusdatin)' },
       simpan: { arti: 'Simpan; tanpa ini berkas hanya diperiksa' },

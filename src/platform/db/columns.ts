@@ -392,6 +392,9 @@ export const COLUMNS = {
     selesai_at: 'timestamp with time zone',
     kode_wilayah: 'text',
     kode_kabkota: 'text',
+    rincian_enc: 'bytea',
+    penolakan_teks: 'jsonb',
+    macet_di: 'integer',
   },
   impor_baris: {
     impor_id: 'uuid',

@@ -425,6 +425,9 @@ export interface Impor {
   selesai_at: Date | null
   kode_wilayah: string
   kode_kabkota: string
+  rincian_enc: Buffer | null
+  penolakan_teks: Json | null
+  macet_di: number | null
 }
 
 export interface ImporBaris {

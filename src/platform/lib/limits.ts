@@ -36,6 +36,8 @@ export const LIMITS = {
   columns: 512,
   /** As many as a spreadsheet's cell holds. */
   cellCharacters: 32_767,
+  /** A person's name in an import. The database's index of names holds not much more. */
+  nameCharacters: 500,
   rowCharacters: 1_000_000,
   /** In XML, HTML, JSON and YAML. */
   nesting: 64,
@@ -80,6 +82,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   formRows: ['Jumlah baris', 'baris', SPLIT],
   columns: ['Jumlah kolom', 'kolom', 'Hapus kolom yang tidak dipakai, lalu kirim lagi.'],
   cellCharacters: ['Isi satu sel', 'huruf', 'Pendekkan isi sel itu, lalu kirim lagi.'],
+  nameCharacters: ['Panjang satu nama', 'huruf', 'Tulis nama seperti pada KTP atau KK, lalu kirim lagi.'],
   rowCharacters: ['Isi satu baris', 'huruf', 'Pendekkan isi baris itu, lalu kirim lagi.'],
   nesting: ['Susunan bertingkat', 'tingkat', SAVE_AGAIN],
   jsonBytes: ['Ukuran JSON', 'bita', SPLIT],

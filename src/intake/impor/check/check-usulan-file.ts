@@ -1,9 +1,14 @@
-import { CsvFault } from '../../../platform/lib/formats/csv-splitter.ts'
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
 import { fromIso } from '../../../platform/lib/date.ts'
-import { XlsxFault } from '../../../platform/lib/formats/xlsx-fault.ts'
-import { type Baris, type BarisReader, barisReader, isEmptyRecord } from '../read/row.ts'
-import { checkBaris, desaReader, type WilayahLookup } from './check-row.ts'
+import { explainFault } from '../../../platform/lib/formats/table-fault.ts'
+import { checkLimit } from '../../../platform/lib/limits.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { type Account, accountOf, type Outcome, placeRow } from '../account/account.ts'
+import { guessSusunan } from '../susunan/guess-susunan.ts'
+import { layOut } from '../read/lay-out.ts'
+import { Tally } from '../read/tally.ts'
+import { type Baris, type BarisReader, barisReader } from '../read/row.ts'
+import { checkBaris, desaReader } from './check-row.ts'
 import { checkFileKeys } from './check-file-keys.ts'
 import { DamageWatch } from '../read/damage.ts'
 import { desaOfToday } from '../read/facts.ts'
@@ -12,11 +17,11 @@ import { type Header, readHeader } from '../read/header.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import type { CheckCounts, Tujuan } from './check-types.ts'
 import { BIT, type Kode, kodeOf, PERSON_CODES } from '../read/codes.ts'
-import { openUsulanFile, type Reading, type ReadRecords } from '../read/open-file.ts'
-import { type Refusal, type RefusalReason, refuse } from '../read/refusal.ts'
+import { arrangeRecords, layOutAs, type ReadRecords } from '../read/open-file.ts'
+import { type Refusal, refuse } from '../read/refusal.ts'
 import { type ExtraColumns, isResident, readExtraColumns } from '../read/extra-columns.ts'
 import type { Susunan } from '../read/susunan.ts'
-import { type UnknownWord, UnknownWords } from '../read/words.ts'
+import { UnknownWords } from '../read/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
 
 export interface CheckInput {
@@ -24,11 +29,11 @@ export interface CheckInput {
   /** The date of the check, 'YYYY-MM-DD'. */
   tanggal: string
   kamus?: RelationCodes
-  wilayah: WilayahLookup & Reading['wilayah']
+  wilayah: WilayahList
   /** By default proposals. */
   tujuan?: Tujuan
-  /** How the columns are arranged, when the file does not have our own names. */
-  susunan?: Susunan | null
+  /** How the file is read; null: plainly. Without it, as it seems to be meant. */
+  susunan?: Susunan | null | undefined
   stored?: Stored
   /** Is this existing village in the officer's region? Rows of other villages are marked LUAR_WILAYAH. */
   isInScope?: (kode_desa: string) => boolean
@@ -47,40 +52,76 @@ export interface CheckSummary extends CheckCounts {
 /** The result of checking a whole file: a refusal, or the codes of each record and what the second pass needs. */
 export type FileCheck =
   | { penolakan: Refusal }
-  | {
-      penolakan: null
-      keys: FileKeys
-      header: Header
-      read: BarisReader
-      records: ReadRecords
-      unknown: UnknownWord[]
-    }
+  | { penolakan: null; keys: FileKeys; records: ReadRecords; account: Account }
 
 /**
  * First pass over a file: checks each record alone, then applies the rules that need the whole file and the register.
  */
 export async function checkRecords(input: CheckInput): Promise<FileCheck> {
-  const { kode_wilayah = '', susunan = null, wilayah } = input
+  const check = await readOnce(input)
+  // a file of ranks has a row for a family, not its members
+  if (check.penolakan || input.tujuan === 'desil') return check
+  await checkFileKeys(check.keys, input.stored ?? NOTHING_STORED, fromIso(input.tanggal))
+  return { ...check, account: { ...check.account, people: countOutcomes(check.keys, input.tujuan) } }
+}
+
+async function readOnce(input: CheckInput): Promise<FileCheck> {
+  const { kode_wilayah = '', wilayah } = input
   const pass = new FirstPass(input)
-  let records: ReadRecords | 'xls_lama'
+  const tally = new Tally()
   try {
-    records = await openUsulanFile(input.source, { kode_wilayah, susunan, wilayah })
-    if (records === 'xls_lama') return { penolakan: refuse('xls_lama') }
-    for await (const batch of records()) {
+    const opened = await openFile(input)
+    if ('alasan' in opened) return { penolakan: opened }
+    const { layout, susunan } = opened
+    const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah })
+    for await (const batch of records(tally)) {
       if (pass.takeBatch(batch)) break
       await input.onRead?.(pass.count)
     }
+    const { penolakan, keys, words } = pass.end()
+    const account = accountOf(layout, susunan, { tally, words, isWhole: true })
+    return penolakan ? { penolakan: onSheet(penolakan, account) } : { penolakan, keys, records, account }
   } catch (error) {
-    const penolakan = refusalOf(error)
-    if (!penolakan) throw error
-    return { penolakan }
+    const fault = explainFault(error)
+    if (!fault) throw error
+    const { kode: alasan, ...told } = fault
+    return { penolakan: { alasan, ...told } }
   }
-  const done = pass.end()
-  if (done.penolakan) return done
-  // a file of ranks has a row for a family, not its members
-  if (input.tujuan !== 'desil')
-    await checkFileKeys(done.keys, input.stored ?? NOTHING_STORED, fromIso(input.tanggal))
-  return { ...done, records }
+}
+
+async function openFile({
+  source,
+  susunan,
+  kode_wilayah = '',
+  tujuan = 'usulan',
+  tanggal,
+  wilayah,
+}: CheckInput) {
+  if (susunan !== undefined) return layOutAs(source, { susunan, kode_wilayah })
+  const layout = await layOut(source)
+  const guess = guessSusunan(layout, { kode_wilayah, tujuan, tanggal, wilayah })
+  if (guess) return { layout, susunan: guess.susunan }
+  return refuse(layout.sheets.some(({ sample }) => sample.length > 0) ? 'tanpa_judul_kolom' : 'kosong')
+}
+
+/** In a file with several lists, a refusal names the sheet and the row's number there. */
+function onSheet(penolakan: Refusal, account: Account): Refusal {
+  const { lembar, baris } = placeRow(account, penolakan.baris ?? 0)
+  return lembar === null
+    ? penolakan
+    : { ...penolakan, pesan: `Lembar "${lembar}": ${penolakan.pesan}`, baris }
+}
+
+/** Counts each person once. A second row about a person proposes nobody, but in a register it may say more. */
+function countOutcomes(keys: FileKeys, tujuan: Tujuan = 'usulan'): Record<Outcome, number> {
+  const counts = { disimpan: 0, ditolak: 0, luar_wilayah: 0, bukan_penduduk: 0, ganda: 0 }
+  for (const bits of keys.column('mask'))
+    if (bits & BIT.DITOLAK) counts.ditolak += 1
+    else if (bits & BIT.LUAR_WILAYAH) counts.luar_wilayah += 1
+    else if (bits & BIT.BUKAN_PENDUDUK) counts.bukan_penduduk += 1
+    else if (bits & BIT.GANDA && tujuan === 'usulan') counts.ganda += 1
+    else counts.disimpan += 1
+  return counts
 }
 
 /** Number of records per code. `refused`: the codes of records that `ditolak` counts. */
@@ -129,19 +170,15 @@ class FirstPass {
   takeBatch(batch: readonly FileRecord[]): boolean {
     for (const record of batch) {
       if (this.#read && this.#damage) this.#take(record, this.#read, this.#damage)
-      else if (!isEmptyRecord(record.cells)) this.#takeHeader(record)
+      else this.#takeHeader(record)
       if (this.#penolakan) return true
     }
     return false
   }
 
   end() {
-    if (!this.#header && !this.#penolakan) return { penolakan: refuse('kosong') }
-    const penolakan = this.#penolakan ?? this.#damage?.end() ?? null
-    if (penolakan || !this.#header || !this.#read)
-      return { penolakan: penolakan ?? refuse('tanpa_judul_kolom') }
-    const unknown = this.#words?.list() ?? []
-    return { penolakan: null, keys: this.#keys, header: this.#header, read: this.#read, unknown }
+    const penolakan = this.#penolakan ?? (this.#damage ? this.#damage.end() : refuse('tanpa_judul_kolom'))
+    return { penolakan, keys: this.#keys, words: this.#words?.list() ?? [] }
   }
 
   #takeHeader(record: FileRecord): void {
@@ -157,13 +194,14 @@ class FirstPass {
     this.#words = new UnknownWords(record.cells, this.#input.kamus ?? 'siak', this.#input.tujuan ?? 'usulan')
   }
 
-  #take({ baris, cells, isCut }: FileRecord, readBaris: BarisReader, damage: DamageWatch): void {
+  #take(record: FileRecord, readBaris: BarisReader, damage: DamageWatch): void {
+    const { baris, cells, isCut } = record
     const read = readBaris(cells)
-    this.#penolakan = damage.see(cells, read, baris)
+    this.#penolakan = damage.see(record, read)
+    checkLimit('nameCharacters', read.nama_lengkap.length, { baris })
     // a short list of proposals may be written by hand, without a last line break; an export is not
     if (isCut && (this.#input.tujuan ?? 'usulan') !== 'usulan')
       this.#penolakan = refuse('terpotong', { baris })
-    if (read.nik === '' && read.nama_lengkap === '' && isEmptyRecord(cells)) return
     if (this.#input.tujuan === 'desil') {
       // `checkDesil` says the rest, with the register
       this.#words?.see(baris, cells)
@@ -181,15 +219,4 @@ class FirstPass {
     if (!isInScope || mask & BIT.DITOLAK) return 0
     return isInScope(desaOfToday(read.kode_desa, wilayah)) ? 0 : BIT.LUAR_WILAYAH
   }
-}
-
-const FAULTS = {
-  ...{ quote_open: 'kutip_tidak_ditutup', record_too_long: 'kutip_tidak_ditutup' },
-  ...{ cut: 'terpotong', hole: 'berlubang' },
-} as const satisfies Record<CsvFault['fault'], RefusalReason>
-
-function refusalOf(error: unknown): Refusal | null {
-  if (error instanceof CsvFault) return refuse(FAULTS[error.fault], { baris: error.baris })
-  if (error instanceof XlsxFault) return refuse('xlsx_tidak_aman')
-  return null
 }

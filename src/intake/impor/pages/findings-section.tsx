@@ -1,4 +1,6 @@
 import { formatAngka } from '../../../platform/web/words/format.ts'
+import { type Account, tellRow } from '../account/account.ts'
+import { columnWords } from '../read/column-names.ts'
 import { isUnstored, type FindingGroup } from '../findings.ts'
 
 interface FindingsProps {
@@ -6,10 +8,12 @@ interface FindingsProps {
   at: string
   groups: readonly FindingGroup[]
   mayMend: boolean
+  /** It knows the sheet of each row. */
+  account: Account | null
 }
 
 /** The findings in a file by kind, each with the first rows that have it. */
-export function Findings({ at, groups, mayMend }: FindingsProps) {
+export function Findings({ at, groups, mayMend, account }: FindingsProps) {
   if (groups.length === 0) return <p class="govuk-body">Tidak ada yang perlu diperbaiki.</p>
   return (
     <>
@@ -21,13 +25,13 @@ export function Findings({ at, groups, mayMend }: FindingsProps) {
         </p>
       )}
       {groups.map((group) => (
-        <Group {...{ at, group, mayMend }} />
+        <Group at={at} group={group} mayMend={mayMend} account={account} />
       ))}
     </>
   )
 }
 
-function Group({ at, group, mayMend }: { at: string; group: FindingGroup; mayMend: boolean }) {
+function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & { group: FindingGroup }) {
   const { kode, kolom, jumlah, expected, tindakan, contoh } = group
   return (
     <section id={kode}>
@@ -39,9 +43,12 @@ function Group({ at, group, mayMend }: { at: string; group: FindingGroup; mayMen
         {contoh.map(({ baris, terbaca }) => (
           <li>
             {mayMend ? (
-              <a class="govuk-link" href={`${at}/baris/${baris}`}>{`Perbaiki baris ${baris}`}</a>
+              <a
+                class="govuk-link"
+                href={`${at}/baris/${baris}`}
+              >{`Perbaiki baris ${tellRow(account, baris)}`}</a>
             ) : (
-              `Baris ${baris}`
+              `Baris ${tellRow(account, baris)}`
             )}
             {terbaca !== null && (terbaca.trim() === '' ? ': kosong' : `: tertulis "${terbaca}"`)}
           </li>
@@ -49,12 +56,4 @@ function Group({ at, group, mayMend }: { at: string; group: FindingGroup; mayMen
       </ul>
     </section>
   )
-}
-
-const SHORT = ['nik', 'rt', 'rw', 'bpnt', 'pkh', 'bst', 'pbi', 'pip']
-
-/** The name of a column as text: "Nama lengkap", "NIK". */
-export function columnWords(kolom: string): string {
-  const words = kolom.replaceAll('_', ' ').replace(/^no kk$/, 'nomor KK')
-  return SHORT.includes(words) ? words.toUpperCase() : words.replace(/^./, (first) => first.toUpperCase())
 }

@@ -7,10 +7,13 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatAngka, formatTanggal } from '../../../platform/web/words/format.ts'
 import type { FindingGroup } from '../findings.ts'
 import { Findings } from './findings-section.tsx'
-import { type Impor, isOpen, type Stage } from '../store/impor-store.ts'
-import type { Refusal } from '../read/refusal.ts'
+import type { Account } from '../account/account.ts'
+import type { Family } from '../account/preview-families.ts'
+import { AccountSection, Families } from './account-section.tsx'
+import { type Impor, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
+import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
-import { SendFile } from './send-file.tsx'
+import { SendFile, TABLE_FILES } from './send-file.tsx'
 import { countsOf } from './tell-counts.ts'
 
 export const IMPOR = '/petugas/impor'
@@ -33,6 +36,11 @@ const STATE_WORDS: Readonly<Record<Stage, string>> = {
 
 /** The state of a file whose officer has left before it was stored whole. */
 const LEFT = 'Terhenti: menunggu petugas lain'
+
+function tellState(impor: Impor, isLeft: boolean): string {
+  if (isLeft) return LEFT
+  return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
+}
 
 interface DaftarProps {
   context: PageContext
@@ -70,7 +78,7 @@ export function DaftarImporPage({ context, baris, left, maySend, mayRegister }: 
               ),
             },
             { text: formatTanggal('id', dateOf(impor.created_at)) },
-            { text: left.includes(impor.impor_id) ? LEFT : STATE_WORDS[impor.tahap] },
+            { text: tellState(impor, left.includes(impor.impor_id)) },
           ])}
         />
       )}
@@ -82,7 +90,7 @@ function KirimForm() {
   return (
     <form method="post" action={IMPOR} enctype="multipart/form-data">
       <p class="govuk-body">
-        Kirim daftar usulan sebagai .xlsx atau CSV, satu orang satu baris.{' '}
+        Kirim daftar usulan sebagai .xlsx, .xls, .ods, atau CSV, satu orang satu baris.{' '}
         <a class="govuk-link" href={`${IMPOR}/contoh.xlsx`} download>
           Unduh berkas contoh
         </a>
@@ -96,7 +104,14 @@ function KirimForm() {
         <label class="govuk-label" for="berkas">
           Berkas usulan
         </label>
-        <input class="govuk-file-upload" id="berkas" name="berkas" type="file" accept=".csv,.xlsx" required />
+        <input
+          class="govuk-file-upload"
+          id="berkas"
+          name="berkas"
+          type="file"
+          accept={TABLE_FILES}
+          required
+        />
       </div>
       <SendFile>Kirim berkas</SendFile>
     </form>
@@ -109,6 +124,11 @@ interface ImporProps {
   penolakan: Refusal | null
   /** The findings; null while the file is still being processed. */
   groups: readonly FindingGroup[] | null
+  /** Its account, and the same in sentences; null before the check. */
+  account: Account | null
+  told: readonly string[]
+  /** The first families, while nothing is stored. */
+  families: readonly Family[]
   /** This officer may correct the rows of the file. */
   mayMend: boolean
   /** Who sent it has left, so the administrator chooses who continues. */
@@ -130,9 +150,7 @@ export function ImporPage(props: ImporProps) {
   return (
     <Page context={context} judul={nama_berkas} kembali={IMPOR}>
       <h1 class="govuk-heading-l">{nama_berkas}</h1>
-      <SummaryList
-        rows={[{ key: 'Keadaan', value: isLeft ? LEFT : STATE_WORDS[tahap] }, ...countsOf(impor)]}
-      />
+      <SummaryList rows={[{ key: 'Keadaan', value: tellState(impor, isLeft) }, ...countsOf(impor)]} />
       <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
       {penolakan && <RefusalText penolakan={penolakan} />}
       {tahap === 'disusun' && (
@@ -145,6 +163,8 @@ export function ImporPage(props: ImporProps) {
         </p>
       )}
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
+      <AccountSection told={props.told} />
+      <Families families={props.families} />
       {tahap === 'ditinjau' && <ApproveText impor={impor} isForOther={isForOther} />}
       {['ditinjau', 'disimpan', 'selesai'].includes(tahap) && (
         <p class="govuk-body">
@@ -161,7 +181,7 @@ export function ImporPage(props: ImporProps) {
           . Isinya data pribadi; setiap pengunduhan dicatat.
         </p>
       )}
-      {groups && <Findings {...{ at, groups, mayMend }} />}
+      {groups && <Findings at={at} groups={groups} mayMend={mayMend} account={props.account} />}
       {mayTakeBack && (
         <p class="govuk-body">
           Berikutnya:{' '}
@@ -224,6 +244,14 @@ function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
         , lalu sisanya disimpan.
       </p>
     )
+  if (isStuck(impor))
+    return (
+      <p class="govuk-body">
+        Berkas ini belum tersimpan seluruhnya: pekerjaannya terhenti karena gangguan di server, dan akan
+        dicoba lagi. Yang sudah disimpan tetap ada. Bila keadaannya tidak berubah dalam satu jam, beri tahu
+        pengelola Setara, dengan nomor impor {impor_id}. Simpan berkas aslinya.
+      </p>
+    )
   return (
     <p class="govuk-body" data-follow="">
       {tahap === 'diperiksa' && jumlah > 0 && `${formatAngka('id', jumlah)} baris sudah dibaca. `}
@@ -233,7 +261,9 @@ function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
           {`${formatAngka('id', kursor)} dari ${formatAngka('id', jumlah)} baris. `}
         </>
       )}
-      Berkas Anda sudah aman. Halaman ini boleh ditutup.{' '}
+      {tahap === 'diperiksa'
+        ? 'Berkas Anda sudah diterima, dan belum ada yang disimpan darinya. Halaman ini boleh ditutup; lihat hasilnya nanti.'
+        : 'Berkas Anda sudah diterima. Halaman ini boleh ditutup.'}{' '}
       <a class="govuk-link" href={`${IMPOR}/${impor_id}`}>
         Lihat kemajuannya
       </a>
@@ -272,12 +302,11 @@ function ApproveText({ impor, isForOther }: { impor: Impor; isForOther: boolean 
   )
 }
 
-function RefusalText({ penolakan: { pesan, langkah, kolom, baris } }: { penolakan: Refusal }) {
-  const place = [kolom && `kolom ${kolom}`, baris && `baris ${baris}`].filter(Boolean).join(', ')
+function RefusalText({ penolakan }: { penolakan: Refusal }) {
   return (
     <InsetText>
-      <p class="govuk-body">{place === '' ? pesan : `${pesan} (${place})`}</p>
-      <p class="govuk-body">{langkah}</p>
+      <p class="govuk-body">{tellRefusal(penolakan)}</p>
+      <p class="govuk-body">{penolakan.langkah}</p>
       <p class="govuk-body">
         Tidak ada yang disimpan dari berkas ini.{' '}
         <a class="govuk-link" href={`${IMPOR}/contoh.xlsx`} download>

@@ -18,6 +18,10 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { Periode, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { readCell } from '../../../core/penduduk/cell.ts'
+import { tellRow } from '../account/account.ts'
+import { findAccount } from '../account/account-store.ts'
+import { previewFamilies } from '../account/preview-families.ts'
+import { openAccount } from '../account/open-account.ts'
 import { groupFindings, readRow } from '../findings.ts'
 import { type Column, COLUMNS } from '../read/header.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
@@ -103,7 +107,12 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
   routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
     const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
     const kamus = fields.get('kamus') === 'dtks' ? 'dtks' : 'siak'
-    const impor = await take(deps, request, { nama_berkas: name, chunks, kamus, ...readPurpose(fields) })
+    const impor = await take(
+      deps,
+      request,
+      { nama_berkas: name, chunks, kamus, ...readPurpose(fields) },
+      true,
+    )
     const next = impor.tahap === 'disusun' ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''
     return sendAnswer(reply, redirectAnswer(`${IMPOR}/${impor.impor_id}${next}`))
   })
@@ -137,12 +146,17 @@ async function* limitBytes(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
 }
 
 /** Stores the encrypted file, and enqueues its job. */
-async function take(deps: ImporDeps, request: FastifyRequest, input: ImporInput): Promise<Impor> {
+async function take(
+  deps: ImporDeps,
+  request: FastifyRequest,
+  input: ImporInput,
+  canAsk = false,
+): Promise<Impor> {
   const actor = requireActor(request)
   const nama_berkas = input.nama_berkas.replace(SAFE_NAME, '_').slice(0, 200)
   const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
   const started = await startImpor(deps, actor, { ...input, nama_berkas })
-  const impor = await settleSusunan(run, started, await openKept(run, started))
+  const impor = await settleSusunan(run, started, await openKept(run, started), { canAsk })
   if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun')
     await runAct(deps, actor, (act) => enqueueImpor(act, impor))
   return impor
@@ -152,8 +166,9 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   const schema = { params: Params }
   routes.get('/impor/:impor_id', { schema }, async (request, reply) => {
-    const { impor } = await openRun(deps, request, request.params.impor_id)
-    return sendAnswer(reply, jsonAnswer(answerOf(impor)))
+    const { run, impor } = await openRun(deps, request, request.params.impor_id)
+    const { told: rincian } = await openAccount(run, impor)
+    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), rincian }))
   })
   routes.get(IMPOR, async (request, reply) => {
     const actor = requireActor(request)
@@ -193,9 +208,33 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
       isForOther: impor.terdaftar_sejak !== null && impor.petugas_id === actor.petugas_id,
     }
-    const props = { context: pageContext(request), impor, penolakan: refusalOf(impor), groups, ...may }
+    const props = {
+      context: pageContext(request),
+      impor,
+      penolakan: refusalOf(impor),
+      groups,
+      ...may,
+      ...(await readShown(run, impor)),
+    }
     return sendAnswer(reply, htmlAnswer(renderPage(<ImporPage {...props} />)))
   })
+}
+
+/** The account; and while a register waits to be stored, its first families. */
+async function readShown(run: ImporRun, impor: Impor) {
+  const waits = impor.tahap === 'ditinjau' && impor.tujuan === 'register'
+  const families = waits
+    ? await previewFamilies({
+        ...impor,
+        records: (await openResult(run, impor)).records,
+        wilayah: run.wilayah,
+      })
+    : []
+  return { ...(await openAccount(run, impor)), families }
+}
+
+async function placeOf(run: ImporRun, impor: Impor, baris: number): Promise<string> {
+  return tellRow(await run.act((act) => findAccount(act, impor)), baris)
 }
 
 /** The page of one row in a finished import, and the form to correct it. */
@@ -212,7 +251,8 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
     const cells = Object.fromEntries(
       COLUMNS.map((kolom) => [kolom, readCell(row.cells[row.header[kolom]] ?? '')]),
     )
-    const props = { context: pageContext(request), at: `${IMPOR}/${impor_id}`, baris, penolakan: null }
+    const place = await placeOf(run, impor, baris)
+    const props = { context: pageContext(request), at: `${IMPOR}/${impor_id}`, baris, place, penolakan: null }
     return sendAnswer(reply, htmlAnswer(renderPage(<RowPage {...{ ...row, ...props, cells }} />)))
   })
   routes.post(
@@ -220,7 +260,7 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
     { schema: { ...schema, body: RowBody } },
     async (request, reply) => {
       const { impor_id, baris } = request.params
-      const { impor } = await openRun(deps, request, impor_id)
+      const { run, impor } = await openRun(deps, request, impor_id)
       if (impor.tujuan !== 'usulan') throw new Problem('sesi.peran_salah')
       requireFinished(impor)
       const { kali: before, ...cells } = request.body
@@ -228,7 +268,8 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
       const at = `${IMPOR}/${impor_id}`
       const penolakan = refusalOf(await mendRow(deps, requireActor(request), impor, { baris, kali, cells }))
       if (!penolakan) return sendAnswer(reply, redirectAnswer(at))
-      const props = { context: pageContext(request), at, baris, kali, cells, galat: [], penolakan }
+      const place = await placeOf(run, impor, baris)
+      const props = { context: pageContext(request), at, baris, place, kali, cells, galat: [], penolakan }
       return sendAnswer(reply, htmlAnswer(renderPage(<RowPage {...props} />), 422))
     },
   )

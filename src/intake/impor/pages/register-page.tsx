@@ -3,7 +3,7 @@ import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Select, type SelectItem } from '../../../platform/web/components/select/select.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { SendFile } from './send-file.tsx'
+import { SendFile, TABLE_FILES } from './send-file.tsx'
 import { VillageField } from './village-field.tsx'
 
 interface RegisterProps {
@@ -24,7 +24,7 @@ export function RegisterPage({ context, at, hari, mayList, villages }: RegisterP
     <Page context={context} judul="Register yang sudah ada" kembali={at}>
       <h1 class="govuk-heading-l">Masukkan register yang sudah ada</h1>
       <p class="govuk-body">
-        Dari SIKS-NG, OpenSID, atau ekspor DTKS lama, sebagai CSV atau .xlsx. Orangnya tercatat sebagai
+        Dari SIKS-NG, OpenSID, atau ekspor DTKS lama, sebagai CSV atau lembar kerja. Orangnya tercatat sebagai
         penduduk dengan keluarga, rumah, dan bantuannya; ini bukan usulan. Yang sudah tercatat tidak
         digandakan.
       </p>
@@ -69,7 +69,7 @@ export function RegisterPage({ context, at, hari, mayList, villages }: RegisterP
             id="berkas"
             name="berkas"
             type="file"
-            accept=".csv,.txt,.xlsx"
+            accept={TABLE_FILES}
             required
           />
         </div>

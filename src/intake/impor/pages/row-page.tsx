@@ -3,7 +3,7 @@ import { ErrorSummary } from '../../../platform/web/components/error-summary/err
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import type { Galat } from '../check/finding.ts'
-import { columnWords } from './findings-section.tsx'
+import { columnWords } from '../read/column-names.ts'
 import { COLUMNS, type Column } from '../read/header.ts'
 import type { Refusal } from '../read/refusal.ts'
 
@@ -12,6 +12,8 @@ interface RowPageProps {
   /** The path of the import's page. */
   at: string
   baris: number
+  /** The row as its sheet numbers it. */
+  place: string
   kali: number
   cells: Readonly<Partial<Record<Column, string>>>
   galat: readonly Galat[]
@@ -20,8 +22,8 @@ interface RowPageProps {
 }
 
 /** One row of a file, to correct: each column with its value and its findings. */
-export function RowPage({ context, at, baris, kali, cells, galat, penolakan }: RowPageProps) {
-  const judul = `Perbaiki baris ${baris}`
+export function RowPage({ context, at, baris, place, kali, cells, galat, penolakan }: RowPageProps) {
+  const judul = `Perbaiki baris ${place}`
   const isFound = (kolom: Column) => galat.some((one) => one.kolom === kolom)
   return (
     <Page context={context} judul={judul} kembali={at}>

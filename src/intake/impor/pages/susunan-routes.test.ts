@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
+import { csvOf, inventFamilies, tableOf, xlsxOf } from '../../../../test/support/invented-lists.ts'
 import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/impor.ts'
-import { createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import { act, actor, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { continueImpor } from '../impor-jobs.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { close, drain, form, get, submit } = await createImporClient(regency)
+const { app, as, close, deps, drain, form, get, submit } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -77,4 +80,93 @@ test('the officer corrects a column and looks again before anything is stored; a
   await drain()
   assert.equal((await people('JAMIL'))[0]?.lahir, '1980-07-01')
   assert.equal((await get(at, 'mimin')).statusCode, 404, 'it is answered')
+})
+
+const textOf = async (at: string) =>
+  (await get(at)).body.replaceAll(/<[^>]+>/g, ' ').replaceAll('&quot;', '"')
+const inVillage = (count: number) =>
+  inventFamilies(count).map((family) => family.map((one) => ({ ...one, kode_desa: DESA })))
+
+test('a clean file is stored without a question, and its page has the account', async () => {
+  const at = await send(csvOf(tableOf(inVillage(1).flat())).bytes)
+  await drain()
+  assert.match(await textOf(at), /Selesai[\s\S]*4 baris: 3 orang, 1 judul/)
+  assert.equal((await get(at.replace('/petugas', ''))).json().rincian[0], '4 baris: 3 orang, 1 judul.')
+})
+
+test('before anything is stored the officer sees sheets, hidden rows and unknown words, and says each once', async () => {
+  const [one = [], two = [], three = []] = inVillage(3).map((family) =>
+    family.map((person, n) => ({
+      ...person,
+      pekerjaan: n === 0 ? 'Ngojek' : '',
+      nama_ibu_kandung: n === 1 ? '' : 'Sumi',
+    })),
+  )
+  const { bytes } = await xlsxOf(
+    { Satu: tableOf(one), Dicoret: tableOf(two), Tiga: tableOf(three) },
+    ([sheet]) => {
+      if (sheet) sheet.getRow(4).hidden = true
+    },
+  )
+  const [before = '', behind = ''] = fileForm('rw.xlsx', '\0').split('\0')
+  const sent = await app.inject({
+    method: 'POST',
+    url: '/petugas/impor',
+    headers: { ...as('rina'), 'content-type': 'multipart/form-data; boundary=--batas' },
+    payload: Buffer.concat([Buffer.from(before), bytes, Buffer.from(behind)]),
+  })
+  const at = String(sent.headers.location)
+  assert.match(
+    await textOf(at),
+    /12 baris: 8 orang, 3 judul, 1 tersembunyi[\s\S]*"Ngojek" di kolom pekerjaan, 3 baris/,
+  )
+  const fields = fieldsOf((await get(at)).body)
+  const word = Object.keys(fields).find((name) => name.startsWith('kata.pekerjaan')) ?? ''
+  const job = /value="(transportasi)"/i.exec((await get(at)).body)?.[1] ?? ''
+  const said = { ...fields, [word]: job, 'lembar.1': '', tersembunyi: 'ya' }
+  const looked = await submit(at, { ...said, lihat: 'ya' })
+  assert.match(looked.body, /6 orang[\s\S]*Pekerjaan transportasi/)
+  assert.deepEqual(fieldsOf(looked.body), said)
+  assert.equal((await submit(at, { ...said, 'lembar.0': '', 'lembar.2': '' })).statusCode, 422)
+  await submit(at, said)
+  await drain()
+  const { rows } = await testDb.owner.query(
+    'select individu_id from individu where nama_lengkap = any ($1)',
+    [[...one, ...two, ...three].map(({ nama_lengkap }) => nama_lengkap)],
+  )
+  const fakta = await act(regency, 'sistem', (own) =>
+    findFaktaBulk(
+      own,
+      rows.map((row) => row.individu_id),
+    ),
+  )
+  const jobs = [...fakta.values()].map(({ pekerjaan }) => pekerjaan ?? 0)
+  assert.deepEqual(
+    jobs.sort((a, b) => a - b),
+    [0, 0, 0, 0, 14, 14],
+  )
+  const done = at.replace('/kolom', '')
+  assert.match(await textOf(done), /Perbaiki baris 3 di lembar Satu[\s\S]*Perbaiki baris 3 di lembar Tiga/)
+  assert.match((await get(`${done}/hasil.csv`)).body, /"Tiga, baris 3"/)
+})
+
+test('an unknown word far down a long file is asked about too, before anything is stored', async () => {
+  const rows = `,Orang Jauh,${DESA},\n`.repeat(40_000)
+  const at = await send(`nik,nama_lengkap,kode_desa,pekerjaan\n${rows},Orang Akhir,${DESA},ngojek\n`)
+  await drain()
+  assert.match(await textOf(at), /Menunggu Anda/)
+  assert.match(await textOf(`${at}/kolom`), /40\.001 orang[\s\S]*apa arti "ngojek"/)
+  assert.deepEqual(await people('Orang Jauh'), [])
+})
+
+test('while its job fails, the page of a file says so; afterwards it is stored', async () => {
+  const at = await send(`nik,nama_lengkap,kode_desa\n,Pak Macet,${DESA}\n`)
+  await testDb.owner.query(`alter table individu add constraint macet check (nama_lengkap <> 'Pak Macet')`)
+  const job = () => continueImpor(deps, actor('sistem'), { impor_id: at.split('/').at(-1) })
+  await assert.rejects(job())
+  assert.match(await textOf(at), /Terhenti karena gangguan[\s\S]*belum tersimpan seluruhnya/)
+  assert.doesNotMatch(await textOf(at), /boleh ditutup/)
+  await testDb.owner.query('alter table individu drop constraint macet')
+  await job()
+  assert.match(await textOf(at), /Selesai/)
 })

@@ -6,111 +6,88 @@ import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
+import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { tellImpor } from '../account/tell-account.ts'
+import { kolomOf } from '../read/column-names.ts'
+import { villageOf } from '../read/open-file.ts'
+import { hasPlace } from '../read/susunan.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { openKept } from '../run-impor.ts'
-import { arrangeImpor, type Arranged } from '../susunan/arrange-impor.ts'
-import { KOLOM, kolomOf } from '../read/column-names.ts'
-import { previewRows } from '../susunan/preview-rows.ts'
+import { arrangeImpor, openWaiting, type Waiting } from '../susunan/arrange-impor.ts'
+import { lacksVillage } from '../susunan/propose-susunan.ts'
+import { readSusunanForm } from './susunan-form.ts'
+import { SusunanPage } from './susunan-page.tsx'
 import { villagesOf } from './village-field.tsx'
-import { needsVillage, type Seen, seeColumns } from '../susunan/settle-susunan.ts'
-import { type FileColumn, SusunanPage } from './susunan-page.tsx'
-import type { Susunan } from '../read/susunan.ts'
 
-type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<{ run: ImporRun; impor: Impor }>
+type Opened = { run: ImporRun; impor: Impor }
+type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<Opened>
 
-const EXAMPLES = 3
-const LONGEST_EXAMPLE = 40
+const FAULTS: Readonly<Record<string, string>> = {
+  kode_desa: 'Pilih desanya.',
+  lembar: 'Pilih paling sedikit satu lembar yang dibaca.',
+}
 
-/** The page on which an officer confirms the columns of a file, at `path`/:impor_id/kolom. */
+/** The page on which an officer confirms how a file is read, at `path`/:impor_id/kolom. */
 export function addSusunanPage(app: FastifyInstance, path: string, openRun: OpenRun): void {
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   const schema = { params: Type.Object({ impor_id: Uuid }) }
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
-    const waiting = await openWaiting(openRun, request, request.params.impor_id)
-    const { kolom, bulan_dulu, kode_desa } = waiting.susunan
-    const arranged = { kolom, bulan_dulu, kode_desa, kamus: waiting.impor.kamus }
-    const page = await pageOf(request, path, waiting, arranged, null)
-    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    const opened = await openOwn(openRun, request, request.params.impor_id)
+    const waiting = await openWaiting(opened.run, opened.impor)
+    return sendAnswer(reply, htmlAnswer(renderPage(pageOf(request, path, { ...opened, waiting }, null))))
   })
-  const body = Type.Record(Type.String({ maxLength: 20 }), Type.String({ maxLength: 40 }))
+  const body = Type.Record(Type.String(), Type.String({ maxLength: 80 }))
   routes.post(url, { schema: { ...schema, body } }, async (request, reply) => {
-    const waiting = await openWaiting(openRun, request, request.params.impor_id)
-    const { run, impor, susunan } = waiting
-    const arranged = readArranged(request.body, susunan.kolom.length)
+    const { run, impor } = await openOwn(openRun, request, request.params.impor_id)
+    const waiting = await openWaiting(run, impor, (proposed, layout) =>
+      readSusunanForm(request.body, proposed, layout),
+    )
     let galat: string | null = null
     if (request.body['lihat'] === undefined)
       try {
-        await arrangeImpor(run, requireActor(request), impor, arranged)
+        await arrangeImpor(run, requireActor(request), impor, waiting)
         return sendAnswer(reply, redirectAnswer(`${path}/${impor.impor_id}`))
       } catch (error) {
         if (!(error instanceof Problem) || error.code !== 'masukan.tidak_sah') throw error
         galat =
-          error.data['isian'] === 'kode_desa'
-            ? 'Pilih desanya.'
-            : 'Pilih kolom nama atau NIK, dan pakai tiap pilihan untuk satu kolom saja.'
+          FAULTS[String(error.data['isian'])] ??
+          'Pilih kolom nama atau NIK, dan pakai tiap pilihan untuk satu kolom saja.'
       }
-    const page = await pageOf(request, path, waiting, arranged, galat)
+    const page = pageOf(request, path, { run, impor, waiting }, galat)
     return sendAnswer(reply, htmlAnswer(renderPage(page), galat === null ? 200 : 422))
   })
 }
 
-interface Waiting extends Seen {
-  run: ImporRun
-  impor: Impor
-  susunan: Susunan
-}
-
-/** A file that waits for its columns. Problem impor.tidak_ada for any other. */
-async function openWaiting(openRun: OpenRun, request: FastifyRequest, impor_id: string): Promise<Waiting> {
+/** Problem impor.tidak_ada for a file that another officer has sent. */
+async function openOwn(openRun: OpenRun, request: FastifyRequest, impor_id: string): Promise<Opened> {
   const { run, impor } = await openRun(request, impor_id)
-  const { susunan } = impor
-  const isMine = impor.petugas_id === requireActor(request).petugas_id
-  const seen =
-    isMine && impor.tahap === 'disusun' ? await seeColumns(run, impor, await openKept(run, impor)) : null
-  if (!seen || !susunan) throw new Problem('impor.tidak_ada')
-  return { ...seen, run, impor, susunan }
+  if (impor.petugas_id !== requireActor(request).petugas_id) throw new Problem('impor.tidak_ada')
+  return { run, impor }
 }
 
-function readArranged(body: Readonly<Record<string, string>>, width: number): Arranged {
-  const kolom = Array.from({ length: width }, (_, n) => KOLOM.find((one) => one === body[`kolom.${n}`]) ?? '')
-  return {
-    ...{ kolom, bulan_dulu: body['bulan_dulu'] === 'ya', kode_desa: body['kode_desa'] ?? '' },
-    kamus: body['kamus'] === 'dtks' ? 'dtks' : 'siak',
-  }
-}
-
-async function pageOf(
+function pageOf(
   request: FastifyRequest,
   path: string,
-  { run, impor, records, guess, susunan }: Waiting,
-  arranged: Arranged,
+  { run: { wilayah }, impor, waiting }: Opened & { waiting: Waiting },
   galat: string | null,
 ) {
-  const { kamus, ...said } = arranged
-  const preview = await previewRows(
-    records,
-    { susunan: { ...susunan, ...said }, kamus },
-    { ...run, ...impor },
+  const actor = requireActor(request)
+  const { susunan, account } = waiting
+  const isOwn = scopeOf(actor)
+  const isChosen = susunan.kode_desa !== villageOf(impor.kode_wilayah) && !hasPlace(susunan.kolom)
+  return (
+    <SusunanPage
+      context={pageContext(request)}
+      at={`${path}/${impor.impor_id}`}
+      nama_berkas={impor.nama_berkas}
+      waiting={impor.tujuan === 'desil' ? { ...waiting, families: [] } : waiting}
+      told={tellImpor(account, { susunan, tujuan: impor.tujuan, wilayah })}
+      choices={kolomOf(impor.tujuan)}
+      villages={villagesOf(wilayah, actor).filter(({ value }) => isOwn(value))}
+      asksVillage={impor.tujuan !== 'desil' && (lacksVillage(waiting) || isChosen)}
+      galat={galat}
+    />
   )
-  const rows = records.filter(({ baris }) => baris > susunan.baris_judul).map(({ cells }) => cells)
-  const judul = records.find(({ baris }) => baris === susunan.baris_judul)?.cells ?? []
-  const columns = susunan.kolom.map((_, n): FileColumn => {
-    const filled = new Set(rows.map((cells) => readOptionalCell(cells[n]).slice(0, LONGEST_EXAMPLE)))
-    filled.delete('')
-    return { judul: judul[n] ?? '', contoh: [...filled].slice(0, EXAMPLES), clue: guess.clues[n] ?? '' }
-  })
-  const { impor_id, nama_berkas } = impor
-  const choices = kolomOf(impor.tujuan)
-  const at = `${path}/${impor_id}`
-  const villages = villagesOf(run.wilayah, requireActor(request)).map((one) => ({
-    ...one,
-    isSelected: one.value === arranged.kode_desa,
-  }))
-  const asks = needsVillage(impor, { ...susunan, ...said, kode_desa: '' }) ? { villages } : null
-  const file = { at, nama_berkas, columns, arranged, choices, preview, galat, village: asks }
-  return <SusunanPage {...{ context: pageContext(request), ...file }} />
 }

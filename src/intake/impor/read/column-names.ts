@@ -1,3 +1,4 @@
+import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { type Column, COLUMNS } from './header.ts'
 
 /** Columns that only a file of the existing register has: where somebody lives by name, aid, dwelling, rank. */
@@ -23,26 +24,37 @@ export const REGISTER_COLUMNS = [
   'luas_lantai',
 ] as const
 
+/** Columns whose cells go into ours: a part of the address, two facts in one cell, or a mark for the sex. */
+export const PART_COLUMNS = ['dusun', 'rt_rw', 'tempat_tanggal_lahir', 'laki_laki', 'perempuan'] as const
+
 /** What a column of any file can be for us. */
-export type Kolom = Column | (typeof REGISTER_COLUMNS)[number]
-export const KOLOM: readonly Kolom[] = [...COLUMNS, ...REGISTER_COLUMNS]
+export type Kolom = Column | (typeof REGISTER_COLUMNS)[number] | (typeof PART_COLUMNS)[number]
+export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER_COLUMNS]
 
 /** How SIKS-NG, OpenSID, older DTKS exports, the civil registry and villages name the same columns, without spaces. */
 const NAMES: Readonly<Record<Kolom, string>> = {
-  nik: 'nonik nomornik nikktp noktp nomorktp nikanggota nikart nikpenerima nikpm nikpenduduk',
-  no_kk: 'nokk nomorkk nokartukeluarga nomorkartukeluarga nkk',
+  nik: 'nonik nomornik nikktp noktp nomorktp nikanggota nikart nikpenerima nikpm nikpenduduk nomorindukkependudukan noindukkependudukan',
+  no_kk: 'nokk nomorkk nokartukeluarga nomorkartukeluarga nkk nomerkk',
   nama_lengkap:
     'nama namalgkp namaart namaanggota namaanggotakeluarga namaanggotarumahtangga namapenerima namapm namapenduduk namawarga',
-  tempat_lahir: 'tempatlahir tmptlhr tmptlahir tmplahir tempatlhr',
-  tanggal_lahir: 'tanggallahir tgllahir tgllhr tanggallhr tgllahirart',
+  tempat_lahir: 'tempatlahir tmptlhr tmptlahir tmplahir tempatlhr tempatkelahiran',
+  tanggal_lahir: 'tanggallahir tgllahir tgllhr tanggallhr tgllahirart tanggalkelahiran tglkelahiran',
   jenis_kelamin: 'jk jnskelamin jenisklmin jeniskel jenkel kelamin sex gender lp',
-  nama_ibu_kandung: 'namaibu ibukandung namagadisibukandung namagadisibu namalgkpibu namalengkapibu',
+  nama_ibu_kandung:
+    'namaibu ibukandung namagadisibukandung namagadisibu namalgkpibu namalengkapibu namaorangtuaibu orangtuaibu namaortuibu',
   hubungan_keluarga:
     'hubkeluarga hubungan shdk stathbkel kklevel hubungandalamkeluarga statushubungandalamkeluarga statushubungan hubungandengankepalakeluarga hubkepalakeluarga hubkrt',
   status_kawin: 'statusperkawinan statkawin kawin statusnikah statuspernikahan',
   pendidikan: 'pendidikanterakhir pddkakh pendidikankkid pendidikandlmkk pendidikandalamkk',
   pekerjaan: 'jenispekerjaan jenispkrjn pekerjaanid',
   alamat: 'alamatlengkap alamatrumah alamattinggal alamatdomisili alamatsekarang',
+  dusun:
+    'namadusun dsn kampung namakampung dusunkampung kampungdusun lingkungan dusunlingkungan dukuh pedukuhan padukuhan banjar jorong',
+  rt_rw: 'nortrw rtdanrw',
+  tempat_tanggal_lahir:
+    'ttl tempattgllahir tempatdantanggallahir tempatdantgllahir tmpttgllahir tmptgllahir tempattgllhr tmpttgllhr tempatlahirtanggallahir',
+  laki_laki: 'jeniskelaminl jeniskelaminlk jeniskelaminlakilaki kelaminl jkl',
+  perempuan: 'jeniskelaminp jeniskelaminpr jeniskelaminperempuan kelaminp jkp',
   rt: 'nort',
   rw: 'norw',
   kode_desa:
@@ -55,7 +67,8 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   telepon: 'nohp hp nomorhp notelp notelepon nomortelepon nomorhandphone telp',
   nama_kabkota: 'kabupaten kabupatenkota kabkota nmkab namakab namakabupaten',
   nama_kecamatan: 'kecamatan nmkec namakec kec',
-  nama_desa: 'desa kelurahan desakelurahan kelurahandesa namakelurahan nmkel namakel nmdesa',
+  nama_desa:
+    'desa kelurahan desakelurahan kelurahandesa namakelurahan nmkel namakel nmdesa desakel keldesa namadesakelurahan namakelurahandesa',
   status_dasar: 'statuspenduduk statushidup',
   desil: 'desilkesejahteraan desilnasional',
   bpnt: 'sembako programsembako penerimabpnt bpntsembako',
@@ -74,21 +87,26 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   luas_lantai: 'luaslantai',
 }
 
+/** Alone, these names stand in people's rows more often than in a head. */
+const MARKS: readonly Kolom[] = ['laki_laki', 'perempuan']
+
 const KOLOM_OF: ReadonlyMap<string, Kolom> = new Map(
   KOLOM.flatMap((kolom) =>
-    [squeeze(kolom), ...NAMES[kolom].split(' ')].filter((name) => name !== '').map((name) => [name, kolom]),
+    [MARKS.includes(kolom) ? '' : headingKey(kolom), ...NAMES[kolom].split(' ')]
+      .filter((name) => name !== '')
+      .map((name) => [name, kolom]),
   ),
 )
 
 /** The column that this text names, or ''. Any case; spaces, dots and underscores don't matter. */
 export function findKolom(judul: string): Kolom | '' {
-  return KOLOM_OF.get(squeeze(judul)) ?? ''
+  return KOLOM_OF.get(headingKey(judul)) ?? ''
 }
 
 /** Is this one of our own names, and not another word for it? */
 export function isOwnName(judul: string): boolean {
   const kolom = findKolom(judul)
-  return kolom !== '' && squeeze(judul) === squeeze(kolom)
+  return kolom !== '' && headingKey(judul) === headingKey(kolom)
 }
 
 /** Columns that say where somebody lives by name. */
@@ -99,12 +117,19 @@ export function kolomOf(tujuan: 'usulan' | 'register' | 'desil'): readonly Kolom
   if (tujuan === 'register')
     return KOLOM.filter((kolom) => !['program_usulan', 'alasan', 'sumber_usulan'].includes(kolom))
   if (tujuan === 'desil') return ['nik', 'no_kk', 'nama_lengkap', 'desil', 'kode_desa']
-  return [...COLUMNS, 'nama_kabkota', 'nama_kecamatan', 'nama_desa', 'status_dasar']
+  return [...COLUMNS, ...PART_COLUMNS, 'nama_kabkota', 'nama_kecamatan', 'nama_desa', 'status_dasar']
 }
 
-function squeeze(judul: string): string {
-  return judul
-    .normalize('NFKD')
-    .toLowerCase()
-    .replace(/[^a-z0-9]/g, '')
+/** A record must name a person, or a family and its rank. */
+export function isReadable(kolom: readonly (Kolom | '')[]): boolean {
+  const isRanked = kolom.includes('no_kk') && kolom.includes('desil')
+  return kolom.includes('nama_lengkap') || kolom.includes('nik') || isRanked
+}
+
+const SHORT = ['nik', 'rt', 'rw', 'rt rw', 'bpnt', 'pkh', 'bst', 'pbi', 'pip']
+
+/** The name of a column as text: "Nama lengkap", "NIK". */
+export function columnWords(kolom: string): string {
+  const words = kolom.replaceAll('_', ' ').replace(/^no kk$/, 'nomor KK')
+  return SHORT.includes(words) ? words.toUpperCase() : words.replace(/^./, (first) => first.toUpperCase())
 }

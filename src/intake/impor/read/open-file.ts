@@ -1,45 +1,49 @@
-import {
-  detectEncoding,
-  type FileRecord,
-  type FileSource,
-  readChunks,
-  readCsv,
-} from '../../../platform/lib/formats/csv-file.ts'
-import { readXlsx } from '../../../platform/lib/formats/xlsx.ts'
-import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
+import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { findKolom } from './column-names.ts'
-import { arrangeRecords, plainSusunan, type Susunan } from './susunan.ts'
+import { arrangeColumns, arrangeHead, cellsArranger } from './arrange-cells.ts'
+import { type Layout, layOut, layOutPlainly, type SheetLayout } from './lay-out.ts'
+import { readLabels } from './labels.ts'
+import { SheetRows } from './sheet-rows.ts'
+import type { Susunan } from './susunan.ts'
+import type { Tally } from './tally.ts'
 
-/** A file of any supported type, as batches of records; it can be read several times. */
-export type ReadRecords = () => AsyncGenerator<FileRecord[]>
-
-const ZIP = Buffer.from('PK\x03\x04', 'latin1')
-const OLD_XLS = Buffer.from('d0cf11e0', 'hex')
-/** So many records show what a file's columns are. */
-const SAMPLE = 300
+/**
+ * A head with our names, then the rows of people, in batches; it can be read several times. The rows of a later sheet
+ * are numbered on from those before it.
+ */
+export type ReadRecords = (tally?: Tally) => AsyncGenerator<FileRecord[]>
 
 /** How the records of a file are arranged. */
 export interface Reading {
   /** The region of the officer who sent the file. */
   kode_wilayah: string
-  /** Null: the file has our own names of columns. */
+  /** Null: the file has our own names of columns, and is read plainly. */
   susunan: Susunan | null
   wilayah: Pick<WilayahList, 'values' | 'nama'>
 }
 
-/**
- * A file with its columns under our names. The village's own programs export no `kode_desa`: such a file gets it from
- * the operator who sends it. 'xls_lama' is the binary format from before 2007.
- */
-export async function openUsulanFile(
+/** The file of an import, as its check has read it. Throws what `explainFault` explains. */
+export async function openUsulanFile(source: FileSource, reading: Reading): Promise<ReadRecords> {
+  const { layout, susunan } = await layOutAs(source, reading)
+  return arrangeRecords(layout, { ...reading, susunan })
+}
+
+/** The layout to which an arrangement belongs. */
+export async function layOutAs(
   source: FileSource,
-  { kode_wilayah, susunan, wilayah }: Reading,
-): Promise<ReadRecords | 'xls_lama'> {
-  const read = await openRecords(source)
-  if (read === 'xls_lama') return read
-  const plan = susunan ?? plainSusunan(await sampleRecords(read), villageOf(kode_wilayah))
-  return plan ? () => arrangeRecords(read(), plan, villageFinder(wilayah, kode_wilayah)) : read
+  { susunan, kode_wilayah }: Omit<Reading, 'wilayah'>,
+): Promise<{ layout: Layout; susunan: Susunan }> {
+  if (susunan?.lembar) return { layout: await layOut(source), susunan }
+  const layout = await layOutPlainly(source, susunan?.baris_judul)
+  const kolom = layout.names
+  const kode_desa = kolom.includes('kode_desa') ? '' : villageOf(kode_wilayah)
+  const baris_judul = layout.sheets[0]?.head?.baris ?? 0
+  return {
+    layout,
+    susunan: susunan ?? { baris_judul, kolom, bulan_dulu: false, nama_bulan: false, kode_desa },
+  }
 }
 
 /** The region itself if it is a village, else ''. */
@@ -47,29 +51,109 @@ export function villageOf(kode_wilayah: string): string {
   return kode_wilayah.length === 10 ? kode_wilayah : ''
 }
 
-/** The records as they stand in the file. Its type follows from the first bytes, not from the name. */
+/** A place as the account names it. */
+function placeKey({ desa, kecamatan }: NamedPlace): string {
+  return kecamatan === '' ? desa : `${desa}, ${kecamatan}`
+}
+
+/** Reads the file as `susunan` says. Check, storing, result and preview all read it through this. */
+export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Susunan }): ReadRecords {
+  const { susunan, wilayah, kode_wilayah } = reading
+  const lembar = susunan.lembar ?? [0]
+  const lists = layout.sheets.filter(({ head }, n) => head !== null && lembar.includes(n))
+  const kolom = arrangeColumns(susunan, susunan.lembar !== undefined && lists.some(namesPlace))
+  const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
+  const findByName = villageFinder(wilayah, kode_wilayah)
+  const chosen = new Map(Object.entries(susunan.desa ?? {}))
+  return async function* (tally) {
+    const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
+    const hasSheets = lists.length > 1
+    if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
+    const pass = { layout, susunan, kolom, findDesa, tally, hasSheets, after: 0 }
+    for (const one of layout.sheets) {
+      tally?.sheets.push({ rows: 0, after: pass.after })
+      if (lists.includes(one)) yield* readList(one, pass)
+      else if (tally) await countUnread(one, tally)
+    }
+  }
+}
+
+/** Does a title or the sheet's own name say which village it is about? */
+function namesPlace(one: SheetLayout): boolean {
+  const isNamed = ({ cells }: FileRecord) => Boolean(readLabels(cells)?.nama_desa)
+  return new SheetRows(one).labels.nama_desa !== undefined || one.sample.some(isNamed)
+}
+
+interface Pass {
+  layout: Layout
+  susunan: Susunan
+  kolom: Susunan['kolom']
+  findDesa: (place: NamedPlace) => string
+  tally: Tally | undefined
+  /** Several sheets are read: each row says where it stands. */
+  hasSheets: boolean
+  /** The last number of the sheets before. */
+  after: number
+}
+
+async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<FileRecord[]> {
+  const { layout, susunan, kolom, tally, after } = pass
+  const rows = new SheetRows(one, susunan.lembar === undefined)
+  const readsHidden = susunan.tersembunyi ?? susunan.lembar === undefined
+  let isCounted = true
+  const findDesa = (place: NamedPlace, otherwise: string) => {
+    const kode_desa = pass.findDesa(place) || otherwise
+    if (kode_desa === '' && isCounted) tally?.missPlace(placeKey(place))
+    return kode_desa
+  }
+  const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
+  const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
+  const desa = kolom.indexOf('kode_desa')
+  for await (const batch of one.sheet.read()) {
+    const people: FileRecord[] = []
+    for (const record of batch) {
+      const kind = rows.kindOf(record)
+      if (kind === 'kosong') continue
+      const baris = after + record.baris
+      pass.after = baris
+      isCounted = readsHidden || !record.isHidden
+      tally?.count(kind === 'isi' && !isCounted ? 'tersembunyi' : kind, baris)
+      if (kind !== 'isi') continue
+      const person = rows.place(record, susunan.kolom.length)
+      const { cells } = person
+      if (isCounted) tally?.seePerson(person)
+      const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
+      // a hidden row too: it may have the card number of the rows below
+      arrange(cells, rows.labels)
+      if (!isCounted) continue
+      if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
+      tally?.seeDesa(cells[desa] ?? '')
+      if (pass.hasSheets) addOrigin(cells, kolom.length, `${one.sheet.nama}, baris ${record.baris}`)
+      person.baris = baris
+      people.push(person)
+    }
+    if (people.length > 0) yield people
+  }
+}
+
+function addOrigin(cells: string[], at: number, origin: string): void {
+  while (cells.length < at) cells.push('')
+  cells.splice(at, 0, origin)
+}
+
+async function countUnread({ sheet }: SheetLayout, tally: Tally): Promise<void> {
+  for await (const batch of sheet.read())
+    for (const { baris, cells } of batch)
+      if (cells.some((cell) => cell.trim() !== '')) tally.count('lembar_lain', baris)
+}
+
+/** The records of the first visible sheet, as they stand in the file. */
 export async function openRecords(source: FileSource): Promise<ReadRecords | 'xls_lama'> {
-  const magic = await firstBytes(source)
-  if (magic.equals(OLD_XLS)) return 'xls_lama'
-  if (magic.equals(ZIP)) return () => readXlsx(source)
-  const encoding = await detectEncoding(source)
-  return () => readCsv(source, encoding, countNamed)
+  const sheet = (await layOut(source)).sheets.find((one) => !one.sheet.isHidden)?.sheet
+  return sheet ? () => sheet.read() : 'xls_lama'
 }
 
 export async function sampleRecords(read: ReadRecords): Promise<FileRecord[]> {
-  const sample: FileRecord[] = []
-  for await (const batch of read()) {
-    sample.push(...batch.slice(0, SAMPLE - sample.length))
-    if (sample.length >= SAMPLE) break
-  }
-  return sample
-}
-
-function countNamed(cells: readonly string[]): number {
-  return cells.filter((cell) => findKolom(cell) !== '').length
-}
-
-async function firstBytes(source: FileSource): Promise<Buffer> {
-  for await (const chunk of readChunks(source)) return chunk.subarray(0, 4)
-  return Buffer.alloc(0)
+  for await (const batch of read()) if (batch.length > 0) return batch
+  return []
 }

@@ -1,3 +1,5 @@
+import type { TableRefusal } from '../../../platform/lib/formats/table-fault.ts'
+
 /** The reason for refusing a whole file, as text for the uploader. Nothing of such a file is stored. */
 export interface Refusal {
   alasan: RefusalReason
@@ -22,6 +24,11 @@ const ALASAN = {
       'Berkas ini rusak oleh aplikasi lembar kerja: lebih dari setengah nomor 16 angka berakhir dengan 0, jadi angka terakhirnya hilang.',
     langkah: TEMPLATE_STEP,
   },
+  sel_angka: {
+    pesan:
+      'Berkas ini rusak oleh aplikasi lembar kerja: NIK atau nomor KK ditulis di sel berjenis angka, jadi angka terakhirnya berubah menjadi 0.',
+    langkah: TEMPLATE_STEP,
+  },
   tanpa_judul_kolom: {
     pesan: 'Baris pertama berkas ini tidak berisi nama kolom yang dikenal.',
     langkah:
@@ -35,38 +42,24 @@ const ALASAN = {
     pesan: 'Berkas ini kosong.',
     langkah: 'Periksa apakah berkas yang dipilih sudah benar, lalu kirim lagi.',
   },
-  kutip_tidak_ditutup: {
-    pesan: 'Ada tanda kutip (") yang dibuka tetapi tidak ditutup, sehingga sisa berkas tidak bisa dibaca.',
-    langkah:
-      'Perbaiki tanda kutip mulai dari baris yang disebut, atau simpan ulang sebagai CSV, lalu kirim lagi.',
-  },
-  terpotong: {
-    pesan:
-      'Berkas ini terpotong: barisnya yang terakhir berhenti di tengah, jadi mungkin banyak orang tidak ada di dalamnya.',
-    langkah: 'Ambil lagi berkas yang utuh dari program asalnya, lalu kirim lagi.',
-  },
-  berlubang: {
-    pesan: 'Sebagian isi berkas ini hilang, mulai dari baris yang disebut.',
-    langkah: 'Salin atau ambil lagi berkas yang utuh dari program asalnya, lalu kirim lagi.',
-  },
-  xls_lama: {
-    pesan: 'Berkas .xls lama belum bisa dibaca.',
-    langkah: 'Buka berkasnya, pilih "Simpan sebagai" lalu .xlsx atau CSV, dan kirim lagi.',
-  },
-  xlsx_tidak_aman: {
-    pesan: 'Berkas .xlsx ini tidak bisa dibaca dengan aman.',
-    langkah: 'Buka berkasnya, simpan ulang sebagai .xlsx atau CSV, lalu kirim lagi.',
-  },
-  xlsx_terlalu_besar: {
-    pesan: 'Berkas .xlsx ini terlalu besar.',
-    langkah:
-      'Simpan sebagai CSV, atau bagi menjadi beberapa berkas dengan paling banyak 100.000 baris, lalu kirim lagi.',
-  },
 } as const satisfies Record<string, { pesan: string; langkah: string }>
 
-export type RefusalReason = keyof typeof ALASAN
+/** Refusals of the reader keep their own words. This is for one that was stored without them. */
+const UNREADABLE = {
+  pesan: 'Berkas ini tidak bisa dibaca: rusak, terpotong, terlalu besar, atau jenisnya belum dikenal.',
+  langkah: 'Buka berkasnya, simpan ulang sebagai .xlsx atau CSV, lalu kirim lagi.',
+}
+
+export type RefusalReason = keyof typeof ALASAN | TableRefusal['kode']
 
 /** Builds the refusal of a file; `where` gives column and record, if there is a single place. */
 export function refuse(alasan: RefusalReason, where: { kolom?: string; baris?: number } = {}): Refusal {
-  return { alasan, ...ALASAN[alasan], ...where }
+  const texts: Partial<Record<RefusalReason, typeof UNREADABLE>> = ALASAN
+  return { alasan, ...(texts[alasan] ?? UNREADABLE), ...where }
+}
+
+/** "... (kolom nik, baris 2)". A limit's message has its place already. */
+export function tellRefusal({ pesan, kolom, baris }: Refusal): string {
+  const place = [kolom && `kolom ${kolom}`, baris && !pesan.includes(`baris ${baris}`) && `baris ${baris}`]
+  return place.some(Boolean) ? `${pesan} (${place.filter(Boolean).join(', ')})` : pesan
 }

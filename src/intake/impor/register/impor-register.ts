@@ -9,8 +9,11 @@ import {
   type ImporUsulanReport,
   type Register,
   refused,
+  reportAccount,
   takeOrTellColumns,
 } from '../impor-usulan.ts'
+import { previewFamilies } from '../account/preview-families.ts'
+import { tellFamilies } from '../susunan/tell-proposal.ts'
 import { openResult } from '../result-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
 import { writeResult } from '../write-result.ts'
@@ -37,11 +40,14 @@ export async function imporRegister(
   const penolakan = refusalOf(checked)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, checked))
-  if (checked.tahap === 'ditinjau' && input.approver === null)
-    return {
-      kode_keluar: 0,
-      laporan: [...tell(checked), 'Belum ada yang disimpan. Bila temuannya wajar, ulangi dengan --simpan.'],
-    }
+  const account = await reportAccount(run, checked)
+  if (checked.tahap === 'ditinjau' && input.approver === null) {
+    const { records } = await openResult(run, checked)
+    const families =
+      checked.tujuan === 'desil' ? [] : await previewFamilies({ ...checked, records, wilayah: run.wilayah })
+    const next = 'Belum ada yang disimpan. Bila temuannya wajar, ulangi dengan --simpan.'
+    return { kode_keluar: 0, laporan: [...tell(checked), ...account, ...tellFamilies(families), next] }
+  }
   if (checked.tahap === 'ditinjau' && input.approver) {
     const { impor_id } = checked
     await runAct(deps, input.approver, (act) =>
@@ -49,7 +55,10 @@ export async function imporRegister(
     )
   }
   const approved = await run.act((act) => getImpor(act, checked.impor_id))
-  return { kode_keluar: 0, laporan: tell(await resumeImpor(deps, actor, approved, input.onProgress)) }
+  return {
+    kode_keluar: 0,
+    laporan: [...tell(await resumeImpor(deps, actor, approved, input.onProgress)), ...account],
+  }
 }
 
 function tell(impor: Impor): string[] {

@@ -36,13 +36,18 @@ export interface Impor {
   penolakan: RefusalReason | null
   penolakan_kolom: string | null
   penolakan_baris: number | null
+  penolakan_teks: Pick<Refusal, 'pesan' | 'langkah'> | null
+  /** Its account: see `findAccount`. */
+  rincian_enc: Buffer | null
+  /** The cursor at which its job last failed. */
+  macet_di: number | null
   /** The row of another import that this one corrects; null for a normal file. */
   mengganti_id: string | null
   mengganti_baris: number | null
   petugas_id: string
   peran: string
   created_at: Date
-  /** How the columns of the file are arranged; null for a file with our own names. */
+  /** How the file is read; null for a file that is read plainly, or was not looked at yet. */
   susunan: Susunan | null
   kode_wilayah: string
   kode_kabkota: string
@@ -177,9 +182,21 @@ export async function markChecked(
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
 }
 
-export async function markRefused(act: Act, impor: Impor, { alasan, kolom, baris }: Refusal): Promise<void> {
+/** Its job has failed. It is tried again, and until it gets further the page says so. */
+export async function markStuck(act: Act, { impor_id, kode_kabkota }: Impor): Promise<void> {
+  await sql`update impor set macet_di = kursor
+    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+}
+
+export function isStuck(impor: Impor): boolean {
+  return isOpen(impor) && impor.macet_di === impor.kursor
+}
+
+export async function markRefused(act: Act, impor: Impor, penolakan: Refusal): Promise<void> {
+  const { alasan, kolom, baris, pesan, langkah } = penolakan
   await sql`update impor set tahap = 'ditolak', penolakan = ${alasan}, penolakan_kolom = ${kolom ?? null},
-      penolakan_baris = ${baris ?? null}, selesai_at = jam()
+      penolakan_baris = ${baris ?? null}, penolakan_teks = ${JSON.stringify({ pesan, langkah })}::jsonb,
+      selesai_at = jam()
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
 }
 

@@ -5,7 +5,7 @@ import type { ImporRun } from './impor-run.ts'
 import type { Impor } from './impor-store.ts'
 import { openUsulanFile } from '../read/open-file.ts'
 import { type ExtraColumns, readExtraColumns } from '../read/extra-columns.ts'
-import { barisReader, isEmptyRecord } from '../read/row.ts'
+import { barisReader } from '../read/row.ts'
 
 const BATCH = 2_000
 const BATCH_MAX = 3_000
@@ -20,7 +20,6 @@ export async function* readBatches(
   source: FileSource,
 ): AsyncGenerator<{ header: Header; extra: ExtraColumns; list: Unmasked[] }> {
   const open = await openUsulanFile(source, { ...impor, wilayah: run.wilayah })
-  if (open === 'xls_lama') throw new Error('the file is not the one that was checked')
   let header: Header | null = null
   let extra: ExtraColumns = new Map()
   let read: ReturnType<typeof barisReader> | null = null
@@ -28,12 +27,12 @@ export async function* readBatches(
   for await (const records of open())
     for (const { baris, cells } of records) {
       if (!header || !read) {
-        header = isEmptyRecord(cells) ? null : readHeader(cells)
+        header = readHeader(cells)
         extra = readExtraColumns(cells)
         read = header && barisReader(header, impor.kamus, Number(impor.tanggal.slice(0, 4)))
         continue
       }
-      if (baris <= impor.kursor || isEmptyRecord(cells)) continue
+      if (baris <= impor.kursor) continue
       const values = read(cells)
       if (isFull(list, values.no_kk)) {
         yield { header, extra, list }

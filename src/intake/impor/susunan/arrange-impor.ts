@@ -3,47 +3,73 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
+import { findAccount } from '../account/account-store.ts'
+import { type Survey, surveyFile } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor } from '../store/impor-store.ts'
 import { openKept } from '../run-impor.ts'
-import type { Kolom } from '../read/column-names.ts'
-import { isReadable } from './guess-columns.ts'
-import { hashHead, needsVillage, seeColumns } from './settle-susunan.ts'
-import { hasPlace, type Susunan } from '../read/susunan.ts'
+import { isReadable, type Kolom } from '../read/column-names.ts'
+import { type Layout, layOut } from '../read/lay-out.ts'
+import { type Guess, guessSusunan } from './guess-susunan.ts'
+import { hashHead, lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, rememberConfirmed, saveSusunan } from './susunan-store.ts'
 
-/** What the officer has confirmed on the page. */
-export interface Arranged {
-  kolom: readonly (Kolom | '')[]
-  bulan_dulu: boolean
-  kamus: Impor['kamus']
-  /** The village of all rows, where the file names none; else ''. */
-  kode_desa: string
+/** A file that waits for an officer, read in one way. */
+export interface Waiting extends Confirmed, Survey {
+  layout: Layout
+  guess: Guess
 }
 
 /**
- * The officer confirms what the columns of a waiting file are; then its check begins. The same names are read in the
- * same way from now on. Problems: impor.tidak_ada; masukan.tidak_sah without a name and a NIK, with one column twice, or
- * without a village that the file needs.
+ * Reads a waiting file as it was proposed, or as `change` makes of that. Problem impor.tidak_ada when it does not wait.
  */
-export async function arrangeImpor(run: ImporRun, actor: Actor, impor: Impor, said: Arranged): Promise<void> {
+export async function openWaiting(
+  run: ImporRun,
+  impor: Impor,
+  change: (proposed: Confirmed, layout: Layout) => Confirmed = (proposed) => proposed,
+): Promise<Waiting> {
+  if (impor.tahap !== 'disusun') throw new Problem('impor.tidak_ada')
+  const layout = await layOut(await openKept(run, impor))
+  const reading = { ...impor, wilayah: run.wilayah }
+  const guess = guessSusunan(layout, reading)
+  if (!guess) throw new Problem('impor.tidak_ada')
+  // an earlier version has counted the columns of one sheet only
+  const susunan = impor.susunan?.lembar ? impor.susunan : guess.susunan
+  const confirmed = change({ susunan, kamus: impor.kamus }, layout)
+  const survey = await surveyFile(layout, { ...reading, ...confirmed })
+  const whole = survey.account.isWhole ? null : await run.act((act) => findAccount(act, impor))
+  return { ...confirmed, ...survey, account: whole ?? survey.account, layout, guess }
+}
+
+/**
+ * The officer confirms how a waiting file is read; then its check begins. The same names are the same columns from now
+ * on. Problem masukan.tidak_sah without a name and a NIK, with one column twice, without a sheet, or without a village
+ * that the file needs.
+ */
+export async function arrangeImpor(run: ImporRun, actor: Actor, impor: Impor, said: Waiting): Promise<void> {
   const { petugas_id } = actor
-  const seen = await seeColumns(run, impor, await openKept(run, impor))
-  if (!seen || petugas_id === null || impor.susunan === null) throw new Problem('impor.tidak_ada')
-  requireReadable(said.kolom)
-  const { kamus, kolom, bulan_dulu } = said
-  const kode_desa = hasPlace(kolom) ? '' : said.kode_desa || impor.susunan.kode_desa
-  const susunan: Susunan = { ...impor.susunan, kolom, bulan_dulu, kode_desa }
+  if (petugas_id === null) throw new Problem('impor.tidak_ada')
+  const { susunan, kamus } = said
+  const { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar = [] } = susunan
+  requireReadable(kolom)
+  if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
-  if (!isVillage || needsVillage(impor, susunan))
+  if (!isVillage || (impor.tujuan === 'register' && lacksVillage(said)))
     throw new Problem('masukan.tidak_sah', { isian: 'kode_desa' })
-  const judul_bi = hashHead(run.keystore, seen.records, susunan)
+  // words, sheets and hidden rows are judged anew for each file
+  const kept = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar }
+  const judul_bi = hashHead(run.keystore, said.layout)
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'disusun') return
-    const confirmed: Confirmed = { susunan, kamus }
-    await saveSusunan(act, impor, confirmed, 'diperiksa')
-    await rememberConfirmed(act, impor, { ...confirmed, susunan_id: randomUUID(), judul_bi, petugas_id })
+    await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
+    await rememberConfirmed(act, impor, {
+      susunan: kept,
+      kamus,
+      susunan_id: randomUUID(),
+      judul_bi,
+      petugas_id,
+    })
     const isi = { impor_id: impor.impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, {
       jenis: 'impor.arrange',

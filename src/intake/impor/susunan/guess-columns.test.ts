@@ -1,22 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { previewRows } from './preview-rows.ts'
-import { seeColumns } from './settle-susunan.ts'
+import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
+import { proposeSusunan } from './propose-susunan.ts'
 
 const wilayah = loadWilayah()
 const BOGOR = { kode_wilayah: '3201', tanggal: '2026-11-21', tujuan: 'usulan' } as const
 
-async function see(text: string, at: Parameters<typeof seeColumns>[1] = BOGOR) {
-  const source = async function* () {
-    yield Buffer.from(text)
-  }
-  const seen = await seeColumns({ wilayah }, at, source)
-  assert.ok(seen)
-  const { guess, records } = seen
-  const [first] = await previewRows(records, guess, { wilayah, ...at })
-  const people = await previewRows(records, guess, { wilayah, ...at })
-  return { ...guess, first, told: new Map(people.map(([name = '', ...values]) => [name, values])) }
+async function see(text: string) {
+  const proposal = await proposeSusunan(sourceOf(Buffer.from(text)), { ...BOGOR, wilayah, kamus: 'siak' })
+  assert.ok(proposal)
+  const people = proposal.families.flatMap((family) => family.people).slice(0, 2)
+  const fact = (name: string) =>
+    people.map(({ facts }) => facts.find((one) => one.startsWith(name))?.slice(name.length + 1))
+  return { ...proposal, clues: proposal.guess.clues, fact, names: people.map(({ nama }) => nama) }
 }
 
 const DTKS = `iddtks|kabupaten_kota|kecamatan|desa_kelurahan|kode_kelurahan|nomor_kk|nomor_nik|nama|tanggal_lahir|jenis_kelamin|hubungan_keluarga
@@ -27,10 +24,10 @@ const DTKS = `iddtks|kabupaten_kota|kecamatan|desa_kelurahan|kode_kelurahan|nomo
 `
 
 test('an old DTKS export: villages by their names, since the codes are those of the statistics office; sons are no wives', async () => {
-  const { told, isUnsure, kamus, susunan } = await see(DTKS)
-  assert.deepEqual(told.get('Nama'), ['SITI AMINAH', 'BUDI'])
-  assert.deepEqual(told.get('Desa'), ['Pondok Rajeg, Cibinong', 'Pondok Rajeg, Cibinong'])
-  assert.deepEqual(told.get('Hubungan'), ['kepala keluarga', 'anak'])
+  const { fact, names, isUnsure, kamus, susunan } = await see(DTKS)
+  assert.deepEqual(names, ['SITI AMINAH', 'BUDI'])
+  assert.deepEqual(fact('Desa'), ['Pondok Rajeg, Cibinong', 'Pondok Rajeg, Cibinong'])
+  assert.deepEqual(fact('Hubungan'), ['kepala keluarga', 'anak'])
   assert.ok(isUnsure)
   assert.equal(kamus, 'dtks')
   assert.ok(!susunan.kolom.includes('kode_desa'))
@@ -44,9 +41,9 @@ No,No. KK,NIK,Nama,Tanggal Lahir,Hub. Keluarga,Nama Ayah,Nama Ibu
 `
 
 test('a list printed by OpenSID: titles above it, months by name, and the father is nobody’s mother', async () => {
-  const { told, susunan } = await see(PRINTED)
-  assert.deepEqual(told.get('Lahir'), ['1 Juli 1980', '2 Maret 2001'])
-  assert.deepEqual(told.get('Ibu kandung'), ['KARSIH', 'SITI AMINAH'])
+  const { fact, susunan } = await see(PRINTED)
+  assert.deepEqual(fact('Lahir'), ['1 Juli 1980', '2 Maret 2001'])
+  assert.deepEqual(fact('Ibu kandung'), ['KARSIH', 'SITI AMINAH'])
   assert.equal(susunan.baris_judul, 3)
 })
 
@@ -75,4 +72,19 @@ test('the order of day and month follows from days above 12 or from the NIKs; wi
 test('a file with our own names is clear, whatever else it has', async () => {
   const { isUnsure } = await see('Catatan;NIK;Nama Lengkap;Kode Desa\nx;1;SITI;3201011001\n')
   assert.ok(!isUnsure)
+})
+
+test('a list without a head loses nobody: its first row is a person', async () => {
+  const { account, isUnsure } = await see(
+    ['4107800001;SITI;P', '0203010002;BUDI;L', '4605040002;RINI;P'].map((row) => `320101${row}\n`).join(''),
+  )
+  assert.deepEqual([account.rows, isUnsure], [{ isi: 3 }, true])
+})
+
+test('"Status" is being alive or being married, as its cells say', async () => {
+  const kolomOf = async (...cells: string[]) =>
+    (await see(`nik;nama_lengkap;Status\n${cells.map((cell) => `;SITI;${cell}\n`).join('')}`)).susunan
+      .kolom[2]
+  assert.equal(await kolomOf('Hidup', 'Mati', 'entah'), 'status_dasar')
+  assert.equal(await kolomOf('Kawin', 'Cerai Mati', 'Belum Kawin'), 'status_kawin')
 })

@@ -1,0 +1,23 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
+import type { Impor } from '../store/impor-store.ts'
+import type { Account } from './account.ts'
+
+const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
+
+/** It quotes the file, so it is encrypted with the file's key. */
+export async function saveAccount(act: Act, impor: Impor, account: Account): Promise<void> {
+  const key = await getSubjectKey(act, impor.impor_id)
+  const sealed = act.keystore.encryptField(key, cellOf(impor), JSON.stringify(account))
+  await sql`update impor set rincian_enc = ${sealed}, macet_di = null
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
+}
+
+/** Null before the check, and for a file that an earlier version has checked. */
+export async function findAccount(act: Act, impor: Impor): Promise<Account | null> {
+  if (!impor.rincian_enc) return null
+  const key = await getSubjectKey(act, impor.impor_id)
+  const account: Account = JSON.parse(act.keystore.decryptField(key, cellOf(impor), impor.rincian_enc))
+  return account
+}

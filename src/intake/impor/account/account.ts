@@ -1,0 +1,99 @@
+import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table-account.ts'
+import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { readDigits } from '../../../platform/lib/nik.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { findKolom, type Kolom, PLACES } from '../read/column-names.ts'
+import type { Layout } from '../read/lay-out.ts'
+import type { Susunan } from '../read/susunan.ts'
+import type { Tally } from '../read/tally.ts'
+import type { UnknownWord } from '../read/words.ts'
+
+/** What a file has, and what became of it. Every sheet, filled column, row and word is read or is named here. */
+export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'> {
+  /** False: only the beginning of a long file was read. */
+  isWhole: boolean
+  /** The first rows of each kind. */
+  examples: Partial<Record<RowFate, readonly number[]>>
+  /** `after`: the rows of a sheet are numbered on from this number. */
+  sheets: readonly { nama: string; rows: number; after: number; isHidden: boolean; isRead: boolean }[]
+  /** The columns in which somebody has something. `kolom` is '' for one that is not read. */
+  columns: readonly { judul: string; kolom: Kolom | ''; filled: number; isHidden: boolean }[]
+  words: readonly UnknownWord[]
+  /** Names of villages that were not found. */
+  places: readonly { kata: string; jumlah: number }[]
+  villages: readonly { kode_desa: string; jumlah: number }[]
+  /** People who got their card number from a row above. */
+  carried: number
+  /** What the check says about the people; together they are `rows.isi`. */
+  people?: Readonly<Record<Outcome, number>>
+}
+
+/** A person's row is stored, or there is one reason why not. */
+export type Outcome = 'disimpan' | 'ditolak' | 'luar_wilayah' | 'bukan_penduduk' | 'ganda'
+
+const LONGEST_HEADING = 60
+
+export function accountOf(
+  layout: Layout,
+  { kolom, lembar = [0] }: Susunan,
+  { tally, words, isWhole }: { tally: Tally; words: readonly UnknownWord[]; isWhole: boolean },
+): Account {
+  const sheets = layout.sheets.map(({ sheet: { nama, isHidden }, head, sample }, n) => {
+    const { rows = sample.length, after = Number.MAX_SAFE_INTEGER } = tally.sheets[n] ?? {}
+    return { nama, rows, after, isHidden, isRead: head !== null && lembar.includes(n) }
+  })
+  const hidden = layout.sheets.flatMap(({ sheet, places }) => sheet.hiddenColumns.map((n) => places[n]))
+  const columns = tally.filled.map((filled, n) => ({
+    judul:
+      layout.headings[n]?.replace(/\s+/g, ' ').trim().slice(0, LONGEST_HEADING) || `ke-${n + 1}, tanpa nama`,
+    kolom: kolom[n] ?? '',
+    filled,
+    isHidden: hidden.includes(n),
+  }))
+  const villages = [...tally.villages].map(([text, jumlah]) => ({
+    kode_desa: readDigits(readOptionalCell(text)),
+    jumlah,
+  }))
+  return {
+    format: layout.format,
+    isWhole,
+    rows: tally.rows,
+    examples: tally.examples,
+    sheets,
+    columns: columns.filter(({ filled }) => filled > 0),
+    words,
+    places: [...tally.places].map(([kata, jumlah]) => ({ kata, jumlah })),
+    villages: villages.filter(({ kode_desa }) => /^\d{10}$/.test(kode_desa)),
+    hidden: tally.hidden,
+    carried: tally.carried,
+  }
+}
+
+/** Are there rows or words that the sender may have meant otherwise? Titles and heads are none. */
+export function hasOpenRows({ rows, sheets, words, places }: Account): boolean {
+  const isLeftOut = Object.keys(rows).some((fate) => !['isi', 'judul', 'nomor'].includes(fate))
+  return isLeftOut || sheets.filter((one) => one.rows > 0).length > 1 || words.length + places.length > 0
+}
+
+/** Running numbers say nothing, nor do names of places beside their code. */
+export function hasUnreadColumns({ columns }: Account): boolean {
+  const isIdle = (judul: string) =>
+    /^(no|nomor)(urut)?$/.test(headingKey(judul)) || PLACES.includes(findKolom(judul))
+  return columns.some(({ judul, kolom }) => kolom === '' && !isIdle(judul))
+}
+
+/** The sheet of a row, when several are read, and its number there. */
+export function placeRow(
+  account: Pick<Account, 'sheets'> | null,
+  baris: number,
+): { lembar: string | null; baris: number } {
+  const read = account?.sheets.filter(({ isRead }) => isRead) ?? []
+  const sheet = read.length > 1 ? read.findLast(({ after }) => after < baris) : undefined
+  return { lembar: sheet?.nama ?? null, baris: baris - (sheet?.after ?? 0) }
+}
+
+/** "5", or "5 di lembar Dusun 2". */
+export function tellRow(account: Pick<Account, 'sheets'> | null, row: number): string {
+  const { lembar, baris } = placeRow(account, row)
+  return lembar === null ? String(baris) : `${baris} di lembar ${lembar}`
+}

@@ -1,0 +1,112 @@
+import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
+import { fromIso } from '../../../platform/lib/date.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { CODE_WORDS, type RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { checkBaris, desaReader } from '../check/check-row.ts'
+import { BIT } from '../read/codes.ts'
+import { columnWords } from '../read/column-names.ts'
+import { type ExtraColumns, isResident, readExtra, readExtraColumns } from '../read/extra-columns.ts'
+import { readAidMark } from '../read/mark-words.ts'
+import { CODED, isWordColumn } from '../read/word-columns.ts'
+import { desaOfToday, hubunganOf, individuOf } from '../read/facts.ts'
+import { readHeader } from '../read/header.ts'
+import type { ReadRecords } from '../read/open-file.ts'
+import { barisReader } from '../read/row.ts'
+import { tellDesa } from './tell-account.ts'
+
+/** A family as it will be stored. */
+export interface Family {
+  /** '' for a person without a valid card number, who is a family alone. */
+  no_kk: string
+  people: { nama: string; facts: string[] }[]
+}
+
+interface Previewing {
+  records: ReadRecords
+  kamus: RelationCodes
+  tanggal: string
+  /** The region of the officer who sent the file. */
+  kode_wilayah: string
+  wilayah: WilayahList
+}
+
+const FAMILIES = 2
+const MEMBERS = 10
+/** Members are looked for in so many rows. */
+const ROWS = 200
+const AID = ['bpnt', 'pkh', 'bst', 'blt_desa', 'pbi', 'pip'] as const
+
+/** The first families of a file, with the values that storing takes from their rows. */
+export async function previewFamilies(input: Previewing): Promise<Family[]> {
+  const rows: FileRecord[] = []
+  for await (const batch of input.records()) {
+    rows.push(...batch.slice(0, ROWS))
+    if (rows.length > ROWS) break
+  }
+  const [head, ...others] = rows
+  const tell = head && personTeller(head.cells, input)
+  const families: Family[] = []
+  for (const { no_kk, ...person } of tell ? others.map(tell) : []) {
+    const family = families.find((one) => no_kk !== '' && one.no_kk === no_kk)
+    if (family && family.people.length < MEMBERS) family.people.push(person)
+    if (!family && families.length < FAMILIES) families.push({ no_kk, people: [person] })
+  }
+  return families
+}
+
+function personTeller(head: readonly string[], { kamus, tanggal, wilayah, kode_wilayah }: Previewing) {
+  const header = readHeader(head)
+  if (!header) return null
+  const extra = readExtraColumns(head)
+  const readBaris = barisReader(header, kamus, Number(tanggal.slice(0, 4)))
+  const desaOf = desaReader(wilayah)
+  return ({ baris, cells }: FileRecord) => {
+    const read = readBaris(cells)
+    const mask = checkBaris(read, desaOf(read.kode_desa), fromIso(tanggal))
+    const kode_desa = desaOfToday(read.kode_desa, wilayah)
+    const fakta = individuOf({ baris, cells, read, mask, kode_desa }, header, tanggal)
+    const word = (kolom: keyof typeof CODE_WORDS) => CODE_WORDS[kolom][(fakta[kolom] ?? 0) - 1]
+    const lahir = fakta.tanggal_lahir
+    const isStored = !(mask & BIT.DITOLAK) && kode_desa.startsWith(kode_wilayah) && isResident(cells, extra)
+    const hubungan = hubunganOf(read)
+    const facts: [string, string | null | undefined][] = [
+      ['Hubungan', hubungan === null ? null : tellHubungan(hubungan)],
+      ['NIK', fakta.nik],
+      ['Lahir', lahir && (fakta.presisi_tanggal === 'tahun' ? lahir.slice(0, 4) : formatTanggal(lahir))],
+      ['Tempat lahir', fakta.tempat_lahir],
+      ['Jenis kelamin', fakta.jenis_kelamin && { L: 'laki-laki', P: 'perempuan' }[fakta.jenis_kelamin]],
+      ['Ibu kandung', fakta.nama_ibu_kandung],
+      ['Status kawin', word('status_kawin')],
+      ['Pendidikan', word('pendidikan')],
+      ['Pekerjaan', word('pekerjaan')],
+      ['Disabilitas', fakta.disabilitas?.join(', ').replaceAll('_', ' ')],
+      ...tellExtra(cells, extra),
+      ['Alamat', fakta.alamat],
+      ['Desa', tellDesa(kode_desa, wilayah)],
+    ]
+    return {
+      no_kk: read.no_kk_well_formed ? read.no_kk : '',
+      nama: `${read.nama_lengkap || 'tanpa nama'}${isStored ? '' : ' (belum bisa disimpan)'}`,
+      facts: facts.flatMap(([name, value]) => (value ? [`${name} ${value}`] : [])),
+    }
+  }
+}
+
+/** Aid, dwelling and rank, each only if its cell is understood. */
+function tellExtra(cells: readonly string[], extra: ExtraColumns): [string, string][] {
+  return [...extra.keys()].flatMap((kolom): [string, string][] => {
+    const cell = readExtra(cells, extra, kolom)
+    if (!isWordColumn(kolom) || kolom === 'status_dasar' || cell === '' || !CODED[kolom].knows('siak')(cell))
+      return []
+    const aid = AID.find((one) => one === kolom)
+    if (aid) return readAidMark(aid, cell) ? [['Menerima', columnWords(aid)]] : []
+    return [[columnWords(kolom), cell]]
+  })
+}
+
+/** "Keluarga pertama, KK 32...". */
+export function tellFamily({ no_kk }: Family, n: number): string {
+  return `Keluarga ${n === 0 ? 'pertama' : 'kedua'}, ${no_kk === '' ? 'tanpa nomor KK' : `KK ${no_kk}`}`
+}

@@ -1,0 +1,45 @@
+import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { Tujuan } from '../check/check-types.ts'
+import type { Layout } from '../read/lay-out.ts'
+import { arrangeRecords } from '../read/open-file.ts'
+import type { Susunan } from '../read/susunan.ts'
+import { Tally } from '../read/tally.ts'
+import { UnknownWords } from '../read/words.ts'
+import { type Account, accountOf } from './account.ts'
+import { type Family, previewFamilies } from './preview-families.ts'
+
+/** What reading a file in one way gives. */
+export interface Survey {
+  account: Account
+  families: readonly Family[]
+}
+
+interface Surveying {
+  susunan: Susunan
+  kamus: RelationCodes
+  kode_wilayah: string
+  tanggal: string
+  tujuan: Tujuan
+  wilayah: WilayahList
+}
+
+/** So many people are read while the officer waits; the check counts the others. */
+const MOST_PEOPLE = 20_000
+
+/** Reads a file without the register and without its rules. */
+export async function surveyFile(layout: Layout, input: Surveying): Promise<Survey> {
+  const records = arrangeRecords(layout, input)
+  const tally = new Tally()
+  let unknown: UnknownWords | null = null
+  let isWhole = true
+  for await (const batch of records(tally)) {
+    for (const { baris, cells } of batch)
+      if (unknown) unknown.see(baris, cells)
+      else unknown = new UnknownWords(cells, input.kamus, input.tujuan)
+    isWhole = (tally.rows.isi ?? 0) < MOST_PEOPLE
+    if (!isWhole) break
+  }
+  const account = accountOf(layout, input.susunan, { tally, words: unknown?.list() ?? [], isWhole })
+  return { account, families: await previewFamilies({ ...input, records }) }
+}

@@ -1,0 +1,123 @@
+import { type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
+import { formatAngka } from '../../../platform/web/words/format.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { columnWords } from '../read/column-names.ts'
+import type { Susunan } from '../read/susunan.ts'
+import { type Account, type Outcome, tellRow } from './account.ts'
+
+const LEFT_OUT: readonly RowFate[] = ['judul', 'nomor', 'jumlah', 'tanda_tangan', 'catatan']
+const OUTCOMES: readonly (readonly [Outcome, string])[] = [
+  ['disimpan', 'bisa disimpan'],
+  ['ditolak', 'belum lengkap atau belum dikenali'],
+  ['luar_wilayah', 'di luar wilayah Anda'],
+  ['bukan_penduduk', 'tidak disimpan karena statusnya'],
+  ['ganda', 'sudah ada di baris sebelumnya'],
+]
+const MOST_WORDS = 30
+const MOST_VILLAGES = 5
+
+const n = (count: number) => formatAngka('id', count)
+
+interface Told {
+  susunan: Susunan | null
+  tujuan: string
+  wilayah: Pick<WilayahList, 'path'>
+}
+
+/** The account in sentences, for pages, the command line and the API. */
+export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told): string[] {
+  const noun = tujuan === 'desil' ? 'baris desil' : 'orang'
+  const columns = account.columns.map((one) => ({
+    ...one,
+    sebagai: one.kolom === '' || one.kolom === one.judul ? one.kolom : columnWords(one.kolom),
+  }))
+  const [rows = '', ...parts] = tellAccount(
+    { ...account, sheets: [...account.sheets], columns, words: [], notes: [] },
+    noun,
+  )
+  return [
+    account.isWhole ? rows : `Baru awal berkas yang dibaca. ${rows}`,
+    ...tellPeople(account),
+    ...tellLeftOut(account),
+    ...parts,
+    ...tellReading(account, susunan),
+    ...tellVillages(account, wilayah),
+    ...tellWords(account),
+    ...tellChosen(susunan, wilayah),
+  ]
+}
+
+function tellPeople({ rows, people }: Account): string[] {
+  const outcomes = OUTCOMES.flatMap(([one, text]) => (people?.[one] ? [`${n(people[one])} ${text}`] : []))
+  return outcomes.length > 0 ? [`Dari ${n(rows.isi ?? 0)} orang: ${outcomes.join(', ')}.`] : []
+}
+
+/** Where the rows stand that are not read, so that the sender can see that nobody is among them. */
+function tellLeftOut(account: Account): string[] {
+  const { rows, examples } = account
+  const tell = (what: string, fates: readonly RowFate[], least: number) => {
+    const first = fates.flatMap((fate) => examples[fate] ?? []).sort((a, b) => a - b)
+    const more = first.length < fates.reduce((sum, fate) => sum + (rows[fate] ?? 0), 0) ? ', dan lainnya' : ''
+    return first.length < least
+      ? []
+      : [`${what}: baris ${first.map((baris) => tellRow(account, baris)).join(', ')}${more}.`]
+  }
+  return [
+    ...tell('Judul dan baris lain yang bukan data', LEFT_OUT, 2),
+    ...tell('Yang tersembunyi', ['tersembunyi'], 1),
+  ]
+}
+
+function tellReading({ columns, carried, rows }: Account, susunan: Susunan | null): string[] {
+  const filled = (kolom: string) => columns.find((one) => one.kolom === kolom)?.filled ?? 0
+  const order = susunan?.bulan_dulu ? 'bulan dulu, seperti 12/31/1980' : 'hari dulu, seperti 31/12/1980'
+  const cardless = filled('no_kk') > 0 && !susunan?.blok ? (rows.isi ?? 0) - filled('no_kk') - carried : 0
+  return [
+    filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0 && `Tanggal lahir dibaca ${order}.`,
+    susunan?.blok === true && 'Nomor KK dan alamat diambil dari baris di atas tiap keluarga (buku induk).',
+    carried > 0 && `Nomor KK ${n(carried)} orang diambil dari baris di atasnya.`,
+    cardless > 0 && `Nomor KK ${n(cardless)} orang kosong: mereka tidak digabung ke keluarga di atasnya.`,
+  ].filter((line) => typeof line === 'string')
+}
+
+function tellVillages({ villages, places }: Account, wilayah: Told['wilayah']): string[] {
+  const named = villages
+    .map(({ kode_desa, jumlah }) => ({ nama: tellDesa(kode_desa, wilayah), jumlah }))
+    .filter(({ nama }) => nama !== '')
+  const first = named.slice(0, MOST_VILLAGES).map(({ nama, jumlah }) => `${nama} (${n(jumlah)})`)
+  return [
+    ...(first.length > 0
+      ? [`Desa: ${first.join('; ')}${named.length > first.length ? '; dan lainnya' : ''}.`]
+      : []),
+    ...places.map(
+      ({ kata, jumlah }) =>
+        `Desa "${kata}" tidak ditemukan, atau namanya dipakai beberapa desa: ${n(jumlah)} baris tidak disimpan.`,
+    ),
+  ]
+}
+
+/** "Pondok Rajeg, Cibinong"; '' for a code that is no current village. */
+export function tellDesa(kode_desa: string, wilayah: Told['wilayah']): string {
+  return wilayah.path(kode_desa).slice(-2).toReversed().join(', ')
+}
+
+function tellWords({ words }: Account): string[] {
+  if (words.length === 0) return []
+  const first = words.slice(0, MOST_WORDS)
+  return [
+    `${n(words.length)} kata tidak dikenal${first.length < words.length ? `; ini ${first.length} di antaranya` : ''}.`,
+    ...first.map(
+      ({ kolom, kata, jumlah, akibat }) => `"${kata}" di kolom ${kolom}, ${n(jumlah)} baris. ${akibat}`,
+    ),
+  ]
+}
+
+function tellChosen(susunan: Susunan | null, wilayah: Told['wilayah']): string[] {
+  const words = Object.entries(susunan?.kata ?? {}).flatMap(([kolom, chosen]) =>
+    Object.entries(chosen).map(([kata, arti]) => `"${kata}" di kolom ${kolom} dibaca sebagai "${arti}".`),
+  )
+  const places = Object.entries(susunan?.desa ?? {}).map(
+    ([kata, kode_desa]) => `Desa "${kata}" dibaca sebagai ${tellDesa(kode_desa, wilayah)}.`,
+  )
+  return [...words, ...places]
+}

@@ -1,0 +1,154 @@
+import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { openTableFile, type TableFile } from '../../../platform/lib/formats/table-file.ts'
+import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
+import { findHead, type Head, HEAD_WITHIN, headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { findKolom, isReadable, type Kolom } from './column-names.ts'
+import { nameColumns } from './header.ts'
+import { readLabels } from './labels.ts'
+import { isEmptyRecord } from './row.ts'
+
+/** Where things stand in a file. Its columns are those of all its lists together. */
+export interface Layout {
+  format: TableFile['format']
+  sheets: readonly SheetLayout[]
+  headings: readonly string[]
+  /** What each heading names; two may name the same. */
+  names: readonly (Kolom | '')[]
+}
+
+export interface SheetLayout {
+  sheet: TableSheet
+  /** Its first records that are not empty. */
+  sample: readonly FileRecord[]
+  /** Null: the sheet is no list of people. */
+  head: Head<Kolom> | null
+  /** For each column of the sheet, the column of the file. */
+  places: readonly number[]
+}
+
+/** So many records of a sheet show what its columns are. */
+const SAMPLE = 1_000
+const LEAST_WIDTH = 3
+
+/** Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. */
+export async function layOut(source: FileSource): Promise<Layout> {
+  const { format, sheets } = await openTableFile(source, countNamed)
+  const sampled: Pick<SheetLayout, 'sheet' | 'sample' | 'head'>[] = []
+  for (const sheet of sheets) {
+    const sample = await sampleOf(sheet)
+    const head = findHead(withoutLabels(sample), findKolom)
+    sampled.push({ sheet, sample, head: head && isReadable(head.names) ? head : null })
+  }
+  const visible = sampled.filter(({ sheet }) => !sheet.isHidden)
+  const first = visible.find(({ head }) => head !== null)?.head
+  if (first) for (const one of sampled) one.head ??= continueHead(first, one.sample)
+  else takeLikelyHeads(visible.length > 0 ? visible : sampled)
+  const columns: FileColumn[] = []
+  const placed = sampled.map((one) => ({
+    ...one,
+    places: one.head ? place(one.head, one.sample, columns) : [],
+  }))
+  return {
+    format,
+    sheets: placed,
+    headings: columns.map(({ heading }) => heading),
+    names: columns.map(({ name }) => name),
+  }
+}
+
+/**
+ * The first visible sheet under a head of one row. A corrected row is read so, and a file that was checked before
+ * Setara knew other layouts: its rows must stay those that got codes and tickets.
+ */
+export async function layOutPlainly(source: FileSource, baris_judul?: number): Promise<Layout> {
+  const { format, sheets } = await openTableFile(source, countNamed)
+  const sheet = sheets.find(({ isHidden }) => !isHidden) ?? sheets[0]
+  const sample = sheet ? await sampleOf(sheet) : []
+  const isHead = ({ baris, cells }: FileRecord, n: number) =>
+    baris_judul === undefined
+      ? nameColumns(cells).filter((kolom) => kolom !== '').length > Math.min(n, 1)
+      : baris === baris_judul
+  const record = sample.slice(0, HEAD_WITHIN).find(isHead)
+  if (!sheet || !record) return { format, sheets: [], headings: [], names: [] }
+  const { baris, cells: headings } = record
+  const names = nameColumns(headings)
+  const head = { baris, last: baris, headings, names }
+  return { format, sheets: [{ sheet, sample, head, places: headings.map((_, n) => n) }], headings, names }
+}
+
+function countNamed(cells: readonly string[]): number {
+  return cells.filter((cell) => findKolom(cell) !== '').length
+}
+
+async function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {
+  const sample: FileRecord[] = []
+  for await (const batch of sheet.read()) {
+    for (const record of batch)
+      if (sample.length < SAMPLE && !isEmptyRecord(record.cells)) sample.push(record)
+    if (sample.length >= SAMPLE) break
+  }
+  return sample
+}
+
+/** "No. KK : 32..." above a family has names of columns too. */
+function withoutLabels(sample: readonly FileRecord[]): FileRecord[] {
+  return sample.slice(0, 2 * HEAD_WITHIN).filter(({ cells }) => readLabels(cells) === null)
+}
+
+/** A sheet without a head goes on with the list of another, if its first row has a NIK in the same column. */
+function continueHead(head: Head<Kolom>, [first]: readonly FileRecord[]): Head<Kolom> | null {
+  return isNumber(first?.cells[head.names.indexOf('nik')]) ? { ...head, baris: 0, last: 0 } : null
+}
+
+/** No sheet names its people in words that we know: the longest that looks like a table is taken, with its likes. */
+function takeLikelyHeads(sheets: readonly Pick<SheetLayout, 'sample' | 'head'>[]): void {
+  const found = sheets
+    .map((one) => ({ one, head: findLikelyHead(withoutLabels(one.sample)) }))
+    .filter(({ head }) => head !== null)
+    .toSorted((a, b) => b.one.sample.length - a.one.sample.length)
+  const keyOf = (head?: Head<Kolom> | null) => head?.headings.map(headingKey).join()
+  for (const { one, head } of found) if (keyOf(head) === keyOf(found[0]?.head)) one.head = head
+}
+
+function findLikelyHead(records: readonly FileRecord[]): Head<Kolom> | null {
+  const named = findHead(records, findKolom)
+  if (named) return named
+  const isWide = (cells: readonly string[]) =>
+    cells.filter((cell) => cell.trim() !== '').length >= LEAST_WIDTH
+  const record = records.slice(0, HEAD_WITHIN).find(({ cells }) => isWide(cells) || countNamed(cells) > 0)
+  if (!record) return null
+  // a row with a NIK is a person's: the list has no head
+  const [baris, headings] = record.cells.some(isNumber)
+    ? [record.baris - 1, record.cells.map(() => '')]
+    : [record.baris, record.cells]
+  return { baris, last: baris, headings, names: headings.map(findKolom) }
+}
+
+function isNumber(cell: string | undefined): boolean {
+  return isSixteenDigits(readDigits(readOptionalCell(cell)))
+}
+
+interface FileColumn {
+  heading: string
+  name: Kolom | ''
+}
+
+/** Finds each column of a sheet among those of the sheets before it, by its heading or its meaning, or adds it. */
+function place(head: Head<Kolom>, sample: readonly FileRecord[], columns: FileColumn[]): number[] {
+  const widths = sample.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1)
+  const own = Array.from({ length: Math.max(head.headings.length, ...widths) }, (_, n): FileColumn => {
+    return { heading: head.headings[n] ?? '', name: head.names[n] ?? '' }
+  })
+  const places = own.map(() => -1)
+  const match = (isSame: (one: FileColumn, other: FileColumn) => boolean) => {
+    for (const [n, one] of own.entries())
+      if (places[n] === -1)
+        places[n] = columns.findIndex((other, at) => isSame(one, other) && !places.includes(at))
+  }
+  match((one, other) => headingKey(one.heading) === headingKey(other.heading))
+  match((one, other) => one.name !== '' && one.name === other.name)
+  for (const [n, one] of own.entries()) if (places[n] === -1) places[n] = columns.push(one) - 1
+  return places
+}

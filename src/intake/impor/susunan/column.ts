@@ -1,0 +1,113 @@
+import { readMonthFirst, readMonthName } from '../../../platform/lib/formats/cell-values.ts'
+import { isFullTanggal, readTanggal } from '../../../platform/lib/date.ts'
+import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { hubunganReader, jenisKelaminReader, marriageReader } from '../../../core/penduduk/code-tables.ts'
+import { splitBirth } from '../read/birth-cell.ts'
+import type { Kolom } from '../read/column-names.ts'
+import { isStatusWord } from '../read/words.ts'
+
+export interface ColumnContext {
+  isDesa(kode_desa: string): boolean
+  thisYear: number
+}
+
+/** A column means something when so many of its cells do. */
+export const MOST_OF = 0.8
+export const LEAST_CELLS = 3
+
+/** A column of the first records: its name and its cells. */
+export class Column {
+  readonly judul: string
+  readonly cells: readonly string[]
+  readonly filled: readonly string[]
+
+  constructor(judul: string, rows: readonly (readonly string[])[], n: number) {
+    this.judul = judul
+    this.cells = rows.map((cells) => readOptionalCell(cells[n]))
+    this.filled = this.cells.filter((cell) => cell !== '')
+  }
+
+  /** Do most of the filled cells pass this test? */
+  isMostly(test: (cell: string) => boolean): boolean {
+    return (
+      this.filled.length >= LEAST_CELLS && this.filled.filter(test).length >= MOST_OF * this.filled.length
+    )
+  }
+
+  /** Do its cells hold something else than its name says? (`No KK` with 1, 2, 3; a village's code of the statistics office.) */
+  contradicts(kolom: Kolom | '', { isDesa, thisYear }: ColumnContext): boolean {
+    if (kolom === 'nik' || kolom === 'no_kk')
+      return this.isMostly((cell) => readDigits(cell).replace(/\D/g, '').length < 10)
+    if (kolom === 'kode_desa') return this.isMostly((cell) => !isDesa(readDigits(cell)))
+    if (kolom === 'tanggal_lahir') return this.isMostly((cell) => !isDate(cell, thisYear))
+    if (kolom === 'nama_lengkap' || kolom === 'nama_ibu_kandung')
+      return this.isMostly((cell) => /^\d+$/.test(cell))
+    return false
+  }
+
+  /** A heading about the birth may stand above the place, the date, or both. */
+  birthKind(named: Kolom, thisYear: number): Kolom {
+    if (this.#hasPlaceAndDate(thisYear)) return 'tempat_tanggal_lahir'
+    if (named !== 'tempat_tanggal_lahir' || this.filled.length === 0) return named
+    const parts = this.filled.map(splitBirth)
+    if (parts.every(({ tanggal }) => tanggal === '')) return 'tempat_lahir'
+    return parts.every(({ tempat }) => tempat === '') ? 'tanggal_lahir' : named
+  }
+
+  #hasPlaceAndDate(thisYear: number): boolean {
+    const both = this.filled
+      .map(splitBirth)
+      .filter(({ tempat, tanggal }) => tempat !== '' && isDate(tanggal, thisYear))
+    return both.length * 2 > this.filled.length
+  }
+
+  /** What the cells alone say. Names of people say nothing: they may be those of the father. */
+  meaning({ isDesa, thisYear }: ColumnContext, nik: Column | undefined): Kolom | '' {
+    if (this.isMostly((cell) => isSixteenDigits(readDigits(cell)))) return this.#numberKind()
+    if (this.isMostly((cell) => isDesa(readDigits(cell)))) return 'kode_desa'
+    if (nik && this.#isBirthOf(nik, thisYear)) return 'tanggal_lahir'
+    if (nik && this.#hasPlaceAndDate(thisYear)) return 'tempat_tanggal_lahir'
+    if (this.isMostly((cell) => /\D/.test(cell) && isStatusWord(cell))) return 'status_dasar'
+    const reads = (read: (cell: string) => number) =>
+      this.isMostly((cell) => /\D/.test(cell) && read(cell) > 0)
+    if (reads(jenisKelaminReader())) return 'jenis_kelamin'
+    if (reads(hubunganReader('siak'))) return 'hubungan_keluarga'
+    if (reads(marriageReader())) return 'status_kawin'
+    return this.isMostly((cell) => /^(\+?62|0)8\d{7,11}$/.test(cell.replace(/[\s-]/g, ''))) ? 'telepon' : ''
+  }
+
+  /** The numbers of women show a NIK (their day is 41 and more); numbers that stand on several rows, a family card. */
+  #numberKind(): Kolom | '' {
+    const numbers = this.filled.map(readDigits)
+    const isWoman = (one: string) => Number(one.slice(6, 8)) > 40 && nikBirth(one) !== null
+    if (numbers.filter(isWoman).length > numbers.length / 10) return 'nik'
+    return new Set(numbers).size < MOST_OF * numbers.length ? 'no_kk' : ''
+  }
+
+  #isBirthOf(nik: Column, thisYear: number): boolean {
+    const dated = this.cells.flatMap((cell, n) => {
+      const birth = birthIn(nik.cells[n])
+      return birth && isDate(cell, thisYear) ? [{ cell, birth }] : []
+    })
+    const same = dated.filter(({ cell, birth }) => dayIn(cell, thisYear) === birth)
+    return dated.length >= LEAST_CELLS && same.length >= MOST_OF * dated.length
+  }
+}
+
+/** Day and month in a NIK, as 'month*100 + day'. */
+export function birthIn(nik: string | undefined): number | null {
+  const number = readDigits(nik ?? '')
+  const birth = isSixteenDigits(number) ? nikBirth(number) : null
+  return birth && birth.bulan * 100 + birth.hari
+}
+
+function dayIn(cell: string, thisYear: number): number {
+  return readTanggal(readMonthName(cell), thisYear) % 10_000
+}
+
+function isDate(cell: string, thisYear: number): boolean {
+  return [cell, readMonthFirst(cell)].some((text) =>
+    isFullTanggal(readTanggal(readMonthName(text), thisYear)),
+  )
+}

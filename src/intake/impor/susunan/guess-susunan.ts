@@ -1,0 +1,148 @@
+import { readMonthFirst } from '../../../platform/lib/formats/cell-values.ts'
+import { isFullTanggal, readTanggal } from '../../../platform/lib/date.ts'
+import {
+  hubunganReader,
+  jenisKelaminReader,
+  KEPALA_KELUARGA,
+  type RelationCodes,
+} from '../../../core/penduduk/code-tables.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { Tujuan } from '../check/check-types.ts'
+import { splitBirth } from '../read/birth-cell.ts'
+import { isReadable, type Kolom, kolomOf } from '../read/column-names.ts'
+import { desaOfToday } from '../read/facts.ts'
+import type { Layout } from '../read/lay-out.ts'
+import { villageOf } from '../read/open-file.ts'
+import { SheetRows } from '../read/sheet-rows.ts'
+import { hasPlace, type Susunan } from '../read/susunan.ts'
+import { birthIn, Column, LEAST_CELLS, MOST_OF } from './column.ts'
+import { type Clue, guessColumns } from './guess-columns.ts'
+
+/** How a file seems to be meant, from its first people. */
+export interface Guess {
+  susunan: Susunan
+  kamus: RelationCodes
+  /** For each column of the file. */
+  columns: readonly Column[]
+  clues: readonly Clue[]
+  /** Its columns must be confirmed before anything is stored. */
+  isUnsure: boolean
+  /** Some dates can be read in both orders, and nothing in the file says which is meant. */
+  isOrderOpen: boolean
+  /** People without a card number follow one who has it. */
+  hasCardGaps: boolean
+}
+
+/** The file and who sends it. */
+export interface Sent {
+  kode_wilayah: string
+  tanggal: string
+  tujuan: Tujuan
+  wilayah: Pick<WilayahList, 'isDesa' | 'read'>
+}
+
+/** Null when no sheet has a head. `confirmed`: what the columns are, when an officer has said so before. */
+export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['kolom']): Guess | null {
+  const lists = layout.sheets.filter(({ head }) => head !== null)
+  const visible = lists.filter(({ sheet }) => !sheet.isHidden)
+  const read = visible.length > 0 ? visible : lists
+  if (!read[0]?.head) return null
+  const { rows, blok } = samplePeople(read, layout.headings.length)
+  const columns = layout.headings.map((judul, n) => new Column(judul, rows, n))
+  const thisYear = Number(sent.tanggal.slice(0, 4))
+  const isDesa = (kode: string) => sent.wilayah.isDesa(desaOfToday(kode, sent.wilayah))
+  const isOwnDesa = (kode: string) =>
+    isDesa(kode) && desaOfToday(kode, sent.wilayah).startsWith(sent.kode_wilayah)
+  const guessed = guessColumns(layout, columns, {
+    choices: kolomOf(sent.tujuan),
+    isDesa,
+    isOwnDesa,
+    thisYear,
+  })
+  const kolom = confirmed ?? guessed.kolom
+  const cellsOf = (one: Kolom) => columns[kolom.indexOf(one)]?.cells ?? []
+  const births = kolom.includes('tanggal_lahir')
+    ? cellsOf('tanggal_lahir')
+    : cellsOf('tempat_tanggal_lahir').map((cell) => splitBirth(cell).tanggal)
+  const order = judgeOrder(births, cellsOf('nik'), thisYear)
+  const cards = judgeCards(cellsOf('no_kk'), cellsOf('hubungan_keluarga'))
+  const susunan: Susunan = {
+    baris_judul: read[0].head.baris,
+    kolom,
+    bulan_dulu: order === 'bulan',
+    nama_bulan: true,
+    kode_desa: hasPlace(kolom) ? '' : villageOf(sent.kode_wilayah),
+    lembar: read.map((one) => layout.sheets.indexOf(one)),
+    kk_turun: cards === 'kepala',
+    blok,
+  }
+  return {
+    susunan,
+    kamus: judgeRelationCodes(cellsOf('hubungan_keluarga'), cellsOf('jenis_kelamin')),
+    columns,
+    clues: guessed.clues,
+    isUnsure: !isReadable(kolom) || (!confirmed && guessed.isUnsure),
+    isOrderOpen: order === 'terbuka',
+    hasCardGaps: cards !== 'lengkap',
+  }
+}
+
+function samplePeople(lists: Layout['sheets'], width: number) {
+  const rows: string[][] = []
+  let blok = false
+  for (const one of lists) {
+    const sheet = new SheetRows(one)
+    for (const record of one.sample) {
+      if (sheet.kindOf(record) !== 'isi') continue
+      rows.push(sheet.place(record, width).cells)
+      blok ||= Boolean(sheet.labels.no_kk)
+    }
+  }
+  return { rows, blok }
+}
+
+/** Days above 12 show the order, and the dates in the NIKs: 07/01/1973 beside ..010773.... */
+function judgeOrder(births: readonly string[], nikList: readonly string[], thisYear: number) {
+  let [monthFirst, dayFirst, both] = [0, 0, 0]
+  for (const [n, cell] of births.entries()) {
+    const turned = readMonthFirst(cell)
+    if (turned === cell) continue
+    const birth = birthIn(nikList[n])
+    const [asRead, asTurned] = [readTanggal(cell, thisYear), readTanggal(turned, thisYear)]
+    if (!isFullTanggal(asRead) || asTurned % 10_000 === birth) monthFirst += Number(isFullTanggal(asTurned))
+    if (!isFullTanggal(asTurned) || asRead % 10_000 === birth) dayFirst += Number(isFullTanggal(asRead))
+    both += Number(isFullTanggal(asRead) && isFullTanggal(asTurned))
+  }
+  if (monthFirst === dayFirst) return both > 0 ? 'terbuka' : 'hari'
+  return monthFirst > dayFirst ? 'bulan' : 'hari'
+}
+
+/**
+ * `kepala`: the card number stands on the head's row only. `celah`: some rows lack it; those may be people without a
+ * card, and only the officer knows.
+ */
+function judgeCards(cards: readonly string[], relations: readonly string[]): 'lengkap' | 'celah' | 'kepala' {
+  const readHubungan = hubunganReader('siak')
+  let [gaps, members, withCard] = [0, 0, 0]
+  let hasCard = false
+  for (const [n, card] of cards.entries()) {
+    const hubungan = readHubungan(relations[n] ?? '')
+    if (card !== '' || hubungan === KEPALA_KELUARGA) {
+      withCard += Number(card !== '' && card === cards[n - 1])
+      hasCard = card !== ''
+    } else if (hasCard) {
+      gaps += 1
+      members += Number(hubungan !== 0)
+    }
+  }
+  if (gaps === 0) return 'lengkap'
+  return members >= MOST_OF * (gaps + withCard) ? 'kepala' : 'celah'
+}
+
+/** Code 3 is the wife on a family card and a child in the DTKS list: men with code 3 decide. */
+function judgeRelationCodes(relations: readonly string[], sexes: readonly string[]): RelationCodes {
+  const read = jenisKelaminReader()
+  const third = relations.flatMap((cell, n) => (/^0*3$/.test(cell) ? [read(sexes[n] ?? '')] : []))
+  const men = third.filter((sex) => sex === 1).length
+  return men >= LEAST_CELLS && men > third.length / 5 ? 'dtks' : 'siak'
+}

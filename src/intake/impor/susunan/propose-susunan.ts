@@ -1,0 +1,78 @@
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { explainFault } from '../../../platform/lib/formats/table-fault.ts'
+import { wordKey } from '../../../core/penduduk/cell.ts'
+import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { type Survey, surveyFile } from '../account/survey-file.ts'
+import { PART_COLUMNS } from '../read/column-names.ts'
+import { type Layout, layOut } from '../read/lay-out.ts'
+import { hasPlace, type Susunan } from '../read/susunan.ts'
+import { type Guess, guessSusunan, type Sent } from './guess-susunan.ts'
+import type { Confirmed } from './susunan-store.ts'
+
+/** What the sender says about a file. It stands above every guess. */
+export type Said = Partial<
+  Pick<Susunan, 'kode_desa' | 'lembar' | 'tersembunyi' | 'kk_turun' | 'bulan_dulu' | 'kata' | 'desa'>
+>
+
+/** How a file would be read, and what that gives. */
+export interface Proposal extends Confirmed, Survey {
+  layout: Layout
+  guess: Guess
+  /** An officer of the region has confirmed these columns before. */
+  isKnown: boolean
+  /** Nothing is stored before somebody confirms this, also in a script. */
+  isUnsure: boolean
+}
+
+interface Proposing extends Sent {
+  wilayah: WilayahList
+  kamus: RelationCodes
+  said?: Said | undefined
+  /** What was confirmed for a file with this head; null when nothing was. */
+  findKnown?: ((layout: Layout) => Promise<Confirmed | null>) | undefined
+}
+
+/** For a check and for storing alike. Null when the file can't be read or has no head: the check says why. */
+export async function proposeSusunan(source: FileSource, input: Proposing): Promise<Proposal | null> {
+  try {
+    const layout = await layOut(source)
+    const known = layout.headings.some(Boolean) ? ((await input.findKnown?.(layout)) ?? null) : null
+    const fresh = guessSusunan(layout, input)
+    const kolom = fresh && known && knownColumns(known.susunan, fresh)
+    const guess = kolom ? guessSusunan(layout, input, kolom) : fresh
+    if (!guess) return null
+    const susunan = { ...guess.susunan, ...input.said }
+    const kamus = [input.kamus, known?.kamus, guess.kamus].includes('dtks') ? 'dtks' : 'siak'
+    const isNewKamus = kamus !== input.kamus && kamus !== known?.kamus
+    // the order is judged for each file; when this one does not show it and the last was month first, we ask
+    const isNewOrder = known ? guess.isOrderOpen && known.susunan.bulan_dulu : susunan.bulan_dulu
+    const isUnsure = guess.isUnsure || isNewKamus || (isNewOrder && input.said?.bulan_dulu === undefined)
+    const survey = await surveyFile(layout, { ...input, susunan, kamus })
+    return { ...survey, layout, guess, susunan, kamus, isKnown: Boolean(kolom), isUnsure }
+  } catch (error) {
+    if (explainFault(error) === null) throw error
+    return null
+  }
+}
+
+/** What was confirmed without a question about hamlets and the like gets these; with two names for one thing, we ask. */
+function knownColumns(known: Susunan, { susunan, clues }: Guess): Susunan['kolom'] | null {
+  if (known.lembar) return susunan.kolom.map((_, n) => known.kolom[n] ?? '')
+  if (clues.includes('dua')) return null
+  const isAdded = (one: string) => [...PART_COLUMNS, 'status_dasar'].includes(one)
+  return susunan.kolom.map(
+    (one, n) => known.kolom[n] || (isAdded(one) && !known.kolom.includes(one) ? one : ''),
+  )
+}
+
+/** Files with the same names in the same order have the same columns. */
+export function hashHead(keystore: Keystore, { headings }: Layout): Buffer {
+  return keystore.blindIndex('berkas', JSON.stringify(headings.map(wordKey)))
+}
+
+/** Neither a column nor a title says where the people live, as in the export of OpenSID. */
+export function lacksVillage({ susunan, account }: Pick<Proposal, 'susunan' | 'account'>): boolean {
+  return susunan.kode_desa === '' && !hasPlace(susunan.kolom) && account.villages.length === 0
+}
