@@ -1,3 +1,4 @@
+import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
@@ -94,7 +95,7 @@ function Help({ progress, now, namaOf, ownerOf }: ProgressPageProps) {
   const worst = findWorst(inside.length > 0 ? inside : total, WORST)
     .map((one) => showStation(one, now, isPublicRule))
     .filter(({ terlambat }) => terlambat !== null)
-  if (worst.length === 0) return <p>{say(isPublicRule ? 'kemajuan.sedikit_terlambat' : 'kemajuan.lancar')}</p>
+  if (worst.length === 0) return <p>{say(isPublicRule ? keyOfFew(total) : 'kemajuan.lancar')}</p>
   return (
     <section class="card">
       <h2>{say('kemajuan.membantu')}</h2>
@@ -112,6 +113,12 @@ function Help({ progress, now, namaOf, ownerOf }: ProgressPageProps) {
       </ol>
     </section>
   )
+}
+
+/** No single work in a single place has ten late cases, but a row of the tables adds up several and may. */
+function keyOfFew(total: readonly Station[]): string {
+  const late = total.reduce((sum, { terlambat }) => sum + terlambat, 0)
+  return late < SMALLEST ? 'kemajuan.sedikit_terlambat' : 'kemajuan.tersebar'
 }
 
 function StatusCell({ row, ownerOf, hrefOf }: ProgressPageProps & { row: Shown }) {

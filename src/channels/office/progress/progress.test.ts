@@ -98,6 +98,19 @@ test('a late status is named with whose turn it is, how long it waits, and what 
   await testDb.setJam('2026-11-10T09:00:00+07:00')
 })
 
+test('the province is not told that no place has ten late cases when several kinds of work add up to ten', async () => {
+  const late = (status: string) => ({ jenis: 'usulan', status, jumlah: 5, terlambat: 5, sejak: '2026-11-01' })
+  const show = async (isi: object[]) => {
+    await testDb.owner.query('update kemajuan set isi = $1', [JSON.stringify(isi)])
+    return (await ask('gita', 'GET', PROGRESS)).body
+  }
+  assert.match(await show([late('diajukan')]), /Tidak ada tempat dengan sepuluh kasus terlambat/)
+  const body = await show([late('diajukan'), late('daftar_awal')])
+  assert.match(body, /Ada sepuluh kasus terlambat atau lebih, tersebar[\s\S]*class="tag bad">10</)
+  assert.doesNotMatch(body, /Tidak ada tempat dengan/)
+  await count()
+})
+
 test('the spreadsheet has the same lines, with numbers as numbers', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'setara-kemajuan-'))
   const answer = await ask('hendra', 'GET', `${PROGRESS}.xlsx`)
