@@ -6,7 +6,7 @@ import { usulan } from '../../../intake/usulan/steps.ts'
 /**
  * A month of one regency in numbers, as they are today. Nothing in it is about one person: counts are rounded down to
  * tens, and counts under ten are left out (nobody learns anything by subtracting two copies of the
- * page). Exact counts are published once, when the month has ended (angka/).
+ * page). The final counts, also in tens, are published once, when the month has ended (angka/).
  */
 export interface BulanSummary extends BulanCounts {
   /** YYYY-MM */
