@@ -4610,6 +4610,36 @@ create policy buat on penilaian for insert with check (dalam_lingkup(kode_kabkot
 grant select on penilaian to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on penilaian to setara_petugas;
 
+create table penjangkauan (
+  penjangkauan_id uuid not null,
+  kode_desa text not null,
+  tanggal date not null,
+  cara text not null,
+  untuk text not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (penjangkauan_id, kode_kabkota),
+  constraint penjangkauan_sekali unique (kode_desa, tanggal, cara, untuk, kode_kabkota),
+  check ((cara = any (array['pertemuan', 'dari_rumah', 'layanan_keliling']))),
+  check (((kode_desa ~ '^[0-9]{10}$') and starts_with(kode_desa, kode_kabkota))),
+  check (starts_with(kode_desa, tugas)),
+  check ((peran = any (array['operator_desa', 'kepala_opd', 'admin_kabkota']))),
+  constraint penjangkauan_sudah check (tanggal <= hari),
+  check ((untuk = any (array['umum', 'perempuan', 'lansia', 'disabilitas', 'tanpa_nik', 'tanpa_tempat_tinggal',
+      'adat']))),
+  constraint penjangkauan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on penjangkauan for select using dalam_lingkup(kode_kabkota, kode_desa);
+create policy buat on penjangkauan for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on penjangkauan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on penjangkauan to setara_petugas;
+
 create table survei (
   survei_id uuid not null,
   kode_wilayah text not null,
@@ -5532,6 +5562,25 @@ begin
     order by a.kode_wilayah, a.kode, a.program, a.kelompok;
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
+
+create or replace function angka_penjangkauan(wilayah text, dari date, sampai date)
+    returns table(cara text, untuk text,
+      jumlah integer) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+#variable_conflict use_column
+begin
+  return query
+    select j.cara, j.untuk, count(*)::integer from public.penjangkauan j
+    where starts_with(j.kode_kabkota, wilayah) and j.tanggal >= dari and j.tanggal < sampai
+    group by 1, 2 order by 1, 2;
+  return query
+    select 'pendataan'::text, k.jenis_kejadian, count(*)::integer from public.kejadian k
+    join public.perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    where starts_with(k.kode_kabkota, wilayah)
+      and p.created_at >= dari::timestamp at time zone 'Asia/Jakarta'
+      and p.created_at < sampai::timestamp at time zone 'Asia/Jakarta'
+    group by 2 order by 2;
+end $$;
+-- may call it: setara_publik
 
 create or replace function oleh_peneliti() returns boolean language sql stable parallel safe
     return (coalesce(current_setting('app.peran', true), '') = any (array['perguruan_tinggi', 'peneliti']));

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import type { BrowserContext, Page } from 'playwright-core'
 import { fillQuestions, type FormAnswers, Reader } from '../support/browser.ts'
+import { storeFigures } from '../support/figures.ts'
 import { DESA, type Regency } from '../support/regency.ts'
 import { createTickets, type Tickets } from './tickets.ts'
 
@@ -58,6 +59,7 @@ export async function preparePages(app: FastifyInstance, regency: Regency) {
   const sent = new Reader(app)
   await fillQuestions(sent, '/usul', { ...USUL_UJI, nama: { nama_lengkap: 'Ponirah' } })
   await insertAngka(regency)
+  await storeFigures(regency, '2026-10')
   await insertRancangan(regency)
   return { filled: filled.cookieHeader(), sent: sent.cookieHeader(), tickets: await createTickets(regency) }
 }

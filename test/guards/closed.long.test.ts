@@ -25,6 +25,7 @@ const PUBLIC = [
 ]
 const FUNCTIONS = [
   'angka_bulan(text,text,integer)',
+  'angka_penjangkauan(text,date,date)',
   'angka_wilayah(text)',
   'buka_tiket(text,bytea)',
   'bulan_daftar(text)',

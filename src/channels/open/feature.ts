@@ -5,14 +5,15 @@ import { lookPenduduk, recordPenduduk } from './angka/record-penduduk.ts'
 import { BULAN_JOB, countBulan } from './bulan/count-bulan.ts'
 import { decideDaftar } from './daftar/decide-daftar.ts'
 import { countNewLists, lookDaftar } from './daftar/look-daftar.ts'
+import { lookPenjangkauan, recordPenjangkauan } from './kajian/record-penjangkauan.ts'
 import type { OpenDeps } from './open-routes.ts'
 
 export const feature: Feature<unknown, OpenDeps> = {
   acts: [
     { rank: 280, list: [decideDaftar] },
-    { rank: 340, list: [recordPenduduk] },
+    { rank: 340, list: [recordPenduduk, recordPenjangkauan] },
   ],
-  nouns: { daftar: lookDaftar, jumlah_penduduk: lookPenduduk },
+  nouns: { daftar: lookDaftar, jumlah_penduduk: lookPenduduk, penjangkauan: lookPenjangkauan },
   menu: [
     {
       rank: 350,

@@ -5,6 +5,7 @@ import { addBulanRoutes } from './bulan/bulan-routes.tsx'
 import { findBulan, findCurrentPeriode, findKabkotaList } from './bulan/bulan-store.ts'
 import { addDaftarRoutes } from './daftar/daftar-routes.tsx'
 import { findDasar, listRecipients } from './daftar/daftar-store.ts'
+import { addKajianRoutes } from './kajian/kajian-routes.ts'
 import { addRancanganRoutes } from './rancangan/rancangan-routes.tsx'
 import { addSuratRoutes } from './surat/surat-routes.tsx'
 
@@ -17,6 +18,7 @@ export function openRoutes({ db, keystore, wilayah, sharedCounts }: RouteDeps & 
   const setara = { db, keystore }
   return [
     (app) => addAngkaRoutes(app, { publik: db.publik, wilayah }),
+    (app) => addKajianRoutes(app, { publik: db.publik, wilayah }),
     (app) => addSuratRoutes(app, { publik: db.publik, keystore }),
     (app) => addRancanganRoutes(app, { setara, publik: db.publik, sharedCounts }),
     (app) =>

@@ -1642,6 +1642,20 @@ export interface Penilaian {
   kode_kabkota: string
 }
 
+export interface Penjangkauan {
+  penjangkauan_id: string
+  kode_desa: string
+  tanggal: string
+  cara: string
+  untuk: string
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface Penugasan {
   penugasan_id: string
   petugas_id: string
@@ -2535,6 +2549,7 @@ export interface DB {
   pengesahan_dilihat: PengesahanDilihat
   penggabungan: Penggabungan
   penilaian: Penilaian
+  penjangkauan: Penjangkauan
   penugasan: Penugasan
   penugasan_hari: PenugasanHari
   penyerahan: Penyerahan

@@ -2,7 +2,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT } from '../web/client/offline.ts'
-import { STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
+import { FIGURES_STYLE, STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
 
 const gzipAsync = promisify(gzip)
 
@@ -78,7 +78,7 @@ export function hasStyle(request: FastifyRequest): boolean {
  */
 export function addStyleRoute(app: FastifyInstance): void {
   const files = [
-    ...[STYLE, OFFICE_STYLE].map(({ path, css }) => ({ path, text: css, type: 'text/css' })),
+    ...[STYLE, OFFICE_STYLE, FIGURES_STYLE].map(({ path, css }) => ({ path, text: css, type: 'text/css' })),
     ...[OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT].map(({ path, module }) => ({
       path,
       text: module,

@@ -26,6 +26,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   papan: 'rencana',
   pasangan: 'telaah',
   penandatangan: 'pengesahan',
+  penjangkauan: 'angka',
   penelaah: 'keberatan',
   penerima: 'pembayaran',
   pengakuan: 'kantor',

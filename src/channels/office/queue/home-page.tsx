@@ -1,5 +1,6 @@
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
+import { HomeFigures, type OwnFigures } from '../figures/home-figures.tsx'
 import { type Frame, type MenuLink, OfficePage, tellCount } from '../frame/frame.tsx'
 import { Due } from './queue-rows.tsx'
 import type { Waiting } from '../frame/queue-store.ts'
@@ -26,11 +27,13 @@ interface HomePageProps {
   records: readonly MenuLink[]
   /** For the head: cases that no appointed officer may go on with. */
   stuck: readonly Section[]
+  /** For those who answer for a place: its five T. */
+  figures: OwnFigures | null
   now: Date
 }
 
 /** The start page: the work that waits for an officer. */
-export function HomePage({ frame, work, first, sections, records, stuck, now }: HomePageProps) {
+export function HomePage({ frame, work, first, sections, records, stuck, figures, now }: HomePageProps) {
   const usulLinks = [...records, ...findUsulLinks(frame, work)]
   const [waiting = [], others = []] = [true, false].map((isWaiting) =>
     sections.filter(({ jumlah }) => Boolean(jumlah) === isWaiting),
@@ -59,6 +62,7 @@ export function HomePage({ frame, work, first, sections, records, stuck, now }: 
         </div>
       )}
       {isIdle && <p>{`${say('tidak_menunggu')} ${say(`nanti.${frame.officer.peran}`)}`}</p>}
+      {figures !== null && <HomeFigures {...figures} />}
       {others.length > 0 && (
         <section class="card">
           <h2>{say('pekerjaan_lain')}</h2>

@@ -12,6 +12,7 @@ import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { MARKS } from '../../../benefits/verifikasi/marks.ts'
 import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
+import { findOwnFigures } from '../figures/home-figures.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { HomePage, type WaitingWork } from './home-page.tsx'
@@ -186,9 +187,15 @@ function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const sections = await countSections(act, sectionsOf(act, deps))
       const stuck = await lookStuck(act, deps)
       const records = await findWaitingRecords(act, deps)
+      const figures = await findOwnFigures(act, deps.wilayah)
       const first = (firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id
       return renderPage(
-        <HomePage {...{ frame, work, first, sections, now: act.now }} records={records} stuck={stuck} />,
+        <HomePage
+          {...{ frame, work, first, sections, now: act.now }}
+          records={records}
+          stuck={stuck}
+          figures={figures}
+        />,
       )
     })
     return sendAnswer(reply, htmlAnswer(html))

@@ -22,7 +22,7 @@ type Line = Readonly<Record<(typeof HEADER)[number], string | number>>
 function linesOf({ periode, places, names }: AngkaFile): Line[] {
   return [...places].flatMap(([kode_wilayah, figures]) =>
     Object.entries(figures).flatMap(([angka, jumlah]) => {
-      const place = { periode, kode_wilayah, wilayah: names.place(kode_wilayah) }
+      const place = { periode, kode_wilayah, wilayah: names.counted(kode_wilayah) }
       return jumlah === undefined
         ? []
         : [{ ...place, angka, nama_angka: nameHal('id', angka, names), jumlah }]

@@ -5,8 +5,14 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { KANTOR_DESA } from '../../citizen/help/kantor-pages.tsx'
-import { above, type AngkaProps, pathOf, sayCount } from './angka-words.ts'
-import { LineSection, TrendSection } from './chart-sections.tsx'
+import { triwulanOf } from '../../../measures/indikator/indikator.ts'
+import { CorongSection } from '../../office/figures/corong-section.tsx'
+import { Figures, LimaT } from '../../office/figures/lima-t.tsx'
+import { Regions } from '../../office/figures/regions.tsx'
+import { sayCount, sayTriwulan } from '../../office/figures/say-nilai.ts'
+import { above, type AngkaProps, NATION, pathOf, sayHal } from './angka-words.ts'
+import { TrendSection } from './chart-sections.tsx'
+import { AllIndicators, hrefOfNilai, IndikatorFiles, Methods } from './indikator-pages.tsx'
 import { CompareSection, MonthsSection, ReasonSection } from './tables.tsx'
 
 /** Digits of a code. Proposals are counted by regency. */
@@ -20,41 +26,103 @@ export function NoAngkaPage({ context }: { context: PageContext }) {
       <h1 class="govuk-heading-l">{angka.judul}</h1>
       <p class="govuk-body-l">{angka.pembuka}</p>
       <p class="govuk-body">{angka.belumAda}</p>
+      <LinkList context={context} links={[['/angka/cara', angka.caraJudul]]} />
       <DraftLink context={context} />
     </Page>
   )
 }
 
-/** A finished month of the nation, a province, a regency or a subdistrict, with the places inside it. */
+/** A finished month of the nation, a province, a regency or a subdistrict: the five T, the funnel, and the places inside it. */
 export function AngkaPage(props: AngkaProps) {
   const { context, periode, kode, months, names } = props
   const { angka } = wordsIn(context.bahasa)
   const bulan = formatPeriode(context.bahasa, periode)
-  const judul = `${angka.judul}: ${names.place(kode)}, ${bulan}`
   const back = kode === '' ? '/' : pathOf(periode, above(kode))
   const figures = months.get(periode) ?? {}
   return (
-    <Page context={context} judul={judul} kembali={addressOf(context.bahasa, back)}>
-      <h1 class="govuk-heading-l">{judul}</h1>
-      <p class="govuk-body-l">
-        {fill(kode.length > KABKOTA ? angka.temuanKecil : angka.temuan, {
-          terdaftar: sayCount(context.bahasa, figures['terdaftar']),
-          masuk: sayCount(context.bahasa, figures['masuk']),
-        })}
-      </p>
-      <PendudukLine {...props} />
-      <p class="govuk-body">{angka.puluhan}</p>
-      <SearchForm context={context} periode={periode} />
-      {kode.length === DESA && <VillageLinks context={context} kode={kode} />}
-      <MonthsSection {...props} />
-      <TrendSection {...props} />
-      {kode === '' && <LineSection {...props} />}
-      <ReasonSection context={context} figures={figures} />
-      <CompareSection {...props} />
-      <Files {...props} />
-      <Months {...props} />
-      {kode === '' && <DraftLink context={context} />}
+    <Page
+      context={context}
+      judul={`${angka.judul}: ${names.counted(kode)}, ${bulan}`}
+      kembali={addressOf(context.bahasa, back)}
+    >
+      <Figures>
+        <h1>
+          <span class="redup">{`${angka.judul}, ${bulan}`}</span> {names.counted(kode)}
+        </h1>
+        {kode.length > KABKOTA ? <Below {...props} /> : <Measures {...props} />}
+        <section>
+          <h2>{angka.lainJudul}</h2>
+          <p class="govuk-body">
+            {fill(kode.length > KABKOTA ? angka.temuanKecil : angka.temuan, {
+              terdaftar: sayHal(context.bahasa, figures, 'terdaftar'),
+              masuk: sayCount(context.bahasa, figures['masuk']),
+            })}{' '}
+            {angka.puluhan}
+          </p>
+          <PendudukLine {...props} />
+          {kode.length === DESA && <VillageLinks context={context} kode={kode} />}
+          <CompareSection {...props} />
+          <SearchForm context={context} periode={periode} />
+          <MonthsSection {...props} />
+          <TrendSection {...props} />
+          <ReasonSection context={context} figures={figures} />
+        </section>
+        {kode.length <= KABKOTA && <AllIndicators {...props} />}
+        {kode.length <= KABKOTA && <Study {...props} />}
+        <Files {...props} />
+        <Months {...props} />
+        {kode === '' && <DraftLink context={context} />}
+      </Figures>
     </Page>
+  )
+}
+
+function Measures(props: AngkaProps) {
+  const { context, periode, kode, all, around, names } = props
+  const { bahasa } = context
+  const shown = { bahasa, periode, all }
+  const hrefOf = hrefOfNilai(props)
+  const placeHref = (one: string) => addressOf(bahasa, pathOf(periode, one))
+  return (
+    <>
+      <LimaT {...shown} hrefOf={hrefOf} />
+      <CorongSection {...shown} />
+      <Regions
+        {...shown}
+        hrefOf={hrefOf}
+        kode={kode}
+        inside={around}
+        nameOf={(one) => names.counted(one)}
+        placeHref={placeHref}
+      />
+    </>
+  )
+}
+
+/** A subdistrict or village is too small for the five T. */
+function Below({ context, periode, kode, names }: AngkaProps) {
+  const regency = kode.slice(0, KABKOTA)
+  const text = fill(wordsIn(context.bahasa).angka.t.kabupaten, { wilayah: names.place(regency) })
+  return <LinkList context={context} links={[[pathOf(periode, regency), text]]} />
+}
+
+/** The joint study of this month's quarter, and of the one before. */
+function Study({ context, periode, kode, months }: AngkaProps) {
+  const { bahasa } = context
+  const { kajian } = wordsIn(bahasa).angka
+  const quarters = new Set([...months.keys()].filter((one) => one <= periode).map(triwulanOf))
+  const links = [...quarters].slice(0, 2).flatMap((one) =>
+    (['pdf', 'zip'] as const).map((jenis) => {
+      const text = fill(kajian[jenis], { triwulan: sayTriwulan(bahasa, one) })
+      return [`/angka/kajian/${one}/${kode || NATION}/${jenis}`, text] as const
+    }),
+  )
+  return (
+    <section id="kajian">
+      <h2>{kajian.judul}</h2>
+      <p class="govuk-body">{kajian.pembuka}</p>
+      <LinkList context={context} links={links} />
+    </section>
   )
 }
 
@@ -132,11 +200,13 @@ export function SearchPage(props: {
 /** The same numbers for a spreadsheet or a program, how they are made, and who may use them. */
 function Files({ context, periode, kode }: AngkaProps) {
   const { angka } = wordsIn(context.bahasa)
-  const base = `/angka/${periode}/${kode || 'indonesia'}`
+  const base = `/angka/${periode}/${kode || NATION}`
   return (
     <section>
       <h2 class="govuk-heading-m">{angka.unduh}</h2>
+      {kode.length <= KABKOTA && <IndikatorFiles bahasa={context.bahasa} kode={kode} />}
       <p class="govuk-body">
+        {`${angka.lainJudul}: `}
         {(['csv', 'xlsx', 'json'] as const).map((jenis) => (
           <>
             <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `${base}/${jenis}`)}>
@@ -186,6 +256,8 @@ export function HowPage({ context }: { context: PageContext }) {
       {angka.caraUmum.map((said) => (
         <p class="govuk-body">{said}</p>
       ))}
+      <Methods bahasa={context.bahasa} />
+      <h2 class="govuk-heading-m">{angka.lainJudul}</h2>
       <dl class="govuk-body">
         {Object.values(angka.cara).map(({ nama, kata }) => (
           <>

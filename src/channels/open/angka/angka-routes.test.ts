@@ -65,10 +65,22 @@ test('when the month has ended it is counted once; the page of the only regency 
   assert.equal((await app.inject('/angka')).headers.location, '/angka/2026-11/3201')
   const { statusCode, body } = await app.inject('/angka/2026-11/3201')
   assert.equal(statusCode, 200)
-  assert.match(body, /Usulan baru bulan ini: 10\./)
+  assert.match(body, /Orang terdaftar: belum diketahui, atau di bawah 10\. Usulan baru bulan ini: 10\./)
   assert.match(body, /<th[^>]*>Usulan masuk<\/th><td[^>]*>10<\/td>/)
   for (const url of ['/angka/2026-11', '/angka/2026-11/32', '/angka/2026-11/320101', '/en/angka/cara'])
     assert.equal((await app.inject(url)).statusCode, 200, url)
+})
+
+test("one regency's numbers are not called those of Indonesia or of its province", async () => {
+  assert.match(
+    (await app.inject('/angka/2026-11')).body,
+    /Hanya Kabupaten Bogor, bukan seluruh Indonesia<\/h1>/,
+  )
+  assert.match(
+    (await app.inject('/angka/2026-11/32')).body,
+    /Hanya Kabupaten Bogor, bukan seluruh Jawa Barat<\/h1>/,
+  )
+  assert.doesNotMatch((await app.inject('/angka/2026-11/indonesia/csv')).body, /"Indonesia"|"Jawa Barat"/)
 })
 
 test('a case without a decision on day 60 counts in the month of that day', async () => {
@@ -167,7 +179,7 @@ test('who knows how many people live there writes it down with its source, and t
   const { body } = await app.inject('/angka/2026-11/3201')
   assert.match(body, /Penduduk: 5\.000 orang pada 2025, menurut BPS Kabupaten Bogor\./)
   assert.match(body, /Bagian penduduk yang terdaftar<\/th><td[^>]*>sekitar 20%</)
-  assert.match(body, /Cibinong<\/a><\/th><td[^>]*>450<\/td>/)
+  assert.match(body, /Cibinong<\/a><\/th><td[^>]*>450<svg/)
   assert.match(body, /BPNT\): penerima per 1\.000 penduduk<\/th><td[^>]*>sekitar 42</)
   const file = await app.inject('/angka/2026-11/3201/csv')
   assert.match(file.body, /"3201","Kabupaten Bogor","penduduk","penduduk","5000"/)

@@ -1,39 +1,32 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
-import type pg from 'pg'
 import { Type } from 'typebox'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../../platform/web/words/words.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
 import { AngkaPage, HowPage, NoAngkaPage, SearchPage } from './angka-pages.tsx'
-import { sayProgram } from '../../citizen/case/program-name.ts'
-import { type Figures, pendudukOf } from './angka.ts'
 import { findInside, findMonths, findPenduduk } from './angka-store.ts'
-import { COMPARE_BY, type Names, pathOf } from './angka-words.ts'
-
-export interface AngkaDeps {
-  publik: pg.Pool
-  wilayah: WilayahList
-}
+import { COMPARE_BY, NATION, pathOf } from './angka-words.ts'
+import { IndikatorPage } from './indikator-pages.tsx'
+import { type AngkaDeps, findBusy, namesIn, readPlace } from './read-place.ts'
 
 const KEEP_S = 300
 const MOST_FOUND = 20
 const [KABKOTA, KECAMATAN, DESA] = [4, 6, 10]
-/** The nation in an address, where a place must be named. */
-const NATION = 'indonesia'
 
 const Periode = Type.String({ maxLength: 7 })
 const Kode = Type.String({ maxLength: 10 })
 const Compare = Type.Object({ menurut: Type.Optional(Type.Enum([...COMPARE_BY])) })
 const Month = Type.Object({ periode: Periode })
 const Place = Type.Object({ periode: Periode, kode: Kode })
+const One = Type.Object({ periode: Periode, kode: Kode, nama: Type.String({ maxLength: 40 }) })
 const File = Type.Object({ periode: Periode, kode: Kode, jenis: Type.Enum([...JENIS_BERKAS]) })
 const Search = Type.Object({ periode: Periode, nama: Type.Optional(Type.String({ maxLength: 60 })) })
 
@@ -79,6 +72,7 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
         )
         return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
       })
+    addIndikatorRoute(app, deps, bahasa)
     routes.get(`${path}/:periode/:kode/:jenis`, { schema: { params: File } }, async (request, reply) => {
       const { periode, kode, jenis } = request.params
       const wilayah = kode === NATION ? '' : kode
@@ -89,58 +83,34 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
       const places = new Map(
         [...inside].map(([one, figures]) => [one, { ...figures, penduduk: people.get(one)?.jumlah }]),
       )
-      const { type, body } = writeAngka(jenis, { periode, places, names: namesIn(deps, 'id') })
+      const { type, body } = writeAngka(jenis, { periode, places, names: await namesIn(deps, 'id', periode) })
       const name = `setara-angka-${periode}-${kode}.${jenis}`
       return sendDownload(reply, { name, type, body, isPublic: true })
     })
   }
 }
 
+function addIndikatorRoute(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa): void {
+  const route = addressOf(bahasa, '/angka/:periode/:kode/indikator/:nama')
+  app
+    .withTypeProvider<TypeBoxTypeProvider>()
+    .get(route, { schema: { params: One } }, async (request, reply) => {
+      const { periode, kode, nama } = request.params
+      const indikator = findIndikator(nama)
+      const wilayah = kode === NATION ? '' : kode
+      if (!indikator || wilayah.length > KABKOTA) throw new Problem('halaman.tidak_ada')
+      const props = await readPlace(deps, periode, wilayah, bahasa, [indikator.kode, 'mutakhir'])
+      const page = <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
+    })
+}
+
 /** The page to begin with: the newest month, of the only regency where there is no other. Null: no month is over. */
 async function findStart({ publik }: AngkaDeps): Promise<string | null> {
   const [periode] = (await findMonths(publik, '')).keys()
   if (periode === undefined) return null
-  const places = [...(await findInside(publik, periode, '', KABKOTA))]
-  const busy = places.filter(
-    ([kode, figures]) => kode.length === KABKOTA && Object.values(figures).some(Boolean),
-  )
-  return pathOf(periode, busy.length === 1 ? (busy[0]?.[0] ?? '') : '')
-}
-
-async function readPlace(deps: AngkaDeps, periode: string, kode: string, bahasa: Bahasa) {
-  if (kode !== '' && deps.wilayah.find(kode) === null) throw new Problem('halaman.tidak_ada')
-  // a village with small numbers only has none, but its regency was counted
-  const counted = await findMonths(deps.publik, kode.slice(0, KABKOTA))
-  if (!counted.has(periode)) throw new Problem('halaman.tidak_ada')
-  const own = kode.length > KABKOTA ? await findMonths(deps.publik, kode) : counted
-  const digits = kode.length === KECAMATAN ? DESA : kode.length + 2
-  const below = await findInside(deps.publik, periode, kode, Math.max(digits, KABKOTA))
-  const people = await findPenduduk(deps.publik, periode, kode, Math.max(digits, KABKOTA))
-  const regencies = [...below].flatMap(([one, { terdaftar }]) =>
-    one.length === KABKOTA && terdaftar !== undefined ? [one] : [],
-  )
-  const withPeople = (one: string, figures: Figures): Figures => {
-    const penduduk = pendudukOf(one, people, regencies)
-    // without a decision of the month nobody is counted, and a share would say that few people are registered
-    if (!penduduk || figures['terdaftar'] === undefined) return figures
-    return { ...figures, penduduk: penduduk.jumlah }
-  }
-  return {
-    ...{ periode, kode, names: namesIn(deps, bahasa), penduduk: pendudukOf(kode, people, regencies) },
-    months: new Map([...counted.keys()].map((one) => [one, withPeople(kode, own.get(one) ?? {})])),
-    inside: new Map(
-      [...below]
-        .filter(([one]) => one.length === digits)
-        .map(([one, figures]) => [one, withPeople(one, figures)]),
-    ),
-  }
-}
-
-function namesIn({ wilayah }: AngkaDeps, bahasa: Bahasa): Names {
-  return {
-    place: (kode) => (kode === '' ? wordsIn(bahasa).angka.nasional : wilayah.nama(kode)),
-    program: (kode) => sayProgram(bahasa, kode),
-  }
+  const [only = '', ...more] = await findBusy(publik, periode)
+  return pathOf(periode, more.length === 0 ? only : '')
 }
 
 /**

@@ -35,6 +35,7 @@ export async function countAngka(act: Act, periode: string, kode_kabkota: string
   return {
     ...{ kode_kabkota, median_hari, jumlah: { ...flow, ...people, ...appeals } },
     tidak: Object.fromEntries(refused.map(({ alasan, jumlah }) => [alasan, jumlah])),
+    menyusul: (await selectMenyusul(month).execute(act.tx)).rows[0]?.jumlah ?? 0,
     program: (await selectProgram(act, kode_kabkota, periode).execute(act.tx)).rows,
     desa: await findDesa(act, kode_kabkota),
   }
@@ -98,6 +99,21 @@ function selectCases(month: Month) {
     select masuk::int, ditetapkan::int, ditarik::int, round(median_hari::numeric, 1)::float8 as median_hari,
       jatuh_tempo::int, tanpa_putusan::int
     from alir, putus`
+}
+
+/** For so many days after an outreach event, the proposals of its village count as following it. */
+const FOLLOW_DAYS = 30
+
+/** Proposals from a village that was reached shortly before, and people who were listed on the spot for a `kejadian`. */
+function selectMenyusul(month: Month) {
+  return sql<{ jumlah: number }>`
+    select count(*)::int as jumlah from perkara p
+    where ${within(month, 'p')} and p.jenis = 'usulan' and ${inMonth(month, 'p.created_at')}
+      and (exists (select from penjangkauan j
+          where j.kode_kabkota = ${month.kode_kabkota} and j.kode_desa = p.kode_desa
+            and (p.created_at at time zone 'Asia/Jakarta')::date between j.tanggal and j.tanggal + ${FOLLOW_DAYS}::int)
+        or exists (select from kejadian_orang o
+          where o.kode_kabkota = ${month.kode_kabkota} and o.perkara_id = p.perkara_id))`
 }
 
 /** Refused proposals by reason. A reason that isn't in the catalogue counts as `lain`. */

@@ -1,12 +1,16 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatAngka } from '../../../platform/web/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import type { Nilai } from '../../../measures/indikator/find-indikator.ts'
+import { sayCount } from '../../office/figures/say-nilai.ts'
 import { type Figures, type Penduduk, type Share, shareOf } from './angka.ts'
 
 /** Names that stand in no catalogue. */
 export interface Names {
   /** The name of a place; '' is the nation. */
   place(kode: string): string
+  /** The same for its figures: above the regency it says when they come from only a part of the place. */
+  counted(kode: string): string
   program(kode: string): string
 }
 
@@ -25,6 +29,9 @@ export interface AngkaProps {
   months: ReadonlyMap<string, Figures>
   /** The places directly inside it, in this month. */
   inside: ReadonlyMap<string, Figures>
+  /** All indicators of this place, and the month's of the places inside it. There are none below the regency. */
+  all: readonly Nilai[]
+  around: readonly Nilai[]
   names: Names
   /** By what the places are compared. */
   compareBy: CompareBy
@@ -33,6 +40,14 @@ export interface AngkaProps {
 /** The address of a place's numbers. */
 export function pathOf(periode: string, kode: string): string {
   return kode === '' ? `/angka/${periode}` : `/angka/${periode}/${kode}`
+}
+
+/** The nation in an address, where a place must be named. */
+export const NATION = 'indonesia'
+
+/** The address of one indicator of a place. */
+export function pathOfIndikator(periode: string, kode: string, indikator: string): string {
+  return `/angka/${periode}/${kode || NATION}/indikator/${indikator}`
 }
 
 /** The code of the place that this one lies in; that of a province is the nation. */
@@ -44,11 +59,10 @@ export function above(kode: string): string {
 const SHARES: Readonly<Record<string, Share>> = {
   dikabulkan: { part: 'dikabulkan', whole: 'keberatan', per: 100 },
   tanpa_putusan: { part: 'tanpa_putusan', whole: 'jatuh_tempo', per: 100 },
-  diperbarui: { part: 'diperbarui', whole: 'individu_awal', per: 100 },
   bagian_terdaftar: { part: 'terdaftar', whole: 'penduduk', per: 100 },
 }
 /** Numbers that only make shares. */
-const WHOLES: readonly string[] = ['jatuh_tempo', 'individu_awal', 'penduduk']
+const WHOLES: readonly string[] = ['jatuh_tempo', 'penduduk']
 
 /** The order on every page: who is in the register and receives, then the proposals. */
 const ORDER = [
@@ -59,12 +73,13 @@ const ORDER = [
     'per_seribu.',
     'menunggu.',
     'masuk',
+    'menyusul',
     'ditetapkan',
     'tidak',
     'ditarik',
     'median_hari',
   ],
-  ...['tanpa_putusan', 'keberatan', 'dikabulkan', 'diperbarui'],
+  ...['tanpa_putusan', 'keberatan', 'dikabulkan'],
 ]
 const rank = (hal: string) =>
   ORDER.findIndex((one) => hal === one || (one.endsWith('.') && hal.startsWith(one)))
@@ -94,14 +109,14 @@ function findShare(hal: string): Share | undefined {
   return SHARES[hal]
 }
 
-/** A published count; without one there are fewer than ten, or none. */
-export function sayCount(bahasa: Bahasa, jumlah: number | undefined): string {
-  return jumlah ? formatAngka(bahasa, jumlah) : wordsIn(bahasa).angka.sedikit
-}
+/** Marks the figures of a month in which the regency had no list: who was registered or received is then unknown, not nobody. */
+export const UNLISTED = 'tanpa_daftar'
+const FROM_LIST = /^(terdaftar|penerima|menunggu)\b/
 
 /** One number of a place, as its cell says it. */
 export function sayHal(bahasa: Bahasa, figures: Figures, hal: string): string {
   const { angka } = wordsIn(bahasa)
+  if (figures[UNLISTED] && figures[hal] === undefined && FROM_LIST.test(hal)) return angka.tanpaDaftar
   const share = findShare(hal)
   if (share !== undefined) {
     const found = shareOf(figures, share)

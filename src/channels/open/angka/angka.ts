@@ -1,5 +1,5 @@
 import { type CountTree, floorTree } from '../../../platform/lib/disclosure/floor-tree.ts'
-import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
 
 /** What is counted in a month, by regency. */
 export const PER_KABKOTA = [
@@ -21,6 +21,8 @@ export interface MonthCounts {
   jumlah: Readonly<Record<PerKabkota, number>>
   /** Refused proposals by reason. */
   tidak: Readonly<Partial<Record<AlasanAngka, number>>>
+  /** Of the proposals that came in, those that followed an outreach event. */
+  menyusul?: number
   median_hari: number | null
   /** All villages, also those with nobody. */
   desa: readonly string[]
@@ -70,6 +72,10 @@ export function publishAngka(months: readonly MonthCounts[]): Angka[] {
       growNation(months, (month) => growKabkota(month, hal)),
     )
   addAbove(rows, months)
+  // a part of `masuk`: above the regency it is a sum of published numbers, for the same reason
+  for (const { kode_kabkota, menyusul = 0 } of months)
+    for (const length of [0, PROVINSI, KABKOTA])
+      add(rows, { hal: 'menyusul', kode_wilayah: kode_kabkota.slice(0, length), jumlah: floorTens(menyusul) })
   return [...rows.values(), ...publishMedian(months, rows)].filter(isShown)
 }
 
@@ -186,5 +192,5 @@ export function shareOf(
   return { nilai: Math.min(per, Math.round((some / all) * per)), isBelow: false }
 }
 
-/** In May 2021, 26,757,147 of 140,483,575 people were updated. */
+/** By May 2021, 26,757,147 of 140,483,575 people had been updated. It is no monthly rate: the source names no period. */
 export const UPDATED_MAY_2021 = (26_757_147 / 140_483_575) * 100

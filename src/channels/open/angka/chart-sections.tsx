@@ -1,8 +1,8 @@
-import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
-import { shareOf, UPDATED_MAY_2021 } from './angka.ts'
+import { FigureTable, LineChart } from '../../office/figures/charts.tsx'
 import { type AngkaProps, pathOf, sayHal } from './angka-words.ts'
-import { LineChart, type Tile, TileMap } from './chart.tsx'
+import { type Tile, TileMap } from './chart.tsx'
 import { MAP } from './map.ts'
 
 /** The provinces as squares that lead to their pages. */
@@ -36,10 +36,14 @@ function classOf(value: number, largest: number): Tile['kelas'] {
 }
 
 /** How many people are in the register of this place, month by month. */
-export function TrendSection({ context, months }: AngkaProps) {
+export function TrendSection({ context, periode, kode, months }: AngkaProps) {
   const { bahasa } = context
   const { angka } = wordsIn(bahasa)
-  const known = [...months].toReversed().filter(([, figures]) => figures['terdaftar'] !== undefined)
+  const known = [...months]
+    .toReversed()
+    .filter(([one, figures]) => one <= periode && figures['terdaftar'] !== undefined)
+  // proposals are counted by regency
+  const columns = kode.length > 4 ? (['terdaftar'] as const) : (['terdaftar', 'ditetapkan'] as const)
   const [first, last] = [known[0], known.at(-1)]
   const isFlat = new Set(known.map(([, figures]) => figures['terdaftar'])).size < 2
   if (!first || !last || isFlat) return null
@@ -55,45 +59,25 @@ export function TrendSection({ context, months }: AngkaProps) {
         <p class="govuk-body">{temuan}</p>
       </figcaption>
       <LineChart
-        id="terdaftar"
-        judul={angka.garisTerdaftar}
-        temuan={temuan}
-        points={known.map(([periode, figures]) => ({
-          nama: formatPeriode(bahasa, periode),
-          nilai: figures['terdaftar'] ?? null,
-        }))}
+        label={`${angka.garisTerdaftar}. ${temuan}`}
+        values={known.map(([, figures]) => figures['terdaftar'] ?? null)}
+        months={[formatPeriode(bahasa, first[0]), formatPeriode(bahasa, last[0])]}
+        say={(value) => formatAngka(bahasa, value)}
       />
-    </figure>
-  )
-}
-
-/** For how many people an officer checked the data, month by month. */
-export function LineSection({ context, months }: AngkaProps) {
-  const { angka } = wordsIn(context.bahasa)
-  const [newest] = months.values()
-  const nilai = newest ? sayHal(context.bahasa, newest, 'diperbarui') : angka.tertutup
-  const points = [...months].toReversed().map(([periode, figures]) => {
-    const share = shareOf(figures, { part: 'diperbarui', whole: 'individu_awal', per: 100 })
-    return {
-      nama: formatPeriode(context.bahasa, periode),
-      nilai: share && !share.isBelow ? share.nilai : null,
-    }
-  })
-  if (points.every((one) => one.nilai === null)) return null
-  const temuan = `${fill(angka.temuanGaris, { nilai })} ${angka.acuanKata}`
-  return (
-    <figure class="gambar">
-      <figcaption>
-        <h2 class="govuk-heading-m">{angka.garisJudul}</h2>
-        <p class="govuk-body">{temuan}</p>
-      </figcaption>
-      <LineChart
-        id="garis"
-        judul={angka.garisJudul}
-        temuan={temuan}
-        acuan={UPDATED_MAY_2021}
-        points={points}
-      />
+      <details>
+        <summary>{angka.t.tabelnya}</summary>
+        <FigureTable
+          caption={angka.garisTerdaftar}
+          isQuiet
+          head={[angka.t.bulan, ...columns.map((hal) => angka.cara[hal].nama)]}
+          rows={known
+            .toReversed()
+            .map(([one, figures]) => [
+              formatPeriode(bahasa, one),
+              ...columns.map((hal) => sayHal(bahasa, figures, hal)),
+            ])}
+        />
+      </details>
     </figure>
   )
 }

@@ -2,6 +2,8 @@ import { type Cell, Table } from '../../../platform/web/components/table/table.t
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/web/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { Bar } from '../../office/figures/charts.tsx'
+import { sayCount } from '../../office/figures/say-nilai.ts'
 import { ALASAN, type Figures } from './angka.ts'
 import { MapSection } from './chart-sections.tsx'
 import {
@@ -11,7 +13,6 @@ import {
   listHal,
   nameHal,
   pathOf,
-  sayCount,
   sayHal,
 } from './angka-words.ts'
 
@@ -26,6 +27,11 @@ const GROUPS: Readonly<Record<CompareBy, readonly string[]>> = {
 }
 
 const numeric = (text: string): Cell => ({ text, format: 'numeric' })
+
+const withBar = (text: string, width: number): Cell => ({
+  text: [text, <Bar parts={[{ width, shade: 3 }]} />],
+  format: 'numeric',
+})
 
 /** A table that is wider than a telephone scrolls by itself. */
 function Wide(props: { caption: string; head: readonly Cell[]; rows: readonly (readonly Cell[])[] }) {
@@ -78,7 +84,7 @@ export function ReasonSection({ context, figures }: { context: PageContext; figu
 
 /** The places inside this one, side by side. */
 export function CompareSection(props: AngkaProps) {
-  const { context, periode, kode, inside, names, compareBy } = props
+  const { context, periode, kode, inside, names } = props
   const { bahasa } = context
   const { angka } = wordsIn(bahasa)
   const path = addressOf(bahasa, pathOf(periode, kode))
@@ -86,8 +92,11 @@ export function CompareSection(props: AngkaProps) {
   const of = (group: CompareBy) => all.filter((hal) => GROUPS[group].includes(hal.split('.')[0] ?? ''))
   const has = (group: CompareBy) => (group === 'peta' ? kode === '' : of(group).length > 0)
   if (all.length === 0) return null
+  // a month without a list has only its proposals
+  const compareBy = has(props.compareBy) || !has('usulan') ? props.compareBy : 'usulan'
   const hals = of(compareBy)
   const rows = [...inside].toSorted(([a], [b]) => names.place(a).localeCompare(names.place(b), 'id'))
+  const most = Math.max(...rows.map(([, figures]) => figures[hals[0] ?? ''] ?? 0))
   return (
     <section id="wilayah">
       {compareBy === 'peta' ? (
@@ -100,11 +109,15 @@ export function CompareSection(props: AngkaProps) {
             {
               text: (
                 <a class="govuk-link" href={addressOf(bahasa, pathOf(periode, one))}>
-                  {names.place(one)}
+                  {names.counted(one)}
                 </a>
               ),
             },
-            ...hals.map((hal) => numeric(sayHal(bahasa, figures, hal))),
+            ...hals.map((hal, at) =>
+              at === 0 && most > 0
+                ? withBar(sayHal(bahasa, figures, hal), (100 * (figures[hal] ?? 0)) / most)
+                : numeric(sayHal(bahasa, figures, hal)),
+            ),
           ])}
         />
       )}

@@ -7,6 +7,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { keep, KEEP_S } from '../keep.ts'
 import { type BulanSummary, readPeriodeText } from './bulan.ts'
 import { BulanPage, KabkotaPage } from './bulan-pages.tsx'
 
@@ -19,7 +20,6 @@ export interface BulanDeps {
   findCurrentPeriode: () => Promise<string>
 }
 
-const KEEP_S = 30
 const Params = Type.Object({ periode: Type.String(), kode_kabkota: Type.Optional(Type.String()) })
 
 /** GET /bulan, /bulan/:periode, /bulan/:periode/:kode_kabkota in each language. */
@@ -63,21 +63,4 @@ function requirePeriode(text: string): string {
   const periode = readPeriodeText(text)
   if (periode === null) throw new Problem('halaman.tidak_ada')
   return periode
-}
-
-const MAX_KEPT = 500
-
-/** Answers are cached for half a minute, so that requests to a public page can't overload the database. */
-function keep<T>(find: (...key: string[]) => Promise<T>): (...key: string[]) => Promise<T> {
-  const kept = new Map<string, { until: number; value: Promise<T> }>()
-  return (...key) => {
-    const name = key.join(' ')
-    const known = kept.get(name)
-    if (known && known.until > Date.now()) return known.value
-    if (kept.size >= MAX_KEPT) kept.clear()
-    const value = find(...key)
-    kept.set(name, { until: Date.now() + KEEP_S * 1000, value })
-    value.catch(() => kept.delete(name))
-    return value
-  }
 }

@@ -14,6 +14,8 @@ export interface Style {
 export const STYLE: Style = readStyle('govuk.css')
 /** The style sheet of the officers' workbench: dense, for people who use it eight hours a day. */
 export const OFFICE_STYLE: Style = readStyle('office.css')
+/** The style sheet of figures and their charts, for both kinds of pages. */
+export const FIGURES_STYLE: Style = readStyle('figures.css')
 
 function readStyle(file: string): Style {
   const css = minifyCss(readFileSync(new URL(file, import.meta.url), 'utf8'))

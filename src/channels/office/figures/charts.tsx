@@ -1,0 +1,162 @@
+import type { ComponentChildren } from 'preact'
+
+// Positions are percentages of the chart, so that it fits any width while its text keeps its size.
+
+const percent = (value: number) => `${value.toFixed(1)}%`
+
+/** The values that the lower and the upper edge of a chart stand for. */
+export interface Range {
+  low: number
+  high: number
+}
+
+interface LineProps {
+  /** What the line shows, for those who cannot see it. */
+  label: string
+  /** From left to right. The line has a gap where a value is unknown. */
+  values: readonly (number | null)[]
+  range: Range
+}
+
+/** A small line without axes; its last point is marked. */
+export function Sparkline({ label, values, range }: LineProps) {
+  return (
+    <svg class="tren" role="img" aria-label={label}>
+      <Line values={values} range={range} />
+    </svg>
+  )
+}
+
+/** A line from zero, with its scale, its first and last month, and a dashed line at `acuan`. */
+export function LineChart(props: {
+  label: string
+  values: LineProps['values']
+  months: readonly [first: string, last: string]
+  say: (value: number) => string
+  acuan?: number | undefined
+}) {
+  const { label, values, months, say, acuan } = props
+  const range = { low: 0, high: roundUp(Math.max(acuan ?? 0, ...values.map((one) => one ?? 0))) }
+  const across = (value: number, kind: string) => (
+    <line x2="100%" y1={percent(yOf(value, range))} y2={percent(yOf(value, range))} class={kind} />
+  )
+  return (
+    <svg class="tren tren--besar" role="img" aria-label={label}>
+      {[0, range.high / 2, range.high].map((value) => (
+        <>
+          {across(value, 'tren__skala')}
+          <text y={percent(yOf(value, range))} dy="-5">
+            {say(value)}
+          </text>
+        </>
+      ))}
+      <Line values={values} range={range} />
+      {acuan !== undefined && across(acuan, 'acuan')}
+      <text y="100%" dy="22">
+        {months[0]}
+      </text>
+      <text x="100%" y="100%" dy="22" text-anchor="end">
+        {months[1]}
+      </text>
+    </svg>
+  )
+}
+
+/** The next round number whose half is whole: 2, 4, 6, 8, 10, 20, 40 ... */
+function roundUp(value: number): number {
+  const step = 2 * 10 ** Math.max(0, Math.ceil(Math.log10(value || 1)) - 1)
+  return Math.max(step, Math.ceil(value / step) * step)
+}
+
+const yOf = (value: number, { low, high }: Range) => 100 - ((value - low) / (high - low)) * 100
+
+function Line({ values, range }: Omit<LineProps, 'label'>) {
+  const xOf = (at: number) => (values.length === 1 ? 50 : (at / (values.length - 1)) * 100)
+  const runs: { x: number; y: number }[][] = []
+  for (const [at, value] of values.entries()) {
+    if (value === null) continue
+    if ((values[at - 1] ?? null) === null) runs.push([])
+    runs.at(-1)?.push({ x: xOf(at), y: yOf(value, range) })
+  }
+  const through = (run: (typeof runs)[number]) =>
+    run.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')
+  const area = (run: (typeof runs)[number]) => `M${run[0]?.x.toFixed(1)} 100L${through(run)}V100Z`
+  const marked = runs.flatMap((run, at) => (run.length === 1 || at === runs.length - 1 ? run.slice(-1) : []))
+  return (
+    <>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path d={runs.map(area).join('')} class="tren__bidang" />
+        <path d={runs.map((run) => `M${through(run)}`).join('')} class="tren__garis" />
+      </svg>
+      {marked.map(({ x, y }) => (
+        <circle cx={percent(x)} cy={percent(y)} r="4.5" />
+      ))}
+    </>
+  )
+}
+
+/** An estimate and its interval, on a scale from 0 to 100. */
+export function Interval(props: { label: string; nilai: number; bawah: number; atas: number }) {
+  return (
+    <svg class="tren" role="img" aria-label={props.label}>
+      <line x2="100%" y1="50%" y2="50%" class="tren__skala" />
+      <rect x={percent(props.bawah)} width={percent(props.atas - props.bawah)} y="30%" height="40%" rx="4" />
+      <circle cx={percent(props.nilai)} cy="50%" r="6" />
+    </svg>
+  )
+}
+
+/**
+ * Bars from the same left edge, each drawn over the one before, as percentages of the width. `shade` 0 to 4 is light to dark. The
+ * numbers stand beside it as text.
+ */
+export function Bar(props: {
+  parts: readonly { width: number; shade: number }[]
+  acuan?: number | undefined
+}) {
+  return (
+    <svg class="batang" aria-hidden="true">
+      <rect width="100%" height="100%" class="batang__dasar" />
+      {props.parts.map(({ width, shade }) => (
+        <rect width={percent(Math.min(100, width))} height="100%" class={`batang__${shade}`} />
+      ))}
+      {props.acuan !== undefined && (
+        <line x1={percent(props.acuan)} x2={percent(props.acuan)} y1="-25%" y2="125%" class="acuan" />
+      )}
+    </svg>
+  )
+}
+
+/** The first cell of each row names it. A table that is wider than a telephone scrolls by itself. */
+export function FigureTable(props: {
+  caption: string
+  /** A heading above the table says the same. */
+  isQuiet?: boolean
+  head: readonly ComponentChildren[]
+  rows: readonly (readonly ComponentChildren[])[]
+}) {
+  return (
+    <div class="ukuran__tabel" tabIndex={0} role="region" aria-label={props.caption}>
+      <table>
+        {!props.isQuiet && <caption>{props.caption}</caption>}
+        <thead>
+          <tr>
+            {props.head.map((cell) => (
+              <th scope="col">{cell}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {props.rows.map(([name, ...cells]) => (
+            <tr>
+              <th scope="row">{name}</th>
+              {cells.map((cell) => (
+                <td>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

@@ -1,0 +1,67 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { wordsIn } from '../../../platform/web/words/words.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findNilai, findNilaiInside, type Nilai } from '../../../measures/indikator/find-indikator.ts'
+import { CASE_READERS, casesPath, findIndikator, triwulanOf } from '../../../measures/indikator/indikator.ts'
+import { say } from '../frame/words.ts'
+import { CorongSection } from './corong-section.tsx'
+import { Figures, LimaT } from './lima-t.tsx'
+import { COMPARED, nameCounted, regenciesOf, Regions } from './regions.tsx'
+import { sayTriwulan } from './say-nilai.ts'
+
+/** The newest figures of an officer's place. `periode` is null before its first month has ended. */
+export interface OwnFigures {
+  kode: string
+  nama: string
+  periode: string | null
+  all: readonly Nilai[]
+  inside: readonly Nilai[]
+  nameOf: (kode: string) => string
+}
+
+/** Null for a role that has no figures on its home page. */
+export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<OwnFigures | null> {
+  if (!CASE_READERS.includes(act.actor.peran)) return null
+  const kode = (act.actor.tugas[0] ?? '').slice(0, 4)
+  const all = await findNilai(act, kode)
+  const months = all.filter((one) => /-\d\d$/.test(one.periode) && findIndikator(one.kode)?.kala !== 'survei')
+  const periode = months[0]?.periode ?? null
+  const inside =
+    periode === null || kode.length === 4 ? [] : await findNilaiInside(act, periode, kode, COMPARED)
+  const nama = nameCounted('id', wilayah, kode, regenciesOf(inside))
+  return { kode, nama, periode, all, inside, nameOf: (one) => wilayah.nama(one) }
+}
+
+/** The same figures as the public sees; here each one leads to the cases behind it. */
+export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFigures) {
+  const { angka } = wordsIn('id')
+  if (periode === null)
+    return (
+      <section class="card">
+        <h2>{angka.t.judul}</h2>
+        <p>{angka.belumAda}</p>
+      </section>
+    )
+  const hrefOf = (nilai: Nilai) =>
+    casesPath({ ...nilai, kode_wilayah: nilai.kode_wilayah || kode }) ?? '/survei'
+  const shown = { bahasa: 'id', periode, all, hrefOf } as const
+  const placeHref = (one: string) => `/angka/${periode}${one && `/${one}`}`
+  const triwulan = triwulanOf(periode)
+  return (
+    <Figures>
+      <p class="ukuran__tempat">{`${nama} · ${formatPeriode('id', periode)}`}</p>
+      <LimaT {...shown} />
+      <CorongSection {...shown} />
+      <Regions {...shown} kode={kode} inside={inside} nameOf={nameOf} placeHref={placeHref} />
+      <p class="row">
+        <a class="plain" href={placeHref(kode)}>
+          {say('angka.semua')}
+        </a>
+        <a class="plain" href={`/angka/kajian/${triwulan}/${kode || 'indonesia'}/zip`}>
+          {say('angka.kajian', { triwulan: sayTriwulan('id', triwulan) })}
+        </a>
+      </p>
+    </Figures>
+  )
+}

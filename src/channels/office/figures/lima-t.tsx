@@ -1,0 +1,122 @@
+import type { ComponentChildren } from 'preact'
+import { FIGURES_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
+import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { Bar, FigureTable, Interval, type Range, Sparkline } from './charts.tsx'
+import { percentOf, sayChange, sayCounts, sayNilai } from './say-nilai.ts'
+
+/** The stored figures of a place, and where each one leads: to its method for the public, to its cases for officers. */
+export interface FiguresProps {
+  bahasa: Bahasa
+  periode: string
+  all: readonly Nilai[]
+  hrefOf: (nilai: Nilai) => string
+}
+
+/** Around the figures of a page. They have a style sheet of their own, so that other pages stay small. */
+export function Figures({ children }: { children: ComponentChildren }) {
+  return (
+    <div class="ukuran">
+      <link rel="stylesheet" href={FIGURES_STYLE.path} />
+      {children}
+    </div>
+  )
+}
+
+/** The five T as five figures with their trends, and the same as a table. */
+export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
+  const { t } = wordsIn(bahasa).angka
+  const five = limaTOf(all, periode)
+  const months = [...new Set(all.map((one) => one.periode))]
+  const counted = five[0]?.tren.map((one) => one.periode) ?? []
+  const shown = [...new Set([periode, ...counted.filter((one) => months.includes(one))])]
+    .toSorted()
+    .toReversed()
+  return (
+    <section id="lima-t">
+      <h2>{t.judul}</h2>
+      <ul class="lima">
+        {five.map(({ tepat, nilai, tren }) => (
+          <li>
+            <h3>{sayLabel(bahasa, tepat)}</h3>
+            <Headline bahasa={bahasa} nilai={nilai} />
+            <a href={hrefOf(nilai)}>{sayIndikator(bahasa, nilai.kode).nama}</a>
+            <Trend bahasa={bahasa} nilai={nilai} tren={tren} />
+          </li>
+        ))}
+      </ul>
+      <details>
+        <summary>{t.tabel}</summary>
+        <FigureTable
+          caption={t.tabel}
+          isQuiet
+          head={[t.bulan, ...five.map(({ nilai }) => sayIndikator(bahasa, nilai.kode).nama)]}
+          rows={shown.map((one) => [
+            formatPeriode(bahasa, one),
+            ...five.map(({ nilai: { kode, program } }) =>
+              sayNilai(bahasa, pickNilai(all, { kode, program, periode: one })),
+            ),
+          ])}
+        />
+      </details>
+    </section>
+  )
+}
+
+/** A percentage is large; words in its place are not. */
+export function Headline({ bahasa, nilai }: { bahasa: Bahasa; nilai: Nilai }) {
+  return <p class={percentOf(nilai) === null ? 'besar besar--kata' : 'besar'}>{sayNilai(bahasa, nilai)}</p>
+}
+
+function Trend({ bahasa, nilai, tren }: { bahasa: Bahasa; nilai: Nilai; tren: readonly Nilai[] }) {
+  const { t } = wordsIn(bahasa).angka
+  if (nilai.selang && nilai.persen !== null) {
+    const label = [nilai.program, sayCounts(bahasa, nilai)].filter(Boolean).join('. ')
+    return (
+      <>
+        <Interval label={label} nilai={nilai.persen} {...nilai.selang} />
+        <p class="arah">{label}</p>
+      </>
+    )
+  }
+  const change = sayChange(bahasa, tren)
+  if (change === null)
+    return <p class="arah">{nilai.keadaan === 'tidak_diketahui' ? t.bukanNol : t.tanpaTren}</p>
+  const known = tren.slice(tren.findIndex((one) => percentOf(one) !== null)).map(percentOf)
+  const { text, isBetter } = change
+  return (
+    <>
+      <Sparkline label={text} values={known} range={rangeOf(known)} />
+      <p class="arah">
+        {isBetter !== null && (
+          <strong class={isBetter ? 'arah--baik' : 'arah--buruk'}>{isBetter ? t.membaik : t.memburuk}</strong>
+        )}{' '}
+        {text}
+      </p>
+    </>
+  )
+}
+
+/** A narrower range of percentages would make rounding look like a change. */
+const LEAST_RANGE = 24
+
+function rangeOf(values: readonly (number | null)[]): Range {
+  const known = values.filter((one) => one !== null)
+  const [least, most] = [Math.min(...known), Math.max(...known)]
+  const room = Math.max(2, (LEAST_RANGE - most + least) / 2)
+  return { low: least - room, high: most + room }
+}
+
+/** A figure in a table, above its bar. */
+export function NilaiCell({ bahasa, nilai, href }: { bahasa: Bahasa; nilai: Nilai; href?: string }) {
+  const [text, width] = [sayNilai(bahasa, nilai), percentOf(nilai)]
+  if (nilai.keadaan === 'tidak_diketahui') return <span class="redup">{text}</span>
+  return (
+    <>
+      {href === undefined ? <strong>{text}</strong> : <a href={href}>{text}</a>}
+      {width !== null && <Bar parts={[{ width, shade: 3 }]} />}
+    </>
+  )
+}

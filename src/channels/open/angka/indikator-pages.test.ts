@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { storeCounts, storeFigures } from '../../../../test/support/figures.ts'
+import { findHtmlFaults } from '../../../../test/support/html.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { createRegency } from '../../../../test/support/regency.ts'
+import { INDIKATOR } from '../../../measures/indikator/indikator.ts'
+import { sayIndikator } from '../../../measures/indikator/indikator-words.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const app = createSampleApp({ publik: testDb.db.publik })
+const ask = createOfficeClient(regency)
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+/** The words of a section of a page. */
+function read(html: string, id: string): string {
+  const [section = ''] = new RegExp(`<section id="${id}">.*?</section>`, 's').exec(html) ?? []
+  return section.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
+}
+
+async function open(url: string): Promise<string> {
+  const { statusCode, body } = await app.inject(url)
+  assert.equal(statusCode, 200, url)
+  assert.deepEqual(findHtmlFaults(body), [], url)
+  return body
+}
+
+test('before the first month has ended, the home page of the head says so and shows no figure', async () => {
+  const { body } = await ask('hendra', 'GET', '/petugas')
+  assert.match(body, /Belum ada bulan yang selesai/)
+  assert.doesNotMatch(body, /\d%/)
+})
+
+test('a month without indicators shows five unknowns and no zero', async () => {
+  await storeCounts(regency, '2026-10')
+  const page = await open('/angka/2026-10/3201')
+  assert.equal(read(page, 'lima-t').match(/Itu bukan nol/g)?.length, 5)
+  assert.match(read(page, 'corong'), /Belum diketahui/)
+  assert.doesNotMatch(read(page, 'lima-t') + read(page, 'indikator'), /\d%/)
+})
+
+test('the page opens with the five T and their trends; more people beyond the quota is worse', async () => {
+  await storeFigures(regency, '2026-10')
+  const page = await open('/angka/2026-10/3201')
+  const five = read(page, 'lima-t')
+  assert.match(five, /30% [^%]*Memburuk Naik 10 poin sejak Agustus 2026.*90% [^%]*Membaik Naik 10 poin/)
+  assert.equal(five.match(/Itu bukan nol/g)?.length, 1)
+  assert.match(five, /September 2026 25% 85% 73% \D+ 59%/)
+  const order = ['id="lima-t"', 'id="corong"', 'id="indikator"'].map((one) => page.indexOf(one))
+  assert.deepEqual(
+    order,
+    order.toSorted((a, b) => a - b),
+  )
+})
+
+test('an earlier month shows nothing that was counted later', async () => {
+  const page = await open('/angka/2026-08/3201')
+  assert.doesNotMatch(read(page, 'lima-t'), /September|Oktober|Naik/)
+  assert.match(read(page, 'corong'), /Belum diketahui/)
+})
+
+test('the funnel names the group that is furthest behind, and gives a small group no percentage', async () => {
+  const funnel = read(await open('/angka/2026-10/3201'), 'corong')
+  assert.match(
+    funnel,
+    /triwulan 1 tahun 2026.*Dari 100 orang, 40 sampai dibayar\. Paling tertinggal: [^,]*disabilitas, 20 dari 100/i,
+  )
+  assert.match(funnel, /adat\D* 10 dari 40 /i)
+  assert.match(funnel, /SMS 100 90 \(90%\) 80 \(80%\) 20 \(20%\) 20 \(20%\) Menerima/i)
+})
+
+test('the nation says how many regencies it is made of, and compares them', async () => {
+  const page = await open('/angka/2026-10')
+  assert.match(page, /Indonesia: 2 dari 514 kabupaten dan kota<\/h1>/)
+  assert.match(read(page, 'daerah'), /Kabupaten Bogor 30% 90% 78% \D+ 64% Kabupaten Cilacap 15% 45% 39%/)
+})
+
+test('each indicator has a page with its method, and stands on the page of all methods', async () => {
+  const methods = await open('/en/angka/cara')
+  for (const { kode, nomor } of INDIKATOR) {
+    assert.match(methods, new RegExp(`id="${kode}">${nomor}\\. `))
+    const page = await open(`/angka/2026-10/indonesia/indikator/${kode}`)
+    assert.ok(page.includes(sayIndikator('id', kode).cara.slice(0, 20)), kode)
+  }
+  assert.match(await open('/su/angka/2026-10/3201/indikator/dibayar_tepat'), /BPNT\)?<\/th><td><strong>78%/)
+  for (const url of [
+    '2026-10/3201/indikator/agama',
+    '2026-10/320101/indikator/padan',
+    '2026-11/3201/indikator/padan',
+  ])
+    assert.equal((await app.inject(`/angka/${url}`)).statusCode, 404, url)
+})
+
+test("the cumulative 19.05 percent stands beside the share that is fresh, and no page divides a month's updates by all records", async () => {
+  assert.match(await open('/angka/2026-10/3201/indikator/mutakhir'), /19,05%/)
+  for (const url of ['/angka/2026-10', '/angka/2026-10/3201', '/angka/2026-10/3201/indikator/diperbarui'])
+    assert.doesNotMatch(await open(url), /19,05|6\.620|sekitar 10%/, url)
+})
+
+test("the head, the province and the ministry see their own place's figures at home; a verifikator sees none", async () => {
+  const home = async (who: Parameters<typeof ask>[0]) => (await ask(who, 'GET', '/petugas')).body
+  const head = await home('hendra')
+  assert.match(read(head, 'lima-t'), /78%/)
+  assert.match(head, /href="\/petugas\/indikator\/dibayar_tepat\?periode=2026-10&amp;wilayah=3201"/)
+  assert.match(read(await home('gita'), 'daerah'), /Kabupaten Bogor 30% 90% 78% \D+ 64% $/)
+  assert.match(read(await home('lestari'), 'daerah'), /Kabupaten Cilacap/)
+  assert.equal(read(await home('budi'), 'lima-t'), '')
+})

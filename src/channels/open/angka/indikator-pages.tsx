@@ -1,0 +1,240 @@
+import { LinkList } from '../../../platform/web/link-list.tsx'
+import { Page } from '../../../platform/web/page.tsx'
+import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { addressOf, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Nilai, pickNilai, trendOf } from '../../../measures/indikator/find-indikator.ts'
+import {
+  INDIKATOR,
+  type Indikator,
+  KARTU,
+  KELOMPOK,
+  triwulanOf,
+} from '../../../measures/indikator/indikator.ts'
+import { sayAturan, sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { FigureTable, LineChart } from '../../office/figures/charts.tsx'
+import { CorongSection } from '../../office/figures/corong-section.tsx'
+import { Figures, Headline, NilaiCell } from '../../office/figures/lima-t.tsx'
+import { placesOf } from '../../office/figures/regions.tsx'
+import { percentOf, sayChange, sayCounts, sayNilai, sayTriwulan } from '../../office/figures/say-nilai.ts'
+import { UPDATED_MAY_2021 } from './angka.ts'
+import { type AngkaProps, NATION, pathOf, pathOfIndikator } from './angka-words.ts'
+
+type PlaceProps = Omit<AngkaProps, 'compareBy'>
+type IndikatorProps = PlaceProps & { indikator: Indikator }
+
+/** For the public a figure leads to its own page. */
+export function hrefOfNilai({ context, periode, kode }: PlaceProps): (nilai: Nilai) => string {
+  return (nilai) =>
+    addressOf(context.bahasa, pathOfIndikator(periode, nilai.kode_wilayah || kode, nilai.kode))
+}
+
+/** Every indicator of a month under its T, and the recipients' own answers. */
+export function AllIndicators(props: PlaceProps) {
+  const { context, periode, all } = props
+  const { bahasa } = context
+  const { t } = wordsIn(bahasa).angka
+  const hrefOf = hrefOfNilai(props)
+  const byBidang = Map.groupBy(
+    INDIKATOR.filter(({ kode }) => kode !== 'corong'),
+    ({ bidang }) => bidang,
+  )
+  const cards = [
+    { title: t.kartu, codes: KARTU },
+    ...[...byBidang].map(([bidang, own]) => ({
+      title: sayLabel(bahasa, bidang),
+      codes: own.map(({ kode }) => kode),
+    })),
+  ]
+  return (
+    <section id="indikator">
+      <h2>{t.semua}</h2>
+      <div class="kotak">
+        {cards.map(({ title, codes }) => (
+          <div>
+            <h3>{title}</h3>
+            <ul class="baris-batang baris-batang--tipis">
+              {codes.map((kode) => {
+                const nilai = pickNilai(all, { kode, periode })
+                return (
+                  <li>
+                    <a href={hrefOf(nilai)}>{sayIndikator(bahasa, kode).nama}</a>{' '}
+                    <NilaiCell bahasa={bahasa} nilai={nilai} />
+                  </li>
+                )
+              })}
+            </ul>
+          </div>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+function cellsOf(bahasa: Bahasa, nilai: Nilai) {
+  return [<NilaiCell bahasa={bahasa} nilai={nilai} />, sayCounts(bahasa, nilai)]
+}
+
+/** One indicator of a place: its figure, its months, its parts, and how it is counted. */
+export function IndikatorPage(props: IndikatorProps) {
+  const { context, periode, kode, all, names, indikator } = props
+  const { bahasa } = context
+  const { t } = wordsIn(bahasa).angka
+  const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode)
+  const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
+  const nilai = pickNilai(all, { kode: indikator.kode, periode })
+  return (
+    <Page context={context} judul={`${nama}: ${place}`} kembali={addressOf(bahasa, pathOf(periode, kode))}>
+      <Figures>
+        <h1>
+          <span class="redup">{place}</span> {nama}
+        </h1>
+        <p class="govuk-body">{arti}</p>
+        {indikator.kode === 'corong' ? (
+          <CorongSection bahasa={bahasa} periode={periode} all={all} />
+        ) : (
+          <section>
+            <Headline bahasa={bahasa} nilai={nilai} />
+            <p class="redup">{nilai.keadaan === 'tidak_diketahui' ? t.bukanNol : sayCounts(bahasa, nilai)}</p>
+            {indikator.kala === 'bulan' && <Months {...props} />}
+            <Parts {...props} />
+          </section>
+        )}
+        <section>
+          <h2>{t.cara}</h2>
+          <p class="govuk-body">{cara}</p>
+          <p class="govuk-body">{sayAturan(bahasa, indikator)}</p>
+          {indikator.kala === 'survei' && <LinkList context={context} links={[['/survei', t.survei]]} />}
+          <IndikatorFiles bahasa={bahasa} kode={kode} />
+        </section>
+      </Figures>
+    </Page>
+  )
+}
+
+function Months({ context: { bahasa }, periode, all, indikator: { kode } }: IndikatorProps) {
+  const { t, acuanKata } = wordsIn(bahasa).angka
+  const whole = trendOf(all, { kode, periode })
+  const begin = whole.findIndex(({ keadaan }) => keadaan !== 'tidak_diketahui')
+  const tren = begin < 0 ? [] : whole.slice(begin)
+  const [first] = tren
+  if (!first) return null
+  const values = tren.map(percentOf)
+  // the national figure is cumulative, so it stands beside the share that is fresh and never beside a month's
+  const acuan = kode === 'mutakhir' ? UPDATED_MAY_2021 : undefined
+  const change = sayChange(bahasa, tren)?.text
+  const isDrawn = values.some((one) => one !== null)
+  return (
+    <>
+      <h2>{t.tren}</h2>
+      {change && <p>{`${change}.`}</p>}
+      {isDrawn && (
+        <LineChart
+          label={change ?? t.tren}
+          values={values}
+          months={[
+            tren.length > 1 ? formatPeriode(bahasa, first.periode) : '',
+            formatPeriode(bahasa, periode),
+          ]}
+          say={(value) => `${value}%`}
+          acuan={acuan}
+        />
+      )}
+      {isDrawn && acuan !== undefined && <p class="redup">{acuanKata}</p>}
+      <details open={!isDrawn}>
+        <summary>{t.tabelnya}</summary>
+        <FigureTable
+          caption={t.tren}
+          isQuiet
+          head={[t.bulan, t.nilai, t.jumlah]}
+          rows={tren
+            .toReversed()
+            .map((one) => [
+              formatPeriode(bahasa, one.periode),
+              sayNilai(bahasa, one),
+              sayCounts(bahasa, one),
+            ])}
+        />
+      </details>
+    </>
+  )
+}
+
+/** The same figure by programme, by group and by region, as far as it is published so. */
+function Parts(props: IndikatorProps) {
+  const { context, periode, kode: wilayah, all, around, names, indikator } = props
+  const { bahasa } = context
+  const { kode } = indikator
+  const { t, corong } = wordsIn(bahasa).angka
+  const own = all.filter((one) => one.kode === kode)
+  const programs = [...new Set(own.map(({ program }) => program))].filter(Boolean).toSorted()
+  const quarter = own.find((one) => one.periode.includes('T') && one.periode <= triwulanOf(periode))?.periode
+  const hrefOf = hrefOfNilai(props)
+  const tables = [
+    {
+      caption: t.program,
+      first: wordsIn(bahasa).angka.hal,
+      rows: programs.map((program) => [
+        names.program(program),
+        ...cellsOf(bahasa, pickNilai(own, { kode, periode, program })),
+      ]),
+    },
+    {
+      caption: `${t.kelompok}, ${sayTriwulan(bahasa, quarter ?? triwulanOf(periode))}`,
+      first: corong.siapa,
+      rows: (quarter ? ['', ...KELOMPOK] : []).map((kelompok) => [
+        sayLabel(bahasa, kelompok),
+        ...cellsOf(bahasa, pickNilai(own, { kode, periode: quarter ?? '', kelompok })),
+      ]),
+    },
+    {
+      caption: t.daerah,
+      first: wordsIn(bahasa).angka.wilayah,
+      rows: placesOf(wilayah, around).map((kode_wilayah) => {
+        const nilai = pickNilai(around, { kode, periode, kode_wilayah })
+        return [
+          <a href={hrefOf({ ...nilai, kode_wilayah })}>{names.counted(kode_wilayah)}</a>,
+          ...cellsOf(bahasa, nilai),
+        ]
+      }),
+    },
+  ]
+  return tables.map(
+    ({ caption, first, rows }) =>
+      rows.length > 0 && <FigureTable caption={caption} head={[first, t.nilai, t.jumlah]} rows={rows} />,
+  )
+}
+
+/** All indicators of a place, in every month, for a spreadsheet or a program. */
+export function IndikatorFiles({ bahasa, kode }: { bahasa: Bahasa; kode: string }) {
+  const { angka } = wordsIn(bahasa)
+  return (
+    <p class="govuk-body">
+      {`${angka.t.semua}: `}
+      {(['csv', 'xlsx', 'json'] as const).map((jenis) => (
+        <>
+          <a class="govuk-link tautan-besar" href={`/angka/indikator/${kode || NATION}/${jenis}`}>
+            {angka.berkas[jenis]}
+          </a>{' '}
+        </>
+      ))}
+    </p>
+  )
+}
+
+/** What each indicator means and how it is counted, under its T. */
+export function Methods({ bahasa }: { bahasa: Bahasa }) {
+  return [...Map.groupBy(INDIKATOR, ({ bidang }) => bidang)].map(([bidang, own]) => (
+    <section>
+      <h2 class="govuk-heading-m">{sayLabel(bahasa, bidang)}</h2>
+      {own.map((indikator) => {
+        const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode)
+        return (
+          <>
+            <h3 class="govuk-heading-s" id={indikator.kode}>{`${indikator.nomor}. ${nama}`}</h3>
+            <p class="govuk-body">{`${arti} ${cara} ${sayAturan(bahasa, indikator)}`}</p>
+          </>
+        )
+      })}
+    </section>
+  ))
+}

@@ -1,0 +1,85 @@
+import type pg from 'pg'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findNilai, findNilaiInside } from '../../../measures/indikator/find-indikator.ts'
+import { sayProgram } from '../../citizen/case/program-name.ts'
+import { COMPARED, nameCounted } from '../../office/figures/regions.tsx'
+import { type Figures, pendudukOf } from './angka.ts'
+import { findInside, findMonths, findPenduduk } from './angka-store.ts'
+import { type Names, UNLISTED } from './angka-words.ts'
+
+export interface AngkaDeps {
+  publik: pg.Pool
+  wilayah: WilayahList
+}
+
+const [KABKOTA, KECAMATAN, DESA] = [4, 6, 10]
+
+/** All that the pages of a place show for a month. Problem halaman.tidak_ada: no such place, or it was not counted then. */
+export async function readPlace(
+  deps: AngkaDeps,
+  periode: string,
+  kode: string,
+  bahasa: Bahasa,
+  compared = COMPARED,
+) {
+  if (kode !== '' && deps.wilayah.find(kode) === null) throw new Problem('halaman.tidak_ada')
+  // a village with small numbers only has none, but its regency was counted
+  const counted = await findMonths(deps.publik, kode.slice(0, KABKOTA))
+  if (!counted.has(periode)) throw new Problem('halaman.tidak_ada')
+  const own = kode.length > KABKOTA ? await findMonths(deps.publik, kode) : counted
+  const digits = kode.length === KECAMATAN ? DESA : kode.length + 2
+  const below = await findInside(deps.publik, periode, kode, Math.max(digits, KABKOTA))
+  const people = await findPenduduk(deps.publik, periode, kode, Math.max(digits, KABKOTA))
+  const regencies = [...below].flatMap(([one, { terdaftar }]) =>
+    one.length === KABKOTA && terdaftar !== undefined ? [one] : [],
+  )
+  const withPeople = (one: string, figures: Figures): Figures => {
+    const penduduk = pendudukOf(one, people, regencies)
+    // without a decision of the month nobody is counted, and a share would say that few people are registered
+    if (!penduduk || figures['terdaftar'] === undefined) return figures
+    return { ...figures, penduduk: penduduk.jumlah }
+  }
+  return {
+    periode,
+    kode,
+    names: await namesIn(deps, bahasa, periode),
+    penduduk: pendudukOf(kode, people, regencies),
+    all: kode.length > KABKOTA ? [] : await findNilai(deps.publik, kode),
+    around: kode.length >= KABKOTA ? [] : await findNilaiInside(deps.publik, periode, kode, compared),
+    months: new Map(
+      [...counted].map(([one, { terdaftar }]) => [
+        one,
+        { ...withPeople(kode, own.get(one) ?? {}), ...(terdaftar === undefined && { [UNLISTED]: 1 }) },
+      ]),
+    ),
+    inside: new Map(
+      [...below]
+        .filter(([one]) => one.length === digits)
+        .map(([one, figures]) => [one, withPeople(one, figures)]),
+    ),
+  }
+}
+
+/** The regencies that have a number above zero in a month; when none has, those that were counted. */
+export async function findBusy(publik: pg.Pool, periode: string): Promise<string[]> {
+  const counted = [...(await findInside(publik, periode, '', KABKOTA))].filter(
+    ([kode]) => kode.length === KABKOTA,
+  )
+  const busy = counted.filter(([, figures]) => Object.values(figures).some(Boolean))
+  return (busy.length > 0 ? busy : counted).map(([kode]) => kode)
+}
+
+export async function namesIn(
+  { publik, wilayah }: AngkaDeps,
+  bahasa: Bahasa,
+  periode: string,
+): Promise<Names> {
+  const busy = await findBusy(publik, periode)
+  return {
+    place: (kode) => (kode === '' ? wordsIn(bahasa).angka.nasional : wilayah.nama(kode)),
+    counted: (kode) => nameCounted(bahasa, wilayah, kode, busy),
+    program: (kode) => sayProgram(bahasa, kode),
+  }
+}

@@ -1,0 +1,104 @@
+import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import type { ZipEntry } from '../../../platform/lib/formats/zip-write.ts'
+import { findText, wordsIn } from '../../../platform/web/words/words.ts'
+import { corongOf } from '../../../measures/indikator/find-indikator.ts'
+import { findIndikator } from '../../../measures/indikator/indikator.ts'
+import { describeAll, HEADER, linesOf, withUnknown } from '../../../measures/indikator/indikator-files.ts'
+import { sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { type Study, titleOf } from './print-kajian.ts'
+
+type Row = Readonly<Record<string, string | number | null | undefined>>
+
+/** One table of the package. */
+interface Resource {
+  name: string
+  title: string
+  columns: readonly string[]
+  rows: readonly Row[]
+}
+
+/** The columns that hold numbers; all others hold text. */
+const NUMBERS = ['nomor', 'bagian', 'dari', 'persen', 'bawah', 'atas', 'jumlah', 'n', 'respons_persen']
+
+/** The report with its tables as CSV, described by datapackage.json (Frictionless Data Package). The tables are in Indonesian. */
+export function packKajian(study: Study, pdf: Buffer): ZipEntry[] {
+  const resources = [tellIndicators, tellSurveys, tellCounts, tellEvents].map((tell) => tell(study))
+  const { caraUmum, kajian } = wordsIn('id').angka
+  const described = {
+    name: `setara-kajian-${study.triwulan.toLowerCase()}-${study.kode || 'indonesia'}`,
+    title: titleOf(study),
+    description: [...caraUmum, sayLabel('id', 'tidak_ditanya'), ...kajian.batas].join(' '),
+    created: `${study.tanggal}T00:00:00+07:00`,
+    licenses: [{ name: 'CC-BY-4.0' }],
+    indikator: describeAll(),
+    resources: [
+      { name: 'kajian', path: 'kajian.pdf', mediatype: 'application/pdf' },
+      ...resources.map(describe),
+    ],
+  }
+  return [
+    { name: 'kajian.pdf', pieces: [pdf] },
+    { name: 'datapackage.json', pieces: [JSON.stringify(described, null, 2)] },
+    ...resources.map(({ name, columns, rows }) => ({
+      name: `${name}.csv`,
+      pieces: [csvLine(columns), ...rows.map((row) => csvLine(columns.map((one) => String(row[one] ?? ''))))],
+    })),
+  ]
+}
+
+function describe({ name, title, columns }: Resource): object {
+  const fields = columns.map((one) => ({ name: one, type: NUMBERS.includes(one) ? 'number' : 'string' }))
+  return { name, title, path: `${name}.csv`, mediatype: 'text/csv', encoding: 'utf-8', schema: { fields } }
+}
+
+/** The quarter's months, its figures by group, and the funnel that the report shows. */
+function tellIndicators({ all, months, triwulan, names }: Study): Resource {
+  const funnel = corongOf(all, triwulan)?.periode
+  const own = withUnknown(all).filter(({ kode, periode }) => {
+    const { kala } = findIndikator(kode) ?? {}
+    if (kala === 'triwulan') return periode === funnel
+    return kala === 'bulan' && (months.has(periode) || periode === triwulan)
+  })
+  const rows = linesOf(own, { place: (kode) => names.counted(kode) })
+  return { name: 'indikator', title: wordsIn('id').angka.t.semua, columns: HEADER, rows }
+}
+
+function tellSurveys({ surveys }: Study): Resource {
+  const about = ['kode_kabkota', 'program', 'periode', 'ukuran', 'pelaksana', 'definisi', 'respons_persen']
+  const rows = surveys.map(
+    ({ kode_kabkota, program, periode, ukuran, pelaksana, definisi, respons_persen, angka }) => ({
+      kode_kabkota,
+      program,
+      periode,
+      ukuran,
+      pelaksana,
+      definisi,
+      respons_persen,
+      ...(angka ?? { mutu: 'tidak_andal' }),
+    }),
+  )
+  const columns = [...about, 'persen', 'bawah', 'atas', 'n', 'mutu']
+  return { name: 'survei', title: wordsIn('id').angka.kajian.keliru, columns, rows }
+}
+
+const PROPOSALS = /^(masuk|menyusul|ditetapkan|ditarik|tidak)(\.|$)/
+
+/** Proposals by month: those that came in, followed outreach, were approved, or were refused for a reason. */
+function tellCounts({ months, kode }: Study): Resource {
+  const rows = [...months].flatMap(([periode, figures]) =>
+    Object.entries(figures)
+      .filter(([angka, jumlah]) => PROPOSALS.test(angka) && jumlah)
+      .map(([angka, jumlah]) => {
+        const [hal, alasan] = angka.split('.')
+        const nama_angka = findText('id', alasan ? `angka.alasan.${alasan}` : `angka.cara.${hal}.nama`)
+        return { periode, kode_wilayah: kode, angka, nama_angka, jumlah }
+      }),
+  )
+  const columns = ['periode', 'kode_wilayah', 'angka', 'nama_angka', 'jumlah']
+  return { name: 'usulan', title: wordsIn('id').angka.lainJudul, columns, rows }
+}
+
+function tellEvents({ events }: Study): Resource {
+  const title = wordsIn('id').angka.kajian.jangkau
+  return { name: 'penjangkauan', title, columns: ['cara', 'untuk', 'jumlah'], rows: events }
+}

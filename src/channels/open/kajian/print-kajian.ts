@@ -1,0 +1,220 @@
+import { readFileSync } from 'node:fs'
+import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
+import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import { corongOf, limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
+import { INDIKATOR, KARTU, KELOMPOK, monthsOf, TAHAP } from '../../../measures/indikator/indikator.ts'
+import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import type { Terbitan } from '../../../measures/survei/published-store.ts'
+import { splitCorong } from '../../office/figures/corong.ts'
+import { sayBehind, tableOfCorong } from '../../office/figures/corong-section.tsx'
+import { sayChange, sayCounts, sayNilai, saySum, sayTriwulan } from '../../office/figures/say-nilai.ts'
+import type { Names } from '../angka/angka-words.ts'
+import { type Kajian, sumOf } from './kajian-store.ts'
+
+const TEMPLATE = readFileSync(new URL('kajian.typ', import.meta.url), 'utf8')
+
+/** What kajian.typ sets. The widths of bars are parts of one. */
+type Block =
+  | { kind: 'heading' | 'text'; text: string }
+  | { kind: 'list'; items: readonly string[] }
+  | { kind: 'table'; head: readonly string[]; rows: readonly (readonly string[])[] }
+  | { kind: 'cards'; cards: readonly { title: string; figure: string; name: string; note: string }[] }
+  | { kind: 'bars'; bars: readonly { name: string; text: string; width: number }[] }
+
+/** A study in one language. */
+export interface Study extends Kajian {
+  bahasa: Bahasa
+  names: Names
+  /** The register's people are invented. */
+  isDemo: boolean
+}
+
+const heading = (said: string): Block => ({ kind: 'heading', text: said })
+const text = (said: string): Block => ({ kind: 'text', text: said })
+
+/** The title of a study. */
+export function titleOf({ bahasa, names, kode, triwulan, isDemo }: Study): string {
+  const { angka, umum } = wordsIn(bahasa)
+  const title = `${angka.kajian.judul}, ${sayTriwulan(bahasa, triwulan)}. ${names.counted(kode)}`
+  return isDemo ? `${umum.percontohan}: ${title}` : title
+}
+
+/** The joint study as a PDF. The same figures on the same day give the same bytes. */
+export function printKajian(study: Study): Buffer {
+  const { bahasa, tanggal, months, triwulan } = study
+  const { kajian, puluhan, lisensi } = wordsIn(bahasa).angka
+  const bulan = [...months.keys()].map((one) => formatPeriode(bahasa, one)).join(', ')
+  const made = fill(kajian.dibuat, { tanggal: formatTanggal(bahasa, tanggal), bulan })
+  const isPart = months.size < monthsOf(triwulan).length
+  const blocks = [
+    ...(study.isDemo ? [text(wordsIn(bahasa).umum.percontohanKata)] : []),
+    text([made, ...(isPart ? [kajian.sebagian] : []), puluhan].join(' ')),
+    ...[tellLimaT, tellErrors, tellFunnel, tellRefusals, tellOutreach, tellLimits, tellMethods].flatMap(
+      (tell) => tell(study),
+    ),
+    text(lisensi),
+  ]
+  const isi = { bahasa, judul: titleOf(study), kaki: `Setara, ${formatTanggal(bahasa, tanggal)}`, blocks }
+  return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, new Date(`${tanggal}T00:00:00Z`))
+}
+
+const MONTHLY = INDIKATOR.filter(({ kala }) => kala === 'bulan')
+
+function tellLimaT({ bahasa, all, periode, months }: Study): Block[] {
+  const { t } = wordsIn(bahasa).angka
+  const cards = limaTOf(all, periode).map(({ tepat, nilai, tren }) => ({
+    title: sayLabel(bahasa, tepat),
+    figure: sayNilai(bahasa, nilai),
+    name: sayIndikator(bahasa, nilai.kode).nama,
+    note: nilai.selang ? sayCounts(bahasa, nilai) : (sayChange(bahasa, tren)?.text ?? ''),
+  }))
+  const tableOf = (first: string, list: readonly { kode: Nilai['kode']; nomor?: number }[]): Block => ({
+    kind: 'table',
+    head: [first, ...[...months.keys()].map((one) => formatPeriode(bahasa, one))],
+    rows: list.map(({ kode, nomor }) => [
+      `${nomor ? `${nomor}. ` : ''}${sayIndikator(bahasa, kode).nama}`,
+      ...[...months.keys()].map((one) => sayBoth(bahasa, pickNilai(all, { kode, periode: one }))),
+    ]),
+  })
+  const answers = KARTU.map((kode) => ({ kode }))
+  return [
+    heading(t.judul),
+    { kind: 'cards', cards },
+    tableOf(t.indikator, MONTHLY),
+    tableOf(t.kartu, answers),
+  ]
+}
+
+/** The percentage with the counts that it comes from. */
+function sayBoth(bahasa: Bahasa, nilai: Nilai): string {
+  const figure = sayNilai(bahasa, nilai)
+  return nilai.persen === null ? figure : `${figure} (${sayCounts(bahasa, nilai)})`
+}
+
+const INDIKATOR_OF = { eksklusi: 'eksklusi', inklusi: 'inklusi', luar_register: 'di_luar_daftar' } as const
+
+function tellErrors({ bahasa, surveys, names }: Study): Block[] {
+  const { kajian, t, wilayah } = wordsIn(bahasa).angka
+  if (surveys.length === 0) return [heading(kajian.keliru), text(kajian.tanpaSurvei)]
+  const estimateOf = ({ angka, periode }: Terbitan) => {
+    const bulan = formatPeriode(bahasa, periode)
+    if (angka === null) return `${bulan}: ${kajian.sampelKecil}`
+    const interval = fill(t.selang, { bulan, bawah: String(angka.bawah), atas: String(angka.atas) })
+    return `${angka.persen}%. ${interval}${angka.mutu === 'andal' ? '' : `; ${kajian.hatiHati}`}`
+  }
+  const rows = surveys.map((one) => [
+    `${names.place(one.kode_kabkota)}, ${names.program(one.program)}`,
+    sayIndikator(bahasa, INDIKATOR_OF[one.ukuran]).nama,
+    estimateOf(one),
+    `${one.pelaksana}. ${one.definisi}`,
+  ])
+  const head = [wilayah, t.indikator, t.nilai, kajian.pelaksana]
+  return [heading(kajian.keliru), text(kajian.keliruKata), { kind: 'table', head, rows }]
+}
+
+function tellFunnel(study: Study): Block[] {
+  const { bahasa, all, triwulan } = study
+  const { corong: kata } = wordsIn(bahasa).angka
+  const corong = corongOf(all, triwulan)
+  const { semua, groups = [], routes = [] } = corong ? splitCorong(corong) : {}
+  if (!corong || !semua?.tahap.diusulkan)
+    return [heading(kata.judul), text(kata.belum), ...tellRemovals(study)]
+  const bars = TAHAP.map((stage) => ({
+    name: sayLabel(bahasa, stage),
+    text: saySum(bahasa, semua.tahap[stage]),
+    width: semua.tahap[stage] / semua.tahap.diusulkan,
+  }))
+  const opening = fill(kata.pembuka, { triwulan: sayTriwulan(bahasa, corong.diusulkan_pada) })
+  const byRoute: Block[] = [text(`${kata.jalur}:`), { kind: 'table', ...tableOfCorong(bahasa, routes) }]
+  return [
+    heading(kata.judul),
+    text(`${opening} ${sayBehind(bahasa, semua, groups)}`),
+    { kind: 'bars', bars },
+    { kind: 'table', ...tableOfCorong(bahasa, [semua, ...groups]) },
+    ...(routes.length > 0 ? byRoute : []),
+    ...tellRemovals(study),
+  ]
+}
+
+/** Who lost their place, by group; it is counted when the quarter is over. */
+function tellRemovals({ bahasa, all, triwulan: periode }: Study): Block[] {
+  const kode = 'dikeluarkan'
+  if (!all.some((one) => one.kode === kode && one.periode === periode)) return []
+  const rows = ['', ...KELOMPOK].map((kelompok) => [
+    sayLabel(bahasa, kelompok),
+    sayBoth(bahasa, pickNilai(all, { kode, periode, kelompok })),
+  ])
+  return [
+    { kind: 'table', head: [wordsIn(bahasa).angka.corong.siapa, sayIndikator(bahasa, kode).nama], rows },
+  ]
+}
+
+function tellRefusals(study: Study): Block[] {
+  const { bahasa, refusals } = study
+  const { alasanJudul, kajian, cara } = wordsIn(bahasa).angka
+  const most = Math.max(...refusals.map(({ jumlah }) => jumlah))
+  const bars = refusals
+    .toSorted((a, b) => b.jumlah - a.jumlah)
+    .map(({ alasan, jumlah }) => ({
+      name: findText(bahasa, `angka.alasan.${alasan}`) ?? alasan,
+      text: formatAngka(bahasa, jumlah),
+      width: jumlah / most,
+    }))
+  const sums = (['masuk', 'ditetapkan', 'tidak'] as const).map(
+    (hal) => `${cara[hal].nama}: ${saySum(bahasa, sumOf(study, hal))}.`,
+  )
+  return [
+    heading(alasanJudul),
+    text(`${sums.join(' ')} ${kajian.palingSedikit}`),
+    bars.length === 0 ? text(kajian.tanpaAlasan) : { kind: 'bars', bars },
+  ]
+}
+
+/** Whom an event was for, by the name of the group where the funnel has one. */
+const GROUP_OF: Readonly<Record<string, string>> = {
+  umum: '',
+  tanpa_tempat_tinggal: 'tunawisma',
+  adat_terpencil: 'adat',
+}
+
+function tellOutreach(study: Study): Block[] {
+  const { bahasa, events } = study
+  const { kajian, corong, cara } = wordsIn(bahasa).angka
+  if (events.length === 0) return [heading(kajian.jangkau), text(kajian.tanpaJangkau)]
+  const found = fill(kajian.jangkauKata, {
+    kegiatan: formatAngka(
+      bahasa,
+      events.reduce((sum, { jumlah }) => sum + jumlah, 0),
+    ),
+    menyusul: saySum(bahasa, sumOf(study, 'menyusul')),
+    masuk: saySum(bahasa, sumOf(study, 'masuk')),
+  })
+  const rows = events.map((one) => [
+    findText(bahasa, `angka.kajian.cara.${one.cara}`) ?? one.cara,
+    one.untuk === 'bencana' ? kajian.bencana : sayLabel(bahasa, GROUP_OF[one.untuk] ?? one.untuk),
+    formatAngka(bahasa, one.jumlah),
+  ])
+  const head = [wordsIn(bahasa).angka.hal, corong.siapa, kajian.kegiatan]
+  return [heading(kajian.jangkau), text(`${found} ${cara.menyusul.kata}`), { kind: 'table', head, rows }]
+}
+
+function tellLimits({ bahasa, all, months }: Study): Block[] {
+  const { kajian, corong } = wordsIn(bahasa).angka
+  const unknown = MONTHLY.filter(({ kode }) =>
+    [...months.keys()].every((periode) => pickNilai(all, { kode, periode }).keadaan === 'tidak_diketahui'),
+  )
+  const daftar = unknown.map(({ kode }) => sayIndikator(bahasa, kode).nama).join('; ')
+  const items = [sayLabel(bahasa, 'tidak_ditanya'), corong.batas, ...kajian.batas]
+  if (daftar !== '') items.push(fill(kajian.takDiketahui, { daftar }))
+  return [heading(kajian.batasJudul), { kind: 'list', items }]
+}
+
+function tellMethods({ bahasa }: Study): Block[] {
+  const { caraJudul, t } = wordsIn(bahasa).angka
+  const rows = INDIKATOR.map(({ kode, nomor }) => {
+    const { nama, arti, cara } = sayIndikator(bahasa, kode)
+    return [`${nomor}. ${nama}`, `${arti} ${cara}`]
+  })
+  return [heading(caraJudul), { kind: 'table', head: [t.indikator, t.cara], rows }]
+}
