@@ -55,7 +55,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|surat|cek|desa|daftar|kunjungi|usul|sanggah|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
@@ -125,6 +125,10 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program/:program': { open: ALL },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
   'GET /petugas/mutu': { open: ['kepala_opd', 'perguruan_tinggi', 'auditor', 'pusdatin'] },
+  // there is no survey
+  'GET /petugas/survei/:survei_id/berkas/:nama': { open: [] },
+  'GET /petugas/survei/:survei_id/telaah': { open: [] },
+  'POST /petugas/survei/:survei_id/telaah': { open: ['perguruan_tinggi', 'peneliti'] },
   // who only reads comes from the list of sections
   'GET /petugas/bukaan': {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'dpo', 'auditor', 'pusdatin'],

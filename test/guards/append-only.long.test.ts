@@ -151,6 +151,7 @@ const CHANGEABLE = [
   'update sambungan', // how a service outside answered last
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer
   'update sms_dialog', // the state of the conversation
+  'update tawaran', // its result, once
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja

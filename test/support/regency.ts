@@ -37,6 +37,8 @@ const PETUGAS = {
   hendra: ['kepala_opd'],
   ratna: ['pusdatin'],
   wayan: ['perguruan_tinggi'],
+  ayu: ['peneliti'],
+  bayu: ['peneliti'],
   gita: ['provinsi'],
   dian: ['kemendagri'],
   lestari: ['menteri'],

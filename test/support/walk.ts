@@ -24,6 +24,7 @@ export const OFFICERS: Readonly<Record<PeranPetugas, readonly OfficerName[]>> = 
   provinsi: ['gita'],
   kemendagri: ['dian'],
   perguruan_tinggi: ['wayan'],
+  peneliti: ['ayu', 'bayu'],
   dukcapil: ['putri'],
   petugas_faskes: ['warni'],
   pusdatin: ['ratna', 'joko'],

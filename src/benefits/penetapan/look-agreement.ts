@@ -27,11 +27,13 @@ export async function lookAgreement({ tx }: Act): Promise<Section[]> {
     select perkara_id, waktu, hasil, jawaban from verifikasi
     where jenis = 'mutu' and jawaban is not null order by waktu desc, perkara_id limit ${MOST}`.execute(tx)
   const questions = KRITERIA_262.map((kode): Cell[] => {
-    const { both, same } = count(rows.flatMap(({ jawaban }) => jawaban[kode] ?? []))
+    const answers = rows.flatMap(({ jawaban }) => jawaban[kode] ?? [])
+    const { both, same } = count(answers)
     return [
       KRITERIA_WORDS[kode],
       String(both),
       both === 0 ? 'belum ada' : `${Math.round((same / both) * 100)}%`,
+      tellKappa(answers),
     ]
   })
   const interviews = rows.slice(0, SHOWN).map(({ perkara_id, waktu, hasil, jawaban }): Cell[] => {
@@ -48,7 +50,7 @@ export async function lookAgreement({ tx }: Act): Promise<Section[]> {
   return [
     {
       title: `Jawaban yang sama dengan kunjungan petugas: ${rows.length} wawancara`,
-      columns: ['Pertanyaan', 'Dibandingkan', 'Sama'],
+      columns: ['Pertanyaan', 'Dibandingkan', 'Sama', 'κ Cohen'],
       rows: questions,
     },
     {
@@ -62,4 +64,17 @@ export async function lookAgreement({ tx }: Act): Promise<Section[]> {
 function count(answers: readonly BlindAnswer[]): { both: number; same: number } {
   const compared = answers.filter(({ sama }) => sama !== null)
   return { both: compared.length, same: compared.filter(({ sama }) => sama).length }
+}
+
+/** Cohen's κ: how far the agreement exceeds what chance would give with the same shares of yes. */
+function tellKappa(answers: readonly BlindAnswer[]): string {
+  const compared = answers.filter(({ sama }) => sama !== null)
+  if (compared.length === 0) return 'belum ada'
+  const shareOf = (counts: (one: BlindAnswer) => boolean) => compared.filter(counts).length / compared.length
+  const interview = shareOf(({ jawab }) => jawab)
+  const visit = shareOf(({ jawab, sama }) => jawab === sama)
+  const chance = interview * visit + (1 - interview) * (1 - visit)
+  if (chance === 1) return 'tidak terhitung: semua jawaban sama'
+  const kappa = (shareOf(({ sama }) => sama === true) - chance) / (1 - chance)
+  return kappa.toLocaleString('id', { minimumFractionDigits: 2, maximumFractionDigits: 2, signDisplay: 'negative' })
 }

@@ -69,6 +69,7 @@ const BEGINS: Readonly<Record<string, string>> = {
   checkJawaban: 'jawaban_id',
   typeJawaban: 'jawaban_id',
   createKelompok: 'kelompok_id',
+  announceSurvei: 'survei_id',
 }
 
 /** Acts that begin on another page than that of their noun lead back there. */

@@ -19,6 +19,7 @@ export const PERAN_PETUGAS = [
   'provinsi',
   'kemendagri',
   'perguruan_tinggi',
+  'peneliti',
   'dukcapil',
   'petugas_faskes',
   'pemilik_program',

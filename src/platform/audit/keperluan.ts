@@ -30,6 +30,7 @@ export type Keperluan =
   | 'formulir'
   | 'ganda'
   | 'lintas'
+  | 'survei'
   | 'cari'
   // sealed people, by two officers
   | 'darurat'

@@ -15,6 +15,7 @@ import { perubahan } from './problems/perubahan.ts'
 import { petugas } from './problems/petugas.ts'
 import { rencana } from './problems/rencana.ts'
 import { sanggahan } from './problems/sanggahan.ts'
+import { survei } from './problems/survei.ts'
 import { telaah } from './problems/telaah.ts'
 import { general } from './problems/general.ts'
 import { perkara } from './problems/perkara.ts'
@@ -36,6 +37,7 @@ export const PROBLEMS = {
   ...impor,
   ...pendamping,
   ...sanggahan,
+  ...survei,
   ...jawaban,
   ...kejadian,
   ...kelompok,

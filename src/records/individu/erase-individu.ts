@@ -29,9 +29,18 @@ export async function eraseIndividu(act: Act, individu_id: string): Promise<{ ku
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await releaseNikBulk(act, rows)
   let kunci = 0
-  for (const id of [...records, ...cases.map(({ perkara_id }) => perkara_id)])
+  const surveyed = await findSurveyed(act, records)
+  for (const id of [...records, ...cases.map(({ perkara_id }) => perkara_id), ...surveyed])
     if (await eraseSubject(act, id)) kunci += 1
   const isi = { individu_id, kunci }
   await recordAudit(act, { jenis: 'individu.erase', kode_kabkota, subject_id: null, isi })
   return { kunci }
+}
+
+/** The families of surveys, in any regency, that were linked to one of these records. Each has a key of its own. */
+async function findSurveyed({ tx }: Act, records: readonly string[]): Promise<string[]> {
+  const { rows } = await sql<{ cacah_id: string }>`
+    select cacah_id from survei_jawaban where tautan && ${records}::uuid[]
+    union select cacah_id from survei_telaah where individu_id = any (${records}::uuid[])`.execute(tx)
+  return rows.map((row) => row.cacah_id)
 }

@@ -47,6 +47,7 @@ const PAGES: Readonly<Record<string, string>> = {
   impor: '/petugas/impor/',
   jawaban: '/petugas/jawaban/',
   kelompok: '/petugas/kelompok?cari=',
+  survei: '/petugas/survei?cari=',
 }
 
 /** The page of the thing that an act was about, found by the id in the sent form. */

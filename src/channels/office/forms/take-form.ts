@@ -87,14 +87,21 @@ export async function keepFiles(
   body: SentBody,
 ): Promise<FormBody> {
   const texts = new Set(acts.flatMap(({ fields, ke }) => [fields, ...Object.values(ke)]).flatMap(textFiles))
+  const inline = new Set(acts.flatMap(({ fields }) => Object.keys(fields).filter((name) => isInline(fields[name]))))
   const kept: Record<string, string | readonly string[]> = {}
   for (const [name, value] of Object.entries(body))
-    if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value)
+    if (Buffer.isBuffer(value) && inline.has(name)) kept[name] = value.toString('base64')
+    else if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value)
     // a browser would change the line breaks of a text that the preview sends again
     else if (texts.has(name) && typeof value === 'string' && value.includes('\n'))
       kept[name] = await getFileStore(deps).receive(Buffer.from(value))
     else kept[name] = value
   return kept
+}
+
+/** The act gets the file itself, in base64, and no copy is stored. */
+function isInline(schema: TSchema | undefined): boolean {
+  return schema !== undefined && 'contentEncoding' in schema
 }
 
 function textFiles(fields: TProperties): string[] {
@@ -115,7 +122,7 @@ export function mostBytes(acts: readonly AnyAct[]): number {
 
 /** Does it need a file that is stored? */
 export function keepsFile(act: AnyAct): boolean {
-  return mediaIn(act).some((media) => media !== TABLE)
+  return mediaIn(act).some((media) => media !== TABLE) && !Object.values(act.fields).some(isInline)
 }
 
 function mediaIn({ fields, ke }: AnyAct): string[] {

@@ -35,6 +35,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   peserta: 'pbi',
   persetujuan: 'pendamping',
   rute: 'kunjungan',
+  tawaran: 'survei',
   tiket: 'sms-dan-kertas',
   usul_tindakan: 'pencatatan',
 }
@@ -53,6 +54,7 @@ const OF_ROLE: Readonly<Record<PeranPetugas, string>> = {
   auditor: 'bukaan',
   pemilik_program: 'program',
   perguruan_tinggi: 'wawancara-ulang',
+  peneliti: 'survei',
   provinsi: 'kemajuan',
   kemendagri: 'rencana',
   dukcapil: 'perbaiki',

@@ -21,6 +21,7 @@ export const OFFICERS = {
   provinsi: { nama: 'Euis Komariah', peran: 'provinsi' },
   kemendagri: { nama: 'Dian Permatasari', peran: 'kemendagri' },
   university: { nama: 'Wahyu Nugroho', peran: 'perguruan_tinggi' },
+  peneliti: { nama: 'Ayu Lestari', peran: 'peneliti' },
   dukcapil: { nama: 'Teguh Prasetyo', peran: 'dukcapil' },
   pusdatin: { nama: 'Ratna Dewi', peran: 'pusdatin' },
   menteri: { nama: 'Menteri Sosial (contoh)', peran: 'menteri' },

@@ -1,0 +1,91 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { readDigits } from '../../platform/lib/nik.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { readTable } from '../../core/perkara/read-table.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { countLeast, drawAreas, type FrameRow, LEAST_PER_STRATUM } from './draw.ts'
+import { readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
+import { auditSurvei, findFrame, listBlok, lockSurvei, PENELITI, seedOf } from './survei-store.ts'
+
+const FIELD = 'berkas_kerangka'
+const MOST_BLOK = 1000
+const MOST_LETTERS = 100
+
+/** Stores all areas of the regency, in place of an earlier frame. Problems: masukan.tidak_sah, survei.sudah_diundi. */
+export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
+  oleh: PENELITI,
+  isFromRow: true,
+  fields: { survei_id: Uuid, [FIELD]: Upload },
+  async run(act, { peristiwa_id: kerangka_id, survei_id, [FIELD]: file }) {
+    const survei = await lockSurvei(act, survei_id)
+    const { kode_kabkota } = survei
+    if ((await listBlok(act, survei)).length > 0) throw new Problem('survei.sudah_diundi')
+    const rows = await readFrame(Buffer.from(file, 'base64'), kode_kabkota)
+    const urutan = (await findFrame(act, survei)).urutan + 1
+    const row = { survei_id, urutan, kerangka_id, isi: { rows }, kode_kabkota }
+    if ((await insertRows(act.tx, 'survei_kerangka', [row], sql`do nothing`)) > 0)
+      await auditSurvei(act, 'recordKerangka', survei, { jumlah: rows.length })
+  },
+})
+
+/** Draws the areas, once. Problems: survei.tanpa_kerangka, survei.sudah_diundi, masukan.tidak_sah. */
+export const drawBlok = defineOfficeAct('survei', 'drawBlok', {
+  oleh: PENELITI,
+  isFromRow: true,
+  fields: { survei_id: Uuid, jumlah_blok: Type.Integer({ minimum: 1, maximum: MOST_BLOK }) },
+  async run(act, { survei_id, jumlah_blok }) {
+    const survei = await lockSurvei(act, survei_id)
+    const known = await listBlok(act, survei)
+    if (known.length === jumlah_blok) return
+    if (known.length > 0) throw new Problem('survei.sudah_diundi')
+    const { frame } = await findFrame(act, survei)
+    if (frame.length === 0) throw new Problem('survei.tanpa_kerangka')
+    const wrong = (galat: string) => new Problem('masukan.tidak_sah', {}, undefined, { jumlah_blok: galat })
+    const least = countLeast(frame)
+    if (jumlah_blok < least) throw wrong(`galat.blok_sedikit=${least}`)
+    const areas = drawAreas(frame, jumlah_blok, seedOf(act, survei_id))
+    if (areas.length < jumlah_blok) throw wrong(`galat.blok_banyak=${areas.length}`)
+    const rows = areas.map((area) => ({ ...area, survei_id, kode_kabkota: survei.kode_kabkota }))
+    await insertRows(act.tx, 'survei_blok', rows)
+    await auditSurvei(act, 'drawBlok', survei, { jumlah: rows.length })
+  },
+})
+
+async function readFrame(file: Buffer, kode_kabkota: string): Promise<FrameRow[]> {
+  const wilayah = loadWilayah()
+  const table = await readTable(file, {
+    field: FIELD,
+    columns: ['strata', 'psu', 'kode_desa', 'jumlah_keluarga'],
+    others: ['jatah'],
+    missing: 'galat.kolom_kerangka',
+    check(row, fault) {
+      for (const column of ['strata', 'psu'] as const)
+        if (row[column] === '') fault(column, 'galat.required')
+        else if (row[column].length > MOST_LETTERS) fault(column, 'galat.maxLength')
+      const kode = readDigits(row.kode_desa)
+      if (kode.length !== 10 || !kode.startsWith(kode_kabkota) || !wilayah.find(kode))
+        fault('kode_desa', 'galat.desa_survei')
+      if (readCount(row.jumlah_keluarga) === null) fault('jumlah_keluarga', 'galat.bulat')
+      if (row.jatah !== '' && (readCount(row.jatah) ?? 0) < LEAST_PER_STRATUM) fault('jatah', 'galat.jatah')
+    },
+  })
+  const given = table.filter((row) => row.jatah !== '')
+  const jatahOf = new Map(given.toReversed().map((row) => [row.strata, readCount(row.jatah)]))
+  const twice = [...Map.groupBy(table, (row) => `${row.strata}\0${row.psu}`).values()].flatMap((same) => same.slice(1))
+  const other = given.filter((row) => readCount(row.jatah) !== jatahOf.get(row.strata))
+  requireSound(FIELD, table, [
+    ...twice.map(({ at }): Wrong => [`${at}.psu`, 'galat.psu_ganda']),
+    ...other.map(({ at }): Wrong => [`${at}.jatah`, 'galat.jatah']),
+  ])
+  return table.map((row) => ({
+    strata: row.strata,
+    psu: row.psu,
+    kode_desa: readDigits(row.kode_desa),
+    jumlah_keluarga: readCount(row.jumlah_keluarga) ?? 1,
+    jatah: jatahOf.get(row.strata) ?? null,
+  }))
+}

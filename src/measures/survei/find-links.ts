@@ -1,0 +1,138 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { setLocal } from '../../platform/db/citus.ts'
+import { normalizeNama } from '../../platform/lib/text/name.ts'
+import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
+import { hashLahirNama } from '../../core/penduduk/birth-name-key.ts'
+import { findKeluargaByNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findNikOwners } from '../../core/penduduk/nik-store.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { kunciOf } from '../../core/penduduk/search-keys.ts'
+import type { Identity } from './survei-store.ts'
+
+/** A record of the register. A sealed one has no name. */
+export interface Person {
+  individu_id: string
+  keluarga_id: string | null
+  nama_lengkap: string | null
+  nama_norm: string | null
+  tanggal_lahir: string | null
+  kode_desa: string
+}
+
+type Member = Identity['anggota'][number]
+
+/**
+ * For each family, the records that certainly are its members: by NIK or family card together with a name or birth date,
+ * else by village, name and birth date. A NIK is also followed to other regencies and to sealed people, so show nobody
+ * the result.
+ */
+export async function findLinks(
+  act: Act,
+  kode_kabkota: string,
+  families: readonly { kode_desa: string; identity: Identity | null }[],
+): Promise<{ tautan: string[]; wilayah_lain: string[] }[]> {
+  const identities = families.flatMap(({ identity }) => identity ?? [])
+  const members = identities.flatMap(({ anggota }) => anggota)
+  const byNik = await findByNik(act, members)
+  const cards = await findKeluargaByNoKkBulk(
+    act,
+    identities.flatMap(({ no_kk }) => no_kk ?? []),
+  )
+  const onCards = await findPeople(act, sql`a.keluarga_id = any (${[...cards.values()]}::uuid[])`)
+  const byCard = Map.groupBy(onCards, (one) => one.keluarga_id)
+  const villages = [...new Set(families.map(({ kode_desa }) => kode_desa))]
+  const named = await findPeople(
+    act,
+    sql`i.kode_desa = any (${villages}::text[]) and i.presisi_tanggal = 'hari' and i.digabung_ke is null
+      and i.nama_norm collate "C" = any (${members.map(normOf)}::text[])`,
+  )
+  const byName = Map.groupBy(named, (one) => `${one.kode_desa}/${one.nama_norm}/${one.tanggal_lahir}`)
+  return families.map(({ kode_desa, identity }) => {
+    const ofCard = byCard.get(cards.get(identity?.no_kk ?? '') ?? '') ?? []
+    const found = (identity?.anggota ?? []).flatMap((member) => {
+      const owner = byNik.get(member.nik ?? '')
+      if (owner && agrees(member, owner)) return [owner]
+      const onCard = ofCard.find((one) => agrees(member, one))
+      if (onCard) return [onCard]
+      const same = byName.get(`${kode_desa}/${normOf(member)}/${member.tanggal_lahir}`) ?? []
+      return same.length === 1 && member.tanggal_lahir !== null ? same : []
+    })
+    const regencies = new Set(found.map((one) => one.kode_desa.slice(0, 4)))
+    regencies.delete(kode_kabkota)
+    return { tautan: [...new Set(found.map((one) => one.individu_id))], wilayah_lain: [...regencies] }
+  })
+}
+
+const MOST_CANDIDATES = 6
+
+/**
+ * Who of the regency may be a member of this family, for a reviewer: in its village with a like name, or with the same
+ * birth date and a word of the name; elsewhere with the same birth date and sound of the name. Never a sealed person.
+ */
+export async function findCandidates(act: Act, kode_desa: string, { anggota }: Identity): Promise<Person[]> {
+  const asked = anggota.map((member) => ({ nama_norm: normOf(member), tanggal_lahir: member.tanggal_lahir }))
+  const keys = asked.flatMap((one) => kunciOf({ ...one, kode_desa }))
+  const sounds = asked.flatMap((one) => hashLahirNama(act.keystore, { ...one, presisi_tanggal: 'hari' }) ?? [])
+  const near = await findPeople(
+    act,
+    sql`i.kode_kabkota = ${kode_desa.slice(0, 4)} and i.protection_level = 'biasa' and i.digabung_ke is null
+      and (i.kode_desa = ${kode_desa} and i.kunci_cari && ${keys}::integer[] or i.lahir_nama_bi = any (${sounds}::bytea[]))`,
+  )
+  const scoreOf = (one: Person) =>
+    Math.max(...anggota.map((member) => Number(isNamed(member, one)) + 2 * Number(isBorn(member, one))))
+  const scored = near.map((one) => ({ one, score: scoreOf(one) })).filter(({ score }) => score > 0)
+  const best = scored.sort((a, b) => b.score - a.score || (a.one.individu_id < b.one.individu_id ? -1 : 1))
+  return best.slice(0, MOST_CANDIDATES).map(({ one }) => one)
+}
+
+/**
+ * Reads with these regencies in the session's scope too: a family that receives aid where it lived before is not
+ * excluded. What `read` finds there may only go into a count.
+ */
+export async function readAcross<T>(act: Act, regencies: readonly string[], read: () => Promise<T>): Promise<T> {
+  const { kabkota } = act.actor
+  await setLocal(act.tx, { 'app.kabkota': [...new Set([...kabkota.split(','), ...regencies])].join() })
+  const result = await read()
+  await setLocal(act.tx, { 'app.kabkota': kabkota })
+  return result
+}
+
+async function findByNik(act: Act, members: readonly Member[]): Promise<ReadonlyMap<string, Person | undefined>> {
+  const owners = await findNikOwners(
+    act,
+    members.flatMap(({ nik }) => nik ?? []),
+  )
+  const ids = [...owners.values()].map((one) => one.individu_id)
+  const regencies = [...owners.values()].map((one) => one.kode_kabkota)
+  const people = await readAcross(act, regencies, async () => {
+    const rows = await findPeople(act, sql`i.individu_id = any (${ids}::uuid[])`)
+    for (const row of rows) row.nama_lengkap ??= (await findFakta(act, row.individu_id)).nama_lengkap
+    return new Map(rows.map((row) => [row.individu_id, row]))
+  })
+  return new Map([...owners].map(([nik, { individu_id }]) => [nik, people.get(individu_id)]))
+}
+
+async function findPeople({ tx }: Act, where: RawBuilder<unknown>): Promise<Person[]> {
+  const { rows } = await sql<Person>`
+    select i.individu_id, a.keluarga_id, i.nama_lengkap, i.nama_norm, i.tanggal_lahir, i.kode_desa from individu i
+    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+    where ${where}`.execute(tx)
+  return rows
+}
+
+function agrees(member: Member, person: Person): boolean {
+  return isBorn(member, person) || isNamed(member, person)
+}
+
+function isBorn({ tanggal_lahir }: Member, person: Person): boolean {
+  return tanggal_lahir !== null && tanggal_lahir === person.tanggal_lahir
+}
+
+function isNamed({ nama_lengkap }: Member, person: Person): boolean {
+  return person.nama_lengkap !== null && isLikeNama(nama_lengkap, person.nama_lengkap)
+}
+
+function normOf({ nama_lengkap }: Member): string {
+  return normalizeNama(nama_lengkap).norm
+}

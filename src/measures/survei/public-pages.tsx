@@ -1,0 +1,137 @@
+import { Page, type PageContext } from '../../platform/web/page.tsx'
+import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/web/words/format.ts'
+import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../platform/web/words/words.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { nameOfProgram } from '../../benefits/program/load-programs.ts'
+import { type Angka, type Publication, type Results, type Survei, UKURAN } from './published-store.ts'
+
+/** Every survey that was announced, also those without a result: none can be dropped in silence. */
+export function SurveiListPage({ context, list }: { context: PageContext; list: readonly Survei[] }) {
+  const { bahasa } = context
+  const kata = wordsIn(bahasa).survei
+  return (
+    <Page context={context} judul={kata.judul} kembali={addressOf(bahasa, '/angka')}>
+      <h1 class="govuk-heading-l">{kata.judul}</h1>
+      <p class="govuk-body-l">{kata.pembuka}</p>
+      {list.length === 0 && <p class="govuk-body">{kata.kosong}</p>}
+      {list.map((survei) => (
+        <p class="govuk-body">
+          <a class="govuk-link tautan-besar" href={addressOf(bahasa, `/survei/${survei.survei_id}`)}>
+            {nameOf(bahasa, survei)}
+          </a>
+          <br />
+          {survei.pelaksana}. {tellState(bahasa, survei)}
+        </p>
+      ))}
+    </Page>
+  )
+}
+
+export function SurveiPage({ context, survei }: { context: PageContext; survei: Survei }) {
+  const { bahasa } = context
+  const kata = wordsIn(bahasa).survei
+  const { pelaksana, definisi, komitmen, benih, publication } = survei
+  const tanggal = formatTanggalOf(bahasa, survei.waktu)
+  return (
+    <Page context={context} judul={nameOf(bahasa, survei)} kembali={addressOf(bahasa, '/survei')}>
+      <h1 class="govuk-heading-l">{kata.judul}</h1>
+      <p class="govuk-body-l">{nameOf(bahasa, survei)}</p>
+      <p class="govuk-body">
+        {put(kata.diumumkan, { pelaksana, tanggal })} {tellState(bahasa, survei)} {kata.tidakMengubah}
+      </p>
+      {publication && <Findings bahasa={bahasa} publication={publication} />}
+      <h2 class="govuk-heading-m">{kata.definisi}</h2>
+      <p class="govuk-body isi-asli" lang="id">
+        {definisi}
+      </p>
+      <h2 class="govuk-heading-m">{kata.undian}</h2>
+      <p class="govuk-body">{kata.undianCara}</p>
+      <p class="govuk-body isi-asli">
+        {kata.sidik} <code>{komitmen}</code>
+      </p>
+      {benih && (
+        <p class="govuk-body isi-asli">
+          {kata.benih} <code>{benih}</code>
+        </p>
+      )}
+    </Page>
+  )
+}
+
+function Findings({ bahasa, publication: { semua, strata, kuota } }: { bahasa: Bahasa; publication: Publication }) {
+  const kata = wordsIn(bahasa).survei
+  return (
+    <>
+      {UKURAN.map((ukuran) => (
+        <section class="kartu">
+          <h2 class="govuk-heading-m">{kata.ukuran[ukuran]}</h2>
+          <Figure bahasa={bahasa} angka={semua[ukuran]} />
+          {ukuran === 'eksklusi' && kuota !== null && (
+            <p class="govuk-body">{put(kata.kuota, { jumlah: formatAngka(bahasa, kuota) })}</p>
+          )}
+        </section>
+      ))}
+      <p class="govuk-body">
+        {tellResponse(bahasa, semua)} {kata.tidakDitanya}
+      </p>
+      {strata.length > 0 && <h2 class="govuk-heading-m">{kata.strata}</h2>}
+      {strata.map((one) => (
+        <>
+          <h3 class="govuk-heading-s">{one.nama}</h3>
+          <ul class="govuk-list govuk-list--bullet">
+            {UKURAN.map((ukuran) => (
+              <li>{`${kata.ukuran[ukuran]}: ${tellShort(bahasa, one[ukuran])}`}</li>
+            ))}
+            <li>{tellResponse(bahasa, one)}</li>
+          </ul>
+        </>
+      ))}
+      {strata.length > 0 && <p class="govuk-body">{kata.ditahan}</p>}
+    </>
+  )
+}
+
+function Figure({ bahasa, angka }: { bahasa: Bahasa; angka: Angka | null }) {
+  const kata = wordsIn(bahasa).survei
+  if (!angka) return <p class="govuk-body">{kata.kecil}</p>
+  const { persen, bawah, atas, n, mutu } = angka
+  return (
+    <>
+      <p class="govuk-body-l">
+        <strong>{persen}%</strong> ({put(kata.selang, { bawah, atas })})
+      </p>
+      <ul class="govuk-list govuk-list--bullet">
+        <li>{put(kata.dasar, { jumlah: formatAngka(bahasa, n) })}</li>
+        {mutu === 'hati_hati' && <li>{kata.hatiHati}</li>}
+        <li>{put(kata.ragu, { bawah: angka.ragu_bawah, atas: angka.ragu_atas })}</li>
+        <li>{put(kata.batas, { bawah: angka.batas_bawah, atas: angka.batas_atas })}</li>
+      </ul>
+    </>
+  )
+}
+
+function tellShort(bahasa: Bahasa, angka: Angka | null): string {
+  const kata = wordsIn(bahasa).survei
+  if (!angka) return kata.tanpaAngka
+  const { persen, bawah, atas, mutu } = angka
+  return `${persen}% (${put(kata.selang, { bawah, atas })}). ${mutu === 'hati_hati' ? kata.hatiHati : ''}`
+}
+
+function tellResponse(bahasa: Bahasa, { terpilih, respons_persen: persen }: Results): string {
+  const kata = wordsIn(bahasa).survei
+  return terpilih === 0 ? kata.sedikit : put(kata.respons, { persen, jumlah: formatAngka(bahasa, terpilih) })
+}
+
+function tellState(bahasa: Bahasa, { terbit_pada }: Survei): string {
+  const kata = wordsIn(bahasa).survei
+  return terbit_pada ? put(kata.terbit, { tanggal: formatTanggalOf(bahasa, terbit_pada) }) : kata.belumTerbit
+}
+
+function nameOf(bahasa: Bahasa, { program, periode, kode_kabkota }: Survei): string {
+  const nama = findText(bahasa, `program.${program}`) ?? nameOfProgram(program)
+  return `${nama}, ${formatPeriode(bahasa, periode)}, ${loadWilayah().nama(kode_kabkota)}`
+}
+
+function put(text: string, values: Readonly<Record<string, string | number>>): string {
+  return fill(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])))
+}

@@ -1,0 +1,48 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { findOutcomes, groupByBlok, hasRecipients } from './find-outcomes.ts'
+import type { Survei } from './published-store.ts'
+import { publishResults } from './results.ts'
+import { needsReview } from './review-tautan.ts'
+import { auditSurvei, listBlok, listDrawn, lockSurvei, PENELITI, seedOf } from './survei-store.ts'
+import { createOffers } from './tawaran.ts'
+
+/**
+ * Publishes the estimates and the seed, once, and passes those who may have been missed to the office. Nobody sees the
+ * estimates earlier: two looks with one family changed would tell whether it receives aid. Problems:
+ * survei.belum_lengkap, survei.belum_ditelaah, survei.tanpa_penerima.
+ */
+export const publishSurvei = defineOfficeAct('survei', 'publishSurvei', {
+  oleh: PENELITI,
+  isFromRow: true,
+  fields: { survei_id: Uuid },
+  async run(act, { survei_id }) {
+    const survei = await lockSurvei(act, survei_id)
+    if (survei.publication) return
+    const areas = await listBlok(act, survei)
+    const drawn = await listDrawn(act, survei, areas)
+    if (areas.length === 0 || areas.some(({ terpilih }) => !terpilih) || drawn.some(({ answer }) => !answer))
+      throw new Problem('survei.belum_lengkap')
+    if (drawn.some(needsReview)) throw new Problem('survei.belum_ditelaah')
+    if (survei.periode > periodeOf(act.now) || !(await hasRecipients(act, survei)))
+      throw new Problem('survei.tanpa_penerima')
+    const families = await findOutcomes(act, survei, drawn)
+    const isi = { ...publishResults(groupByBlok(areas, families)), kuota: await findKuota(act, survei) }
+    const benih = seedOf(act, survei_id)
+    await insertRows(act.tx, 'survei_terbitan', [{ survei_id, kode_wilayah: survei.kode_kabkota, benih, isi }])
+    await createOffers(act, survei, families)
+    await auditSurvei(act, 'publishSurvei', survei, { benih, hasil: JSON.stringify(isi) })
+  },
+})
+
+async function findKuota({ tx }: Act, { kode_kabkota, program, periode }: Survei): Promise<number | null> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select jumlah from kuota where kode_kabkota = ${kode_kabkota} and program = ${program} and periode <= ${periode}
+    order by periode desc, waktu desc limit 1`.execute(tx)
+  return rows[0]?.jumlah ?? null
+}

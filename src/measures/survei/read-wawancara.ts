@@ -1,0 +1,113 @@
+import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
+import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/perkara/read-table.ts'
+import { readCount, requireSound, type Wrong } from './read-upload.ts'
+import { HASIL, type Hasil } from './results.ts'
+import type { Identity } from './survei-store.ts'
+
+export const FILE = 'berkas_wawancara'
+const OF_FAMILY = ['hasil', 'miskin', 'setuju', 'no_kk'] as const
+const OF_MEMBER = ['nama', 'nik', 'tanggal_lahir'] as const
+export const ANSWER_COLUMNS = [...OF_FAMILY, ...OF_MEMBER] as const
+type Column = (typeof ANSWER_COLUMNS)[number] | 'blok' | 'nomor'
+export const MOST_MEMBERS = 30
+export const MOST_LETTERS = 200
+
+/** What came of the visit to one family. `placeOf`: where a field of it stands in what was sent. */
+export interface Interview extends Identity {
+  blok: number
+  nomor: number
+  hasil: Hasil
+  miskin: boolean | null
+  setuju: boolean | null
+  placeOf(field: 'nomor' | 'miskin' | 'setuju' | 'nama'): string
+}
+
+const YES_NO: ReadonlyMap<string, boolean> = new Map([
+  ['1', true],
+  ['ya', true],
+  ['0', false],
+  ['tidak', false],
+])
+
+/**
+ * Reads a table with a row for each member of a family; the family's own columns need to be filled in only one of them.
+ * `blank`: the rows of families that were not visited yet. Problem masukan.tidak_sah.
+ */
+export async function readWawancara(file: Buffer, today: string): Promise<{ list: Interview[]; blank: number }> {
+  const table = await readTable<Column>(file, {
+    field: FILE,
+    columns: ['blok', 'nomor', 'hasil', 'miskin', 'setuju', 'nama'],
+    others: ['no_kk', 'nik', 'tanggal_lahir'],
+    missing: 'galat.kolom_wawancara',
+    check: (row, fault) => checkRow(row, fault, today),
+  })
+  const filled = table.filter((row) => ANSWER_COLUMNS.some((column) => row[column] !== ''))
+  const families = Map.groupBy(filled, (row) => `${readCount(row.blok)}/${readCount(row.nomor)}`)
+  const faults: Wrong[] = []
+  const list = [...families.values()].flatMap((rows) => joinRows(rows, today, faults))
+  requireSound(FILE, list, faults)
+  return { list, blank: table.length - filled.length }
+}
+
+function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): void {
+  for (const column of ['blok', 'nomor'] as const) if (readCount(row[column]) === null) fault(column, 'galat.bulat')
+  if (row.hasil !== '' && !readHasil(row.hasil)) fault('hasil', 'galat.hasil_wawancara')
+  for (const column of ['miskin', 'setuju'] as const)
+    if (row[column] !== '' && readYesNo(row[column]) === null) fault(column, 'galat.nol_satu')
+  for (const column of ['no_kk', 'nik'] as const)
+    if (row[column] !== '' && !isWellFormed(readDigits(row[column]))) fault(column, 'galat.enam_belas')
+  if (row.nama === '' && row.nik + row.tanggal_lahir !== '') fault('nama', 'galat.required')
+  if (row.nama.length > MOST_LETTERS) fault('nama', 'galat.maxLength')
+  if (readTanggal(row.tanggal_lahir, yearOf(today)) === NOT_A_DATE) fault('tanggal_lahir', 'galat.lahir_survei')
+  else if ((readBirth(row.tanggal_lahir, today) ?? today) > today) fault('tanggal_lahir', 'galat.belum_terjadi')
+}
+
+function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong[]): Interview[] {
+  const [first] = rows
+  if (!first) return []
+  const agreed = <T>(column: Column, read: (cell: string) => T): T | null => {
+    const [said, ...again] = rows.filter((row) => row[column] !== '')
+    if (!said) return null
+    const other = again.find((row) => read(row[column]) !== read(said[column]))
+    if (other) faults.push([`${other.at}.${column}`, 'galat.beda_sekeluarga'])
+    return read(said[column])
+  }
+  const hasil = agreed('hasil', readHasil)
+  if (!hasil) faults.push([`${first.at}.hasil`, 'galat.hasil_wawancara'])
+  const named = rows.filter((row) => row.nama !== '')
+  const extra = named[MOST_MEMBERS]
+  if (extra) faults.push([`${extra.at}.nama`, 'galat.maxItems'])
+  const family = {
+    blok: readCount(first.blok) ?? 0,
+    nomor: readCount(first.nomor) ?? 0,
+    miskin: agreed('miskin', readYesNo),
+    setuju: agreed('setuju', readYesNo),
+    no_kk: agreed('no_kk', readDigits),
+    anggota: named.map((row) => ({
+      nama_lengkap: row.nama,
+      nik: readDigits(row.nik) || null,
+      tanggal_lahir: readBirth(row.tanggal_lahir, today),
+    })),
+    placeOf: (field: Column) => `${(rows.find((row) => row[field] !== '') ?? first).at}.${field}`,
+  }
+  return hasil ? [{ ...family, hasil }] : []
+}
+
+function readHasil(cell: string): Hasil | undefined {
+  return HASIL.find((hasil) => hasil === cell.toLowerCase().replace(/\s+/g, '_'))
+}
+
+function readYesNo(cell: string): boolean | null {
+  return YES_NO.get(cell.toLowerCase()) ?? null
+}
+
+/** A year alone links nobody. */
+function readBirth(cell: string, today: string): string | null {
+  const tanggal = readTanggal(cell, yearOf(today))
+  return isFullTanggal(tanggal) ? toIso(tanggal) : null
+}
+
+function yearOf(date: string): number {
+  return Number(date.slice(0, 4))
+}

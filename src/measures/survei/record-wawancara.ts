@@ -1,0 +1,151 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { findLinks } from './find-links.ts'
+import type { Survei } from './published-store.ts'
+import { Nomor, requireSound, Upload, type Wrong } from './read-upload.ts'
+import { FILE, type Interview, MOST_LETTERS, MOST_MEMBERS, readWawancara } from './read-wawancara.ts'
+import { HASIL } from './results.ts'
+import {
+  auditSurvei,
+  cacahIdOf,
+  cellOf,
+  type Drawn,
+  type Identity,
+  listBlok,
+  listDrawn,
+  lockOpenSurvei,
+  openIdentities,
+  PENELITI,
+} from './survei-store.ts'
+
+const Sixteen = Type.Optional(Type.String({ pattern: '^[0-9]{16}$' }))
+const Member = Type.Object({
+  nama_lengkap: Type.String({ minLength: 1, maxLength: MOST_LETTERS, pattern: '\\S' }),
+  nik: Sixteen,
+  tanggal_lahir: Type.Optional(Tanggal),
+})
+const IN_FORM = { nomor: 'nomor', miskin: 'miskin', setuju: 'setuju_tautan', nama: 'anggota_survei' }
+
+/**
+ * Stores what came of the visit to one drawn family, in place of an earlier answer. The same answer again changes
+ * nothing, so a phone may repeat it. Problems: masukan.tidak_sah, survei.sudah_terbit.
+ */
+export const addWawancara = defineOfficeAct('survei', 'addWawancara', {
+  oleh: PENELITI,
+  isFromRow: true,
+  fields: {
+    survei_id: Uuid,
+    blok: Nomor,
+    nomor: Nomor,
+    hasil_wawancara: Type.Enum([...HASIL]),
+    miskin: Type.Optional(Type.Boolean()),
+    setuju_tautan: Type.Optional(Type.Boolean()),
+    no_kk: Sixteen,
+    anggota_survei: Type.Optional(Type.Array(Member, { maxItems: MOST_MEMBERS })),
+  },
+  async run(act, { peristiwa_id, survei_id, blok, nomor, anggota_survei = [], ...said }) {
+    const survei = await lockOpenSurvei(act, survei_id)
+    const interview: Interview = {
+      blok,
+      nomor,
+      hasil: said.hasil_wawancara,
+      miskin: said.miskin ?? null,
+      setuju: said.setuju_tautan ?? null,
+      no_kk: said.no_kk ?? null,
+      anggota: anggota_survei.map(({ nama_lengkap, nik = null, tanggal_lahir = null }) => {
+        return { nama_lengkap, nik, tanggal_lahir }
+      }),
+      placeOf: (field) => IN_FORM[field],
+    }
+    const drawn = await findDrawn(act, survei)
+    const faults = findFaults(interview, drawn.has(cacahIdOf(survei, blok, nomor)))
+    if (faults.length > 0) throw new Problem('masukan.tidak_sah', {}, undefined, Object.fromEntries(faults))
+    await storeAnswers(act, survei, peristiwa_id, pair(survei, [interview], drawn))
+  },
+})
+
+/** The same for a table of families. With one fault nothing is stored. */
+export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
+  oleh: PENELITI,
+  isFromRow: true,
+  fields: { survei_id: Uuid, [FILE]: Upload },
+  hands: Type.Object({
+    keluarga_dicatat: Type.Integer(),
+    sudah_tercatat: Type.Integer(),
+    baris_belum_diisi: Type.Integer(),
+  }),
+  async run(act, { peristiwa_id, survei_id, [FILE]: file }) {
+    const survei = await lockOpenSurvei(act, survei_id)
+    const { list, blank } = await readWawancara(Buffer.from(file, 'base64'), dateOf(act.now))
+    const drawn = await findDrawn(act, survei)
+    const faults = list.flatMap((one) => findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))))
+    requireSound(FILE, list, faults)
+    const keluarga_dicatat = await storeAnswers(act, survei, peristiwa_id, pair(survei, list, drawn))
+    return { keluarga_dicatat, sudah_tercatat: list.length - keluarga_dicatat, baris_belum_diisi: blank }
+  },
+})
+
+async function findDrawn(act: Act, survei: Survei): Promise<ReadonlyMap<string, Drawn>> {
+  const drawn = await listDrawn(act, survei, await listBlok(act, survei))
+  return new Map(drawn.map((one) => [one.cacah_id, one]))
+}
+
+function findFaults({ hasil, miskin, setuju, no_kk, anggota, placeOf }: Interview, isDrawn: boolean): Wrong[] {
+  if (!isDrawn) return [[placeOf('nomor'), 'galat.tidak_terundi']]
+  if (hasil !== 'selesai' && miskin !== null) return [[placeOf('miskin'), 'galat.tanpa_wawancara']]
+  if (hasil !== 'selesai' && setuju) return [[placeOf('setuju'), 'galat.tanpa_wawancara']]
+  if (hasil === 'selesai' && setuju === null) return [[placeOf('setuju'), 'galat.required']]
+  if (setuju && anggota.length === 0) return [[placeOf('nama'), 'galat.required']]
+  if (!setuju && (no_kk !== null || anggota.length > 0)) return [[placeOf('setuju'), 'galat.tanpa_setuju']]
+  return []
+}
+
+/** A drawn family with what is now said about it. */
+interface Answered extends Drawn, Pick<Interview, 'hasil' | 'miskin'> {
+  identity: Identity | null
+}
+
+function pair(survei: Survei, list: readonly Interview[], drawn: ReadonlyMap<string, Drawn>): Answered[] {
+  return list.flatMap(({ blok, nomor, hasil, miskin, setuju, no_kk, anggota }) => {
+    const family = drawn.get(cacahIdOf(survei, blok, nomor))
+    return family ? [{ ...family, hasil, miskin, identity: setuju ? { no_kk, anggota } : null }] : []
+  })
+}
+
+/** Returns how many were new or different. */
+async function storeAnswers(act: Act, survei: Survei, kiriman_id: string, sent: readonly Answered[]): Promise<number> {
+  const { survei_id, kode_kabkota } = survei
+  const before = await openIdentities(act, sent)
+  const keys = await openSubjectKeys(
+    act,
+    sent.map((one) => one.cacah_id),
+  )
+  // of a family that was erased, no name is stored again
+  const kept = sent.map((one) => (keys.has(one.cacah_id) ? one : { ...one, identity: null }))
+  const changed = kept.filter(
+    ({ cacah_id, answer, hasil, miskin, identity }) =>
+      answer?.hasil !== hasil ||
+      answer.miskin !== miskin ||
+      JSON.stringify(before.get(cacah_id) ?? null) !== JSON.stringify(identity),
+  )
+  const links = await findLinks(act, kode_kabkota, changed)
+  const rows = changed.map(({ cacah_id, answer, hasil, miskin, identity }, at) => {
+    const key = keys.get(cacah_id)
+    const cell = cellOf('survei_jawaban', cacah_id)
+    const isi_enc = key && identity ? act.keystore.encryptField(key, cell, JSON.stringify(identity)) : null
+    const { tautan = [], wilayah_lain = [] } = links[at] ?? {}
+    const urutan = (answer?.urutan ?? 0) + 1
+    return { cacah_id, urutan, kiriman_id, survei_id, hasil, miskin, isi_enc, tautan, wilayah_lain, kode_kabkota }
+  })
+  // a late repetition of an act must not undo a correction
+  const jumlah = await insertRows(act.tx, 'survei_jawaban', rows, sql`do nothing`)
+  if (jumlah > 0) await auditSurvei(act, 'addWawancara', survei, { jumlah })
+  return jumlah
+}

@@ -1,0 +1,123 @@
+import type { Blok } from './draw.ts'
+import { type Design, designOf, estimate, PROPORTIONS, type SampleRow } from './estimate.ts'
+import { type Angka, type Publication, type Results, UKURAN, type Ukuran } from './published-store.ts'
+
+/** `bukan_keluarga`: listed by mistake or twice, or gone for good; it is no missing answer. */
+export const HASIL = ['selesai', 'menolak', 'tidak_ditemui', 'bukan_keluarga'] as const
+export type Hasil = (typeof HASIL)[number]
+
+/** What is known of a drawn family. The last two are null when its link to the register is doubtful. */
+export interface Outcome {
+  hasil: Hasil
+  miskin: boolean | null
+  penerima: boolean | null
+  terdaftar: boolean | null
+}
+
+/** A drawn area after the interviews. `tercacah`: how many families were listed there. */
+export interface Visited extends Pick<Blok, 'blok' | 'strata' | 'peluang'> {
+  tercacah: number
+  families: readonly Outcome[]
+}
+
+export const LEAST_N = 100
+const LEAST_CELL = 10
+const NOBODY = { bobot: 1, miskin: null, penerima: null }
+
+/** What may be published of a survey, for the regency and for each stratum. */
+export function publishResults(areas: readonly Visited[]): Omit<Publication, 'kuota'> {
+  const design = designOf(weigh(areas))
+  const byStratum = [...Map.groupBy(areas, (area) => area.strata)].sort(([a], [b]) => (a < b ? -1 : 1))
+  const strata = byStratum.map(([nama, own]) => ({ nama, ...resultsOf(design, own) }))
+  // the whole and all other strata would give away a single withheld one
+  for (const ukuran of UKURAN) {
+    const shown = strata.filter((one) => one[ukuran] !== null)
+    const [smallest] = shown.sort((a, b) => (a[ukuran]?.n ?? 0) - (b[ukuran]?.n ?? 0))
+    if (smallest && shown.length === strata.length - 1) smallest[ukuran] = null
+  }
+  return { semua: resultsOf(design, areas), strata: strata.length > 1 ? strata : [] }
+}
+
+/**
+ * The families that answered, each with 1 / (the area's chance × the family's chance × the area's response rate). An
+ * area without an answer keeps its place in the design by an empty row.
+ */
+export function weigh(areas: readonly Visited[], column: 'penerima' | 'terdaftar' = 'penerima'): SampleRow[] {
+  return areas.flatMap((area): SampleRow[] => {
+    const place = { strata: area.strata, psu: String(area.blok) }
+    const answered = area.families.filter(({ hasil }) => hasil === 'selesai')
+    if (answered.length === 0) return [{ ...place, ...NOBODY }]
+    const bobot = (baseWeight(area) * area.families.filter(isFamily).length) / answered.length
+    return answered.map((one) => ({ ...place, bobot, miskin: one.miskin, penerima: one[column] }))
+  })
+}
+
+function baseWeight({ tercacah, peluang, families }: Visited): number {
+  return tercacah / (peluang * families.length)
+}
+
+function isFamily({ hasil }: Outcome): boolean {
+  return hasil !== 'bukan_keluarga'
+}
+
+function resultsOf(design: Design, areas: readonly Visited[]): Results {
+  const drawn = areas.flatMap(({ families }) => families.filter(isFamily))
+  const answered = drawn.filter(({ hasil }) => hasil === 'selesai')
+  return {
+    terpilih: tensOf(drawn.length),
+    respons_persen: Math.round((100 * answered.length) / Math.max(drawn.length, 1)),
+    eksklusi: disclose(design, areas, 'eksklusi'),
+    inklusi: disclose(design, areas, 'inklusi'),
+    luar_register: disclose(design, areas, 'luar_register'),
+  }
+}
+
+/** Rounding a weighted total protects nobody, so an estimate that rests on few families is withheld. */
+function disclose(design: Design, areas: readonly Visited[], ukuran: Ukuran): Angka | null {
+  const column = ukuran === 'luar_register' ? 'terdaftar' : 'penerima'
+  const proportion = ukuran === 'inklusi' ? PROPORTIONS.inklusi : PROPORTIONS.eksklusi
+  const rows = weigh(areas, column)
+  const { n, ya, nilai, bawah, atas, mutu } = estimate(design, rows, proportion)
+  if (mutu === 'tidak_andal' || nilai === null || bawah === null || atas === null) return null
+  if (n < LEAST_N || ya < LEAST_CELL || n - ya < LEAST_CELL) return null
+  const valueOf = (filled: readonly SampleRow[]) => estimate(design, filled, proportion).nilai ?? nilai
+  const doubtful = [false, true].map((guess) =>
+    valueOf(rows.map((row) => ({ ...row, penerima: row.penerima ?? guess }))),
+  )
+  const unknown = [false, true].flatMap((miskin) =>
+    [false, true].map((penerima) => valueOf(fillUnknown(areas, column, { miskin, penerima }))),
+  )
+  const [ragu_bawah, ragu_atas] = roundOutwards([nilai, ...doubtful])
+  const [batas_bawah, batas_atas] = roundOutwards([nilai, ...doubtful, ...unknown])
+  const [low, high] = roundOutwards([bawah, atas])
+  const persen = Math.round(100 * nilai)
+  return { persen, bawah: low, atas: high, n: tensOf(n), mutu, ragu_bawah, ragu_atas, batas_bawah, batas_atas }
+}
+
+/** All drawn families, also those without an answer, with this guess for whatever is unknown. */
+function fillUnknown(
+  areas: readonly Visited[],
+  column: 'penerima' | 'terdaftar',
+  guess: { miskin: boolean; penerima: boolean },
+): SampleRow[] {
+  return areas.flatMap((area) =>
+    area.families.filter(isFamily).map((one) => ({
+      strata: area.strata,
+      psu: String(area.blok),
+      bobot: baseWeight(area),
+      miskin: one.miskin ?? guess.miskin,
+      penerima: one[column] ?? guess.penerima,
+    })),
+  )
+}
+
+/** 0.29 × 100 is 28.999999999999996. */
+const NOISE = 1e-9
+
+function roundOutwards(shares: readonly number[]): [number, number] {
+  return [Math.floor(100 * Math.min(...shares) + NOISE), Math.ceil(100 * Math.max(...shares) - NOISE)]
+}
+
+function tensOf(count: number): number {
+  return count - (count % LEAST_CELL)
+}
