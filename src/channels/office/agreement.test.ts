@@ -63,3 +63,24 @@ test('a university asks again without seeing the first answers, and sees afterwa
   ])
   assert.deepEqual(rows, [{ versi: 1, tanpa_jamban: true }], 'an interview changes no fact of the register')
 })
+
+test('Cohen’s κ takes away what agrees by chance: 7 of 10 with half of the visits saying yes is 0.40', async () => {
+  for (const [n, [visit, interview]] of ['YY', 'YY', 'YY', 'YY', 'YN', 'NY', 'NY', 'NN', 'NN', 'NN'].entries()) {
+    const { perkara_id, warga } = await createCase(regency, `Berdinding ${n}`, 'qa')
+    await testDb.owner.query(
+      `insert into hunian (hunian_id, keluarga_id, versi, sumber, tanggal_sumber, dinding_bambu, kode_kabkota)
+       values ($1, $1, 9, 'kunjungan', '2026-11-10', $2, '3201')`,
+      [warga.keluarga_id, visit === 'Y'],
+    )
+    const answer = await ask('wayan', 'POST', `/api/v1/perkara/${perkara_id}/recordQa`, {
+      peristiwa_id: uuidFrom('dinding', perkara_id),
+      ke: 'lolos',
+      bukti: 'Ditemui di rumah.',
+      kriteria: { dinding_bambu: interview === 'Y' },
+    })
+    assert.equal(answer.statusCode, 200, answer.body)
+  }
+  const { body } = await ask('hendra', 'GET', '/petugas/mutu')
+  assert.match(body, />10<\/td><td[^>]*>70%<\/td><td[^>]*>0,40</)
+  assert.match(body, />100%<\/td><td[^>]*>tidak terhitung/)
+})
