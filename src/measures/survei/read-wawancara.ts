@@ -2,7 +2,7 @@ import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/li
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/perkara/read-table.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'
-import { HASIL, type Hasil } from './results.ts'
+import { VISIT_RESULTS, type VisitResult } from './results.ts'
 import type { Identity } from './survei-store.ts'
 
 export const FILE = 'berkas_wawancara'
@@ -17,7 +17,7 @@ export const MOST_LETTERS = 200
 export interface Interview extends Identity {
   blok: number
   nomor: number
-  hasil: Hasil
+  hasil: VisitResult
   miskin: boolean | null
   setuju: boolean | null
   placeOf(field: 'nomor' | 'miskin' | 'setuju' | 'nama'): string
@@ -52,7 +52,7 @@ export async function readWawancara(file: Buffer, today: string): Promise<{ list
 
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): void {
   for (const column of ['blok', 'nomor'] as const) if (readCount(row[column]) === null) fault(column, 'galat.bulat')
-  if (row.hasil !== '' && !readHasil(row.hasil)) fault('hasil', 'galat.hasil_wawancara')
+  if (row.hasil !== '' && !readResult(row.hasil)) fault('hasil', 'galat.hasil_wawancara')
   for (const column of ['miskin', 'setuju'] as const)
     if (row[column] !== '' && readYesNo(row[column]) === null) fault(column, 'galat.nol_satu')
   for (const column of ['no_kk', 'nik'] as const)
@@ -73,7 +73,7 @@ function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong
     if (other) faults.push([`${other.at}.${column}`, 'galat.beda_sekeluarga'])
     return read(said[column])
   }
-  const hasil = agreed('hasil', readHasil)
+  const hasil = agreed('hasil', readResult)
   if (!hasil) faults.push([`${first.at}.hasil`, 'galat.hasil_wawancara'])
   const named = rows.filter((row) => row.nama !== '')
   const extra = named[MOST_MEMBERS]
@@ -94,8 +94,8 @@ function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong
   return hasil ? [{ ...family, hasil }] : []
 }
 
-function readHasil(cell: string): Hasil | undefined {
-  return HASIL.find((hasil) => hasil === cell.toLowerCase().replace(/\s+/g, '_'))
+function readResult(cell: string): VisitResult | undefined {
+  return VISIT_RESULTS.find((hasil) => hasil === cell.toLowerCase().replace(/\s+/g, '_'))
 }
 
 function readYesNo(cell: string): boolean | null {

@@ -11,7 +11,7 @@ import { findLinks } from './find-links.ts'
 import type { Survei } from './published-store.ts'
 import { Nomor, requireSound, Upload, type Wrong } from './read-upload.ts'
 import { FILE, type Interview, MOST_LETTERS, MOST_MEMBERS, readWawancara } from './read-wawancara.ts'
-import { HASIL } from './results.ts'
+import { VISIT_RESULTS } from './results.ts'
 import {
   auditSurvei,
   cacahIdOf,
@@ -44,7 +44,7 @@ export const addWawancara = defineOfficeAct('survei', 'addWawancara', {
     survei_id: Uuid,
     blok: Nomor,
     nomor: Nomor,
-    hasil_wawancara: Type.Enum([...HASIL]),
+    hasil_wawancara: Type.Enum([...VISIT_RESULTS]),
     miskin: Type.Optional(Type.Boolean()),
     setuju_tautan: Type.Optional(Type.Boolean()),
     no_kk: Sixteen,

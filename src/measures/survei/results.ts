@@ -3,12 +3,12 @@ import { type Design, designOf, estimate, PROPORTIONS, type SampleRow } from './
 import { type Angka, type Publication, type Results, UKURAN, type Ukuran } from './published-store.ts'
 
 /** `bukan_keluarga`: listed by mistake or twice, or gone for good; it is no missing answer. */
-export const HASIL = ['selesai', 'menolak', 'tidak_ditemui', 'bukan_keluarga'] as const
-export type Hasil = (typeof HASIL)[number]
+export const VISIT_RESULTS = ['selesai', 'menolak', 'tidak_ditemui', 'bukan_keluarga'] as const
+export type VisitResult = (typeof VISIT_RESULTS)[number]
 
 /** What is known of a drawn family. The last two are null when its link to the register is doubtful. */
 export interface Outcome {
-  hasil: Hasil
+  hasil: VisitResult
   miskin: boolean | null
   penerima: boolean | null
   terdaftar: boolean | null

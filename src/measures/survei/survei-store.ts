@@ -8,7 +8,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Blok, FrameRow } from './draw.ts'
 import { listSurvei, type Survei } from './published-store.ts'
-import type { Hasil } from './results.ts'
+import type { VisitResult } from './results.ts'
 
 /** Who runs surveys: a university on the installation, or a researcher whom the office has appointed. */
 export const PENELITI = ['perguruan_tinggi', 'peneliti'] as const
@@ -22,7 +22,7 @@ export interface StoredBlok extends Blok {
 /** The newest answer of a drawn family. */
 export interface StoredAnswer {
   urutan: number
-  hasil: Hasil
+  hasil: VisitResult
   miskin: boolean | null
   isi_enc: Buffer | null
   tautan: readonly string[]
