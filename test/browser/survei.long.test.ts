@@ -23,7 +23,9 @@ after(async () => {
 })
 
 async function openAs(who: OfficerName, width: number): Promise<Page> {
-  const token = await act(regency, 'sistem', (own) => createToken(own, { petugas_id: regency.petugas[who], hari: 1 }))
+  const token = await act(regency, 'sistem', (own) =>
+    createToken(own, { petugas_id: regency.petugas[who], hari: 1 }),
+  )
   const context = await browser.newContext({ viewport: { width, height: 900 } })
   const begun = await startSession(testDb.db, token)
   await context.addCookies([{ name: 'petugas', value: begun?.session ?? '', url: base }])
@@ -33,13 +35,20 @@ async function openAs(who: OfficerName, width: number): Promise<Page> {
 }
 
 async function press(page: Page, name: string | RegExp, role: 'link' | 'button' = 'link'): Promise<void> {
-  await Promise.all([page.waitForEvent('domcontentloaded'), page.locator('main').getByRole(role, { name }).click()])
+  await Promise.all([
+    page.waitForEvent('domcontentloaded'),
+    page.locator('main').getByRole(role, { name }).click(),
+  ])
 }
 const send = (page: Page) => Promise.all([page.waitForEvent('domcontentloaded'), page.click('button.send')])
 const textOf = (page: Page) => page.locator('main').innerText()
 
 async function upload(page: Page, rows: readonly (readonly unknown[])[]): Promise<void> {
-  await page.setInputFiles('[type=file]', { name: 'isi.csv', mimeType: 'text/csv', buffer: Buffer.from(csvOf(rows)) })
+  await page.setInputFiles('[type=file]', {
+    name: 'isi.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(csvOf(rows)),
+  })
   await send(page)
 }
 
@@ -65,7 +74,11 @@ const TOWN = Array.from({ length: 480 }, (_, n) => ({
 }))
 await registerFamilies(
   regency,
-  TOWN.filter((_, n) => n % 19 !== 0).map(({ nama_lengkap, nik, receives }) => ({ nama_lengkap, nik, receives })),
+  TOWN.filter((_, n) => n % 19 !== 0).map(({ nama_lengkap, nik, receives }) => ({
+    nama_lengkap,
+    nik,
+    receives,
+  })),
 )
 
 async function drawSample(page: Page): Promise<void> {
@@ -77,7 +90,12 @@ async function drawSample(page: Page): Promise<void> {
   await page.fill('[name=pelaksana]', ANNOUNCEMENT.pelaksana)
   await send(page)
   await press(page, 'Unggah kerangka')
-  const frame = Array.from({ length: 90 }, (_, n) => [n < 30 ? 'Kota' : 'Desa', `RT ${n}`, DESA, 18 + (n % 5)])
+  const frame = Array.from({ length: 90 }, (_, n) => [
+    n < 30 ? 'Kota' : 'Desa',
+    `RT ${n}`,
+    DESA,
+    18 + (n % 5),
+  ])
   await upload(page, [FRAME_HEAD, ...frame.with(3, ['Kota', 'RT 3', DESA, 'dua puluh'])])
   assert.match(await textOf(page), /baris 5, Jumlah keluarga: Tulis bilangan bulat/)
   await upload(page, [FRAME_HEAD, ...frame])
@@ -95,9 +113,13 @@ async function drawSample(page: Page): Promise<void> {
 }
 
 async function interview(page: Page): Promise<void> {
-  const { sheets } = await openTableFile(sourceOf(await download(page, 'Berkas jawaban untuk diisi')), () => 0)
+  const { sheets } = await openTableFile(
+    sourceOf(await download(page, 'Berkas jawaban untuk diisi')),
+    () => 0,
+  )
   const drawn = new Set<string>()
-  for await (const records of sheets[0]?.read() ?? []) for (const { cells } of records) drawn.add(cells.slice(0, 2).join())
+  for await (const records of sheets[0]?.read() ?? [])
+    for (const { cells } of records) drawn.add(cells.slice(0, 2).join())
   const answers = TOWN.filter(({ blok, nomor }) => drawn.has(`${blok},${nomor}`)).map((one, n) =>
     n % 10 === 0
       ? [one.blok, one.nomor, 'tidak ditemui']
@@ -112,7 +134,8 @@ async function interview(page: Page): Promise<void> {
 async function review(page: Page, name: string): Promise<void> {
   await press(page, /^Telaah \d+ keluarga/)
   await look(page, name)
-  while (!(await textOf(page)).includes('Tidak ada yang menunggu Anda')) await press(page, 'Simpan pendapat saya', 'button')
+  while (!(await textOf(page)).includes('Tidak ada yang menunggu Anda'))
+    await press(page, 'Simpan pendapat saya', 'button')
   await press(page, 'Kembali ke survei')
 }
 
@@ -130,7 +153,10 @@ test('a university goes from its announcement to published estimates, and the of
   await send(colleague)
   await press(colleague, 'Sudah terbit: lihat hasilnya')
   await look(colleague, 'hasil-320')
-  assert.match(await textOf(colleague), /tidak menerima\s+\d+% \(selang 95%: \d+ sampai \d+%\)[^]*360 keluarga yang diundi, 90% menjawab/)
+  assert.match(
+    await textOf(colleague),
+    /tidak menerima\s+\d+% \(selang 95%: \d+ sampai \d+%\)[^]*360 keluarga yang diundi, 90% menjawab/,
+  )
   const officer = await openAs('asep', 1366)
   await press(officer, 'Tawaran usulan')
   await look(officer, 'tawaran')

@@ -5,7 +5,17 @@ import { cacahIdOf } from '../../src/measures/survei/survei-store.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency } from '../support/regency.ts'
 import { playSurvei } from '../support/survei.ts'
-import { assertGuard, constraint, DENIED, direct, grant, policyPart, type Sql, taken, unfit } from './guard.ts'
+import {
+  assertGuard,
+  constraint,
+  DENIED,
+  direct,
+  grant,
+  policyPart,
+  type Sql,
+  taken,
+  unfit,
+} from './guard.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -73,5 +83,10 @@ test('the second judgement on a link is another human’s', async () => {
   const again = () => direct(testDb, actor('ayu'), [SECOND])
   await assertGuard(testDb, again, taken(other), await constraint(testDb, 'survei_telaah', other))
   const unconfirmed = () => direct(testDb, { ...actor('bayu'), isUnconfirmed: true }, [SECOND])
-  await assertGuard(testDb, unconfirmed, unfit(confirmed), await constraint(testDb, 'survei_telaah', confirmed))
+  await assertGuard(
+    testDb,
+    unconfirmed,
+    unfit(confirmed),
+    await constraint(testDb, 'survei_telaah', confirmed),
+  )
 })

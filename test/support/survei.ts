@@ -43,12 +43,18 @@ export async function registerFamilies(regency: Regency, heads: readonly Registe
     const told = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-01-01' }
     const aid = rows
       .filter(({ receives }) => receives)
-      .map(({ keluarga_id, kode_kabkota }) => ({ ...told, kepesertaan_id: keluarga_id, keluarga_id, kode_kabkota }))
+      .map(({ keluarga_id, kode_kabkota }) => ({
+        ...told,
+        kepesertaan_id: keluarga_id,
+        keluarga_id,
+        kode_kabkota,
+      }))
     await insertRows(sistem.tx, 'kepesertaan', aid)
   })
-  await regency.testDb.owner.query(`update individu set terdaftar_sejak = '2026-01' where individu_id = any ($1)`, [
-    rows.map((row) => row.individu_id),
-  ])
+  await regency.testDb.owner.query(
+    `update individu set terdaftar_sejak = '2026-01' where individu_id = any ($1)`,
+    [rows.map((row) => row.individu_id)],
+  )
 }
 
 export const ANNOUNCEMENT = {
@@ -60,12 +66,23 @@ export const ANNOUNCEMENT = {
 }
 
 /** A table as the text of a CSV. */
-export const csvOf = (rows: readonly (readonly unknown[])[]) => rows.map((row) => `${row.join(';')}\n`).join('')
+export const csvOf = (rows: readonly (readonly unknown[])[]) =>
+  rows.map((row) => `${row.join(';')}\n`).join('')
 /** The same as an act takes it. */
 export const uploadOf = (rows: readonly (readonly unknown[])[]) => Buffer.from(csvOf(rows)).toString('base64')
 
 export const FRAME_HEAD = ['strata', 'psu', 'kode_desa', 'jumlah_keluarga']
-export const ANSWER_HEAD = ['blok', 'nomor', 'hasil', 'miskin', 'setuju', 'no_kk', 'nama', 'nik', 'tanggal_lahir']
+export const ANSWER_HEAD = [
+  'blok',
+  'nomor',
+  'hasil',
+  'miskin',
+  'setuju',
+  'no_kk',
+  'nama',
+  'nik',
+  'tanggal_lahir',
+]
 
 const FAMILY = { blok: 1, nomor: 1 }
 const NOT_FOUND = { telaah_tautan: [{ ...FAMILY, tautan: 'tidak_ada' }] }
@@ -91,7 +108,10 @@ const STEPS: readonly (readonly [AnyAct, object, OfficerName?])[] = [
 ]
 
 /** Announces that survey and takes so many of its steps. */
-export async function playSurvei({ regency, periode }: Omit<Occasion, 'hari'>, steps: number): Promise<string> {
+export async function playSurvei(
+  { regency, periode }: Omit<Occasion, 'hari'>,
+  steps: number,
+): Promise<string> {
   const survei_id = uuidFrom('survei', periode)
   await registerFamilies(regency, [{ nama_lengkap: `Penerima PKH ${periode}`, receives: true }])
   await act(regency, 'ayu', (own) => announceSurvei.call(own, { ...ANNOUNCEMENT, peristiwa_id: survei_id }))

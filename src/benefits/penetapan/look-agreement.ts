@@ -76,5 +76,9 @@ function tellKappa(answers: readonly BlindAnswer[]): string {
   const chance = interview * visit + (1 - interview) * (1 - visit)
   if (chance === 1) return 'tidak terhitung: semua jawaban sama'
   const kappa = (shareOf(({ sama }) => sama === true) - chance) / (1 - chance)
-  return kappa.toLocaleString('id', { minimumFractionDigits: 2, maximumFractionDigits: 2, signDisplay: 'negative' })
+  return kappa.toLocaleString('id', {
+    minimumFractionDigits: 2,
+    maximumFractionDigits: 2,
+    signDisplay: 'negative',
+  })
 }

@@ -65,7 +65,18 @@ test('a university asks again without seeing the first answers, and sees afterwa
 })
 
 test('Cohen’s κ takes away what agrees by chance: 7 of 10 with half of the visits saying yes is 0.40', async () => {
-  for (const [n, [visit, interview]] of ['YY', 'YY', 'YY', 'YY', 'YN', 'NY', 'NY', 'NN', 'NN', 'NN'].entries()) {
+  for (const [n, [visit, interview]] of [
+    'YY',
+    'YY',
+    'YY',
+    'YY',
+    'YN',
+    'NY',
+    'NY',
+    'NN',
+    'NN',
+    'NN',
+  ].entries()) {
     const { perkara_id, warga } = await createCase(regency, `Berdinding ${n}`, 'qa')
     await testDb.owner.query(
       `insert into hunian (hunian_id, keluarga_id, versi, sumber, tanggal_sumber, dinding_bambu, kode_kabkota)

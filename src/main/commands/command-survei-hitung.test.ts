@@ -16,7 +16,8 @@ function assertClose(found: unknown, expected: unknown, path: string): void {
     return assert.ok(Math.abs(found - expected) < 1e-6, `${path}: ${found}, not ${expected}`)
   if (!(found instanceof Object && expected instanceof Object)) return assert.equal(found, expected, path)
   assert.deepEqual(Object.keys(found).toSorted(), Object.keys(expected).toSorted(), path)
-  for (const [key, value] of Object.entries(expected)) assertClose(Reflect.get(found, key), value, `${path}.${key}`)
+  for (const [key, value] of Object.entries(expected))
+    assertClose(Reflect.get(found, key), value, `${path}.${key}`)
 }
 
 for (const name of ['kecil', 'tepi', 'lembar'])

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { readDigits } from '../../platform/lib/nik.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { readTable } from '../../core/perkara/read-table.ts'
+import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { countLeast, drawAreas, type FrameRow, LEAST_PER_STRATUM } from './draw.ts'
 import { readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
@@ -20,15 +20,17 @@ export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, [FIELD]: Upload },
+  hands: Type.Object(RINCIAN),
   async run(act, { peristiwa_id: kerangka_id, survei_id, [FIELD]: file }) {
     const survei = await lockSurvei(act, survei_id)
     const { kode_kabkota } = survei
     if ((await listBlok(act, survei)).length > 0) throw new Problem('survei.sudah_diundi')
-    const rows = await readFrame(Buffer.from(file, 'base64'), kode_kabkota)
+    const { rows, account } = await readFrame(Buffer.from(file, 'base64'), kode_kabkota)
     const urutan = (await findFrame(act, survei)).urutan + 1
     const row = { survei_id, urutan, kerangka_id, isi: { rows }, kode_kabkota }
     if ((await insertRows(act.tx, 'survei_kerangka', [row], sql`do nothing`)) > 0)
       await auditSurvei(act, 'recordKerangka', survei, { jumlah: rows.length })
+    return handAccount(account)
   },
 })
 
@@ -55,18 +57,19 @@ export const drawBlok = defineOfficeAct('survei', 'drawBlok', {
   },
 })
 
-async function readFrame(file: Buffer, kode_kabkota: string): Promise<FrameRow[]> {
+async function readFrame(file: Buffer, kode_kabkota: string) {
   const wilayah = loadWilayah()
-  const table = await readTable(file, {
+  const { rows: table, account } = await readTable(file, {
     field: FIELD,
     columns: ['strata', 'psu', 'kode_desa', 'jumlah_keluarga'],
     others: ['jatah'],
+    kinds: { kode_desa: 'code' },
     missing: 'galat.kolom_kerangka',
     check(row, fault) {
       for (const column of ['strata', 'psu'] as const)
         if (row[column] === '') fault(column, 'galat.required')
         else if (row[column].length > MOST_LETTERS) fault(column, 'galat.maxLength')
-      const kode = readDigits(row.kode_desa)
+      const kode = row.kode_desa
       if (kode.length !== 10 || !kode.startsWith(kode_kabkota) || !wilayah.find(kode))
         fault('kode_desa', 'galat.desa_survei')
       if (readCount(row.jumlah_keluarga) === null) fault('jumlah_keluarga', 'galat.bulat')
@@ -75,17 +78,22 @@ async function readFrame(file: Buffer, kode_kabkota: string): Promise<FrameRow[]
   })
   const given = table.filter((row) => row.jatah !== '')
   const jatahOf = new Map(given.toReversed().map((row) => [row.strata, readCount(row.jatah)]))
-  const twice = [...Map.groupBy(table, (row) => `${row.strata}\0${row.psu}`).values()].flatMap((same) => same.slice(1))
+  const twice = [...Map.groupBy(table, (row) => `${row.strata}\0${row.psu}`).values()].flatMap((same) =>
+    same.slice(1),
+  )
   const other = given.filter((row) => readCount(row.jatah) !== jatahOf.get(row.strata))
   requireSound(FIELD, table, [
     ...twice.map(({ at }): Wrong => [`${at}.psu`, 'galat.psu_ganda']),
     ...other.map(({ at }): Wrong => [`${at}.jatah`, 'galat.jatah']),
   ])
-  return table.map((row) => ({
-    strata: row.strata,
-    psu: row.psu,
-    kode_desa: readDigits(row.kode_desa),
-    jumlah_keluarga: readCount(row.jumlah_keluarga) ?? 1,
-    jatah: jatahOf.get(row.strata) ?? null,
-  }))
+  const rows = table.map(
+    (row): FrameRow => ({
+      strata: row.strata,
+      psu: row.psu,
+      kode_desa: row.kode_desa,
+      jumlah_keluarga: readCount(row.jumlah_keluarga) ?? 1,
+      jatah: jatahOf.get(row.strata) ?? null,
+    }),
+  )
+  return { rows, account }
 }

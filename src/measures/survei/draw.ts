@@ -39,7 +39,9 @@ export function drawAreas(frame: readonly FrameRow[], total: number, benih: stri
       const peluang = chances[at] ?? 0
       const before = reached
       reached += peluang
-      return peluang === 1 || Math.floor(reached) > Math.floor(before) ? [{ strata, psu, kode_desa, peluang }] : []
+      return peluang === 1 || Math.floor(reached) > Math.floor(before)
+        ? [{ strata, psu, kode_desa, peluang }]
+        : []
     })
   })
   const placeOf = ({ kode_desa, psu, strata }: Omit<Blok, 'blok'>) => [kode_desa, psu, strata].join('\0')

@@ -73,7 +73,9 @@ const MOST_CANDIDATES = 6
 export async function findCandidates(act: Act, kode_desa: string, { anggota }: Identity): Promise<Person[]> {
   const asked = anggota.map((member) => ({ nama_norm: normOf(member), tanggal_lahir: member.tanggal_lahir }))
   const keys = asked.flatMap((one) => kunciOf({ ...one, kode_desa }))
-  const sounds = asked.flatMap((one) => hashLahirNama(act.keystore, { ...one, presisi_tanggal: 'hari' }) ?? [])
+  const sounds = asked.flatMap(
+    (one) => hashLahirNama(act.keystore, { ...one, presisi_tanggal: 'hari' }) ?? [],
+  )
   const near = await findPeople(
     act,
     sql`i.kode_kabkota = ${kode_desa.slice(0, 4)} and i.protection_level = 'biasa' and i.digabung_ke is null
@@ -90,7 +92,11 @@ export async function findCandidates(act: Act, kode_desa: string, { anggota }: I
  * Reads with these regencies in the session's scope too: a family that receives aid where it lived before is not
  * excluded. What `read` finds there may only go into a count.
  */
-export async function readAcross<T>(act: Act, regencies: readonly string[], read: () => Promise<T>): Promise<T> {
+export async function readAcross<T>(
+  act: Act,
+  regencies: readonly string[],
+  read: () => Promise<T>,
+): Promise<T> {
   const { kabkota } = act.actor
   await setLocal(act.tx, { 'app.kabkota': [...new Set([...kabkota.split(','), ...regencies])].join() })
   const result = await read()
@@ -98,7 +104,10 @@ export async function readAcross<T>(act: Act, regencies: readonly string[], read
   return result
 }
 
-async function findByNik(act: Act, members: readonly Member[]): Promise<ReadonlyMap<string, Person | undefined>> {
+async function findByNik(
+  act: Act,
+  members: readonly Member[],
+): Promise<ReadonlyMap<string, Person | undefined>> {
   const owners = await findNikOwners(
     act,
     members.flatMap(({ nik }) => nik ?? []),

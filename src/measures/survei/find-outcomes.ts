@@ -31,7 +31,10 @@ interface Membership {
 }
 
 /** Does the register know any recipient of the programme in that month? Without one, who is missed is unknown. */
-export async function hasRecipients({ tx }: Act, { kode_kabkota, program, periode }: Survei): Promise<boolean> {
+export async function hasRecipients(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: Survei,
+): Promise<boolean> {
   const all = receivesSql({ kode_kabkota, program, hari: lastDayOf(periode) })
   const { rows } = await sql`select r.program from (${all}) r where r.status = 'ikut' limit 1`.execute(tx)
   return rows.length > 0
@@ -43,7 +46,9 @@ export async function findOutcomes(act: Act, survei: Survei, drawn: readonly Dra
     ...(answer?.tautan ?? []),
     ...reviews.flatMap(({ individu_id }) => individu_id ?? []),
   ])
-  const regencies = [...new Set([survei.kode_kabkota, ...drawn.flatMap(({ answer }) => answer?.wilayah_lain ?? [])])]
+  const regencies = [
+    ...new Set([survei.kode_kabkota, ...drawn.flatMap(({ answer }) => answer?.wilayah_lain ?? [])]),
+  ]
   const standings = await readAcross(act, regencies, () => findStandings(act, survei, regencies, ids))
   return drawn.map((family) => {
     const people = linkedPeople(family, standings)
@@ -64,7 +69,10 @@ export function groupByBlok(areas: readonly StoredBlok[], families: readonly Com
 }
 
 /** Empty: both reviewers found nobody. Null: doubtful, because they differ or doubt, or the family gave no consent. */
-function linkedPeople({ answer, reviews }: Drawn, standings: ReadonlyMap<string, Standing>): Standing[] | null {
+function linkedPeople(
+  { answer, reviews }: Drawn,
+  standings: ReadonlyMap<string, Standing>,
+): Standing[] | null {
   if (!answer?.isi_enc) return null
   if (answer.tautan.length > 0) return answer.tautan.flatMap((id) => standings.get(id) ?? [])
   const [first, second] = reviews
@@ -89,7 +97,9 @@ async function findStandings(
   const all = await findReceives(act, { kode_kabkota: regencies, hari, individuIds, keluargaIds })
   const holdersOf = (kode: string) => {
     const rows = all.filter((row) => row.program === kode && row.status === 'ikut')
-    return new Set(rows.flatMap((row) => [row.individu_id, row.keluarga_id, row.penerima_id].flatMap((id) => id ?? [])))
+    return new Set(
+      rows.flatMap((row) => [row.individu_id, row.keluarga_id, row.penerima_id].flatMap((id) => id ?? [])),
+    )
   }
   const [recipients, listed] = [holdersOf(program), holdersOf('DTKS')]
   const byPerson = Map.groupBy(own, (row) => row.individu_id)
@@ -99,7 +109,9 @@ async function findStandings(
     const families = rows.flatMap((row) => row.keluarga_id ?? [])
     const members = [...rows, ...families.flatMap((family) => byFamily.get(family) ?? [])]
     const holders = [...families, ...members.map((row) => row.individu_id)]
-    const isListed = members.some(({ terdaftar_sejak: sejak }) => sejak !== null && sejak.slice(0, 7) <= periode)
+    const isListed = members.some(
+      ({ terdaftar_sejak: sejak }) => sejak !== null && sejak.slice(0, 7) <= periode,
+    )
     const standing = {
       keluargaIds: families,
       penerima: holders.some((holder) => recipients.has(holder)),
@@ -126,7 +138,9 @@ async function findMemberships(
     order by a.dari`.execute(tx)
   const lasts = ({ sampai }: Membership) => sampai === null || sampai > hari
   if (column === 'a.keluarga_id') return rows.filter(lasts)
-  return [...Map.groupBy(rows, (row) => row.individu_id).values()].flatMap((all) => all.find(lasts) ?? all.slice(-1))
+  return [...Map.groupBy(rows, (row) => row.individu_id).values()].flatMap(
+    (all) => all.find(lasts) ?? all.slice(-1),
+  )
 }
 
 function lastDayOf(periode: string): string {

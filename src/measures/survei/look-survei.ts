@@ -104,7 +104,9 @@ function lookFrame({ survei, frame, areas }: Progress): Section {
   const stored = `${tell(frame.length)} blok dalam ${strata} strata, kira-kira ${tell(families)} keluarga.`
   const isOpen = areas.length === 0
   return stepOf('1. Kerangka dan undian blok', [
-    frame.length === 0 ? 'Belum ada kerangka.' : `${stored} ${isOpen ? 'Belum diundi.' : `${areas.length} terundi.`}`,
+    frame.length === 0
+      ? 'Belum ada kerangka.'
+      : `${stored} ${isOpen ? 'Belum diundi.' : `${areas.length} terundi.`}`,
     isOpen && actLink(survei, 'recordKerangka', frame.length === 0 ? 'Unggah kerangka' : 'Ganti kerangka'),
     isOpen && frame.length > 0 && actLink(survei, 'drawBlok', 'Undi blok'),
     fileLink(survei, 'kerangka.xlsx', frame.length === 0 ? 'Berkas kerangka untuk diisi' : 'Kerangka'),
@@ -168,7 +170,8 @@ function lookPublication({ survei, areas, drawn }: Progress): Section | null {
       fileLink(survei, 'analisis.csv', 'Berkas tanpa nama, untuk setara survei hitung'),
     ])
   if (areas.length === 0) return null
-  const isReady = areas.every(({ terpilih }) => terpilih) && drawn.every((one) => one.answer && !needsReview(one))
+  const isReady =
+    areas.every(({ terpilih }) => terpilih) && drawn.every((one) => one.answer && !needsReview(one))
   const poor = drawn.filter(({ answer }) => answer?.miskin).length
   const small = `Sampel terlalu kecil: ${poor} keluarga miskin, sedangkan perlu ${LEAST_N}. Galat eksklusi akan terbit tanpa angka.`
   return stepOf('5. Terbitkan', [
@@ -184,7 +187,9 @@ function lookAreas({ survei, areas, drawn }: Progress): Section | null {
   const familiesOf = Map.groupBy(drawn, (one) => one.blok)
   const rows = areas.map(({ blok, strata, psu, kode_desa, tercacah, terpilih }): Cell[] => {
     const known = familiesOf.get(blok)?.filter(({ answer }) => answer).length ?? 0
-    const sheets = terpilih?.length ? fileLink(survei, `wawancara.pdf?blok=${blok}`, `Lembar wawancara blok ${blok}`) : ''
+    const sheets = terpilih?.length
+      ? fileLink(survei, `wawancara.pdf?blok=${blok}`, `Lembar wawancara blok ${blok}`)
+      : ''
     return [
       `Blok ${blok}`,
       `${psu}, ${wilayah.nama(kode_desa)} (${strata})`,
@@ -193,5 +198,9 @@ function lookAreas({ survei, areas, drawn }: Progress): Section | null {
       terpilih ? sheets : actLink(survei, 'addCacah', `Ketik cacah blok ${blok}`, `&blok=${blok}`),
     ]
   })
-  return { title: 'Blok yang terundi', columns: ['Blok', 'Tempat', 'Tercacah', 'Ada hasilnya', 'Langkah'], rows }
+  return {
+    title: 'Blok yang terundi',
+    columns: ['Blok', 'Tempat', 'Tercacah', 'Ada hasilnya', 'Langkah'],
+    rows,
+  }
 }

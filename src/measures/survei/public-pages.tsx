@@ -58,7 +58,13 @@ export function SurveiPage({ context, survei }: { context: PageContext; survei: 
   )
 }
 
-function Findings({ bahasa, publication: { semua, strata, kuota } }: { bahasa: Bahasa; publication: Publication }) {
+function Findings({
+  bahasa,
+  publication: { semua, strata, kuota },
+}: {
+  bahasa: Bahasa
+  publication: Publication
+}) {
   const kata = wordsIn(bahasa).survei
   return (
     <>

@@ -22,7 +22,10 @@ export function addPublicRoutes(app: FastifyInstance, publik: pg.Pool): void {
     routes.get(addressOf(bahasa, '/survei/:survei_id'), { schema }, async (request, reply) => {
       const [survei] = await listSurvei(publik, request.params)
       if (!survei) return reply.callNotFound()
-      return sendAnswer(reply, htmlAnswer(renderPage(<SurveiPage context={pageContext(request)} survei={survei} />)))
+      return sendAnswer(
+        reply,
+        htmlAnswer(renderPage(<SurveiPage context={pageContext(request)} survei={survei} />)),
+      )
     })
   }
 }

@@ -34,7 +34,9 @@ export const publishSurvei = defineOfficeAct('survei', 'publishSurvei', {
     const families = await findOutcomes(act, survei, drawn)
     const isi = { ...publishResults(groupByBlok(areas, families)), kuota: await findKuota(act, survei) }
     const benih = seedOf(act, survei_id)
-    await insertRows(act.tx, 'survei_terbitan', [{ survei_id, kode_wilayah: survei.kode_kabkota, benih, isi }])
+    await insertRows(act.tx, 'survei_terbitan', [
+      { survei_id, kode_wilayah: survei.kode_kabkota, benih, isi },
+    ])
     await createOffers(act, survei, families)
     await auditSurvei(act, 'publishSurvei', survei, { benih, hasil: JSON.stringify(isi) })
   },

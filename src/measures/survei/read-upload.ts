@@ -1,13 +1,13 @@
 import { Type } from 'typebox'
-import { XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { readNumberCell } from '../../platform/lib/formats/cell-values.ts'
+import { TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
 
 /** A table that comes with the act and is not kept: a stored copy would outlast the families' keys. */
 export const Upload = Type.String({
   minLength: 1,
   contentEncoding: 'base64',
-  contentMediaType: `text/csv,.csv,${XLSX_TYPE},.xlsx,.xls,.ods`,
+  contentMediaType: TABLE_FILES,
 })
 
 export const MOST_NUMBER = 1_000_000

@@ -1,5 +1,5 @@
 import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
-import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { isWellFormed } from '../../platform/lib/nik.ts'
 import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/perkara/read-table.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'
 import { VISIT_RESULTS, type VisitResult } from './results.ts'
@@ -34,11 +34,13 @@ const YES_NO: ReadonlyMap<string, boolean> = new Map([
  * Reads a table with a row for each member of a family; the family's own columns need to be filled in only one of them.
  * `blank`: the rows of families that were not visited yet. Problem masukan.tidak_sah.
  */
-export async function readWawancara(file: Buffer, today: string): Promise<{ list: Interview[]; blank: number }> {
-  const table = await readTable<Column>(file, {
+export async function readWawancara(file: Buffer, today: string) {
+  const { rows: table, account } = await readTable<Column>(file, {
     field: FILE,
     columns: ['blok', 'nomor', 'hasil', 'miskin', 'setuju', 'nama'],
     others: ['no_kk', 'nik', 'tanggal_lahir'],
+    headings: { nama: 'namaanggota namalengkap' },
+    kinds: { nik: 'code', no_kk: 'code' },
     missing: 'galat.kolom_wawancara',
     check: (row, fault) => checkRow(row, fault, today),
   })
@@ -47,20 +49,23 @@ export async function readWawancara(file: Buffer, today: string): Promise<{ list
   const faults: Wrong[] = []
   const list = [...families.values()].flatMap((rows) => joinRows(rows, today, faults))
   requireSound(FILE, list, faults)
-  return { list, blank: table.length - filled.length }
+  return { list, account, blank: table.length - filled.length }
 }
 
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): void {
-  for (const column of ['blok', 'nomor'] as const) if (readCount(row[column]) === null) fault(column, 'galat.bulat')
+  for (const column of ['blok', 'nomor'] as const)
+    if (readCount(row[column]) === null) fault(column, 'galat.bulat')
   if (row.hasil !== '' && !readResult(row.hasil)) fault('hasil', 'galat.hasil_wawancara')
   for (const column of ['miskin', 'setuju'] as const)
     if (row[column] !== '' && readYesNo(row[column]) === null) fault(column, 'galat.nol_satu')
   for (const column of ['no_kk', 'nik'] as const)
-    if (row[column] !== '' && !isWellFormed(readDigits(row[column]))) fault(column, 'galat.enam_belas')
+    if (row[column] !== '' && !isWellFormed(row[column])) fault(column, 'galat.enam_belas')
   if (row.nama === '' && row.nik + row.tanggal_lahir !== '') fault('nama', 'galat.required')
   if (row.nama.length > MOST_LETTERS) fault('nama', 'galat.maxLength')
-  if (readTanggal(row.tanggal_lahir, yearOf(today)) === NOT_A_DATE) fault('tanggal_lahir', 'galat.lahir_survei')
-  else if ((readBirth(row.tanggal_lahir, today) ?? today) > today) fault('tanggal_lahir', 'galat.belum_terjadi')
+  if (readTanggal(row.tanggal_lahir, yearOf(today)) === NOT_A_DATE)
+    fault('tanggal_lahir', 'galat.lahir_survei')
+  else if ((readBirth(row.tanggal_lahir, today) ?? today) > today)
+    fault('tanggal_lahir', 'galat.belum_terjadi')
 }
 
 function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong[]): Interview[] {
@@ -83,10 +88,10 @@ function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong
     nomor: readCount(first.nomor) ?? 0,
     miskin: agreed('miskin', readYesNo),
     setuju: agreed('setuju', readYesNo),
-    no_kk: agreed('no_kk', readDigits),
+    no_kk: agreed('no_kk', String),
     anggota: named.map((row) => ({
       nama_lengkap: row.nama,
-      nik: readDigits(row.nik) || null,
+      nik: row.nik || null,
       tanggal_lahir: readBirth(row.tanggal_lahir, today),
     })),
     placeOf: (field: Column) => `${(rows.find((row) => row[field] !== '') ?? first).at}.${field}`,

@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { readTable } from '../../core/perkara/read-table.ts'
+import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { drawFamilies } from './draw.ts'
 import type { Survei } from './published-store.ts'
 import { Nomor, readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
@@ -25,7 +26,7 @@ import {
 const FILE = 'berkas_cacah'
 const MOST_LETTERS = 200
 const Text = Type.String({ minLength: 1, maxLength: MOST_LETTERS, pattern: '\\S' })
-const hands = Type.Object({ keluarga_dicatat: Type.Integer(), sudah_tercatat: Type.Integer() })
+const hands = Type.Object({ keluarga_dicatat: Type.Integer(), sudah_tercatat: Type.Integer(), ...RINCIAN })
 
 /** `placeOf`: where a field of it stands in what was sent. */
 interface Listed extends Address {
@@ -64,7 +65,8 @@ export const uploadCacah = defineOfficeAct('survei', 'uploadCacah', {
   hands,
   async run(act, { survei_id, [FILE]: file }) {
     const survei = await lockOpenSurvei(act, survei_id)
-    return storeListing(act, survei, FILE, await readListing(Buffer.from(file, 'base64')))
+    const { rows, account } = await readListing(Buffer.from(file, 'base64'))
+    return { ...(await storeListing(act, survei, FILE, rows)), ...handAccount(account) }
   },
 })
 
@@ -82,7 +84,8 @@ export const drawKeluarga = defineOfficeAct('survei', 'drawKeluarga', {
     const named = (await listBlok(act, survei)).filter((area) => (blok ?? area.blok) === area.blok)
     const wrong = (fields: Record<string, string>) => new Problem('masukan.tidak_sah', {}, undefined, fields)
     if (blok !== undefined && named.length === 0) throw wrong({ blok: 'galat.blok' })
-    if (blok_kosong && (blok === undefined || named[0]?.tercacah)) throw wrong({ blok_kosong: 'galat.blok_kosong' })
+    if (blok_kosong && (blok === undefined || named[0]?.tercacah))
+      throw wrong({ blok_kosong: 'galat.blok_kosong' })
     const ready = named.filter(({ tercacah }) => tercacah > 0 || blok_kosong)
     if (ready.length === 0) throw new Problem('survei.tanpa_cacah')
     const { rows } = await sql<{ blok: number; nomor: number }>`
@@ -100,12 +103,18 @@ export const drawKeluarga = defineOfficeAct('survei', 'drawKeluarga', {
   },
 })
 
-async function readListing(file: Buffer): Promise<Listed[]> {
+async function readListing(file: Buffer) {
   // the file that we hand out has a prepared row for each area
-  const isUnused = (row: Record<'nomor' | keyof Address, string>) => row.nomor + row.nama_kepala + row.alamat === ''
-  const table = await readTable(file, {
+  const isUnused = (row: Record<'nomor' | keyof Address, string>) =>
+    row.nomor + row.nama_kepala + row.alamat === ''
+  const { rows: table, account } = await readTable(file, {
     field: FILE,
     columns: ['blok', 'nomor', 'nama_kepala', 'alamat'],
+    headings: {
+      nomor: 'nomorurut nourut',
+      nama_kepala: 'namakepalakeluarga kepalakeluarga namakk',
+      alamat: 'alamatataucirirumah',
+    },
     missing: 'galat.kolom_cacah',
     check(row, fault) {
       if (isUnused(row)) return
@@ -116,15 +125,18 @@ async function readListing(file: Buffer): Promise<Listed[]> {
         else if (row[column].length > MOST_LETTERS) fault(column, 'galat.maxLength')
     },
   })
-  return table
+  const rows = table
     .filter((row) => !isUnused(row))
-    .map(({ at, blok, nomor, nama_kepala, alamat }) => ({
-      blok: readCount(blok) ?? 0,
-      nomor: readCount(nomor) ?? 0,
-      nama_kepala,
-      alamat,
-      placeOf: (field) => `${at}.${field}`,
-    }))
+    .map(
+      ({ at, blok, nomor, nama_kepala, alamat }): Listed => ({
+        blok: readCount(blok) ?? 0,
+        nomor: readCount(nomor) ?? 0,
+        nama_kepala,
+        alamat,
+        placeOf: (field) => `${at}.${field}`,
+      }),
+    )
+  return { rows, account }
 }
 
 async function storeListing(act: Act, survei: Survei, field: string, sent: readonly Listed[]) {
@@ -154,7 +166,11 @@ async function storeListing(act: Act, survei: Survei, field: string, sent: reado
   )
   const sealed = fresh.map(({ cacah_id, blok, nomor, nama_kepala, alamat }) => {
     const text = JSON.stringify({ nama_kepala, alamat })
-    const isi_enc = act.keystore.encryptField(openedSubjectKey(act, cacah_id), cellOf('survei_cacah', cacah_id), text)
+    const isi_enc = act.keystore.encryptField(
+      openedSubjectKey(act, cacah_id),
+      cellOf('survei_cacah', cacah_id),
+      text,
+    )
     return { cacah_id, survei_id, blok, nomor, isi_enc, kode_kabkota }
   })
   if ((await insertRows(act.tx, 'survei_cacah', sealed)) > 0)
@@ -163,8 +179,14 @@ async function storeListing(act: Act, survei: Survei, field: string, sent: reado
 }
 
 /** Those that are listed already, also if their key was destroyed since. */
-async function findStored({ tx }: Act, { kode_kabkota }: Survei, ids: readonly string[]): Promise<Set<string>> {
+async function findStored(
+  { tx }: Act,
+  { kode_kabkota }: Survei,
+  ids: readonly string[],
+): Promise<Set<string>> {
   const { rows } = await sql<{ cacah_id: string }>`
-    select cacah_id from survei_cacah where cacah_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+    select cacah_id from survei_cacah where cacah_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+    tx,
+  )
   return new Set(rows.map((row) => row.cacah_id))
 }

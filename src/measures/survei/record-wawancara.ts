@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { findLinks } from './find-links.ts'
 import type { Survei } from './published-store.ts'
 import { Nomor, requireSound, Upload, type Wrong } from './read-upload.ts'
@@ -80,15 +81,21 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     keluarga_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),
     baris_belum_diisi: Type.Integer(),
+    ...RINCIAN,
   }),
   async run(act, { peristiwa_id, survei_id, [FILE]: file }) {
     const survei = await lockOpenSurvei(act, survei_id)
-    const { list, blank } = await readWawancara(Buffer.from(file, 'base64'), dateOf(act.now))
+    const { list, blank, account } = await readWawancara(Buffer.from(file, 'base64'), dateOf(act.now))
     const drawn = await findDrawn(act, survei)
     const faults = list.flatMap((one) => findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))))
     requireSound(FILE, list, faults)
     const keluarga_dicatat = await storeAnswers(act, survei, peristiwa_id, pair(survei, list, drawn))
-    return { keluarga_dicatat, sudah_tercatat: list.length - keluarga_dicatat, baris_belum_diisi: blank }
+    return {
+      keluarga_dicatat,
+      sudah_tercatat: list.length - keluarga_dicatat,
+      baris_belum_diisi: blank,
+      ...handAccount(account),
+    }
   },
 })
 
@@ -97,7 +104,10 @@ async function findDrawn(act: Act, survei: Survei): Promise<ReadonlyMap<string, 
   return new Map(drawn.map((one) => [one.cacah_id, one]))
 }
 
-function findFaults({ hasil, miskin, setuju, no_kk, anggota, placeOf }: Interview, isDrawn: boolean): Wrong[] {
+function findFaults(
+  { hasil, miskin, setuju, no_kk, anggota, placeOf }: Interview,
+  isDrawn: boolean,
+): Wrong[] {
   if (!isDrawn) return [[placeOf('nomor'), 'galat.tidak_terundi']]
   if (hasil !== 'selesai' && miskin !== null) return [[placeOf('miskin'), 'galat.tanpa_wawancara']]
   if (hasil !== 'selesai' && setuju) return [[placeOf('setuju'), 'galat.tanpa_wawancara']]
@@ -120,7 +130,12 @@ function pair(survei: Survei, list: readonly Interview[], drawn: ReadonlyMap<str
 }
 
 /** Returns how many were new or different. */
-async function storeAnswers(act: Act, survei: Survei, kiriman_id: string, sent: readonly Answered[]): Promise<number> {
+async function storeAnswers(
+  act: Act,
+  survei: Survei,
+  kiriman_id: string,
+  sent: readonly Answered[],
+): Promise<number> {
   const { survei_id, kode_kabkota } = survei
   const before = await openIdentities(act, sent)
   const keys = await openSubjectKeys(
@@ -142,7 +157,18 @@ async function storeAnswers(act: Act, survei: Survei, kiriman_id: string, sent: 
     const isi_enc = key && identity ? act.keystore.encryptField(key, cell, JSON.stringify(identity)) : null
     const { tautan = [], wilayah_lain = [] } = links[at] ?? {}
     const urutan = (answer?.urutan ?? 0) + 1
-    return { cacah_id, urutan, kiriman_id, survei_id, hasil, miskin, isi_enc, tautan, wilayah_lain, kode_kabkota }
+    return {
+      cacah_id,
+      urutan,
+      kiriman_id,
+      survei_id,
+      hasil,
+      miskin,
+      isi_enc,
+      tautan,
+      wilayah_lain,
+      kode_kabkota,
+    }
   })
   // a late repetition of an act must not undo a correction
   const jumlah = await insertRows(act.tx, 'survei_jawaban', rows, sql`do nothing`)

@@ -10,7 +10,12 @@ function randomOf(seed: number): () => number {
   return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647
 }
 
-const family = (miskin: boolean, penerima: boolean): Outcome => ({ hasil: 'selesai', miskin, penerima, terdaftar: penerima })
+const family = (miskin: boolean, penerima: boolean): Outcome => ({
+  hasil: 'selesai',
+  miskin,
+  penerima,
+  terdaftar: penerima,
+})
 const REFUSED: Outcome = { hasil: 'menolak', miskin: null, penerima: null, terdaftar: null }
 
 /** A regency whose areas differ in size, poverty, reach and response. The frame's sizes are only roughly right. */
@@ -18,7 +23,10 @@ function generateRegency() {
   const random = randomOf(7)
   return Array.from({ length: 400 }, (_, n) => {
     const isRemote = n < 40
-    const [poverty, reach] = [0.1 + 0.4 * random() + (isRemote ? 0.3 : 0), 0.3 + 0.5 * random() - (isRemote ? 0.25 : 0)]
+    const [poverty, reach] = [
+      0.1 + 0.4 * random() + (isRemote ? 0.3 : 0),
+      0.3 + 0.5 * random() - (isRemote ? 0.25 : 0),
+    ]
     const families = Array.from({ length: 20 + Math.floor(25 * random()) }, () => {
       const miskin = random() < poverty
       return family(miskin, random() < (miskin ? reach : 0.2))
@@ -37,16 +45,26 @@ function generateRegency() {
 test('93 to 98 % of the intervals of 1,000 seeded samples contain the truth of a generated regency', () => {
   const regency = generateRegency()
   const all = regency.flatMap(({ families }) => families)
-  const wrong = (own: readonly Outcome[]) => own.filter((one) => one.miskin !== one.penerima).length / own.length
-  const truth = { eksklusi: wrong(all.filter((one) => one.miskin)), inklusi: wrong(all.filter((one) => one.penerima)) }
+  const wrong = (own: readonly Outcome[]) =>
+    own.filter((one) => one.miskin !== one.penerima).length / own.length
+  const truth = {
+    eksklusi: wrong(all.filter((one) => one.miskin)),
+    inklusi: wrong(all.filter((one) => one.penerima)),
+  }
   const covered = { eksklusi: 0, inklusi: 0 }
   const random = randomOf(11)
   for (let sample = 0; sample < 1000; sample += 1) {
     const benih = `benih ${sample}`
     const visited = drawAreas(regency, 40, benih).map((area): Visited => {
       const { families = [], response = 0 } = regency[Number(area.psu)] ?? {}
-      const drawn = drawFamilies([...families.keys()], area.blok, benih).flatMap((nomor) => families[nomor] ?? [])
-      return { ...area, tercacah: families.length, families: drawn.map((one) => (random() < response ? one : REFUSED)) }
+      const drawn = drawFamilies([...families.keys()], area.blok, benih).flatMap(
+        (nomor) => families[nomor] ?? [],
+      )
+      return {
+        ...area,
+        tercacah: families.length,
+        families: drawn.map((one) => (random() < response ? one : REFUSED)),
+      }
     })
     assert.equal(visited.length, 40)
     const rows = weigh(visited)
@@ -60,7 +78,13 @@ test('93 to 98 % of the intervals of 1,000 seeded samples contain the truth of a
 
 test('each area is drawn as often as its stated chance says, and a very large one always', () => {
   const sizes = [900, 10, 20, 30, 40, 100]
-  const frame = sizes.map((jumlah_keluarga, n) => ({ strata: 'a', psu: String(n), kode_desa: '', jumlah_keluarga, jatah: null }))
+  const frame = sizes.map((jumlah_keluarga, n) => ({
+    strata: 'a',
+    psu: String(n),
+    kode_desa: '',
+    jumlah_keluarga,
+    jatah: null,
+  }))
   const drawn = Array.from({ length: 2000 }, (_, n) => drawAreas(frame, 3, String(n))).flat()
   for (const [n, chance] of [1, 0.1, 0.2, 0.3, 0.4, 1].entries()) {
     const own = drawn.filter(({ psu }) => psu === String(n))
@@ -79,7 +103,8 @@ function stratumOf(strata: string, poor: number, missed: number, more: readonly 
 }
 
 test('an estimate needs 100 families, and ten on each side', () => {
-  const shown = (poor: number, missed: number) => publishResults(stratumOf('a', poor, missed)).semua.eksklusi?.persen
+  const shown = (poor: number, missed: number) =>
+    publishResults(stratumOf('a', poor, missed)).semua.eksklusi?.persen
   assert.deepEqual([shown(100, 10), shown(100, 90)], [10, 90])
   assert.deepEqual([shown(99, 50), shown(100, 9), shown(100, 91)], [undefined, undefined, undefined])
 })
@@ -95,7 +120,10 @@ test('when one stratum is withheld, the next smallest is too', () => {
 })
 
 test('those who gave no answer lower the response rate and widen the bounds; a wrong listing does neither', () => {
-  const others = [...Array<Outcome>(40).fill(REFUSED), ...Array<Outcome>(20).fill({ ...REFUSED, hasil: 'bukan_keluarga' })]
+  const others = [
+    ...Array<Outcome>(40).fill(REFUSED),
+    ...Array<Outcome>(20).fill({ ...REFUSED, hasil: 'bukan_keluarga' }),
+  ]
   const areas = stratumOf('a', 160, 50, others)
   assert.equal(Math.round(sum(weigh(areas).map(({ bobot }) => bobot))), 2000)
   const { terpilih, respons_persen, eksklusi } = publishResults(areas).semua

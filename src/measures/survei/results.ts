@@ -91,7 +91,17 @@ function disclose(design: Design, areas: readonly Visited[], ukuran: Ukuran): An
   const [batas_bawah, batas_atas] = roundOutwards([nilai, ...doubtful, ...unknown])
   const [low, high] = roundOutwards([bawah, atas])
   const persen = Math.round(100 * nilai)
-  return { persen, bawah: low, atas: high, n: tensOf(n), mutu, ragu_bawah, ragu_atas, batas_bawah, batas_atas }
+  return {
+    persen,
+    bawah: low,
+    atas: high,
+    n: tensOf(n),
+    mutu,
+    ragu_bawah,
+    ragu_atas,
+    batas_bawah,
+    batas_atas,
+  }
 }
 
 /** All drawn families, also those without an answer, with this guess for whatever is unknown. */

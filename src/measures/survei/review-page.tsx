@@ -24,7 +24,9 @@ export function ReviewPage(props: {
       <p class="govuk-body">{titleOf(survei)}</p>
       <p class="govuk-body" role="status">
         <strong>
-          {waiting === 0 ? 'Tidak ada yang menunggu Anda.' : `${formatAngka('id', waiting)} keluarga menunggu Anda.`}
+          {waiting === 0
+            ? 'Tidak ada yang menunggu Anda.'
+            : `${formatAngka('id', waiting)} keluarga menunggu Anda.`}
         </strong>
       </p>
       {waiting === 0 ? (
@@ -34,8 +36,8 @@ export function ReviewPage(props: {
       ) : (
         <form method="post" action={`/petugas/survei/${survei.survei_id}/telaah`}>
           <p class="govuk-body">
-            Apakah salah satu orang di register adalah anggota keluarga ini? Orang lain menelaahnya juga, tanpa
-            melihat pendapat Anda. Yang tidak Anda pilih tetap menunggu.
+            Apakah salah satu orang di register adalah anggota keluarga ini? Orang lain menelaahnya juga,
+            tanpa melihat pendapat Anda. Yang tidak Anda pilih tetap menunggu.
           </p>
           <input type="hidden" name="peristiwa_id" value={peristiwa_id} />
           {families.map((family) => (
@@ -63,11 +65,21 @@ function Question({ family: { blok, nomor, kode_desa, anggota, candidates } }: {
       idPrefix={`keluarga-${blok}-${nomor}`}
       fieldset={{ legend: { text: place, classes: 'govuk-fieldset__legend--s' } }}
       hint={{ text: `Menurut wawancara: ${anggota.map(tellPerson).join('; ') || 'nama sudah dihapus'}.` }}
-      items={[...found, { value: 'tidak_ada', text: none, isChecked: isObvious }, { value: 'ragu', text: 'Ragu' }]}
+      items={[
+        ...found,
+        { value: 'tidak_ada', text: none, isChecked: isObvious },
+        { value: 'ragu', text: 'Ragu' },
+      ]}
     />
   )
 }
 
-function tellPerson({ nama_lengkap, tanggal_lahir }: { nama_lengkap: string | null; tanggal_lahir: string | null }) {
+function tellPerson({
+  nama_lengkap,
+  tanggal_lahir,
+}: {
+  nama_lengkap: string | null
+  tanggal_lahir: string | null
+}) {
   return tanggal_lahir ? `${nama_lengkap}, lahir ${formatTanggal('id', tanggal_lahir)}` : `${nama_lengkap}`
 }

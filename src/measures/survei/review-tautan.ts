@@ -39,10 +39,13 @@ export const reviewTautan = defineOfficeAct('survei', 'reviewTautan', {
   isFromRow: true,
   fields: {
     survei_id: Uuid,
-    telaah_tautan: Type.Array(Type.Object({ blok: Nomor, nomor: Nomor, tautan: Type.String({ maxLength: 36 }) }), {
-      minItems: 1,
-      maxItems: 500,
-    }),
+    telaah_tautan: Type.Array(
+      Type.Object({ blok: Nomor, nomor: Nomor, tautan: Type.String({ maxLength: 36 }) }),
+      {
+        minItems: 1,
+        maxItems: 500,
+      },
+    ),
   },
   hands: Type.Object({ keluarga_dicatat: Type.Integer() }),
   async run(act, { survei_id, telaah_tautan }) {
@@ -64,7 +67,10 @@ export const reviewTautan = defineOfficeAct('survei', 'reviewTautan', {
 })
 
 /** The next families for this reviewer, and how many wait for them. The candidates can read that they were shown. */
-export async function openReviews(act: Act, survei: Survei): Promise<{ waiting: number; families: ToReview[] }> {
+export async function openReviews(
+  act: Act,
+  survei: Survei,
+): Promise<{ waiting: number; families: ToReview[] }> {
   const drawn = await listDrawn(act, survei, await listBlok(act, survei))
   const waiting = drawn.filter((one) => waitsFor(act, one))
   const next = waiting.slice(0, ON_PAGE)
@@ -72,7 +78,13 @@ export async function openReviews(act: Act, survei: Survei): Promise<{ waiting: 
   const families: ToReview[] = []
   for (const { cacah_id, blok, nomor, kode_desa } of next) {
     const identity = identities.get(cacah_id) ?? ERASED
-    families.push({ ...identity, blok, nomor, kode_desa, candidates: await findCandidates(act, kode_desa, identity) })
+    families.push({
+      ...identity,
+      blok,
+      nomor,
+      kode_desa,
+      candidates: await findCandidates(act, kode_desa, identity),
+    })
   }
   const shown = new Set(families.flatMap(({ candidates }) => candidates.map((one) => one.individu_id)))
   const entry = { jenis: 'individu.open', kode_kabkota: survei.kode_kabkota, isi: { keperluan: PURPOSE } }
@@ -87,7 +99,9 @@ const ERASED: Identity = { no_kk: null, anggota: [] }
 
 /** It agreed to the link, nobody of it was found for certain, and fewer than two people have looked. */
 export function needsReview({ answer, reviews }: Drawn): boolean {
-  return answer !== null && answer.isi_enc !== null && answer.tautan.length === 0 && reviews.length < REVIEWERS
+  return (
+    answer !== null && answer.isi_enc !== null && answer.tautan.length === 0 && reviews.length < REVIEWERS
+  )
 }
 
 export function waitsFor({ actor }: Pick<Act, 'actor'>, family: Drawn): boolean {
@@ -100,7 +114,8 @@ async function judge(act: Act, family: Drawn, tautan: string, at: number) {
   if (tautan === 'tidak_ada' || tautan === 'ragu') return { ...turn, putusan: tautan, individu_id: null }
   const identity = (await openIdentities(act, [family])).get(cacah_id) ?? ERASED
   const candidates = await findCandidates(act, kode_desa, identity)
-  if (!candidates.some((one) => one.individu_id === tautan)) throw wrong(`telaah_tautan.${at}.tautan`, 'galat.enum')
+  if (!candidates.some((one) => one.individu_id === tautan))
+    throw wrong(`telaah_tautan.${at}.tautan`, 'galat.enum')
   return { ...turn, putusan: 'sama', individu_id: tautan }
 }
 

@@ -67,7 +67,13 @@ async function writeAnswerTable(act: Act, survei: Survei) {
   const families = await listToVisit(act, survei, await listBlok(act, survei))
   const rows = families
     .filter(({ answer }) => !answer)
-    .map(({ blok, nomor, nama_kepala, alamat }) => [blok, nomor, nama_kepala, alamat, ...ANSWER_COLUMNS.map(() => '')])
+    .map(({ blok, nomor, nama_kepala, alamat }) => [
+      blok,
+      nomor,
+      nama_kepala,
+      alamat,
+      ...ANSWER_COLUMNS.map(() => ''),
+    ])
   return tableOf('Wawancara', [['blok', 'nomor', 'nama_kepala', 'alamat', ...ANSWER_COLUMNS], ...rows])
 }
 
@@ -106,6 +112,15 @@ async function tableOf(nama: string, rows: readonly (readonly (string | number |
 function print(template: string, { asal }: Act, survei: Survei, lembar: readonly object[]) {
   if (lembar.length === 0) throw new Problem('survei.tanpa_berkas')
   const { pelaksana, definisi } = survei
-  const isi = JSON.stringify({ judul: titleOf(survei), pelaksana, definisi, situs: asal?.origin ?? '', lembar })
-  return { type: 'application/pdf', body: renderPdf(readFileSync(new URL(template, import.meta.url), 'utf8'), { isi }) }
+  const isi = JSON.stringify({
+    judul: titleOf(survei),
+    pelaksana,
+    definisi,
+    situs: asal?.origin ?? '',
+    lembar,
+  })
+  return {
+    type: 'application/pdf',
+    body: renderPdf(readFileSync(new URL(template, import.meta.url), 'utf8'), { isi }),
+  }
 }

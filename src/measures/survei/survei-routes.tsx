@@ -17,7 +17,10 @@ import { auditSurvei, getSurvei, PENELITI } from './survei-store.ts'
 
 const PATH = '/petugas/survei/:survei_id'
 const params = Type.Object({ survei_id: Uuid })
-const FileParams = Type.Object({ survei_id: Uuid, nama: Type.Enum(Object.keys(FILES) as (keyof typeof FILES)[]) })
+const FileParams = Type.Object({
+  survei_id: Uuid,
+  nama: Type.Enum(Object.keys(FILES) as (keyof typeof FILES)[]),
+})
 /** A judgement is named by the family's area and number: `12-7`. */
 const FAMILY = /^(\d{1,6})-(\d{1,7})$/
 
@@ -31,21 +34,27 @@ export function surveiRoutes(deps: ActDeps): (app: FastifyInstance) => void {
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const querystring = Type.Object({ blok: Type.Optional(Type.String({ pattern: '^[0-9]{1,6}$' })) })
-    routes.get(`${PATH}/berkas/:nama`, { schema: { params: FileParams, querystring } }, async (request, reply) => {
-      const { survei_id, nama } = request.params
-      const file = await run(request, async (act) => {
-        const survei = await getSurvei(act, survei_id)
-        await auditSurvei(act, 'takeFile', survei, { nama })
-        return FILES[nama](act, survei, Number(request.query.blok))
-      })
-      return sendDownload(reply, { ...file, name: nama })
-    })
+    routes.get(
+      `${PATH}/berkas/:nama`,
+      { schema: { params: FileParams, querystring } },
+      async (request, reply) => {
+        const { survei_id, nama } = request.params
+        const file = await run(request, async (act) => {
+          const survei = await getSurvei(act, survei_id)
+          await auditSurvei(act, 'takeFile', survei, { nama })
+          return FILES[nama](act, survei, Number(request.query.blok))
+        })
+        return sendDownload(reply, { ...file, name: nama })
+      },
+    )
     routes.get(`${PATH}/telaah`, { schema: { params } }, async (request, reply) => {
       const html = await run(request, async (act) => {
         const survei = await getSurvei(act, request.params.survei_id)
         const found = await openReviews(act, survei)
         const context = pageContext(request)
-        return renderPage(<ReviewPage context={context} survei={survei} peristiwa_id={uuid7(act.now)} {...found} />)
+        return renderPage(
+          <ReviewPage context={context} survei={survei} peristiwa_id={uuid7(act.now)} {...found} />,
+        )
       })
       return sendAnswer(reply, htmlAnswer(html))
     })

@@ -6,8 +6,22 @@ import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient, doorsOf } from '../../../test/support/office-client.ts'
-import { act, createRegency, DESA, listCitizen, type OfficerName, runWithout } from '../../../test/support/regency.ts'
-import { ANNOUNCEMENT, ANSWER_HEAD, FRAME_HEAD, playSurvei, registerFamilies, uploadOf } from '../../../test/support/survei.ts'
+import {
+  act,
+  createRegency,
+  DESA,
+  listCitizen,
+  type OfficerName,
+  runWithout,
+} from '../../../test/support/regency.ts'
+import {
+  ANNOUNCEMENT,
+  ANSWER_HEAD,
+  FRAME_HEAD,
+  playSurvei,
+  registerFamilies,
+  uploadOf,
+} from '../../../test/support/survei.ts'
 import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findTerbitan } from './published-store.ts'
@@ -46,7 +60,9 @@ const FAMILIES = Array.from({ length: 300 }, (_, n) => ({
 const ordinary = FAMILIES.slice(7)
 const BORN = '1961-08-17'
 await registerFamilies(regency, [
-  ...ordinary.filter((one) => one.isKnown).map(({ nama, nik, receives }) => ({ nama_lengkap: nama, nik, receives })),
+  ...ordinary
+    .filter((one) => one.isKnown)
+    .map(({ nama, nik, receives }) => ({ nama_lengkap: nama, nik, receives })),
   { nama_lengkap: 'Qomariyah Rahasia', nik: '3201015708619001', tanggal_lahir: BORN, receives: true },
   { nama_lengkap: 'Darsih Pindahan', nik: '3301015708619002', kode_desa: '3301012001', receives: true },
   { nama_lengkap: 'Tukiman', no_kk: '3201010101209003', receives: true },
@@ -63,7 +79,10 @@ await act(regency, 'sistem', (own) =>
 
 test('a researcher announces a survey, and anybody reads what it will measure and the promise of its seed', async () => {
   const sent = { ...ANNOUNCEMENT, peristiwa_id: survei_id, survei_id: undefined }
-  assert.equal((await refusalOf('announceSurvei', { ...sent, kode_kabkota: '3301' })).code, 'sesi.di_luar_wilayah')
+  assert.equal(
+    (await refusalOf('announceSurvei', { ...sent, kode_kabkota: '3301' })).code,
+    'sesi.di_luar_wilayah',
+  )
   assert.equal((await send('announceSurvei', sent, 'hendra')).statusCode, 403)
   await take('announceSurvei', sent)
   assert.match(await read('', '/survei'), /Oktober 2026.*Hasilnya belum terbit/)
@@ -94,7 +113,10 @@ test('a listing may be sent again, loses no family to a number that is taken, an
   await take('addCacah', first)
   const berkas_cacah = uploadOf([['blok', 'nomor', 'nama_kepala', 'alamat'], ...rows])
   assert.match(await take('uploadCacah', { berkas_cacah }), /"keluarga_dicatat":299,"sudah_tercatat":1/)
-  const other = (nomor: number) => ({ blok: 1, cacah: [{ nomor, nama_kepala: 'Pak Lain', alamat: 'Gang 1' }] })
+  const other = (nomor: number) => ({
+    blok: 1,
+    cacah: [{ nomor, nama_kepala: 'Pak Lain', alamat: 'Gang 1' }],
+  })
   assert.equal((await refusalOf('addCacah', other(1))).isian['cacah.0.nomor'], 'galat.nomor_terpakai')
   await take('drawKeluarga', {})
   assert.equal((await refusalOf('addCacah', other(16))).isian.blok, 'galat.cacah_tutup')
@@ -141,7 +163,9 @@ test('two people review what was not found, and see no sealed person, no other r
   assert.deepEqual(asked, ['5', '6', '14'])
   assert.ok(page.includes(siti) && page.includes(ujang))
   assert.doesNotMatch(page, /Qomariyah|Darsih/)
-  const unknown = ordinary.filter((one) => !one.isKnown).map(({ blok, nomor }) => ({ blok, nomor, tautan: 'tidak_ada' }))
+  const unknown = ordinary
+    .filter((one) => !one.isKnown)
+    .map(({ blok, nomor }) => ({ blok, nomor, tautan: 'tidak_ada' }))
   const judged = (sixth: string) => ({
     telaah_tautan: [{ blok: 1, nomor: 5, tautan: siti }, { blok: 1, nomor: 6, tautan: sixth }, ...unknown],
   })
@@ -162,7 +186,10 @@ test('the published estimates equal a count by hand, with the doubtful links bou
   const before = (await testDb.owner.query(facts)).rows
   await take('publishSurvei', {})
   assert.deepEqual((await testDb.owner.query(facts)).rows, before)
-  const [eksklusi, inklusi, luar] = await findTerbitan(testDb.db.publik, { kode_wilayah: '32', program: 'PKH' })
+  const [eksklusi, inklusi, luar] = await findTerbitan(testDb.db.publik, {
+    kode_wilayah: '32',
+    program: 'PKH',
+  })
   // five of the first seven were found and receive; two are doubtful
   const linked = poor.length + 5
   assert.equal(eksklusi?.angka?.persen, Math.round((100 * missed.length) / linked))
@@ -183,14 +210,19 @@ test('the published estimates equal a count by hand, with the doubtful links bou
   assert.equal((await refusalOf('uploadWawancara', answersOf(ANSWERS))).code, 'survei.sudah_terbit')
 })
 
-const countOffers = async () => (await read('asep', '/petugas/tawaran')).match(/Kepala Warga \d+/g)?.length ?? 0
+const countOffers = async () =>
+  (await read('asep', '/petugas/tawaran')).match(/Kepala Warga \d+/g)?.length ?? 0
 
 test('the office is sent to every poor family that was missed or is doubtful, and to no other', async () => {
   const names = (await read('asep', '/petugas/tawaran')).match(/Warga \d+/g)
   assert.deepEqual(names?.toSorted(), ['Warga 5', ...missed.map(({ nama }) => nama)].toSorted())
   assert.match(await read('asep', '/petugas'), /href="\/petugas\/tawaran"/)
   assert.equal((await ask('ayu', 'GET', '/petugas/tawaran')).statusCode, 403)
-  const sent = { peristiwa_id: randomUUID(), tawaran_id: cacahIdOf({ survei_id }, 1, 6), hasil_tawaran: 'diusulkan' }
+  const sent = {
+    peristiwa_id: randomUUID(),
+    tawaran_id: cacahIdOf({ survei_id }, 1, 6),
+    hasil_tawaran: 'diusulkan',
+  }
   assert.equal((await ask('asep', 'POST', '/api/v1/tawaran/recordTawaran', sent)).statusCode, 200)
   assert.equal(await countOffers(), missed.length)
 })

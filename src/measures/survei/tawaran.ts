@@ -55,7 +55,12 @@ export const recordTawaran = defineOfficeAct('tawaran', 'recordTawaran', {
       update tawaran set hasil = ${hasil}
       where cacah_id = ${tawaran_id} and kode_kabkota = ${kode_kabkota} and hasil is null`.execute(act.tx)
     if (numAffectedRows)
-      await recordAudit(act, { jenis: 'tawaran.record_tawaran', kode_kabkota, subject_id: null, isi: { hasil } })
+      await recordAudit(act, {
+        jenis: 'tawaran.record_tawaran',
+        kode_kabkota,
+        subject_id: null,
+        isi: { hasil },
+      })
   },
 })
 
@@ -79,7 +84,10 @@ export const lookTawaran: LookNoun = async (act) => {
 /** Only the one that a link has chosen. */
 export const chooseTawaran: FindChoices = async (act, chosen) => {
   const own = (await listOpen(act)).filter(({ cacah_id }) => cacah_id === chosen)
-  return (await openOffers(act, own)).map((one) => ({ value: one.cacah_id, text: `${one.nama_kepala}, ${one.alamat}` }))
+  return (await openOffers(act, own)).map((one) => ({
+    value: one.cacah_id,
+    text: `${one.nama_kepala}, ${one.alamat}`,
+  }))
 }
 
 interface Offer {

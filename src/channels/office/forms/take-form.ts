@@ -87,7 +87,9 @@ export async function keepFiles(
   body: SentBody,
 ): Promise<FormBody> {
   const texts = new Set(acts.flatMap(({ fields, ke }) => [fields, ...Object.values(ke)]).flatMap(textFiles))
-  const inline = new Set(acts.flatMap(({ fields }) => Object.keys(fields).filter((name) => isInline(fields[name]))))
+  const inline = new Set(
+    acts.flatMap(({ fields }) => Object.keys(fields).filter((name) => isInline(fields[name]))),
+  )
   const kept: Record<string, string | readonly string[]> = {}
   for (const [name, value] of Object.entries(body))
     if (Buffer.isBuffer(value) && inline.has(name)) kept[name] = value.toString('base64')

@@ -19,7 +19,8 @@ export const survei = {
   'survei.tanpa_cacah': {
     status: 409,
     pesan: 'Belum ada keluarga yang tercacah di sini, jadi belum ada yang diundi.',
-    langkah: 'Unggah dulu hasil cacahnya. Bila sebuah blok tidak dihuni, tulis nomornya dan tandai sebagai kosong.',
+    langkah:
+      'Unggah dulu hasil cacahnya. Bila sebuah blok tidak dihuni, tulis nomornya dan tandai sebagai kosong.',
   },
   'survei.belum_lengkap': {
     status: 409,
@@ -33,8 +34,10 @@ export const survei = {
   },
   'survei.tanpa_penerima': {
     status: 409,
-    pesan: 'Register belum mengenal penerima program ini pada bulan itu, jadi siapa yang terlewat belum diketahui.',
-    langkah: 'Terbitkan sesudah daftar bulan itu ditetapkan atau dicatat dinas. Semua jawaban tetap tersimpan.',
+    pesan:
+      'Register belum mengenal penerima program ini pada bulan itu, jadi siapa yang terlewat belum diketahui.',
+    langkah:
+      'Terbitkan sesudah daftar bulan itu ditetapkan atau dicatat dinas. Semua jawaban tetap tersimpan.',
   },
   'survei.sudah_terbit': {
     status: 409,
