@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { zoneOfReader } from '../../platform/lib/local-time.ts'
 import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -28,10 +29,6 @@ interface Counted {
   kabkota: number
 }
 
-const MINUTE = new Intl.DateTimeFormat('id', {
-  ...{ timeZone: 'Asia/Jakarta', dateStyle: 'long', timeStyle: 'short' },
-})
-
 /** How many villages to show. */
 const MOST = 10
 
@@ -55,7 +52,9 @@ export async function lookPratinjau(act: Act): Promise<Section[]> {
   const programs = [...new Set(PROGRAMS.map(({ program }) => program))]
     .filter((program) => counted.has(program))
     .map((program) => ({ program, nama: nameOfProgram(program) }))
-  const when = `dihitung ${MINUTE.format(awal)} WIB, ${kabkota} kabupaten dan kota`
+  const { timeZone, label } = zoneOfReader()
+  const minute = awal.toLocaleString('id', { timeZone, dateStyle: 'long', timeStyle: 'short' })
+  const when = `dihitung ${minute} ${label}, ${kabkota} kabupaten dan kota`
   const all = programs.map(({ program, nama }) => [
     nama,
     ...keysOf(CHANGES).map((change) => tell(sum(rows, { program, perubahan: change }))),

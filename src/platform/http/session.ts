@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Actor } from '../db/transaction.ts'
+import { runInZone, zoneOf } from '../lib/local-time.ts'
 import { Problem } from '../lib/problem.ts'
 import { readCookie, setCookie } from './cookie.ts'
 
@@ -67,6 +68,10 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
   app.addHook('onRequest', async ({ actor, url }) => {
     if (actor?.ditelaah && !isForPenelaah(url, actor.ditelaah.perkara_id))
       throw new Problem('sesi.peran_salah')
+  })
+  app.addHook('preHandler', ({ actor }, _reply, done) => {
+    if (actor === null) done()
+    else runInZone(zoneOf(actor.tugas[0] ?? ''), done)
   })
 }
 

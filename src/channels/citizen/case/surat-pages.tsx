@@ -70,7 +70,7 @@ export function SuratPage(props: SectionProps & { surat: Surat; link: string; qr
         <p class="govuk-body">{surat.diperiksa.length > 0 ? kata.diperiksaKata : kata.belum}</p>
         <ul class="govuk-list govuk-list--bullet">
           {surat.diperiksa.map((pukul) => (
-            <li>{formatPukul(context.bahasa, pukul)}</li>
+            <li>{formatPukul(context.bahasa, pukul, surat.isi.kode_kabkota)}</li>
           ))}
         </ul>
         <h2 class="govuk-heading-m">{kata.hilang}</h2>

@@ -8,6 +8,8 @@ export interface TicketUse {
   isHanded: boolean
   /** When it was opened before, newest first. */
   opened: readonly Date[]
+  /** The regency in whose time zone the hours are shown. */
+  kode_kabkota: string
 }
 
 /** The opening of now, and those that the page shows. */
@@ -29,5 +31,5 @@ export async function readTicketUse(
     select pin_sendiri, to_jsonb(dibuka) as dibuka from tiket where ${isOwn}`.execute(tx)
   const opened = (rows[0]?.dibuka ?? []).slice(1).map((waktu) => new Date(waktu))
   // nobody knows who has seen the PIN of an older ticket, so its holder is asked once
-  return { isHanded: !(rows[0]?.pin_sendiri ?? opened.length > 0), opened }
+  return { isHanded: !(rows[0]?.pin_sendiri ?? opened.length > 0), opened, kode_kabkota: holder.kode_kabkota }
 }

@@ -1,5 +1,6 @@
 import { isOpen, type Place, closeOf } from '../../../core/periode/periode.ts'
 import { dateOf, nextPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
+import { zoneOfReader } from '../../../platform/lib/local-time.ts'
 import { say } from './words.ts'
 
 /** From this number of days on, the deadline is highlighted. */
@@ -29,14 +30,15 @@ export function daysUntil(now: Date, then: Date): number {
 
 const WIB = { timeZone: 'Asia/Jakarta' } as const
 const DAY = new Intl.DateTimeFormat('id', { ...WIB, day: 'numeric', month: 'short' })
-const MINUTE = new Intl.DateTimeFormat('id', { ...WIB, hour: '2-digit', minute: '2-digit' })
+const MINUTE = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const
 
 /** "17 Des" */
 export function formatDay(at: Date): string {
   return DAY.format(at)
 }
 
-/** "17 Des, 23.59 WIB" */
+/** "17 Des, 23.59 WIB", or for an officer in Papua "18 Des, 01.59 WIT". */
 export function formatMinute(at: Date): string {
-  return `${DAY.format(at)}, ${MINUTE.format(at)} WIB`
+  const { timeZone, label } = zoneOfReader()
+  return `${at.toLocaleString('id', { ...MINUTE, timeZone })} ${label}`
 }

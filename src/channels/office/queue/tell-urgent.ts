@@ -37,7 +37,10 @@ export async function tellUrgent(
       const turns = findTurns(act, own).filter(({ status }) => status === urgent.status)
       const waiting = await readQueue(act, turns, { wilayah: urgent.kode_desa })
       if (!waiting.some((row) => row.perkara_id === perkara_id)) return
-      const said = { kapan: formatPukul('id', urgent.tenggat), alamat: `${act.asal?.origin ?? ''}/petugas` }
+      const said = {
+        kapan: formatPukul('id', urgent.tenggat, urgent.kode_desa),
+        alamat: `${act.asal?.origin ?? ''}/petugas`,
+      }
       await sendSurel(act, uuidFrom('darurat', petugas_id, peran, perkara_id, String(urgent.urutan)), {
         ke: surel,
         judul: say('surel.darurat.judul', said),

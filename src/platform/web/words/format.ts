@@ -1,3 +1,4 @@
+import { zoneOf } from '../../lib/local-time.ts'
 import type { Bahasa } from './words.ts'
 
 /** WIB: all legal time limits use this time zone. */
@@ -26,10 +27,11 @@ export function formatTanggalOf(bahasa: Bahasa, waktu: Date): string {
   return new Intl.DateTimeFormat(locale(bahasa), { dateStyle: 'long', timeZone: ZONE }).format(waktu)
 }
 
-/** The hour (in WIB) of a moment: "21 November 2026 pukul 09.00 WIB". */
-export function formatPukul(bahasa: Bahasa, waktu: Date): string {
-  const format = { dateStyle: 'long', timeStyle: 'short', timeZone: ZONE } as const
-  return `${new Intl.DateTimeFormat(locale(bahasa), format).format(waktu)} WIB`
+/** The hour of a moment in a region: "21 November 2026 pukul 09.00 WIB". */
+export function formatPukul(bahasa: Bahasa, waktu: Date, kode_wilayah = ''): string {
+  const { timeZone, label } = zoneOf(kode_wilayah)
+  const format = { dateStyle: 'long', timeStyle: 'short', timeZone } as const
+  return `${new Intl.DateTimeFormat(locale(bahasa), format).format(waktu)} ${label}`
 }
 
 /** A month as text, "November 2026", from 'YYYY-MM' or the name of a decided list. */
