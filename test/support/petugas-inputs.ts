@@ -79,6 +79,8 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
     ...{ petugas_id: (await officerOf(at)).petugas_id, penerus_id: at.regency.petugas.asep },
   }),
   recordKantorDesa: () => ({ kode_desa: DESA }),
+  addHoliday: () => ({ nama_libur: 'Cuti bersama Natal', tanggal: '2026-12-24', dasar: 'SKB 2/2025' }),
+  removeHoliday: () => ({ tanggal: '2027-03-09', dasar: 'SKB 2/2026' }),
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),
   recordPenduduk: () => ({ ...BOGOR, tahun: 2025, tabel_penduduk: 'kode_wilayah,jumlah\n32.01.01,380.000' }),
   recordKantor: () => ({ ...BOGOR, nomor_telepon: '(021) 875-0000', whatsapp: '+62 812 0000 0000' }),

@@ -10,6 +10,7 @@ import { handKabar } from './kabar/hand-kabar.ts'
 import { chooseKabar, lookKabar } from './kabar/look-kabar.ts'
 import { countSurat } from './kabar/surat.ts'
 import { handOverWork } from './kantor/hand-over.ts'
+import { addHoliday, lookHolidays, removeHoliday } from './kantor/holiday-acts.ts'
 import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
 import { discardKerja, retryKerja } from './kantor/kerja-acts.ts'
 import { countPermintaan, findTodos, lookKantor, lookPermintaan } from './kantor/look-kantor.ts'
@@ -47,6 +48,7 @@ import { invitePenelaah } from './stuck/invite-penelaah.ts'
 
 export const feature: Feature<unknown, OfficeDoors> = {
   acts: [
+    { rank: 345, list: [addHoliday, removeHoliday] },
     { rank: 170, list: [answerLuar] },
     { rank: 210, list: [handKabar, recordKantorDesa] },
     {
@@ -81,6 +83,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
     kabar: lookKabar,
     luar: lookLuar,
     bukaan: lookBukaan,
+    hari_libur: lookHolidays,
     kantor: lookKantor,
     permintaan: lookPermintaan,
     kerja: lookKerja,

@@ -63,12 +63,12 @@ export function previousPeriode(periode: string): string {
   return addPeriode(periode, -1)
 }
 
-/** Adds `count` working days (Monday to Friday) to `date`; both dates are YYYY-MM-DD. */
-export function addWorkingDays(date: string, count: number): string {
+/** Adds `count` working days (Monday to Friday, without `daysOff`) to `date`; all dates are YYYY-MM-DD. */
+export function addWorkingDays(date: string, count: number, daysOff?: ReadonlySet<string>): string {
   const day = new Date(`${date}T00:00:00Z`)
   for (let left = count; left > 0; ) {
     day.setUTCDate(day.getUTCDate() + 1)
-    if (day.getUTCDay() % 6 !== 0) left -= 1
+    if (day.getUTCDay() % 6 !== 0 && !daysOff?.has(day.toISOString().slice(0, 10))) left -= 1
   }
   return day.toISOString().slice(0, 10)
 }

@@ -14,7 +14,13 @@ const DAY_MS = 86_400_000
  * The time until which the step is not late. `periode` is the month that the case belongs to, and `jendela` the window
  * that its next step needs.
  */
-export function dueOf(tempo: DueRule, now: Date, periode: string, jendela: WindowedKegiatan | '' = ''): Date {
+export function dueOf(
+  tempo: DueRule,
+  now: Date,
+  periode: string,
+  jendela: WindowedKegiatan | '' = '',
+  daysOff?: ReadonlySet<string>,
+): Date {
   if (typeof tempo === 'number') return new Date(now.getTime() + tempo * DAY_MS)
   if (tempo === 'month') return startOfDate(`${nextPeriode(periode)}-01`)
   if (tempo === 'close') {
@@ -24,7 +30,12 @@ export function dueOf(tempo: DueRule, now: Date, periode: string, jendela: Windo
   const count = Number.parseInt(tempo, 10)
   if (tempo.endsWith('h')) return new Date(now.getTime() + count * 3_600_000)
   // until the end of that day
-  return endOfDate(addWorkingDays(dateOf(now), count))
+  return endOfDate(addWorkingDays(dateOf(now), count, daysOff))
+}
+
+/** Does a due date depend on holidays? */
+export function isInWorkingDays(tempo: DueRule | undefined): boolean {
+  return typeof tempo === 'string' && /^\d+w$/.test(tempo)
 }
 
 /** Is a step due within hours, because somebody waits for a doctor? Officers are told of such a case at once. */

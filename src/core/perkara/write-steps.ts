@@ -6,12 +6,13 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { WHOLE_NATION } from '../../platform/db/layanan.ts'
 import { findPembawa } from '../kabar/kabar.ts'
+import { daysOffSince, findHolidays, type Holiday } from '../periode/holidays.ts'
 import { hideFromVillage, insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { Case, CaseAct, CaseInput } from './act.ts'
-import { type DueRule, dueOf, isHourly } from './due.ts'
+import { type DueRule, dueOf, isHourly, isInWorkingDays } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
 import { isOn, type Kind, tanpaOf } from './steps.ts'
@@ -26,16 +27,22 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
   for (const kode_kabkota of new Set(taken.map(({ perkara }) => perkara.kode_kabkota)))
     requireDuty(act, kode_kabkota)
   const [initialled, stepped] = [taken.filter(isParaf), taken.filter((one) => !isParaf(one))]
+  const counted = stepped
+    .filter((one) => isInWorkingDays(ruleOf(one)))
+    .map(({ perkara }) => perkara.kode_kabkota)
+  const holidays = counted.length === 0 ? [] : await findHolidays(act, counted, act.now)
   await insertPelaku(act, taken)
   await insertParaf(act, initialled)
   await insertPerkara(
     act,
     stepped.filter(({ perkara }) => perkara.urutan === 0),
+    holidays,
   )
   await insertPeristiwa(act, declared, stepped)
   await movePerkara(
     act,
     stepped.filter(({ perkara }) => perkara.urutan > 0),
+    holidays,
   )
   if (declared.audit !== 'batch') await recordAuditBulk(act, taken.map(auditOf(declared.kind)))
   await tellKabar(act, declared, stepped)
@@ -81,13 +88,13 @@ async function insertParaf(act: Act, taken: readonly Taken[]): Promise<void> {
     )
 }
 
-async function insertPerkara(act: Act, taken: readonly Taken[]): Promise<void> {
+async function insertPerkara(act: Act, taken: readonly Taken[], holidays: readonly Holiday[]): Promise<void> {
   const rows = taken.map((one) => {
     const { perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal } =
       one.perkara
     return {
       ...{ perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal },
-      ...{ status: one.option.step.ke, urutan: 1, tenggat: tenggatOf(act, one) },
+      ...{ status: one.option.step.ke, urutan: 1, tenggat: tenggatOf(act, one, holidays) },
       layanan: act.layanan.find((kode) => kode === WHOLE_NATION || kode === one.perkara.kode_kabkota) ?? null,
       kode_kabkota: one.perkara.kode_kabkota,
     }
@@ -103,7 +110,7 @@ async function insertPerkara(act: Act, taken: readonly Taken[]): Promise<void> {
  * When the next step is due; null when the case has ended. If the status does not change, the due date does not
  * change either.
  */
-function tenggatOf(act: Act, { perkara, input, option }: Taken): Date | null {
+function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: readonly Holiday[]): Date | null {
   if (option.step.ke === option.step.dari && input.periode === undefined) return perkara.tenggat
   const own = ruleOf({ perkara, option })
   if (own === undefined) return null
@@ -114,7 +121,13 @@ function tenggatOf(act: Act, { perkara, input, option }: Taken): Date | null {
       step.jalur === perkara.jalur &&
       isOn(step, act.luar),
   )
-  return dueOf(own, act.now, perkara.periode, next?.jendela)
+  return dueOf(
+    own,
+    act.now,
+    perkara.periode,
+    next?.jendela,
+    daysOffSince(holidays, perkara.kode_kabkota, act.now),
+  )
 }
 
 function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule | undefined {
@@ -185,7 +198,7 @@ export function wordsCell(perkara_id: string, urutan: number) {
 }
 
 /** Updates the status columns of the cases, region by region. */
-async function movePerkara(act: Act, taken: readonly Taken[]): Promise<void> {
+async function movePerkara(act: Act, taken: readonly Taken[], holidays: readonly Holiday[]): Promise<void> {
   for (const [kode_kabkota, cases] of Map.groupBy(taken, ({ perkara }) => perkara.kode_kabkota)) {
     const column = <T>(pick: (one: Taken) => T) => cases.map(pick)
     await sql`
@@ -193,7 +206,7 @@ async function movePerkara(act: Act, taken: readonly Taken[]): Promise<void> {
         individu_id = n.individu_id
       from unnest(${column((one) => one.perkara.perkara_id)}::uuid[], ${column((one) => one.option.step.ke)}::text[],
         ${column((one) => one.perkara.urutan + 1)}::int[], ${column((one) => one.perkara.periode)}::text[],
-        ${column((one) => tenggatOf(act, one))}::timestamptz[], ${column((one) => one.perkara.individu_id)}::uuid[])
+        ${column((one) => tenggatOf(act, one, holidays))}::timestamptz[], ${column((one) => one.perkara.individu_id)}::uuid[])
         as n (perkara_id, status, urutan, periode, tenggat, individu_id)
       where p.perkara_id = n.perkara_id and p.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   }

@@ -1,4 +1,5 @@
 import type pg from 'pg'
+import { loadHolidays } from '../../core/periode/holidays.ts'
 import { loadCalendar } from '../../core/periode/load-calendar.ts'
 import { loadSteps } from '../../core/perkara/load-steps.ts'
 import { loadWilayahTable } from '../../core/wilayah/wilayah-store.ts'
@@ -9,4 +10,5 @@ export async function loadReference(owner: pg.Client): Promise<void> {
   await loadWilayahTable(owner)
   await loadSteps(owner, STEP_TABLES)
   await loadCalendar(owner)
+  await loadHolidays(owner)
 }

@@ -4,6 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { type Aid, type Decided, findAid } from '../../benefits/penetapan/find-aid.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import { findDaysOff } from '../../core/periode/holidays.ts'
 import { addWorkingDays, dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import type { Keberatan } from './details.ts'
 
@@ -11,8 +12,8 @@ import type { Keberatan } from './details.ts'
 export const KEBERATAN_WORKDAYS = 30
 
 /** The last day on which a decision can be contested that reached the person at this time. */
-export function lastDayFrom(told: Date): string {
-  return addWorkingDays(dateOf(told), KEBERATAN_WORKDAYS)
+export async function findLastDay(act: Act, kode_kabkota: string, told: Date): Promise<string> {
+  return addWorkingDays(dateOf(told), KEBERATAN_WORKDAYS, await findDaysOff(act, kode_kabkota, told))
 }
 
 /** Who waits for a fact was not refused, and who is counted next month needs no appeal. */

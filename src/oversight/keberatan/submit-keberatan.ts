@@ -12,7 +12,7 @@ import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { findProgramsOf } from '../../benefits/program/daerah.ts'
 import { isDecidedMonthly, SERVED } from '../../benefits/program/load-programs.ts'
-import { findRefused, lastDayFrom } from './contest-aid.ts'
+import { findLastDay, findRefused } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
 import { keberatan } from './steps.ts'
 
@@ -53,7 +53,8 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
     const first = await findFirst(act, decided, month)
     if (first !== null) throw new Problem('keberatan.sudah_ada', { perkara_id: first })
     const told = month ? month.waktu : await findTold(act, decided)
-    if (told !== null && dateOf(act.now) > lastDayFrom(told)) throw new Problem('keberatan.lewat_waktu')
+    if (told !== null && dateOf(act.now) > (await findLastDay(act, decided.kode_kabkota, told)))
+      throw new Problem('keberatan.lewat_waktu')
   },
   async write(act, cases) {
     for (const { perkara, input } of cases) {

@@ -12,7 +12,7 @@ import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { dateOf, lastOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
 import { openWish, type Perubahan } from '../../../records/perubahan/details.ts'
-import { lastDayFrom } from '../../../oversight/keberatan/contest-aid.ts'
+import { findLastDay } from '../../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
 import { isForwarded } from '../../../oversight/keberatan/steps.ts'
 import { findTold } from '../../../oversight/keberatan/submit-keberatan.ts'
@@ -78,7 +78,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   // nobody else would tell somebody who lives that their aid has ended for this
   const isLost = ['usulan', 'akses'].includes(jenis) && !isBrief && (await isDead(act, perkara.individu_id))
   const contestUntil = mayContest(of.kind, perkara, child, last)
-    ? lastDayFrom((await findTold(act, perkara)) ?? act.now)
+    ? await findLastDay(act, perkara.kode_kabkota, (await findTold(act, perkara)) ?? act.now)
     : null
   const options = [...family, ...(rujukan ? [rujukan.perkara] : [])].flatMap((one) =>
     findOptions(act, one, actsOf(one, acts)).map((option) => ({ ...option, perkara_id: one.perkara_id })),

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
-import { findContested, isRefused, lastDayFrom } from '../../../oversight/keberatan/contest-aid.ts'
+import { findContested, findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import { findPayments } from '../../../benefits/pembayaran/payment-store.ts'
 import { findAid } from '../../../benefits/penetapan/find-aid.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
@@ -61,7 +61,9 @@ export async function readAid(act: Act, perkara: Perkara, isBrief: boolean): Pro
       program === one.program.program && whose.includes(id ?? keluarga_id ?? '')
     return { ...one, payments: said.filter(isOwn) }
   })
-  const days = aid.list.flatMap(({ decided }) => (decided ? lastDayFrom(decided.waktu) : []))
+  const days: string[] = []
+  for (const { decided } of aid.list)
+    if (decided) days.push(await findLastDay(act, kode_kabkota, decided.waktu))
   const today = dateOf(act.now)
   return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
 }
@@ -69,18 +71,19 @@ export async function readAid(act: Act, perkara: Perkara, isBrief: boolean): Pro
 /** The programmes that the newest month did not give them, and that they can still contest. */
 export async function findContestable(
   act: Act,
-  { perkara_id }: Pick<Perkara, 'perkara_id'>,
+  { perkara_id, kode_kabkota }: Pick<Perkara, 'perkara_id' | 'kode_kabkota'>,
   aid: AidPart | null,
 ): Promise<string[]> {
   if (!aid?.list.some(isRefused)) return []
   const before = await findContested(act, perkara_id)
-  return aid.list
-    .flatMap((one) => (isRefused(one) && one.decided) || [])
-    .filter(
-      ({ program, periode, waktu }) =>
-        dateOf(act.now) <= lastDayFrom(waktu) && !before.has(`${program} ${periode}`),
+  const open: string[] = []
+  for (const { program, periode, waktu } of aid.list.flatMap((one) => (isRefused(one) && one.decided) || []))
+    if (
+      !before.has(`${program} ${periode}`) &&
+      dateOf(act.now) <= (await findLastDay(act, kode_kabkota, waktu))
     )
-    .map(({ program }) => program)
+      open.push(program)
+  return open
 }
 
 /** The companion, while a consent is valid: the client may see who it is and withdraw the consent. */

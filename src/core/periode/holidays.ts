@@ -1,0 +1,72 @@
+import { sql } from 'kysely'
+import type pg from 'pg'
+import type { Act } from '../../platform/audit/act.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { dateOf } from './wib.ts'
+
+export const NATION = '0000'
+const FIRST_YEAR = 2022
+/** A site that is not restarted for so many years still has its holidays. */
+const YEARS_AHEAD = 2
+
+/** One statement about a day. `waktu` is null for a computed one, which has always held. */
+export interface Holiday {
+  tanggal: string
+  kode_wilayah: string
+  libur: boolean
+  nama: string
+  dasar: string | null
+  waktu: Date | null
+}
+
+/** What is known about holidays from a day on, in the nation and in these regencies, oldest statement first. */
+export async function findHolidays(
+  { tx }: Pick<Act, 'tx'>,
+  regencies: readonly string[],
+  from: Date,
+): Promise<Holiday[]> {
+  const { rows } = await sql<Holiday>`
+    select tanggal, kode_wilayah, libur, nama, dasar, case when petugas_id is not null then waktu end as waktu
+    from hari_libur where kode_wilayah = any (${[NATION, ...regencies]}::text[]) and tanggal >= ${dateOf(from)}
+    order by petugas_id is not null, hari_libur.waktu, peristiwa_id`.execute(tx)
+  return rows
+}
+
+/** The days off for a deadline that began at `start`. A day that was taken back since then still counts. */
+export function daysOffSince(known: readonly Holiday[], kode_kabkota: string, start: Date): Set<string> {
+  const days = new Set<string>()
+  for (const { tanggal, kode_wilayah, libur, waktu } of known) {
+    if (kode_wilayah !== NATION && kode_wilayah !== kode_kabkota) continue
+    if (libur) days.add(tanggal)
+    else if (waktu === null || waktu <= start) days.delete(tanggal)
+  }
+  return days
+}
+
+/** `daysOffSince` for one deadline. */
+export async function findDaysOff(
+  act: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  start: Date,
+): Promise<Set<string>> {
+  return daysOffSince(await findHolidays(act, [kode_kabkota], start), kode_kabkota, start)
+}
+
+/** Fills each year that has no computed days yet, as the owner. A year is never computed twice. */
+export async function loadHolidays(owner: pg.Client): Promise<void> {
+  const { rows } = await owner.query<{ tahun: number }>(
+    `select generate_series($1::int, extract(year from greatest(jam(), now()))::int + $2::int) as tahun
+     except select extract(year from tanggal)::int from hari_libur where petugas_id is null`,
+    [FIRST_YEAR, YEARS_AHEAD],
+  )
+  if (rows.length === 0) return
+  // Imported here, because it is large and needed once a year.
+  const { default: Holidays } = await import('date-holidays')
+  const calendar = new Holidays('ID', { languages: ['id'], types: ['public'] })
+  const days = rows.flatMap(({ tahun }) => calendar.getHolidays(tahun))
+  await owner.query(
+    `insert into hari_libur (peristiwa_id, tanggal, kode_wilayah, libur, nama)
+     select $1, tanggal, $2, true, nama from unnest($3::date[], $4::text[]) as d (tanggal, nama) on conflict do nothing`,
+    [uuidFrom('hari_libur'), NATION, days.map(({ date }) => date.slice(0, 10)), days.map(({ name }) => name)],
+  )
+}
