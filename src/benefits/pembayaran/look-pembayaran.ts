@@ -47,5 +47,7 @@ const HOW: Section = {
     [COLUMNS[4], 'Hari kejadiannya, misalnya 21/10/2026 atau 2026-10-21'],
     [COLUMNS[5], 'Rupiah; wajib untuk "dibayar"'],
     [COLUMNS[6], 'bank, pos, desa, atau bpjs; boleh kosong'],
+    [COLUMNS[7], 'Hari terakhir yang masih tepat waktu; bila kosong, ketepatan waktunya tidak diketahui'],
+    [COLUMNS[8], 'Untuk berapa bulan, 1 sampai 12; bila kosong, tidak diketahui apakah dibayar penuh'],
   ],
 }

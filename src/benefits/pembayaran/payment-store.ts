@@ -13,7 +13,8 @@ import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
 
 /** What a programme said about somebody's aid. */
-export interface Payment extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik'> {
+export interface Payment
+  extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik' | 'jatuh_tempo' | 'jumlah_bulan'> {
   /** The person, or their family: one of them is null. */
   individu_id: string | null
   keluarga_id: string | null
@@ -56,6 +57,8 @@ export async function recordPayments(
         jumlah,
         lewat,
         ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
+        // a row without these keeps the id that it had before they existed
+        ...((said.jatuh_tempo ?? said.jumlah_bulan) === null ? [] : [said.jatuh_tempo, said.jumlah_bulan]),
       ]
       const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
       const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
@@ -131,7 +134,7 @@ async function noteServed(act: Act, rows: readonly Found[]): Promise<void> {
   }
 }
 
-/** What programmes said since a month about the aid of these people and families of one regency, newest first. */
+/** What programmes said since a month about the aid of these people and families of one regency, newest first. News that was sent again with its due date or months is one. */
 export async function findPayments(
   { tx }: Pick<Act, 'tx'>,
   { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
@@ -141,6 +144,7 @@ export async function findPayments(
     select program, periode, keadaan, kata_pengirim, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
     where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
-    order by tanggal desc, waktu desc, pembayaran_id`.execute(tx)
+    group by 1, 2, 3, 4, 5, 6, 7, 8, 9
+    order by tanggal desc, min(waktu) desc, min(pembayaran_id::text)`.execute(tx)
   return rows
 }

@@ -11,7 +11,17 @@ import { isAcuan } from './receivers.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
-export const COLUMNS = ['nik', 'program', 'periode', 'keadaan', 'tanggal', 'jumlah', 'lewat'] as const
+export const COLUMNS = [
+  'nik',
+  'program',
+  'periode',
+  'keadaan',
+  'tanggal',
+  'jumlah',
+  'lewat',
+  'jatuh_tempo',
+  'jumlah_bulan',
+] as const
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
@@ -25,6 +35,9 @@ const HEADINGS = {
     'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi',
   jumlah: 'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp',
   lewat: 'melalui penyalur lembagapenyalur bankpenyalur',
+  jatuh_tempo:
+    'tanggaljatuhtempo tgljatuhtempo batasbayar bataspembayaran bataspenyaluran batassalur duedate',
+  jumlah_bulan: 'jmlbulan jmlbln banyakbulan lamabulan months',
 }
 
 /** The banks and the post that pay aid, by the names that their own lists use. */
@@ -47,6 +60,10 @@ export interface PaymentRow extends RowPlace {
   tanggal: string
   jumlah: number | null
   lewat: (typeof WAYS)[number] | null
+  /** The last day on which it is paid on time. */
+  jatuh_tempo: string | null
+  /** How many months it is for, from `periode` on. */
+  jumlah_bulan: number | null
 }
 
 /**
@@ -63,11 +80,11 @@ export async function readPayments(
   const { rows, account } = await readTable(file, {
     field: FILE_FIELD,
     columns: ['nik', 'program', 'periode', 'keadaan', 'tanggal'],
-    others: ['jumlah', 'lewat'],
+    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan'],
     headings: HEADINGS,
-    kinds: { nik: 'code', periode: 'month', tanggal: 'date', jumlah: 'number' },
+    kinds: { nik: 'code', periode: 'month', tanggal: 'date', jumlah: 'number', jatuh_tempo: 'date' },
     missing: 'galat.kolom_pembayaran',
-    check({ nik, program, periode, keadaan, tanggal, jumlah, lewat }, fault) {
+    check({ nik, program, periode, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan }, fault) {
       const kode = findKeadaan(keadaan)
       if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik)) fault('nik', 'galat.nik_acuan')
       else if (!byNik && !isAcuan(nik)) fault('nik', 'galat.tanpa_nik')
@@ -82,30 +99,42 @@ export async function readPayments(
       if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah)))
         fault('jumlah', 'galat.rupiah')
       if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
+      if (headingKey(jatuh_tempo) !== '' && !isDate(jatuh_tempo)) fault('jatuh_tempo', 'galat.hari')
+      if (headingKey(jumlah_bulan) !== '' && readMonths(jumlah_bulan) === null)
+        fault('jumlah_bulan', 'galat.jumlah_bulan')
     },
   })
-  const read = rows.map(
-    ({ baris, lembar, nik, program, periode, keadaan, tanggal, jumlah, lewat }): PaymentRow => {
-      const kode = findKeadaan(keadaan)
-      return {
-        baris,
-        lembar,
-        nik,
-        periode,
-        tanggal,
-        program: findProgram(program),
-        keadaan: kode ?? 'lain',
-        kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
-        // a bank writes 0 where nothing was paid
-        jumlah: Number(jumlah) || null,
-        lewat: findWay(lewat),
-      }
-    },
-  )
+  const read = rows.map((row) => readRow(row, findProgram(row.program)))
   for (const [kata, same] of Map.groupBy(read, ({ kata_pengirim }) => kata_pengirim))
     if (kata !== null) account.words.push({ kolom: 'keadaan', kata, rows: same.length })
   if (account.words.length > 0) account.notes.push(KEPT)
   return { rows: read, account }
+}
+
+function readRow(row: RowPlace & Record<(typeof COLUMNS)[number], string>, program: string): PaymentRow {
+  const { baris, lembar, nik, periode, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
+  const kode = findKeadaan(keadaan)
+  return {
+    baris,
+    lembar,
+    nik,
+    periode,
+    tanggal,
+    program,
+    keadaan: kode ?? 'lain',
+    kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
+    // a bank writes 0 where nothing was paid
+    jumlah: Number(jumlah) || null,
+    lewat: findWay(lewat),
+    jatuh_tempo: isDate(jatuh_tempo) ? jatuh_tempo : null,
+    jumlah_bulan: readMonths(jumlah_bulan),
+  }
+}
+
+/** 1 to 12, also as `3 bulan`. */
+function readMonths(text: string): number | null {
+  const [, count] = /^(0?[1-9]|1[0-2])(?:[.,]0)?\s*(?:bulan|bln)?$/i.exec(text) ?? []
+  return count === undefined ? null : Number(count)
 }
 
 const KEPT =

@@ -43,17 +43,27 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
   async preview(act, input) {
     const { program = PROGRAMS } = act.actor
     const { rows, account } = await readFile(act, input[FILE_FIELD], { program, byNik: true })
-    const columns = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat']
+    const columns = [
+      'NIK atau acuan',
+      'Program',
+      'Bulan',
+      'Keadaan',
+      'Tanggal',
+      'Jumlah',
+      'Lewat',
+      'Jatuh tempo',
+    ]
     return [
       accountSection(account, ['Baris yang orangnya belum dikenal disebut sesudah disimpan.']),
       firstRowsSection(columns, rows, (row) => [
         row.nik,
         row.program,
-        row.periode,
+        row.jumlah_bulan === null ? row.periode : `${row.periode}, ${row.jumlah_bulan} bulan`,
         row.kata_pengirim ?? tellKeadaan(row.keadaan),
         row.tanggal,
         row.jumlah === null ? '' : `Rp${row.jumlah.toLocaleString('id')}`,
         row.lewat ?? '',
+        row.jatuh_tempo ?? '',
       ]),
     ]
   },
