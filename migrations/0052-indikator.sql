@@ -63,6 +63,7 @@ create table penilaian (
   individu_id uuid,                      -- aid for one person, or somebody without a family
   keluarga_id uuid,
   perkara_id uuid not null,              -- the case whose ticket was used
+  urutan integer not null,               -- among that case's answers about the programme in the month
   sampai boolean not null,
   utuh boolean,
   tepat_waktu boolean,

@@ -4584,6 +4584,7 @@ create table penilaian (
   individu_id uuid,
   keluarga_id uuid,
   perkara_id uuid not null,
+  urutan integer not null,
   sampai boolean not null,
   utuh boolean,
   tepat_waktu boolean,

@@ -35,6 +35,7 @@ export function madeUpCases(sharedCounts: SharedCounts): Omit<CaseDeps, 'now'> {
     addFoto: async () => 'ada',
     readFoto: async () => Buffer.alloc(0),
     giveSurat: async () => SURAT,
+    rate: async () => true,
     revoke: async () => null,
   }
   const limits = { ...TICKET_LIMITS, triesPerNetwork: 1e9 }

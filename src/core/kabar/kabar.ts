@@ -80,7 +80,7 @@ export const KABAR = {
   'individu.darurat':
     'Data Anda yang dilindungi dibuka petugas selama satu jam karena keadaan darurat. Dua petugas menyetujuinya. Tanya sebabnya di Dinas Sosial.',
   'pembayaran.dibayar':
-    'Bantuan untuk Anda atau keluarga Anda sudah dibayarkan. Lihat rinciannya dengan tiket dan PIN. Belum menerimanya? Beri tahu kantor desa.',
+    'Bantuan untuk Anda atau keluarga Anda sudah dibayarkan. Lihat dengan tiket dan PIN. Belum menerimanya? Beri tahu kantor desa. Mau menilai? Ketik NILAI.',
   'pembayaran.tertahan':
     'Bantuan untuk Anda atau keluarga Anda tertahan. Lihat sebabnya dan caranya dengan tiket dan PIN, atau tanya di kantor desa.',
   'penetapan.hasil':

@@ -1503,6 +1503,7 @@ export const COLUMNS = {
     individu_id: 'uuid',
     keluarga_id: 'uuid',
     perkara_id: 'uuid',
+    urutan: 'integer',
     sampai: 'boolean',
     utuh: 'boolean',
     tepat_waktu: 'boolean',

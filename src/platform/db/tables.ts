@@ -1632,6 +1632,7 @@ export interface Penilaian {
   individu_id: string | null
   keluarga_id: string | null
   perkara_id: string
+  urutan: number
   sampai: boolean
   utuh: boolean | null
   tepat_waktu: boolean | null

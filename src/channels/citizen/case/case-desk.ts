@@ -8,6 +8,7 @@ import type { CaseAct } from '../../../core/perkara/act.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
+import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
@@ -15,6 +16,7 @@ import { type Holder, holderActor } from './holder.ts'
 import { giveOwnSurat } from './own-surat.ts'
 import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
+import { rateAid } from './rate-aid.ts'
 import { readOwnCase } from './read-case.ts'
 import { readTicketUse } from './ticket-use.ts'
 
@@ -33,6 +35,8 @@ export interface CaseDesk {
   readFoto(holder: Holder, foto_id: string): Promise<Buffer>
   /** The letter that says that the person is in the register. `isNew`: another one, which replaces it. */
   giveSurat(holder: Holder, isNew: boolean): Promise<Surat>
+  /** Stores what a recipient says about their aid. False: they don't receive that programme, or may not answer for it. */
+  rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
   /** Withdraws the consent given to the companion and returns a new PIN. Null when the case has no companion. */
   revoke(holder: Holder): Promise<Receipt | null>
 }
@@ -62,6 +66,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
       }),
     readFoto: (holder, foto_id) => run(holder, (act) => readFoto(act, holder.akar_id, foto_id)),
     giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
+    rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),
     revoke: (holder) =>
       run(holder, (act) => revokePersetujuan(act, { perkara_id: holder.akar_id, lewat: 'tiket' })).catch(
         (error: unknown) => {

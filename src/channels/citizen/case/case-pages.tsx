@@ -19,6 +19,7 @@ import { PendampingSection } from './companion-section.tsx'
 import type { OwnCase } from './own-case.ts'
 import { OpeningsSection } from './openings-section.tsx'
 import { OutsideCase } from './outside-case.tsx'
+import { PenilaianBanner, type PenilaianOutcome, PenilaianSection } from './penilaian-section.tsx'
 import { FotoSection } from './photo-section.tsx'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
@@ -123,11 +124,12 @@ interface CaseProps {
 export interface Outcome {
   form?: FormOutcome
   foto?: FotoGalat | 'ada'
+  penilaian?: PenilaianOutcome
 }
 
 /** The form has errors to correct. */
-export function isWrong({ form, foto }: Outcome): boolean {
-  return form?.isDone === false || (foto !== undefined && foto !== 'ada')
+export function isWrong({ form, foto, penilaian }: Outcome): boolean {
+  return form?.isDone === false || penilaian?.isDone === false || (foto !== undefined && foto !== 'ada')
 }
 
 /**
@@ -136,19 +138,21 @@ export function isWrong({ form, foto }: Outcome): boolean {
  */
 export function CasePage({ context, own, session, newId, outcome = {} }: CaseProps) {
   const { kasus: kata, bantuan } = wordsIn(context.bahasa)
-  const { form, foto } = outcome
+  const { form, foto, penilaian } = outcome
   const title = titleOf(context.bahasa, own)
   const shared = { context, session }
   return (
     <Page context={{ ...context, path: '/kasus' }} judul={title} hasError={isWrong(outcome)} isSave>
       {form && <FormBanner context={context} form={form} own={own} />}
       {foto && <FotoBanner context={context} foto={foto} />}
+      {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       <h1 class="govuk-heading-l">{title}</h1>
       <State context={context} own={own} />
       {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
       <ReasonSection context={context} own={own} />
       {own.hasSurat && <SuratSection {...shared} />}
       {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
+      <PenilaianSection {...shared} own={own} outcome={penilaian} />
       {own.related && <RelatedSection context={context} related={own.related} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}

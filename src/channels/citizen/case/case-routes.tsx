@@ -25,6 +25,7 @@ import { CasePage, isWrong, type Outcome, type TicketFault, TicketPage } from '.
 import { CaseSession, type TicketPin } from './case-session.ts'
 import type { Holder } from './holder.ts'
 import type { OwnCase } from './own-case.ts'
+import { PenilaianBody, readAnswers } from './penilaian-section.tsx'
 import { addFotoRoute, type FotoForm } from './photo-route.ts'
 import { readFoto } from '../../../intake/usulan/read-foto.ts'
 import { hasSheet, RujukanPage } from './referral-sheet.tsx'
@@ -54,7 +55,7 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
       pages.open(request, reply, request.body),
     )
     // a GET for the page of a sent form, for example after a reload
-    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat'])
+    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'nilai'])
       routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
     routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
       pages.act(request, reply, request.body),
@@ -72,6 +73,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     )
     routes.post(`${path}/surat`, { schema: { body: SuratBody } }, (request, reply) =>
       pages.showSurat(request, reply, request.body),
+    )
+    routes.post(`${path}/nilai`, { schema: { body: PenilaianBody } }, (request, reply) =>
+      pages.rate(request, reply, request.body),
     )
     routes.post(`${path}/rujukan`, { schema: { body: SessionBody } }, (request, reply) =>
       pages.showRujukan(request, reply, request.body.sesi),
@@ -149,6 +153,17 @@ class CasePages {
     if (receipt === null) return sendRevokeForm(request, reply, body.tiket)
     const page = <RevokedPage context={pageContext(request)} receipt={receipt} />
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  }
+
+  /** What a recipient says about their aid. */
+  async rate(request: FastifyRequest, reply: FastifyReply, { sesi, ...typed }: Static<typeof PenilaianBody>) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const answers = readAnswers(typed)
+    const { program = '' } = typed
+    const isDone =
+      answers !== null && (await this.#deps.desk.rate(opened.holder, { program, answers, kanal: 'web' }))
+    return this.#show(request, reply, opened, { penilaian: { isDone, typed } })
   }
 
   /** The sheet for the civil registry, or the case itself when no help to get a NIK is in progress. */

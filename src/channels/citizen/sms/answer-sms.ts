@@ -22,6 +22,7 @@ import { declareUsulan } from '../propose/declare-usulan.ts'
 import { readStatement } from '../propose/read-statement.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
+import { converseRating } from './penilaian-sms.ts'
 import { converse, sayAnswer, sayStatus, SMS_START, type SmsStep, type SmsTask } from './sms.ts'
 import { findDialog, saveDialog, type SmsRecord } from './sms-store.ts'
 
@@ -31,7 +32,7 @@ export interface SmsDeps extends ActDeps {
   status: StatusCheck
   batas: CheckLimits
   lock: TicketLock
-  desk: Pick<CaseDesk, 'read'>
+  desk: Pick<CaseDesk, 'read' | 'rate'>
   sharedCounts: SharedCounts
   onError(error: unknown): void
 }
@@ -115,7 +116,10 @@ export class SmsDesk {
     const again = catatan && findAnswered(catatan, pesan, masuk.pesan_id !== null, now)
     if (again) return again.jawab
     const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
-    const langkah = converse(catatan?.dialog ?? SMS_START, masuk.text, tahu)
+    const dialog = catatan?.dialog ?? SMS_START
+    const { penilaian: _ended, ...others } = dialog
+    const langkah =
+      (await converseRating(this.#deps, dialog, masuk.text, asal)) ?? converse(others, masuk.text, tahu)
     const ready = await this.#prepare(langkah, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
       const jawab = ready.usul

@@ -9,6 +9,7 @@ import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
 import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { wordsOfStatus } from '../case/status-words.ts'
+import type { PenilaianDraft } from './penilaian-sms.ts'
 import { type Intent, isAboutAid, isErrand, isTalk, readIntent } from './read-intent.ts'
 import { readBirthReply, readNameReply, readPlaceReply } from './read-replies.ts'
 import { type ReadCommand, readIsian, readCommand, readPin, readStatus } from './read-sms.ts'
@@ -21,6 +22,8 @@ export interface SmsDialog {
   bahasa: Bahasa
   /** The current form (check or proposal) with the answers so far. */
   isian: SmsDraft | null
+  /** A rating of one's aid under way (penilaian-sms.ts). */
+  penilaian?: PenilaianDraft
 }
 
 export interface SmsDraft {

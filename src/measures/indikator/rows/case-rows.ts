@@ -65,4 +65,4 @@ export const penilaianRows: Rows = (_act, month) => sql`
   select distinct on (n.kode_kabkota, n.program, n.individu_id, n.keluarga_id) n.program, n.kode_desa, n.individu_id,
     n.keluarga_id, n.perkara_id, n.sampai, n.utuh, n.tepat_waktu, n.berguna
   from penilaian n where n.kode_kabkota = ${month.kode_kabkota} and ${inMonth(month, sql`n.waktu`)}
-  order by n.kode_kabkota, n.program, n.individu_id, n.keluarga_id, n.waktu desc, n.penilaian_id desc`
+  order by n.kode_kabkota, n.program, n.individu_id, n.keluarga_id, n.waktu desc, n.urutan desc`
