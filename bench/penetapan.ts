@@ -7,6 +7,8 @@ import { openBenih, promiseBenih } from '../src/benefits/penetapan/benih.ts'
 import { determineMonth } from '../src/benefits/penetapan/determine-month.ts'
 import { runLists } from '../src/benefits/penetapan/penetapan-jobs.ts'
 import { recordKuota } from '../src/benefits/penetapan/record-kuota.ts'
+import { findNilai } from '../src/measures/indikator/find-indikator.ts'
+import { runIndikator } from '../src/measures/indikator/indikator-jobs.ts'
 import type { AnyAct } from '../src/core/perkara/act.ts'
 import { nextPeriode } from '../src/core/periode/periode.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
@@ -30,7 +32,8 @@ const SISTEM: Actor = {
 /**
  * The decisions of two months for `jumlah` people in four regencies or more, two regencies in parallel, for the register
  * and the programmes that a decree gives places. The second month is measured, because it also writes notices about
- * changes. For comparison: one INSERT…SELECT of the same lines into a table with the same keys.
+ * changes. For comparison: one INSERT…SELECT of the same lines into a table with the same keys. Then that month's indicators,
+ * with every recipient paid.
  */
 export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
   const testDb = await createTestDatabase()
@@ -40,13 +43,17 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
     await appoint(testDb, 'menteri')
     const kabkota = await chooseKabkota(testDb, jumlah)
     const month = { setara, testDb, kabkota }
+    await testDb.setJam(`${FIRST}-01T09:00:00+07:00`)
     await writeOrang(testDb.owner, jumlah, kabkota, sealFor(setara))
     await decideMonth(month, FIRST, Math.round(jumlah / kabkota.length / 3 / 5))
     await worsen(testDb)
     const second = nextPeriode(FIRST)
+    await countIndikator(month, FIRST)
     const seconds = await decideMonth(month, second, null)
     const { lines, floorSeconds } = await copyLines(testDb, second)
     const rate = jumlah / seconds
+    await payAll(testDb, second)
+    const counting = await countIndikator(month, second)
     return [
       {
         nama: `Monthly decision, ${printCount(jumlah)} people`,
@@ -54,6 +61,13 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
         lantai: `INSERT…SELECT: ${floorSeconds.toFixed(1)} s`,
         ratio: floorSeconds / seconds,
         allowance: printTarget(`≥ ${printCount(BUDGET_ROWS)} people/s`, rate >= BUDGET_ROWS),
+      },
+      {
+        nama: `A month's indicators, ${printCount(jumlah)} people`,
+        hasil: `${counting.toFixed(1)} s`,
+        lantai: `that month's decision: ${seconds.toFixed(1)} s`,
+        ratio: seconds / counting,
+        allowance: printTarget('≥ 1', counting <= seconds),
       },
     ]
   } finally {
@@ -111,6 +125,36 @@ async function decideMonth(
   }
   await Promise.all(Array.from({ length: AT_ONCE }, runner))
   return (performance.now() - start) / 1000
+}
+
+/** Every recipient of the month is reported as paid, with months and a due date. */
+async function payAll({ owner }: TestDatabase, periode: string): Promise<void> {
+  await owner.query(
+    `insert into pembayaran (pembayaran_id, program, periode, keadaan, tanggal, jumlah, jumlah_bulan, jatuh_tempo, individu_id,
+       keluarga_id, berkas_id, kode_kabkota)
+     select md5(program || individu_id)::uuid, program, periode, 'dibayar', (periode || '-15')::date + nomor % 5, 200000, 1,
+       (periode || '-18')::date, case when program = 'PIP' then individu_id end, case when program <> 'PIP' then keluarga_id end,
+       md5(periode)::uuid, kode_kabkota
+     from penetapan_butir where periode = $1 and nomor is not null`,
+    [periode],
+  )
+}
+
+/** The night after a month: the time of the job that counts and stores its indicators. */
+async function countIndikator(
+  { setara, testDb }: { setara: ActDeps; testDb: TestDatabase },
+  periode: string,
+): Promise<number> {
+  // by then the database has looked at the month's new rows
+  await testDb.owner.query('analyze penetapan_butir, penetapan_nilai, pembayaran, kabar')
+  await testDb.setJam(`${nextPeriode(periode)}-01T00:25:00+07:00`)
+  const start = performance.now()
+  await runIndikator(setara, SISTEM)
+  const seconds = (performance.now() - start) / 1000
+  const stored = await findNilai(setara.db.publik, '')
+  if (!stored.some((one) => one.periode === periode && one.kode === 'dilaporkan'))
+    throw new Error('the month was not counted')
+  return seconds
 }
 
 // A new version of the ranking in which every tenth family has another desil, so that these people get notices.
