@@ -4876,6 +4876,27 @@ create policy buat on laporan for insert with check ((dalam_lingkup(kode_kabkota
 grant select on laporan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on laporan to setara_petugas;
 
+create table hari_libur (
+  peristiwa_id uuid not null,
+  tanggal date not null,
+  kode_wilayah text not null,
+  libur boolean not null,
+  nama text not null,
+  dasar text,
+  petugas_id uuid,
+  waktu timestamptz default jam() not null,
+  primary key (peristiwa_id, tanggal),
+  check (((petugas_id is null) = (dasar is null))),
+  check (kode_wilayah ~ '^[0-9]{4}$'),
+  check (nama ~ '\S')
+);
+create policy baca on hari_libur for select using true;
+create policy buat on hari_libur for insert with check ((petugas_id = petugas_sesi()) and baru_saja(waktu)
+    and ((peran_sesi() = 'pusdatin') or ((peran_sesi() = 'admin_kabkota') and (kode_wilayah <> '0000')
+      and dalam_lingkup(kode_wilayah, null))));
+grant select on hari_libur to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on hari_libur to setara_nasional, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -124,6 +124,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program': { open: ALL },
   'GET /petugas/program/:program': { open: ALL },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
+  'GET /petugas/indikator/:kode': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },
   'GET /petugas/mutu': { open: ['kepala_opd', 'perguruan_tinggi', 'auditor', 'pusdatin'] },
   // there is no survey
   'GET /petugas/survei/:survei_id/berkas/:nama': { open: [] },

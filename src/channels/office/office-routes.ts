@@ -3,6 +3,7 @@ import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { acceptForms } from '../../platform/http/upload.ts'
 import { addAccountPage } from './sign-in/account-routes.tsx'
 import { addActPages } from './act-routes.tsx'
+import { addIndikatorPage } from './lists/indikator-routes.tsx'
 import { addAgreementPage } from './lists/agreement-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
@@ -45,6 +46,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addCasePage(scope, deps)
       addVisitsPage(scope, deps)
       addAgreementPage(scope, deps)
+      addIndikatorPage(scope, deps)
       addPadanPages(scope, deps)
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)

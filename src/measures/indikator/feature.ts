@@ -11,4 +11,8 @@ export const feature: Feature = {
       run: () => runIndikator(deps, sistem),
     },
   }),
+  routes: async () => {
+    const { addIndikatorRoutes } = await import('./indikator-routes.ts')
+    return ({ db, wilayah }) => [(app) => addIndikatorRoutes(app, { publik: db.publik, wilayah })]
+  },
 }

@@ -36,7 +36,7 @@ export interface Nilai extends Key {
 }
 
 /** The public pool, or an act of any role. */
-type Reader = pg.Pool | Pick<Act, 'tx'>
+export type Reader = pg.Pool | Pick<Act, 'tx'>
 
 /** Shares of fewer would be too rough, because both numbers are rounded. */
 const LEAST_WHOLE = 100

@@ -1,7 +1,8 @@
 import { Readable } from 'node:stream'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
-import { type Nilai, pickNilai } from './find-indikator.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { findNilai, findNilaiInside, type Nilai, pickNilai, type Reader } from './find-indikator.ts'
 import { FIGURES, findIndikator, INDIKATOR } from './indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
 import { isTriwulan } from './triwulan.ts'
@@ -16,6 +17,23 @@ type Line = Readonly<Record<(typeof HEADER)[number], string | number | null>>
 interface Names {
   /** The name of a place; '' is the nation. */
   place(kode: string): string
+}
+
+const KABKOTA = 4
+
+/** All figures of a place; with `periode`, that month or quarter of it and of the places in it. Null: no regency, province or nation. */
+export async function findLines(
+  from: Reader,
+  wilayah: WilayahList,
+  kode: string,
+  periode: string | undefined,
+): Promise<Line[] | null> {
+  if (kode !== '' && (kode.length > KABKOTA || wilayah.find(kode) === null)) return null
+  const all = periode === undefined ? await findNilai(from, kode) : await findNilaiInside(from, periode, kode)
+  const places = [...Map.groupBy(all, ({ kode_wilayah }) => kode_wilayah).values()]
+  return linesOf(places.flatMap(withUnknown), {
+    place: (one) => (one === '' ? 'Semua daerah' : wilayah.nama(one)),
+  })
 }
 
 /** One line for each figure. An empty cell is not zero: `keadaan` says why it is empty. */
@@ -44,9 +62,9 @@ export function linesOf(all: readonly Nilai[], names: Names): Line[] {
 
 /** The figures of one place, with a line that says "unknown" for each of the 21 that a counted month lacks. */
 export function withUnknown(all: readonly Nilai[]): Nilai[] {
-  const byPeriode = Map.groupBy(all, ({ periode }) => periode)
   const surveys = all.filter(({ kode }) => findIndikator(kode)?.kala === 'survei')
-  const missing = [...byPeriode].flatMap(([periode, own]) =>
+  const counted = all.filter((one) => !surveys.includes(one))
+  const missing = [...Map.groupBy(counted, ({ periode }) => periode)].flatMap(([periode, own]) =>
     INDIKATOR.filter(({ kala }) => (kala === 'triwulan') === isTriwulan(periode))
       .map(({ kode }) => pickNilai([...own, ...surveys], { kode, periode }))
       .filter(({ keadaan }) => keadaan === 'tidak_diketahui'),

@@ -1,5 +1,8 @@
 import { addPeriode, readPeriode } from '../../core/periode/wib.ts'
 
+/** A month or a quarter in an address. */
+export const PERIODE_PATTERN = '^2[0-9]{3}-(0[1-9]|1[0-2]|T[1-4])$'
+
 export function isTriwulan(periode: string): boolean {
   return /^\d{4}-T[1-4]$/.test(periode)
 }

@@ -335,6 +335,16 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  hari_libur: {
+    peristiwa_id: 'uuid',
+    tanggal: 'date',
+    kode_wilayah: 'text',
+    libur: 'boolean',
+    nama: 'text',
+    dasar: 'text',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+  },
   hunian: {
     hunian_id: 'uuid',
     keluarga_id: 'uuid',

@@ -367,6 +367,17 @@ export interface FotoHunian {
   kode_kabkota: string
 }
 
+export interface HariLibur {
+  peristiwa_id: string
+  tanggal: string
+  kode_wilayah: string
+  libur: boolean
+  nama: string
+  dasar: string | null
+  petugas_id: string | null
+  waktu: Generated<Date>
+}
+
 export interface Hunian {
   hunian_id: string
   keluarga_id: string
@@ -2452,6 +2463,7 @@ export interface DB {
   fakta_program: FaktaProgram
   foto: Foto
   foto_hunian: FotoHunian
+  hari_libur: HariLibur
   hunian: Hunian
   impor: Impor
   impor_baris: ImporBaris

@@ -9,6 +9,7 @@ import { outcomeFields, strict } from '../../../core/perkara/read-input.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import { recordedSteps } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
+import { indikatorOperation } from './indikator-operation.ts'
 import { readCase } from '../case/case-store.ts'
 import {
   hasPart,
@@ -58,6 +59,7 @@ export function operationsOf(deps: OfficeDeps): Operation[] {
     ...kinds.flatMap(({ acts }) => acts.filter(({ bulk }) => bulk).map(manyOperation)),
     ...officeActsOf(deps.acts).map(officeOperation),
     fileOperation(deps),
+    indikatorOperation(deps),
   ]
 }
 

@@ -1,0 +1,184 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import { type Static, Type } from 'typebox'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import { formatPeriode } from '../../../platform/web/words/format.ts'
+import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
+import { type Behind, findCases, isListed, type Side } from '../../../measures/indikator/find-cases.ts'
+import {
+  findNilai,
+  findNilaiInside,
+  type Nilai,
+  pickNilai,
+} from '../../../measures/indikator/find-indikator.ts'
+import {
+  CASE_READERS,
+  casesPath,
+  findIndikator,
+  JALUR,
+  KANAL,
+  KELOMPOK,
+  type Key,
+} from '../../../measures/indikator/indikator.ts'
+import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { isTriwulan, PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
+import { atOf } from '../forms/form-page.tsx'
+import { OfficePage } from '../frame/frame.tsx'
+import { readFrame } from '../frame/frame-store.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+
+const Asked = Type.Object({
+  periode: Type.Optional(Type.String({ pattern: PERIODE_PATTERN })),
+  wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}){0,2}$' })),
+  program: Type.Optional(Type.String({ pattern: '^([A-Z][A-Z0-9_]{1,23})?$' })),
+  kelompok: Type.Optional(Type.Enum(['', ...KELOMPOK, ...KANAL, ...JALUR])),
+  sisi: Type.Optional(Type.Enum(['bagian', 'sisa'])),
+  halaman: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,4}$' })),
+})
+const schema = { params: Type.Object({ kode: Type.String({ maxLength: 40 }) }), querystring: Asked }
+const KABKOTA = 4
+
+/** GET /petugas/indikator/:kode: what stands behind a figure. Above a regency its regencies; in one, the people and cases. */
+export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void {
+  scope
+    .withTypeProvider<TypeBoxTypeProvider>()
+    .get('/petugas/indikator/:kode', { schema }, async (request, reply) => {
+      const actor = requireActor(request)
+      if (!CASE_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+      const html = await runAct(deps, actor, async (act) => {
+        const frame = await readFrame(act, deps, atOf(request))
+        const nilai = await readNilai(act, request.params.kode, request.query)
+        const { nama, arti, cara } = sayIndikator('id', nilai.kode)
+        const behind =
+          nilai.kode_wilayah.length < KABKOTA
+            ? [await lookInside(act, deps, nilai)]
+            : await lookCases(act, deps, nilai, request.query)
+        return renderPage(
+          <OfficePage frame={frame} title={nama}>
+            <h1>{nama}</h1>
+            <p>{arti}</p>
+            <Sections sections={[lookFigure(deps, nilai)]} />
+            <p class="dim">{cara}</p>
+            {nilai.kode_wilayah.length === KABKOTA && <p>{say(noteOf(act, nilai))}</p>}
+            <Sections sections={behind} />
+          </OfficePage>,
+        )
+      })
+      return sendAnswer(reply, htmlAnswer(html))
+    })
+}
+
+/** Without a place, the officer's own; without a month, the newest with this figure. */
+async function readNilai(act: Act, typed: string, asked: Static<typeof Asked>): Promise<Nilai> {
+  const { kode, query, kala } = findIndikator(typed) ?? {}
+  const {
+    wilayah: kode_wilayah = (act.actor.tugas[0] ?? '').slice(0, KABKOTA),
+    program = '',
+    kelompok = '',
+  } = asked
+  if (kode === undefined || !query) throw new Problem('halaman.tidak_ada')
+  if (!act.actor.tugas.some((own) => kode_wilayah.startsWith(own))) throw new Problem('sesi.di_luar_wilayah')
+  const all = await findNilai(act, kode_wilayah)
+  const newest = all.find(
+    (one) =>
+      one.kode === kode &&
+      one.kelompok === kelompok &&
+      isTriwulan(one.periode) === (kala === 'triwulan' || kelompok !== ''),
+  )
+  const periode = asked.periode ?? newest?.periode ?? previousPeriode(periodeOf(act.now))
+  // only the funnel and removals are counted by quarter and group, and only the funnel by channel and route
+  const isSplit = isTriwulan(periode) || kelompok !== ''
+  if (kala !== 'triwulan' && isSplit && (kode !== 'dikeluarkan' || kelompok.includes('.')))
+    throw new Problem('halaman.tidak_ada')
+  return pickNilai(all, { kode, periode, kode_wilayah, program, kelompok })
+}
+
+function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
+  const { periode, kode_wilayah, program, kelompok } = nilai
+  const time = isTriwulan(periode)
+    ? `Triwulan ${periode.slice(-1)} ${periode.slice(0, 4)}`
+    : formatPeriode('id', periode)
+  const place = kode_wilayah === '' ? say('indikator.semua_daerah') : wilayah.nama(kode_wilayah)
+  const rows = [
+    [say('indikator.angka'), tellNilai(nilai)],
+    ...(program === '' ? [] : [[say('indikator.program'), nameOfProgram(program)]]),
+    ...(kelompok === '' ? [] : [[say('indikator.siapa'), sayLabel('id', kelompok)]]),
+  ]
+  return { title: `${place}, ${time}`, rows }
+}
+
+function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
+  if (keadaan === 'tidak_diketahui') return sayLabel('id', keadaan)
+  const part = bagian ? bagian.toLocaleString('id') : sayLabel('id', 'di_bawah')
+  return `${part} dari ${dari.toLocaleString('id')}${keadaan === 'ada' ? ` (${persen?.toLocaleString('id')}%)` : ''}`
+}
+
+async function lookInside(
+  act: Act,
+  { wilayah }: OfficeDeps,
+  { kode, periode, kode_wilayah, program, kelompok }: Key,
+): Promise<Section> {
+  const inside = await findNilaiInside(act, periode, kode_wilayah, [kode])
+  const rows = inside
+    .filter(
+      (one) => one.kode_wilayah.length === KABKOTA && one.program === program && one.kelompok === kelompok,
+    )
+    .map((one): Cell[] => [
+      { text: wilayah.nama(one.kode_wilayah), href: casesPath(one) ?? '' },
+      tellNilai(one),
+    ])
+  return { title: say('indikator.daerah'), columns: [say('indikator.daerah'), say('indikator.angka')], rows }
+}
+
+function noteOf({ actor }: Act, key: Key): string {
+  if (actor.peran === 'provinsi') return 'indikator.tanpa_orang'
+  return isListed(key) ? 'indikator.petunjuk' : 'indikator.rahasia'
+}
+
+async function lookCases(
+  act: Act,
+  { wilayah }: OfficeDeps,
+  key: Key,
+  asked: Static<typeof Asked>,
+): Promise<Section[]> {
+  if (noteOf(act, key) !== 'indikator.petunjuk') return []
+  const side: Side = asked.sisi ?? findIndikator(key.kode)?.query?.listed ?? 'bagian'
+  const page = Number(asked.halaman ?? 1)
+  const { rows = [], hasMore = false } = (await findCases(act, key, { side, page })) ?? {}
+  const hrefOf = (sisi: Side, halaman: number) => `${casesPath(key)}&sisi=${sisi}&halaman=${halaman}`
+  const titleOf = (sisi: Side) => `${say(`indikator.${sisi}`)}: ${sayIndikator('id', key.kode).nama}`
+  const other = side === 'bagian' ? 'sisa' : 'bagian'
+  const cells = rows.map((row) => [
+    personOf(act, row),
+    wilayah.nama(row.kode_desa),
+    row.program && nameOfProgram(row.program),
+    caseOf(row),
+  ])
+  const columns = ['nama', 'desa', 'program', 'kasus'].map((name) => say(`indikator.${name}`))
+  const filled = [...columns.keys()].filter((at) => cells.length === 0 || cells.some((row) => row[at] !== ''))
+  const pick = <T,>(row: readonly T[]) => row.filter((_, at) => filled.includes(at))
+  const list: Section = { title: titleOf(side), columns: pick(columns), rows: cells.map(pick) }
+  return [
+    hasMore ? { ...list, next: { href: hrefOf(side, page + 1), text: say('indikator.lanjut') } } : list,
+    { title: titleOf(other), rows: [], next: { href: hrefOf(other, 1), text: say('indikator.lihat') } },
+  ]
+}
+
+function personOf({ actor }: Act, { individu_id, nama_lengkap }: Behind): Cell {
+  if (nama_lengkap === null || !PERAN_CARI.includes(actor.peran)) return nama_lengkap ?? ''
+  return { text: nama_lengkap, href: `/petugas/individu/${individu_id}` }
+}
+
+function caseOf({ perkara_id }: Behind): Cell {
+  return perkara_id === null ? '' : { text: kodeOf(perkara_id), href: `/petugas/kasus/${perkara_id}` }
+}
