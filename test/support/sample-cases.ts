@@ -140,7 +140,7 @@ const AID: AidPart = {
     aidOf('PIP', null, 'program.menunggu_sekolah'),
     aidOf('BLT_DESA', 0, 'program.masuk_kuota'),
   ],
-  desil: { desil: 2, sumber: 'dtsen', tanggal: '2026-10-01' },
+  desil: { desil_sampai: null, desil: 2, sumber: 'dtsen', tanggal: '2026-10-01' },
 }
 
 function programOf(kode: string): Program {

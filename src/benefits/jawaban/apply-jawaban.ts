@@ -5,6 +5,7 @@ import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { determinePbi } from '../pbi/batch-steps.ts'
 import { BPJS_JOB } from '../pbi/judge-pbi.ts'
+import { readDesilCell } from '../../core/penduduk/desil.ts'
 import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import { endAid } from '../penetapan/determine-kelayakan.ts'
 import { determine } from '../penetapan/determine-usulan.ts'
@@ -26,11 +27,12 @@ export async function applyButir(
   if (program !== DTKS) await recordFacts(act, jawaban, list)
   await recordDesilBulk(
     act,
-    list.flatMap(({ efek, keluarga_id, menjadi }) =>
-      efek === 'desil' && keluarga_id && versi
-        ? { keluarga_id, desil: Number(menjadi), sumber: 'kementerian', versi, tanggal, kode_kabkota }
-        : [],
-    ),
+    list.flatMap(({ efek, keluarga_id, menjadi }) => {
+      const rank = efek === 'desil' && menjadi !== null ? readDesilCell(menjadi) : null
+      return rank && keluarga_id && versi
+        ? { keluarga_id, ...rank, sumber: 'kementerian', versi, tanggal, kode_kabkota }
+        : []
+    }),
   )
   // a stop's own case is its next difference, so it still waits here unless it was stopped since the comparison
   const waiting = await lockWaiting(

@@ -7,6 +7,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { readDesilCell } from '../../core/penduduk/desil.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields.ts'
@@ -78,6 +79,7 @@ export const typeJawaban = defineOfficeAct('jawaban', 'typeJawaban', {
     isi_jawaban: Type.Enum(['menerima', 'ditolak', 'berhenti']),
     kata_kementerian: Type.Optional(Type.String({ maxLength: 1_000 })),
     desil_jawaban: Type.Optional(Type.Integer({ minimum: 1, maximum: 10 })),
+    desil_sampai: Type.Optional(Type.Integer({ minimum: 1, maximum: 10 })),
     tanggal_jawaban: Tanggal,
   },
   async run(act, { peristiwa_id, perkara_id, program_jawaban: program, tanggal_jawaban: tanggal, ...typed }) {
@@ -100,7 +102,7 @@ export const typeJawaban = defineOfficeAct('jawaban', 'typeJawaban', {
       nama_lengkap: '',
       tanggal_lahir: '',
       kode_desa: '',
-      desil: String(typed.desil_jawaban ?? ''),
+      desil: typedDesil(typed),
       mark: MARK_OF[typed.isi_jawaban],
       kata: typed.kata_kementerian ?? '',
     }
@@ -135,4 +137,18 @@ export async function requireUnrecorded(act: Act, jawaban: Jawaban): Promise<voi
     act.tx,
   )
   if (rows.length > 0) throw new Problem('jawaban.sudah_dicatat')
+}
+
+/** The tenth or the range, as a file would write it. Problem masukan.tidak_sah for an end that fits no beginning. */
+function typedDesil({
+  desil_jawaban,
+  desil_sampai,
+}: {
+  desil_jawaban?: number
+  desil_sampai?: number
+}): string {
+  if (desil_sampai === undefined) return String(desil_jawaban ?? '')
+  const range = `${desil_jawaban ?? ''}-${desil_sampai}`
+  if (!readDesilCell(range)) throw new Problem('masukan.tidak_sah', { isian: 'desil_sampai' })
+  return range
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import type { Rank } from '../../core/penduduk/desil.ts'
 import { findReceives, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { UuidMap } from '../../platform/lib/uuid-map.ts'
 import { DTKS } from '../penetapan/rule.ts'
@@ -188,10 +189,10 @@ export async function findDesil(
   act: Act,
   kode_kabkota: string,
   families: readonly string[],
-): Promise<ReadonlyMap<string, { desil: number | null; tanggal: string }>> {
+): Promise<ReadonlyMap<string, Rank & { tanggal: string }>> {
   if (families.length === 0) return new Map()
-  const { rows } = await sql<{ keluarga_id: string; desil: number | null; tanggal: string }>`
-    select distinct on (keluarga_id) keluarga_id, desil, tanggal from desil
+  const { rows } = await sql<Rank & { keluarga_id: string; tanggal: string }>`
+    select distinct on (keluarga_id) keluarga_id, desil, desil_sampai, tanggal from desil
     where keluarga_id = any (${families}::uuid[]) and kode_kabkota = ${kode_kabkota}
     order by keluarga_id, tanggal desc, versi collate "C" desc`.execute(act.tx)
   return new Map(rows.map((row) => [row.keluarga_id, row]))

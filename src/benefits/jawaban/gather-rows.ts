@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
 import { UuidMap } from '../../platform/lib/uuid-map.ts'
+import { readDesilCell, tellDesil } from '../../core/penduduk/desil.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import type { Butir, Efek } from './efek.ts'
 import { type Found, findByCard, findByNik, findMembers } from './find-people.ts'
@@ -201,12 +202,13 @@ export class Gathering {
     )
     return told.flatMap(({ row, person: { individu_id, kode_desa }, keluarga_id }): Butir[] => {
       const who = { baris: row.baris, individu_id, keluarga_id, kode_desa }
-      const menjadi = /^(?:desil ?)?0?([1-9]|10)(?:[.,]0+)?$/i.exec(row.desil)?.[1]
+      const rank = readDesilCell(row.desil)
       const known = stored.get(keluarga_id)
-      if (menjadi === undefined) return [{ ...who, efek: 'desil_tak_jelas' }]
-      if (known?.desil === Number(menjadi)) return []
+      if (!rank) return [{ ...who, efek: 'desil_tak_jelas' }]
+      const [semula, menjadi] = [(known && tellDesil(known)) || null, tellDesil(rank)]
+      if (menjadi === '' || semula === menjadi) return []
       const isOlder = (known?.tanggal ?? '') > tanggal || hasLaterList(this.#stored, program, kode_desa)
-      return [{ ...who, efek: isOlder ? 'lama' : 'desil', semula: known?.desil?.toString() ?? null, menjadi }]
+      return [{ ...who, efek: isOlder ? 'lama' : 'desil', semula, menjadi }]
     })
   }
 

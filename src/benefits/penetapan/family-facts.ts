@@ -17,17 +17,17 @@ const receiver = (column: string) =>
 export async function insertKeluarga({ tx }: { tx: Tx }, scope: Scope): Promise<void> {
   const { kode_kabkota, periode } = scope
   await sql`
-    insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, ${ANSWERS},
+    insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
       kriteria_262, sejak, kode_desa, kode_kabkota)
     select k.keluarga_id, k.individu_id, k.jumlah_anggota, k.terdaftar, case when k.terdaftar then k.nik_sah end, d.desil,
-      ${ANSWERS}, case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262 end, k.sejak, k.kode_desa, k.kode_kabkota
+      d.desil_sampai, ${ANSWERS}, case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262 end, k.sejak, k.kode_desa, k.kode_kabkota
     from (
       select keluarga_id, kode_kabkota, count(*) as jumlah_anggota, bool_or(terdaftar) as terdaftar,
         coalesce(min(coalesce(terdaftar_sejak, ${periode})) filter (where terdaftar), ${periode}) as sejak,
         ${receiver('individu_id')} as individu_id, ${receiver('kode_desa')} as kode_desa, ${receiver('nik_sah')} as nik_sah
       from ${peopleSql(scope)} o where hidup group by keluarga_id, kode_kabkota) k
     left join (
-      select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil from desil
+      select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil
       where kode_kabkota = ${kode_kabkota} and tanggal < ${`${nextPeriode(periode)}-01`}::date
       order by keluarga_id, kode_kabkota, tanggal desc, versi collate "C" desc, sumber collate "C") d
       on d.keluarga_id = k.keluarga_id and d.kode_kabkota = k.kode_kabkota

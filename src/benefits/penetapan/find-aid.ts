@@ -44,7 +44,7 @@ export interface FamilyAid {
   isRecorded: boolean
   list: readonly Aid[]
   /** The family's rank and where it comes from. */
-  desil: { desil: number; sumber: string; tanggal: string } | null
+  desil: { desil: number; desil_sampai: number | null; sumber: string; tanggal: string } | null
 }
 
 interface Line {
@@ -290,8 +290,8 @@ function whyNot(program: Program, { known, isListed }: Asked, people: readonly R
 }
 
 function rankOf({ keluarga }: KnownFamily): FamilyAid['desil'] {
-  const { desil, desil_sumber: sumber, desil_tanggal: tanggal } = keluarga
+  const { desil, desil_sampai: last, desil_sumber: sumber, desil_tanggal: tanggal } = keluarga
   return typeof desil === 'number' && typeof sumber === 'string' && typeof tanggal === 'string'
-    ? { desil, sumber, tanggal }
+    ? { desil, desil_sampai: typeof last === 'number' ? last : null, sumber, tanggal }
     : null
 }

@@ -1,6 +1,7 @@
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { type Rank, readDesilCell } from '../../core/penduduk/desil.ts'
 import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import type { NewDesil } from '../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
@@ -20,7 +21,8 @@ const BATCH = 5000
 
 /**
  * Stores the desil of a regency's families from an external source: a table with the columns `no_kk` and `desil`, 1 to
- * 10 or empty when the source has no rank for the family. With one error nothing is stored; each error has its row
+ * 10, a range such as 6-10, or empty when the source has no rank.
+ * With one error nothing is stored; each error has its row
  * and column. Families that are not in the register are skipped and counted. An existing version is not changed.
  * Problem masukan.tidak_sah.
  */
@@ -67,17 +69,17 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
   },
 })
 
-type Family = Pick<NewDesil, 'keluarga_id' | 'desil' | 'kode_kabkota'>
+type Family = Pick<NewDesil, 'keluarga_id' | 'desil' | 'desil_sampai' | 'kode_kabkota'>
 
 async function findFamilies(
   act: Act,
   kode_kabkota: string,
-  desilOf: ReadonlyMap<string, number | null>,
+  desilOf: ReadonlyMap<string, Rank | null>,
 ): Promise<Family[]> {
   const found = await findKeluargaOfCards(act, [...desilOf.keys()])
   return found
     .filter((one) => one.kode_kabkota === kode_kabkota)
-    .map(({ no_kk, keluarga_id }) => ({ keluarga_id, desil: desilOf.get(no_kk) ?? null, kode_kabkota }))
+    .map(({ no_kk, keluarga_id }) => ({ keluarga_id, desil: null, ...desilOf.get(no_kk), kode_kabkota }))
 }
 
 /** `read`: the table as [no_kk, desil]. */
@@ -92,10 +94,10 @@ async function readDesil(act: Act, tabel: string) {
     check({ no_kk, desil }, fault) {
       if (!/^[0-9]{16}$/.test(no_kk)) fault('no_kk', 'galat.enam_belas')
       else if (seen.has(no_kk)) fault('no_kk', 'galat.dua_kali')
-      if (!/^([1-9]|10)?$/.test(desil)) fault('desil', 'galat.desil')
+      if (!readDesilCell(desil)) fault('desil', 'galat.desil')
       seen.add(no_kk)
     },
   })
-  const read = rows.map(({ no_kk, desil }) => [no_kk, desil === '' ? null : Number(desil)] as const)
+  const read = rows.map(({ no_kk, desil }) => [no_kk, readDesilCell(desil)] as const)
   return { read, rows, account }
 }

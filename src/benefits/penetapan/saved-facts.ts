@@ -3,6 +3,7 @@ import { promisify } from 'node:util'
 import { constants, zstdCompress, zstdDecompress } from 'node:zlib'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { COLUMNS } from '../../platform/db/columns.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { withNumbers } from '../program/numbers.ts'
 import type { ProgramFile } from '../program/program-file.ts'
@@ -30,6 +31,7 @@ interface Saved extends Pick<Scope, 'benih' | 'lalu'> {
 const [compress, decompress] = [promisify(zstdCompress), promisify(zstdDecompress)]
 /** Most of it are random ids, which no effort makes smaller. */
 const QUICK = { params: { [constants.ZSTD_c_compressionLevel]: 1 } }
+const FAMILY_COLUMNS = Object.keys(COLUMNS.fakta_keluarga).length
 /** Bytes that are sealed as one piece, at least. */
 const PIECE = 4_000_000
 
@@ -121,7 +123,7 @@ export async function loadFacts(act: Act, where: Which): Promise<{ scope: Scope;
     const text = await readPiece(act, where, urutan)
     if (text === null) break
     const [table = '', ...lines] = text.split('\n')
-    const rows = lines.map((line) => (line.startsWith('(') ? line : recordOf(line)))
+    const rows = lines.map((line) => widen(table, line.startsWith('(') ? line : recordOf(line)))
     await sql`
       insert into ${sql.table(table)}
       select (t.baris).* from (
@@ -140,6 +142,12 @@ export async function loadFacts(act: Act, where: Which): Promise<{ scope: Scope;
 function recordOf(line: string): string {
   const cells = line.split('\t').map((cell) => (cell === '\\N' ? '' : `"${cell.replaceAll('"', '""')}"`))
   return `(${cells.join()})`
+}
+
+/** Facts that were kept before a decile could be a range lack its column, which is the last one. */
+function widen(table: string, record: string): string {
+  const isShort = table === 'fakta_keluarga' && record.split(',').length < FAMILY_COLUMNS
+  return isShort ? `${record.slice(0, -1)},)` : record
 }
 
 async function readPiece(act: Act, where: Which, urutan: number): Promise<string | null> {

@@ -54,7 +54,7 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
   const awal = sql`${`${periode}-01`}::date`
   const akhir = sql`${`${nextPeriode(periode)}-01`}::date`
   return sql`keluarga as materialized (
-      select f.*, d.desil, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
+      select f.*, d.desil, d.desil_sampai, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
         h.tanpa_tempat_tinggal, h.kepala_tidak_bekerja, h.khawatir_makan, h.pangan_lebih_separuh, h.tanpa_belanja_pakaian,
         h.lantai_tanah, h.dinding_bambu, h.tanpa_jamban, h.listrik_450, h.sumber as hunian_sumber,
         h.tanggal_sumber as hunian_tanggal,
@@ -67,7 +67,7 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
             + extract(month from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)))::int)), 0) as bulan_menunggu
         from orang where hidup group by keluarga_id, kode_kabkota) f
       left join (
-        select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.sumber, d.tanggal
+        select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.desil_sampai::int, d.sumber, d.tanggal
         from (select distinct keluarga_id, kode_kabkota from siapa) s
         join desil d on d.keluarga_id = s.keluarga_id and d.kode_kabkota = s.kode_kabkota
         where d.tanggal < ${akhir}

@@ -193,6 +193,7 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
       ya: 'peringkat kesejahteraan keluarga {n}',
       first: ['peringkat kesejahteraan terendah', 'peringkat kesejahteraan tertinggi'],
       least: 1,
+      upTo: 'desil_sampai',
       menunggu: 'menunggu_desil',
     },
     bulan_menunggu: {

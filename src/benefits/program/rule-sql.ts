@@ -80,7 +80,7 @@ function sqlOfComparison(ref: FactRef, op: Comparison, value: Constant): string 
   const { fact } = ref
   const [low, other] = [nameOf(ref), `${OPERATORS[op]} ${literal(value)}`]
   if (fact.type !== 'int' || fact.upTo === undefined) return `(${low} ${other})`
-  const high = nameOf({ ...ref, name: fact.upTo })
+  const high = `coalesce(${nameOf({ ...ref, name: fact.upTo })}, ${low})`
   if (op === '==' || op === '!=')
     return `(case when ${low} = ${literal(value)} and ${high} = ${literal(value)} then ${op === '=='}
       when ${literal(value)} not between ${low} and ${high} then ${op !== '=='} end)`

@@ -39,7 +39,11 @@ export function sayReason({ ref: { name, fact }, row, value }: Reason): string {
   if (fact.type === 'list') return sayHas(fact, value ?? '', Array.isArray(found) && found.includes(value))
   if (fact.type !== 'int' || fact.upTo === undefined) return sayComparison(fact, '==', found as Constant)
   const high = row[fact.upTo] ?? found
-  return fact.ya.replace('{n}', high === found ? String(found) : `${String(found)} atau ${String(high)}`)
+  const between = Number(high) - Number(found) > 1 ? 'sampai' : 'atau'
+  return fact.ya.replace(
+    '{n}',
+    high === found ? String(found) : `${String(found)} ${between} ${String(high)}`,
+  )
 }
 
 /** "a, b, atau c" */

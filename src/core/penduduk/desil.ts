@@ -10,7 +10,8 @@ export interface Rank {
 }
 
 const HIGHEST = 10
-const WORD = /\b(?:desil|des|d)[ .:-]*(?=[\d<>≥≤])/g
+/** `Desil 3`, `D3`; but not the d of `s.d.` */
+const WORD = /(?<!s[./] ?)\b(?:desil|des|d)[ .:-]*(?=[\d<>≥≤])/g
 const UNRANKED = /^(belum (ada |di)?(ber)?(peringkat|desil|pemeringkatan)|(tidak ada|tanpa) desil)$/
 const ONE = /^(\d{1,2})(?:[.,]0+)?$/
 const RANGE = /^(\d{1,2}) ?(?:[-‐‑–—−~]|s[./]? ?d\.?|sampai(?: dengan)?|hingga) ?(\d{1,2})$/

@@ -17,7 +17,7 @@ export async function recordDesilBulk(act: Act, rows: readonly NewDesil[]): Prom
   return insertRows(
     act.tx,
     'desil',
-    rows.map((row) => ({ ...row })),
+    rows.map((row) => ({ ...row, desil_sampai: row.desil_sampai ?? null })),
     sql`do nothing`,
   )
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { createSubjectKeys, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 
@@ -21,6 +21,21 @@ export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[])
     }
   })
   await insertRows(act.tx, 'keluarga', sealed)
+}
+
+/** Gives families without a card theirs. Writes no audit entry. */
+export async function giveCards(act: Act, cards: readonly KeluargaOfCard[]): Promise<void> {
+  await openSubjectKeys(
+    act,
+    cards.map((card) => card.keluarga_id),
+  )
+  for (const { keluarga_id, no_kk, kode_kabkota } of cards) {
+    const sealed = act.keystore.encryptField(openedSubjectKey(act, keluarga_id), noKkCell(keluarga_id), no_kk)
+    await sql`update keluarga set no_kk_enc = ${sealed}, no_kk_bi = ${act.keystore.blindIndex('no_kk', no_kk)}
+      where keluarga_id = ${keluarga_id} and kode_kabkota = ${kode_kabkota} and no_kk_bi is null`.execute(
+      act.tx,
+    )
+  }
 }
 
 /**

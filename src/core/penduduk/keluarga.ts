@@ -94,5 +94,7 @@ export interface NewDesil {
   versi: string
   tanggal: string
   desil: number | null
+  /** The highest tenth of a range that begins at `desil`. */
+  desil_sampai?: number | null
   kode_kabkota: string
 }

@@ -101,6 +101,23 @@ export async function findFaktaRiwayat(
   return rows.map(({ sampai, ...row }) => ({ ...openVersi(act, row), sampai }))
 }
 
+/** All versions of the facts about these people, oldest first. People out of scope, or erased, are missing. */
+export async function findVersionsBulk(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<ReadonlyMap<string, readonly IndividuVersi[]>> {
+  if (individuIds.length === 0) return new Map()
+  const now = await findFaktaBulk(act, individuIds)
+  const changed = [...now.values()].filter(({ versi }) => versi > 1).map(({ individu_id }) => individu_id)
+  const { rows } = await sql<VersiRow>`
+    select individu_id, versi, sumber, tanggal_sumber, fakta_enc from individu_versi
+    where individu_id = any(${changed}::uuid[]) order by versi`.execute(act.tx)
+  const older = Map.groupBy(rows, (row) => row.individu_id)
+  return new Map(
+    [...now].map(([id, last]) => [id, [...(older.get(id) ?? []).map((row) => openVersi(act, row)), last]]),
+  )
+}
+
 /** Decrypts a version of the facts. The person's key must already be open. */
 export function openVersi(act: Act, { fakta_enc, ...row }: VersiRow): IndividuVersi {
   const { individu_id, versi, sumber, tanggal_sumber } = row

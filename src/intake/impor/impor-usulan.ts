@@ -8,6 +8,7 @@ import type { FileKeys } from './check/file-keys.ts'
 import { openAccount } from './account/open-account.ts'
 import { tellImpor } from './account/tell-account.ts'
 import { kabkotaOf, wilayahOf } from './import-regency.ts'
+import { linesOfRalat } from './mend/tell-ralat.ts'
 import { openResult } from './result-store.ts'
 import type { ImporDeps, ImporRun } from './store/impor-run.ts'
 import { getImpor, type Impor } from './store/impor-store.ts'
@@ -99,7 +100,7 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
   const penolakan = refusalOf(impor)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, impor))
-  return { kode_keluar: 0, laporan: [...storedReport(impor), ...(await reportAccount(run, impor))] }
+  return { kode_keluar: 0, laporan: [...storedReport(impor), ...(await reportAccount(run, impor)), ...(await linesOfRalat(run, impor))] }
 }
 
 function runOf({ deps, actor }: Register): ImporRun {

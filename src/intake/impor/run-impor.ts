@@ -30,6 +30,7 @@ import { enqueueRecipients } from './register/list-recipients.ts'
 import { kabkotaOf, wilayahOf } from './import-regency.ts'
 import { type Refusal, refuse } from './read/refusal.ts'
 import { checkDesil } from './register/check-desil.ts'
+import { READING } from './mend/earlier-reading.ts'
 import { saveCodes } from './store/save-codes.ts'
 import { storeRecords } from './store-records.ts'
 import { storedOf } from './store/stored-store.ts'
@@ -100,15 +101,14 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
   const [made] = deps.keystore.newSubjectKeys(1)
   if (!made) throw new Error('no key was made')
   const hash = await deps.files.keep(impor_id, made.key, input.chunks)
+  // the same file may be sent for another purpose
+  const sidik = (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex')
   const kode_kabkota = kabkotaOf(actor)
   const impor = await runAct(deps, actor, async (act) => {
     const begun = await beginImpor(act, {
       ...{ impor_id, petugas_id, peran, kode_kabkota, kode_wilayah: wilayahOf(actor) },
-      // the same file may be sent for another purpose
-      sidik_bi: deps.keystore.blindIndex(
-        'berkas',
-        (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex') + tellSaid(input.said),
-      ),
+      sidik_bi: deps.keystore.blindIndex('berkas', READING + sidik + tellSaid(input.said)),
+      sidik_lama: deps.keystore.blindIndex('berkas', sidik),
       ...{ tujuan, asal, terdaftar_sejak },
       ...{ nama_berkas: input.nama_berkas, kamus: input.kamus ?? 'siak' },
       tanggal: input.tanggal ?? dateOf(act.now),

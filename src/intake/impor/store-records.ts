@@ -1,6 +1,9 @@
 import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
 import { BIT, NOT_STORED } from './read/codes.ts'
 import { type RowToStore, individuOf } from './read/facts.ts'
+import { findEarlier, pairRows } from './mend/find-earlier.ts'
+import { settleLeft } from './mend/settle-left.ts'
+import { MOST_ROWS } from './store/row-ids.ts'
 import { findMended } from './store/findings-store.ts'
 import type { ImporRun } from './store/impor-run.ts'
 import { findMasks, findUpdated, getImpor, type Impor, lockImpor, moveCursor } from './store/impor-store.ts'
@@ -71,22 +74,28 @@ async function storeAfter(
     const first = kursor
     const last = list.at(-1)?.baris ?? first
     kursor = last
-    const context = { impor, header, extra, taken, mended }
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
       await run.act(async (act) => {
         const masks = await findMasks(act, impor, first + 1, last)
-        const due = list.flatMap((unmasked): RowToStore[] => {
-          const simpan = { ...unmasked, mask: masks.get(unmasked.baris) ?? 0 }
-          return simpan.mask & skipped
-            ? []
-            : [{ ...simpan, fakta: individuOf(simpan, header, impor.tanggal) }]
-        })
+        const rows = list.map((unmasked) => ({ ...unmasked, mask: masks.get(unmasked.baris) ?? 0 }))
+        const due = rows.flatMap((row): RowToStore[] =>
+          row.mask & skipped ? [] : [{ ...row, fakta: individuOf(row, header, impor.tanggal) }],
+        )
+        const made = await findEarlier(act, impor, first + 1, last)
+        const context = { impor, header, extra, taken, mended, earlier: pairRows(due, made) }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
         const stored = await store(act, free, context)
         await before
         if (lanes.hasFailed || (await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
         // Only now are the records of earlier batches visible.
         const rest = await store(act, waiting, context)
+        const paired = new Set(context.earlier.values())
+        await settleLeft(
+          act,
+          impor,
+          rows,
+          made.filter((one) => !paired.has(one)),
+        )
         await moveCursor(act, impor, last, {
           tersimpan: stored.tersimpan + rest.tersimpan,
           diperbarui: stored.diperbarui + rest.diperbarui,
@@ -96,6 +105,10 @@ async function storeAfter(
     })
   }
   await lanes.end()
+  // totals and signatures stand after the last person
+  await run.act(async (act) =>
+    settleLeft(act, impor, [], await findEarlier(act, impor, kursor + 1, MOST_ROWS)),
+  )
 }
 
 /** Keys that connect rows: NIK for a person, card number for a family. Malformed numbers connect nothing. */

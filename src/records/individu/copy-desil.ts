@@ -33,7 +33,9 @@ export async function copyDesil(
   to: { keluarga_id: string; kode_kabkota: string },
 ): Promise<void> {
   const { rows } = await sql<NewDesil>`
-    select sumber, versi, tanggal, desil from desil where keluarga_id = ${asal_id}`.execute(act.tx)
+    select sumber, versi, tanggal, desil, desil_sampai from desil where keluarga_id = ${asal_id}`.execute(
+    act.tx,
+  )
   if (rows.length > 0)
     await recordDesilBulk(
       act,

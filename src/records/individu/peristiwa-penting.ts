@@ -6,6 +6,7 @@ import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { lockKeluarga } from '../../core/penduduk/head-keluarga.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import { peristiwaCell } from '../../core/penduduk/void-misread.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { NEIGHBOURS } from './case-team.ts'
 import type { Person } from './open-person.ts'
@@ -193,7 +194,7 @@ export async function insertPeristiwa(
     ...standings,
   }
   const key = await getSubjectKey(act, individu_id)
-  const isi_enc = act.keystore.encryptField(key, cellOf(peristiwa_penting_id), JSON.stringify(isi))
+  const isi_enc = act.keystore.encryptField(key, peristiwaCell(peristiwa_penting_id), JSON.stringify(isi))
   const row = { peristiwa_penting_id, individu_id, mulai, tinjau_pada, isi_enc, membatalkan_id, kode_kabkota }
   const tugas = requireTugas(act, kode_desa)
   await insertRows(act.tx, 'peristiwa_penting', [{ ...row, petugas_id, peran, tugas }])
@@ -221,13 +222,9 @@ export async function findPeristiwa(
   for (const { isi_enc, ...row } of rows) {
     const key = await getSubjectKey(act, row.individu_id)
     const isi: SealedPart = JSON.parse(
-      act.keystore.decryptField(key, cellOf(row.peristiwa_penting_id), isi_enc),
+      act.keystore.decryptField(key, peristiwaCell(row.peristiwa_penting_id), isi_enc),
     )
     found.push({ ...row, ...isi })
   }
   return found
-}
-
-function cellOf(id: string) {
-  return { table: 'peristiwa_penting', column: 'isi_enc', id }
 }

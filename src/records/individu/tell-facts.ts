@@ -66,6 +66,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   penetapan: 'penetapan bulanan',
   dukcapil: 'catatan sipil',
   impor: 'berkas yang diimpor',
+  ralat: 'ralat atas berkas yang salah terbaca',
   daerah_asal: 'daerah asalnya',
   dokumen: 'dokumen yang ditunjukkan',
   kunjungan: 'petugas yang berkunjung',

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { CODE_WORDS } from '../../../core/penduduk/code-tables.ts'
+import type { Rank } from '../../../core/penduduk/desil.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
@@ -30,7 +31,7 @@ interface Known {
   mitra: Mitra
   facts: ReadonlyMap<string, IndividuVersi>
   cards: ReadonlyMap<string, string>
-  ranks: ReadonlyMap<string, number>
+  ranks: ReadonlyMap<string, Rank>
   aid: ReadonlyMap<string, readonly string[]>
 }
 
@@ -114,11 +115,13 @@ async function findMembers({ tx }: Act, found: readonly Found[]): Promise<Person
   return [...rows, ...found.filter(({ keluarga_id }) => !known.has(keluarga_id)).map(alone)]
 }
 
-async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<string, number>> {
-  const { rows } = await sql<{ keluarga_id: string; desil: number | null }>`
-    select distinct on (keluarga_id) keluarga_id, desil from desil where keluarga_id = any (${ids}::uuid[])
+async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<string, Rank>> {
+  const { rows } = await sql<Rank & { keluarga_id: string }>`
+    select distinct on (keluarga_id) keluarga_id, desil, desil_sampai from desil where keluarga_id = any (${ids}::uuid[])
     order by keluarga_id, tanggal desc, versi desc`.execute(tx)
-  return new Map(rows.flatMap(({ keluarga_id, desil }) => (desil === null ? [] : [[keluarga_id, desil]])))
+  return new Map(
+    rows.flatMap(({ keluarga_id, ...rank }) => (rank.desil === null ? [] : [[keluarga_id, rank]])),
+  )
 }
 
 /** The partner's programmes that each family, or one of its members, receives. */
@@ -153,7 +156,8 @@ function tellGroup(known: Known, found: Found, members: readonly Person[], isWho
     ...(maySee(mitra, { kolom: 'kode_desa' }) && {
       address: [{ '@type': 'Address', region_code: kode_desa }],
     }),
-    ...(rank !== undefined && { poverty_score: rank, poverty_score_type: 'desil' }),
+    ...(rank !== undefined && { poverty_score: rank.desil, poverty_score_type: 'desil' }),
+    ...(rank?.desil_sampai && { poverty_score_max: rank.desil_sampai }),
     group_head_info: tellMember(known, isWhole ? head : { ...first, individu_id }),
     ...(isWhole && { group_size: members.length, member_list: members.map((one) => tellMember(known, one)) }),
     ...tellSince(found),

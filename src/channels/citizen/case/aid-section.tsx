@@ -1,3 +1,4 @@
+import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import type { Aid } from '../../../benefits/penetapan/find-aid.ts'
@@ -29,7 +30,7 @@ export function AidSection(props: { context: PageContext; aid: AidPart; canConte
       {aid.desil && (
         <p class="govuk-body">
           {fill(kata.peringkat, {
-            desil: String(aid.desil.desil),
+            desil: tellDesil(aid.desil),
             sumber: tellSource(aid.desil.sumber),
             tanggal: formatTanggal(bahasa, aid.desil.tanggal),
           })}

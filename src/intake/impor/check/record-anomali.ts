@@ -31,12 +31,22 @@ export async function recordAnomaliBulk(act: Act, list: readonly Marked[]): Prom
 
 /** Closes anomalies of earlier files on these cases when this file no longer has them, and opens those that it has. */
 export async function renewAnomaliBulk(act: Act, list: readonly Marked[]): Promise<void> {
+  await closeOthers(act, list)
+  await recordAnomaliBulk(act, list)
+}
+
+/** The same for a file that is read again: what an officer has corrected since stays closed. */
+export async function rereadAnomaliBulk(act: Act, list: readonly Marked[]): Promise<void> {
+  await closeOthers(act, list)
+  await insertRows(act.tx, 'anomali', anomaliOf(list), sql`do nothing`)
+}
+
+async function closeOthers(act: Act, list: readonly Marked[]): Promise<void> {
   const seen = anomaliOf(list).map((row) => row.anomali_id)
   await sql`update anomali
     set status = 'diperbaiki', ditutup_oleh = ${act.actor.petugas_id}, ditutup_pada = ${act.now}
     where perkara_id = any(${list.map((one) => one.perkara_id)}::uuid[]) and sumber = 'impor' and status = 'terbuka'
       and anomali_id <> all(${seen}::uuid[])`.execute(act.tx)
-  await recordAnomaliBulk(act, list)
 }
 
 function anomaliOf(list: readonly Marked[]) {

@@ -13,6 +13,8 @@ import { AccountSection, Families } from './account-section.tsx'
 import { type Impor, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
 import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
+import type { RalatGroup } from '../mend/tell-ralat.ts'
+import { RalatSection } from './ralat-section.tsx'
 import { SendFile, TABLE_FILES } from './send-file.tsx'
 import { countsOf } from './tell-counts.ts'
 
@@ -134,6 +136,9 @@ interface ImporProps {
   /** Who sent it has left, so the administrator chooses who continues. */
   isLeft: boolean
   mayTakeBack: boolean
+  /** What it mended in records that were stored before. */
+  ralat: readonly RalatGroup[]
+  mayOpenPeople: boolean
   /** The officer has just sent a file that they had sent before. */
   isAgain: boolean
   /** The ministry is not on the installation. */
@@ -181,7 +186,7 @@ export function ImporPage(props: ImporProps) {
           . Isinya data pribadi; setiap pengunduhan dicatat.
         </p>
       )}
-      {groups && <Findings at={at} groups={groups} mayMend={mayMend} account={props.account} />}
+      <Outcome {...props} at={at} />
       {mayTakeBack && (
         <p class="govuk-body">
           Berikutnya:{' '}
@@ -286,7 +291,7 @@ function ApproveText({ impor, isForOther }: { impor: Impor; isForOther: boolean 
       )}
       <p class="govuk-body">
         {tujuan === 'register'
-          ? 'Belum ada yang disimpan. Bila temuannya wajar, orang-orang ini masuk register; yang sudah tercatat hanya dilengkapi datanya.'
+          ? 'Belum ada yang disimpan. Bila temuannya wajar, orang-orang ini masuk register; yang sudah tercatat dilengkapi datanya, dan yang dahulu salah terbaca diperbaiki.'
           : 'Belum ada yang disimpan. Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.'}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}

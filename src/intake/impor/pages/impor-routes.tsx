@@ -28,6 +28,7 @@ import { enqueueImpor } from '../impor-jobs.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
 import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
 import { findImpor, findLeftImpor, type Impor, listImpor } from '../store/impor-store.ts'
+import { tellRalat } from '../mend/tell-ralat.ts'
 import { mendRow } from '../mend-row.ts'
 import { RegisterPage } from './register-page.tsx'
 import { resultCsv } from '../result.ts'
@@ -204,6 +205,8 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
       mayMend: mayImport(actor) && impor.tujuan === 'usulan',
       mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
+      ralat: impor.tahap === 'selesai' ? await run.act((act) => tellRalat(act, impor)) : [],
+      mayOpenPeople: mayImport(actor),
       isAgain: request.query.lagi !== undefined,
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
       isForOther: impor.terdaftar_sejak !== null && impor.petugas_id === actor.petugas_id,

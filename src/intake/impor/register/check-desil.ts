@@ -1,4 +1,5 @@
 import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
 import { type DesilCode, maskOf } from '../read/codes.ts'
 import type { FileKeys } from '../check/file-keys.ts'
 import type { ImporRun } from '../store/impor-run.ts'
@@ -19,7 +20,7 @@ export async function checkDesil(
   keys: FileKeys,
 ): Promise<CheckCounts> {
   const [baris, mask] = [keys.column('baris'), keys.column('mask')]
-  const ranks = new Map<string, number | null>()
+  const ranks = new Map<string, string>()
   let [at, ditolak] = [0, 0]
   for await (const { extra, list } of readBatches(run, impor, source)) {
     const familyOf = await run.act((act) => findRanked(act, list))
@@ -37,14 +38,14 @@ export async function checkDesil(
 /** What is wrong with a row; null for nothing. `ranks`: the tenth of each family so far. */
 function judge(
   read: { nik_well_formed: boolean; no_kk_well_formed: boolean },
-  desil: { desil: number | null } | null,
+  desil: Rank | null,
   keluarga_id: string | undefined,
-  ranks: Map<string, number | null>,
+  ranks: Map<string, string>,
 ): DesilCode | null {
   if (!read.nik_well_formed && !read.no_kk_well_formed) return 'TANPA_NOMOR'
   if (!desil) return 'DESIL_TAK_DIKENAL'
   if (keluarga_id === undefined) return 'KELUARGA_TAK_ADA'
-  const before = ranks.get(keluarga_id) ?? null
-  if (before === null) ranks.set(keluarga_id, desil.desil)
-  return before === null || desil.desil === null || before === desil.desil ? null : 'DESIL_BEDA'
+  const [before, told] = [ranks.get(keluarga_id) ?? '', tellDesil(desil)]
+  if (before === '') ranks.set(keluarga_id, told)
+  return before === '' || told === '' || before === told ? null : 'DESIL_BEDA'
 }

@@ -12,7 +12,8 @@ interface Member {
   individu_id: string
   keluarga_id: string | null
   hubungan_keluarga: number | null
-  desil: number | null
+  /** `3`, or a range such as `6-10`. */
+  desil: string | null
 }
 
 interface Person extends Member {
@@ -52,7 +53,8 @@ export const EXPORTS = {
     bpnt: gets('BPNT'),
     pkh: gets('PKH'),
     pbi: gets('PBI'),
-    desil: (one) => one.desil,
+    // a spreadsheet would turn 6-10 into a date
+    desil: (one) => one.desil?.replace('-', ' s.d. ') ?? null,
   },
   opensid: {
     alamat: ({ fakta }) => fakta.alamat,
@@ -128,7 +130,7 @@ async function findAid(act: Act, whose: Asked): Promise<ReadonlyMap<string, read
 async function findMembers({ tx }: Act, kode_desa: string): Promise<Member[]> {
   const { rows } = await sql<Member>`
     select i.individu_id, a.keluarga_id, a.hubungan_keluarga, (
-      select d.desil from desil d where d.keluarga_id = a.keluarga_id and d.kode_kabkota = a.kode_kabkota
+      select concat_ws('-', d.desil, d.desil_sampai) from desil d where d.keluarga_id = a.keluarga_id and d.kode_kabkota = a.kode_kabkota
       order by d.tanggal desc, d.versi desc limit 1) as desil
     from individu i
     left join anggota_keluarga a

@@ -14,6 +14,7 @@ import {
 } from '../impor-usulan.ts'
 import { previewFamilies } from '../account/preview-families.ts'
 import { tellFamilies } from '../susunan/tell-proposal.ts'
+import { linesOfRalat } from '../mend/tell-ralat.ts'
 import { openResult } from '../result-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
 import { writeResult } from '../write-result.ts'
@@ -55,10 +56,8 @@ export async function imporRegister(
     )
   }
   const approved = await run.act((act) => getImpor(act, checked.impor_id))
-  return {
-    kode_keluar: 0,
-    laporan: [...tell(await resumeImpor(deps, actor, approved, input.onProgress)), ...account],
-  }
+  const stored = await resumeImpor(deps, actor, approved, input.onProgress)
+  return { kode_keluar: 0, laporan: [...tell(stored), ...account, ...(await linesOfRalat(run, stored))] }
 }
 
 function tell(impor: Impor): string[] {

@@ -10,6 +10,7 @@ import type { Impor } from '../store/impor-store.ts'
 import { findKnown, type Known } from '../store/known-store.ts'
 import { ciriOf, findByName, findCiri, hasNik, isNamedLike } from '../store/match-rows.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
+import type { BatchContext } from '../store/store-batch.ts'
 import { isSamePerson } from '../store/same-person.ts'
 
 export interface PeopleMatched {
@@ -20,13 +21,13 @@ export interface PeopleMatched {
 }
 
 /**
- * Finds the people of the register whom these records mean: by NIK and either name or birth date; else by name and birth date on
+ * Finds the people of the register whom these records mean: whom the same row became earlier; by NIK and either name or birth date; else by name and birth date on
  * the same family card; else by name, village and what else is known (`isSamePerson`).
  */
 export async function matchPeople(
   act: Act,
   list: readonly RowToStore[],
-  impor: Impor,
+  { impor, earlier }: BatchContext,
 ): Promise<PeopleMatched> {
   const holders = await findKnown(
     act,
@@ -41,7 +42,11 @@ export async function matchPeople(
     return true
   }
   for (const simpan of list) {
-    const holder = holders.get(simpan.read.nik)
+    const before = earlier.get(simpan)
+    if (before) take(simpan, before.individu_id)
+  }
+  for (const simpan of list) {
+    const holder = known.has(simpan) ? undefined : holders.get(simpan.read.nik)
     if (holder && isMeant(simpan, holder)) take(simpan, holder.individu_id)
   }
   const unknown = list.filter((simpan) => !known.has(simpan))
@@ -57,7 +62,10 @@ export async function matchPeople(
     const said = ciriOf(simpan.fakta, simpan.read.no_kk)
     namesakes.get(simpan)?.some((id) => {
       const stored = ciri.get(id)
-      return stored !== undefined && isSamePerson(stored, said) && take(simpan, id)
+      // with a full date, a namesake who was born on another day is somebody else
+      const isDated = said.tanggal_lahir !== null && simpan.fakta.presisi_tanggal === 'hari'
+      const isOther = isDated && (stored?.tanggal_lahir ?? said.tanggal_lahir) !== said.tanggal_lahir
+      return stored !== undefined && !isOther && isSamePerson(stored, said) && take(simpan, id)
     })
   }
   return { known, holders }
@@ -143,10 +151,15 @@ async function findNamesakes(
   impor: Impor,
 ): Promise<ReadonlyMap<RowToStore, string[]>> {
   const found = new Map(await findBornAlike(act, list, impor))
-  const undated = list.filter(({ fakta }) => fakta.tanggal_lahir === null || fakta.presisi_tanggal !== 'hari')
+  // without a NIK, the record that lacks the date may also be the stored one
+  const undated = list.filter(
+    ({ fakta, read }) =>
+      fakta.tanggal_lahir === null || fakta.presisi_tanggal !== 'hari' || !read.nik_well_formed,
+  )
   // village by village: with all names in all villages at once, every pair would be looked up
   for (const own of Map.groupBy(undated, ({ kode_desa }) => kode_desa).values())
-    for (const [simpan, ids] of await findByName(act, own, impor)) found.set(simpan, ids)
+    for (const [simpan, ids] of await findByName(act, own, impor))
+      found.set(simpan, [...(found.get(simpan) ?? []), ...ids])
   return found
 }
 

@@ -2,14 +2,13 @@ import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
-import { recordDesilBulk } from '../../../core/penduduk/hunian-store.ts'
 import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Stored } from '../store/impor-store.ts'
 import { findKnown } from '../store/known-store.ts'
 import type { BatchContext } from '../store/store-batch.ts'
-import { onePerFamily, readDesil } from './desil.ts'
+import { readDesil, recordRanks } from './desil.ts'
 
 interface Family {
   keluarga_id: string
@@ -32,7 +31,7 @@ export async function storeDesil(
     return desil && family ? [{ ...desil, ...family }] : []
   })
   for (const kode of new Set(found.map((one) => one.kode_kabkota))) requireDuty(act, kode)
-  const tersimpan = await recordDesilBulk(act, onePerFamily(found))
+  const tersimpan = await recordRanks(act, found)
   const isi = { impor_id: impor.impor_id, sampai: list.at(-1)?.baris ?? 0, tersimpan }
   await recordAudit(act, {
     jenis: 'impor.store_desil',

@@ -2,32 +2,26 @@ import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
-import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
-import { createHunianBulk, recordDesilBulk } from '../../../core/penduduk/hunian-store.ts'
-import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
-import { type NewDesil, type NewHunian, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
+import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
+import { addAnggotaBulk, findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
-import { BIT } from '../read/codes.ts'
+import { joinFamilies } from '../mend/join-families.ts'
+import { mendPeople } from '../mend/mend-people.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Stored } from '../store/impor-store.ts'
-import { type Fresh, hasNik } from '../store/match-rows.ts'
-import { newFacts } from '../store/new-facts.ts'
+import type { Fresh } from '../store/match-rows.ts'
 import { berkasOf, idRange, idsOf } from '../store/row-ids.ts'
 import { type BatchContext, kabkotaOf, newMembers, personOf, placeFamilies } from '../store/store-batch.ts'
-import { type Placed, readAid } from './aid.ts'
-import { onePerFamily, readDesil } from './desil.ts'
-import { readDwelling } from './dwelling.ts'
+import { type Placed, recordAid } from './aid.ts'
+import { readDesil, recordRanks } from './desil.ts'
+import { recordDwellings } from './dwelling.ts'
 import { matchPeople, type PeopleMatched, splitRepeated } from './match-people.ts'
 
 /**
  * Brings a batch of an existing register in: people, families, dwellings, aid and welfare tenths, without any
- * proposal. People who are here already only get facts that were not known, and keep their family. `tersimpan` counts
+ * proposal. People who are here already only get facts that were not known or were read wrongly. `tersimpan` counts
  * new people, `diperbarui` the records of those who were here.
  */
 export async function storePeople(
@@ -36,23 +30,26 @@ export async function storePeople(
   context: BatchContext,
 ): Promise<Stored> {
   const due = await withoutStored(act, list, context)
-  const before = list.length - due.length
-  if (due.length === 0) return { tersimpan: 0, diperbarui: before }
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
+  const rounds: Placed[][] = []
   // a record that repeats somebody finds them among those who were just stored
-  const { first, repeated } = splitRepeated(due)
-  const stored = await storeOnce(act, first, context)
-  const more = await storePeople(act, repeated, context)
-  return {
-    tersimpan: stored.tersimpan + more.tersimpan,
-    diperbarui: before + stored.diperbarui + more.diperbarui,
+  for (let rest = due; rest.length > 0; ) {
+    const { first, repeated } = splitRepeated(rest)
+    rounds.push(await storeOnce(act, first, context))
+    rest = repeated
   }
+  const placed = rounds.flat()
+  await recordAid(act, placed, context)
+  await recordDwellings(act, placed, context)
+  await recordRanks(act, desilOf(placed, context))
+  const tersimpan = placed.filter(({ isNew }) => isNew).length
+  return { tersimpan, diperbarui: list.length - tersimpan }
 }
 
-/** Stores records of different people. */
-async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchContext): Promise<Stored> {
-  const { impor, extra } = context
-  const matched = await matchPeople(act, due, impor)
+/** Stores records of different people, with their families. */
+async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchContext): Promise<Placed[]> {
+  const { impor } = context
+  const matched = await matchPeople(act, due, context)
   const rows = due.map((simpan): Fresh => {
     const ids = idsOf(impor.sidik_bi, simpan.baris)
     const known = matched.known.get(simpan)
@@ -60,22 +57,20 @@ async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchCon
   })
   const made = rows.filter(({ isNew }) => isNew)
   const old = rows.filter(({ isNew }) => !isNew)
+  await joinFamilies(act, old, context)
   const familyOf = await findFamilies(act, old)
-  const homeless = rows.filter(({ individu_id }) => !familyOf.has(individu_id))
+  const stayed = await withoutMoved(act, rows, familyOf, context)
+  const homeless = stayed.filter(({ individu_id }) => !familyOf.has(individu_id))
   const keluargaOf = await placeFamilies(act, { fresh: homeless, again: [] }, context)
   await createPeople(act, made, matched.holders, context)
   await addAnggotaBulk(act, await newMembers(act, homeless, { impor, keluargaOf }))
-  await addFacts(act, old, matched.holders, context)
-  await nameInFile(act, old, impor)
-  const placed = rows.map(
-    ({ simpan, individu_id, keluarga_id }): Placed => ({
-      ...{ cells: simpan.cells, individu_id, kode_kabkota: kabkotaOf(simpan) },
-      keluarga_id: familyOf.get(individu_id) ?? keluargaOf.get(simpan) ?? keluarga_id,
-    }),
+  await mendPeople(act, old, matched.holders, context)
+  await listPeople(
+    act,
+    old.map(({ individu_id }) => individu_id),
+    impor.terdaftar_sejak,
   )
-  await recordKepesertaanBulk(act, readAid(placed, extra, impor))
-  await addDwellings(act, placed, context)
-  await recordDesilBulk(act, desilOf(placed, context))
+  await nameInFile(act, old, impor)
   const stored = { tersimpan: made.length, diperbarui: old.length }
   const isi = { impor_id: impor.impor_id, sampai: due.at(-1)?.baris ?? 0, ...stored }
   await recordAudit(act, {
@@ -84,7 +79,33 @@ async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchCon
     subject_id: null,
     isi,
   })
-  return stored
+  return stayed.map(({ simpan, individu_id, keluarga_id, isNew }) => ({
+    simpan,
+    individu_id,
+    isNew,
+    keluarga_id: familyOf.get(individu_id) ?? keluargaOf.get(simpan) ?? keluarga_id,
+    kode_kabkota: kabkotaOf(simpan),
+  }))
+}
+
+/** A row that is read again says nothing about the family of somebody who has left the row's family since. */
+async function withoutMoved(
+  act: Act,
+  rows: readonly Fresh[],
+  familyOf: ReadonlyMap<string, string>,
+  { earlier, impor }: BatchContext,
+): Promise<readonly Fresh[]> {
+  const reread = rows.filter(({ simpan }) => earlier.has(simpan))
+  if (reread.length === 0 || impor.sidik_lama === null) return rows
+  const { sidik_lama } = impor
+  const cards = await findNoKkBulk(
+    act,
+    reread.map(({ individu_id }) => individu_id),
+  )
+  return rows.filter(({ simpan, individu_id }) => {
+    if (!earlier.has(simpan) || cards.get(individu_id) === simpan.read.no_kk) return true
+    return familyOf.get(individu_id) === idsOf(sidik_lama, simpan.baris).keluarga_id
+  })
 }
 
 /**
@@ -136,33 +157,6 @@ async function withoutStored(
   return list.filter(({ baris }) => !stored.has(idsOf(sidik_bi, baris).individu_id))
 }
 
-/** Facts that the register did not have. What it knows stays: it may be newer than the file. */
-async function addFacts(
-  act: Act,
-  old: readonly Fresh[],
-  holders: PeopleMatched['holders'],
-  { impor }: BatchContext,
-): Promise<void> {
-  if (old.length === 0) return
-  const ids = old.map(({ individu_id }) => individu_id)
-  const before = await findFaktaBulk(act, ids)
-  const changes = old.flatMap(({ individu_id, simpan }) => {
-    const known = before.get(individu_id)
-    if (!known) return []
-    const told = Object.entries(newFacts(known, simpan.fakta, impor.tanggal)) as [
-      keyof IndividuFakta,
-      unknown,
-    ][]
-    const fakta: Partial<IndividuFakta> = Object.fromEntries(
-      told.filter(([name]) => known[name] === null && (name !== 'nik' || isFree(simpan, holders))),
-    )
-    const source = { sumber: 'impor', tanggal_sumber: impor.tanggal }
-    return Object.keys(fakta).length > 0 ? [{ individu_id, fakta, ...source }] : []
-  })
-  await changeIndividuBulk(act, changes)
-  await listPeople(act, ids, impor.terdaftar_sejak)
-}
-
 /** They are in the DTKS since this month. Who was listed before stays so since then, and nobody who has died or moved is listed. */
 async function listPeople(act: Act, ids: readonly string[], terdaftar_sejak: string | null): Promise<void> {
   if (terdaftar_sejak === null || ids.length === 0) return
@@ -185,11 +179,6 @@ async function nameInFile(
   await insertRows(act.tx, 'impor_orang', rows, sql`do nothing`)
 }
 
-/** A NIK that nobody has goes to the person whose record had none. */
-function isFree(simpan: RowToStore, holders: PeopleMatched['holders']): boolean {
-  return hasNik(simpan) && !(simpan.mask & BIT.A04) && !holders.has(simpan.read.nik)
-}
-
 /** The families of those who are in one, also by a record that was merged into theirs. */
 async function findFamilies(act: Act, old: readonly Fresh[]): Promise<ReadonlyMap<string, string>> {
   if (old.length === 0) return new Map()
@@ -209,34 +198,9 @@ async function findFamilies(act: Act, old: readonly Fresh[]): Promise<ReadonlyMa
   )
 }
 
-/** The dwelling of each family that has none yet. */
-async function addDwellings(
-  act: Act,
-  placed: readonly Placed[],
-  { impor, extra }: BatchContext,
-): Promise<void> {
-  const seen = new Map<string, NewHunian>()
-  for (const { cells, keluarga_id, kode_kabkota } of placed) {
-    const dwelling = seen.has(keluarga_id) ? null : readDwelling(cells, extra)
-    const source = { sumber: 'impor', tanggal_sumber: impor.tanggal }
-    const hunian_id = uuidFrom('hunian', keluarga_id)
-    if (!dwelling || Object.values(dwelling).every((fact) => fact === null)) continue
-    const rest = { aset: null, ...tickedKriteria([]) }
-    seen.set(keluarga_id, { ...dwelling, ...rest, ...source, hunian_id, keluarga_id, kode_kabkota })
-  }
-  if (seen.size === 0) return
-  const { rows } = await sql<{ keluarga_id: string }>`
-    select distinct keluarga_id from hunian where keluarga_id = any (${[...seen.keys()]}::uuid[])`.execute(
-    act.tx,
-  )
-  for (const { keluarga_id } of rows) seen.delete(keluarga_id)
-  await createHunianBulk(act, [...seen.values()])
-}
-
 function desilOf(placed: readonly Placed[], { impor, extra }: BatchContext): NewDesil[] {
-  const found = placed.flatMap(({ cells, keluarga_id, kode_kabkota }) => {
-    const desil = readDesil(cells, extra, impor)
+  return placed.flatMap(({ simpan, keluarga_id, kode_kabkota }) => {
+    const desil = readDesil(simpan.cells, extra, impor)
     return desil ? [{ ...desil, keluarga_id, kode_kabkota }] : []
   })
-  return onePerFamily(found)
 }

@@ -14,6 +14,8 @@ export interface Impor {
   impor_id: string
   /** Keyed hash of the file. All ids of its rows are derived from it. */
   sidik_bi: Buffer
+  /** The hash that the same file had under the earlier reading; null for an import of that time. */
+  sidik_lama: Buffer | null
   nama_berkas: string
   tujuan: Tujuan
   /** Which register the data are from; null for proposals. */
@@ -57,6 +59,7 @@ export type NewImpor = Pick<
   Impor,
   | 'impor_id'
   | 'sidik_bi'
+  | 'sidik_lama'
   | 'nama_berkas'
   | 'tujuan'
   | 'asal'
@@ -81,8 +84,21 @@ export async function beginImpor(act: Act, baru: NewImpor): Promise<Impor> {
   if (begun?.tahap === 'ditarik' || (begun?.tahap === 'selesai' && begun.tujuan === 'desil'))
     return beginImpor(act, { ...baru, sidik_bi: act.keystore.blindIndex('berkas', begun.impor_id) })
   if (begun) return begun
-  await insertRows(act.tx, 'impor', [baru])
+  await insertRows(act.tx, 'impor', [await followEarlier(act, baru)])
   return getImpor(act, baru.impor_id)
+}
+
+/** A file that the earlier reading stored keeps that import's date: its data are no newer for being sent again. */
+async function followEarlier(act: Act, baru: NewImpor): Promise<NewImpor> {
+  if (baru.tujuan === 'desil') return baru
+  const { rows } = await sql<Pick<Impor, 'impor_id' | 'tahap' | 'tanggal'>>`
+    select impor_id, tahap, tanggal from impor
+    where sidik_bi = ${baru.sidik_lama} and kode_kabkota = ${baru.kode_kabkota} and tahap in ('disimpan', 'selesai', 'ditarik')
+    order by tahap = 'ditarik' desc, created_at limit 1`.execute(act.tx)
+  const [earlier] = rows
+  if (earlier?.tahap === 'ditarik')
+    return followEarlier(act, { ...baru, sidik_lama: act.keystore.blindIndex('berkas', earlier.impor_id) })
+  return earlier ? { ...baru, tanggal: earlier.tanggal } : baru
 }
 
 /** The import with this id, if the session may see it; else null. */

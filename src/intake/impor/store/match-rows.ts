@@ -98,7 +98,7 @@ export function hasNik({ read, mask }: RowToStore): boolean {
   return read.nik_well_formed && !(mask & BIT.A13)
 }
 
-export function isNamedLike({ read }: RowToStore, holder: Known | undefined): boolean {
+export function isNamedLike({ read }: Pick<RowToStore, 'read'>, holder: Known | undefined): boolean {
   return !!holder?.nama_lengkap && strictNama(holder.nama_lengkap) === strictNama(read.nama_lengkap)
 }
 

@@ -44,6 +44,11 @@ export function berkasOf(individu_id: string): string {
   return individu_id.slice(0, 6)
 }
 
+/** The record that one of its ids was made for. */
+export function rowOf(id: string): number {
+  return Number.parseInt(id.slice(6, 8) + id.slice(9, 13), 16)
+}
+
 function placeOf(file: string, baris: number): string {
   const text = file.slice(0, 6) + (baris & MOST_ROWS).toString(16).padStart(6, '0')
   return `${text.slice(0, 8)}-${text.slice(8)}`

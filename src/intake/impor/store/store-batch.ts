@@ -19,12 +19,15 @@ import { type Fresh, type MatchContext, type Matched, matchRows } from './match-
 import type { ExtraColumns } from '../read/extra-columns.ts'
 import { recordAnomaliBulk } from '../check/record-anomali.ts'
 import { idRange, idsOf } from './row-ids.ts'
-import { updateUsulan } from './update-usulan.ts'
+import type { Earlier } from '../mend/find-earlier.ts'
+import { mendUsulan, updateUsulan } from './update-usulan.ts'
 
 export interface BatchContext extends MatchContext {
   header: Header
   /** Columns that only a file of the existing register has. */
   extra: ExtraColumns
+  /** What an earlier reading of the same file made of these rows. */
+  earlier: ReadonlyMap<RowToStore, Earlier>
 }
 
 /**
@@ -40,12 +43,17 @@ export async function storeBatch(
   const due = await withoutStored(act, list, context)
   if (due.length === 0) return { tersimpan: 0, diperbarui: 0 }
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
-  const { fresh, again, later, holders } = await matchRows(act, due, context)
+  const reread = await mendUsulan(act, due, context)
+  const { fresh, again, later, holders } = await matchRows(
+    act,
+    due.filter((simpan) => !context.earlier.has(simpan)),
+    context,
+  )
   const keluargaOf = await placeFamilies(act, { fresh, again }, context)
   await storeFresh(act, fresh, { ...context, keluargaOf })
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
   const more = await storeBatch(act, later, context)
-  return { tersimpan: fresh.length + more.tersimpan, diperbarui: again.length + more.diperbarui }
+  return { tersimpan: fresh.length + more.tersimpan, diperbarui: reread + again.length + more.diperbarui }
 }
 
 export function kabkotaOf({ kode_desa }: RowToStore): string {

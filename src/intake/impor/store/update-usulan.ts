@@ -8,16 +8,19 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { moveAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
 import { usulan } from '../../usulan/steps.ts'
 import { messageCell } from '../../usulan/submit-usulan.ts'
 import { BIT, changeMask } from '../read/codes.ts'
-import { hubunganOf, usulanOf } from '../read/facts.ts'
-import type { Known, OpenUsulan } from './known-store.ts'
+import { hubunganOf, type RowToStore, usulanOf } from '../read/facts.ts'
+import { joinFamilies } from '../mend/join-families.ts'
+import { weighFacts } from '../mend/mend-facts.ts'
+import { mendPeople } from '../mend/mend-people.ts'
+import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
+import { findKnown, type Known, type OpenUsulan } from './known-store.ts'
 import type { Again } from './match-rows.ts'
-import { newFacts } from './new-facts.ts'
-import { renewAnomaliBulk } from '../check/record-anomali.ts'
+import { rereadAnomaliBulk, renewAnomaliBulk } from '../check/record-anomali.ts'
 import type { BatchContext, KeluargaOf } from './store-batch.ts'
 
 interface Context extends BatchContext {
@@ -28,6 +31,8 @@ interface Context extends BatchContext {
 /** A record about a person with an open proposal, and its new values. */
 interface Update extends Again {
   fakta: Partial<IndividuFakta>
+  /** Facts that an officer has corrected since. */
+  kept: readonly string[]
   /** The codes, including the one for a NIK that belongs to somebody else. */
   mask: number
 }
@@ -46,7 +51,11 @@ export async function updateUsulan(act: Act, again: readonly Again[], context: C
       ...{ individu_id, fakta, sumber: 'impor', tanggal_sumber: context.impor.tanggal },
     })),
   )
-  await moveAnggota(act, updates, context)
+  const stay = await moveAnggota(act, updates, context)
+  const notes = updates.flatMap(({ simpan: { baris }, open: { individu_id }, kept }) =>
+    noteColumns('tetap', { baris, individu_id }, stay.has(individu_id) ? [...kept, 'no_kk'] : kept),
+  )
+  await recordRalat(act, context.impor, notes)
   await recordMessages(act, updates, context)
   await renewAnomaliBulk(
     act,
@@ -55,24 +64,59 @@ export async function updateUsulan(act: Act, again: readonly Again[], context: C
   await noteRows(act, updates, context)
 }
 
-async function compareFakta(
+/**
+ * Mends the people whom an earlier reading of these very rows proposed. None of them is proposed again, whatever became of
+ * that proposal. Returns how many they are.
+ */
+export async function mendUsulan(
   act: Act,
-  again: readonly Again[],
-  { impor, holders }: Context,
-): Promise<Update[]> {
-  const known = await findFaktaBulk(
+  list: readonly RowToStore[],
+  context: BatchContext,
+): Promise<number> {
+  const rows = list.flatMap((simpan) => {
+    const { individu_id, perkara_id, isOpen } = context.earlier.get(simpan) ?? {}
+    return individu_id && perkara_id ? [{ simpan, individu_id, perkara_id, isOpen }] : []
+  })
+  if (rows.length === 0) return 0
+  const holders = await findKnown(
+    act,
+    rows.map(({ simpan }) => simpan.read.nik),
+  )
+  const people = [...new Map(rows.map((row) => [row.individu_id, row])).values()]
+  await mendPeople(act, people, holders, context)
+  await joinFamilies(act, people, context)
+  const updates = rows.map(({ simpan, individu_id, perkara_id, isOpen }) => ({
+    simpan,
+    isOpen,
+    open: { perkara_id, individu_id, kode_kabkota: simpan.kode_desa.slice(0, 4), impor_id: null },
+    mask: doubtsOf(simpan.mask, holders.get(simpan.read.nik)?.individu_id, individu_id),
+    fakta: {},
+    kept: [],
+  }))
+  await rereadAnomaliBulk(
+    act,
+    updates.filter(({ isOpen }) => isOpen).map(({ open, mask }) => ({ ...open, mask })),
+  )
+  await noteRows(act, updates, context)
+  return rows.length
+}
+
+async function compareFakta(act: Act, again: readonly Again[], context: Context): Promise<Update[]> {
+  const { holders, mended } = context
+  const known = await findVersionsBulk(
     act,
     again.map(({ open }) => open.individu_id),
   )
   return again.map((one) => {
     const { simpan, open } = one
-    const before = known.get(open.individu_id)
-    const fakta = before ? newFacts(before, simpan.fakta, impor.tanggal) : {}
+    const versions = known.get(open.individu_id) ?? []
+    // a row that is typed on its page is itself an officer's correction
+    const { fakta, kept } = weighFacts(mended ? versions.slice(-1) : versions, simpan, 'correct', context)
     const holder = holders.get(simpan.read.nik)?.individu_id
     const mask = doubtsOf(simpan.mask, holder, open.individu_id)
-    if (mask & (BIT.A04 | BIT.NIK_DI_TEMPAT_LAIN)) delete fakta.nik
+    if (fakta.nik && mask & (BIT.A04 | BIT.NIK_DI_TEMPAT_LAIN)) delete fakta.nik
     if (mask & BIT.A13) delete fakta.nama_lengkap
-    return { ...one, fakta, mask }
+    return { ...one, fakta, kept, mask }
   })
 }
 
@@ -82,12 +126,12 @@ function doubtsOf(mask: number, holder: string | undefined, individu_id: string)
   return changeMask(mask, holder === individu_id ? mask & ~BIT.A04 : mask | BIT.NIK_DI_TEMPAT_LAIN)
 }
 
-/** Moves people whose family card or relation has changed. */
+/** Moves people whose family card or relation has changed. Returns those who stay, because an officer has placed them. */
 async function moveAnggota(
   act: Act,
   updates: readonly Update[],
-  { impor, keluargaOf }: Context,
-): Promise<void> {
+  { impor, keluargaOf, mended }: Context,
+): Promise<ReadonlySet<string>> {
   const rows = updates.flatMap(({ simpan, open: { individu_id, kode_kabkota } }) => {
     const keluarga_id = keluargaOf.get(simpan)
     const hubungan_keluarga = hubunganOf(simpan.read)
@@ -95,7 +139,28 @@ async function moveAnggota(
       ? [{ individu_id, keluarga_id, hubungan_keluarga, dari: impor.tanggal, kode_kabkota }]
       : []
   })
-  await moveAnggotaBulk(act, rows)
+  const placed = mended ? new Map<string, string>() : await findPlacedByOfficer(act, rows)
+  const stay = rows.filter(
+    ({ individu_id, keluarga_id }) => (placed.get(individu_id) ?? keluarga_id) !== keluarga_id,
+  )
+  await moveAnggotaBulk(
+    act,
+    rows.filter((row) => !stay.includes(row)),
+  )
+  return new Set(stay.map((row) => row.individu_id))
+}
+
+/** The families of those with an event in their life who are no longer in the family that their row began with. */
+async function findPlacedByOfficer(
+  { tx }: Act,
+  people: readonly { individu_id: string }[],
+): Promise<Map<string, string>> {
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select distinct a.individu_id, a.keluarga_id from peristiwa_penting p
+    join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    where p.individu_id = any (${people.map((one) => one.individu_id)}::uuid[])
+      and left(a.keluarga_id::text, 6) <> left(a.individu_id::text, 6)`.execute(tx)
+  return new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
 }
 
 /** The village's reason for proposing the person: a new text is added, and the old ones stay. */
@@ -140,7 +205,7 @@ async function findMessages(act: Act, list: readonly OpenUsulan[]): Promise<Read
 }
 
 /** Records which case each record belongs to, for the import's result and the case's history. */
-async function noteRows(act: Act, updates: readonly Update[], { impor }: Context): Promise<void> {
+async function noteRows(act: Act, updates: readonly Update[], { impor }: BatchContext): Promise<void> {
   const { impor_id, kode_kabkota } = impor
   await insertRows(
     act.tx,

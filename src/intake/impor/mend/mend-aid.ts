@@ -1,0 +1,36 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
+
+/** What a file says about one programme and one person or family. */
+export type Told = Omit<NewKepesertaan, 'kepesertaan_id'>
+
+/** The id that the first reading gave to "receives". */
+export function firstIdOf({ individu_id, keluarga_id, program, tanggal_sumber }: Told): string {
+  return uuidFrom('kepesertaan', keluarga_id ?? individu_id ?? '', program, tanggal_sumber)
+}
+
+/** The id that it gets today. Both follow from holder, programme and day, so that a repeated import adds nothing. */
+export function idOf(told: Told): string {
+  return uuidFrom(firstIdOf(told), 'bacaan 2')
+}
+
+/** The word that ends a "receives" which was never said. Facts are not deleted, and of one day the last one counts. */
+export function takeBack(told: Told): NewKepesertaan {
+  return { ...told, kepesertaan_id: uuidFrom(firstIdOf(told), 'ralat'), status: 'berhenti', sumber: 'ralat' }
+}
+
+/** What was said on this day about these holders: the ids, and by `firstIdOf` where it was not by a file. */
+export async function findSaid(
+  { tx }: Act,
+  list: readonly Told[],
+  tanggal: string,
+): Promise<{ ids: ReadonlySet<string>; corrected: ReadonlySet<string> }> {
+  const { rows } = await sql<NewKepesertaan>`
+    select kepesertaan_id, individu_id, keluarga_id, program, tanggal_sumber, sumber from kepesertaan
+    where tanggal_sumber = ${tanggal} and (individu_id = any (${list.flatMap((one) => one.individu_id ?? [])}::uuid[])
+      or keluarga_id = any (${list.flatMap((one) => one.keluarga_id ?? [])}::uuid[]))`.execute(tx)
+  const others = rows.filter(({ sumber }) => sumber !== 'impor' && sumber !== 'ralat')
+  return { ids: new Set(rows.map((row) => row.kepesertaan_id)), corrected: new Set(others.map(firstIdOf)) }
+}

@@ -1,0 +1,65 @@
+import { isDeepStrictEqual } from 'node:util'
+import { readOptionalCell, saysNone } from '../../../core/penduduk/cell.ts'
+import { faktaOf, type IndividuFakta, type IndividuVersi } from '../../../core/penduduk/individu.ts'
+import { hasWordCode } from '../read/codes.ts'
+import type { RowToStore } from '../read/facts.ts'
+import { isNoNikMark } from '../read/mark-words.ts'
+import { newFacts } from '../store/new-facts.ts'
+import type { BatchContext } from '../store/store-batch.ts'
+
+type Name = keyof IndividuFakta
+
+/**
+ * What a row may replace. `reread`: the record began with this very row, so all that nobody has changed since. `correct`: all
+ * that no officer has changed. `add`: only what is not known. Each may also replace what is plainly a wrong reading.
+ */
+export type Reach = 'reread' | 'correct' | 'add'
+
+export interface Weighed {
+  fakta: Partial<IndividuFakta>
+  /** Facts that stay, although the row says otherwise, because somebody has changed them since. */
+  kept: Name[]
+}
+
+/** The facts that a row changes in a record with these versions, oldest first. */
+export function weighFacts(
+  versions: readonly IndividuVersi[],
+  simpan: RowToStore,
+  reach: Reach,
+  { impor, header }: Pick<BatchContext, 'impor' | 'header'>,
+): Weighed {
+  const now = versions.at(-1)
+  if (!now) return { fakta: {}, kept: [] }
+  const hasSaid =
+    readOptionalCell(simpan.cells[header.disabilitas]) !== '' &&
+    !hasWordCode(simpan.mask, 'DISABILITAS_TAK_DIKENAL')
+  const isMark = now.nik !== null && (isNoNikMark(now.nik) || saysNone(now.nik))
+  const told = newFacts(isMark ? { ...now, nik: null } : now, simpan.fakta, impor.tanggal)
+  const isFromFile = (name: Name) => (lastChange(versions, name) ?? versions[0])?.sumber === 'impor'
+  if (isMark) told.nik = simpan.fakta.nik
+  const isDenied =
+    now.disabilitas !== null && simpan.fakta.disabilitas === null && (hasSaid || reach === 'reread')
+  if (isDenied && isFromFile('disabilitas')) told.disabilitas = null
+  // the first reading stored "lainnya" for every word that it did not know
+  const isMisread = (name: Name) =>
+    name === 'nik' ? isMark : name === 'disabilitas' && hasSaid && !!now.disabilitas?.includes('lainnya')
+  const weighed: Weighed = { fakta: {}, kept: [] }
+  for (const name of Object.keys(told) as Name[]) {
+    const main = name === 'presisi_tanggal' ? 'tanggal_lahir' : name
+    const change = lastChange(versions, main)
+    const isCorrected = change !== undefined && (reach === 'reread' || change.sumber !== 'impor')
+    const mayReplace = !isCorrected && (reach !== 'add' || now[main] === null)
+    if (mayReplace || (isMisread(name) && isFromFile(name)))
+      Object.assign(weighed.fakta, { [name]: told[name] })
+    else if (isCorrected && reach !== 'add' && name === main) weighed.kept.push(name)
+  }
+  return weighed
+}
+
+/** The version that last changed a fact; undefined when it is as in the first one. */
+function lastChange(versions: readonly IndividuVersi[], name: Name): IndividuVersi | undefined {
+  return versions.findLast((version, at) => {
+    const before = versions[at - 1]
+    return before !== undefined && !isDeepStrictEqual(faktaOf(before)[name], faktaOf(version)[name])
+  })
+}
