@@ -83,7 +83,7 @@ test('a whole list is shown first, and changes nothing until the head has confir
   })
   const [granted, silent] = [await propose('Bu Sariyem', desa), await propose('Bu Euis', desa)]
   const [wife] = stays.others
-  const file = `DAFTAR PENERIMA PKH\nNo.;NIK;Nama Penerima;Desil\n1;${wife?.nik};BU KARTI;2\n2;${granted.nik};Bu Sariyem;\n3;${nextNik()};Orang Baru;1\n`
+  const file = `DAFTAR PENERIMA PKH\nNo.;NIK;Nama Penerima;Desil\n1;${wife?.nik};BU KARTI;6-10\n2;${granted.nik};Bu Sariyem;\n3;${nextNik()};Orang Baru;1\n`
   const id = await desk.compare(file, desa)
   const expected = {
     masuk: 1,
@@ -99,6 +99,7 @@ test('a whole list is shown first, and changes nothing until the head has confir
   const page = await desk.page(`/petugas/jawaban/${id}`)
   assert.match(page, /Berhenti: tidak ada lagi di daftar \(1\).*?Mbah Sumi/s)
   assert.match(page, /70 tahun ke atas<\/th><td>1</)
+  assert.match(page, /menjadi 6-10/)
   const form = /href="([^"]*recordJawaban[^"]*)"/.exec(page)?.[1]?.replaceAll('&amp;', '&') ?? ''
   await fillForm(desk.app, 'budi', form, [
     ['jawaban_id', id],
@@ -118,10 +119,10 @@ test('a whole list is shown first, and changes nothing until the head has confir
     cases: ['dihentikan'],
     kabar: ['kelayakan.dihentikan antre'],
   })
-  const { rows } = await testDb.owner.query('select desil from desil where keluarga_id = $1', [
+  const { rows } = await testDb.owner.query('select desil, desil_sampai from desil where keluarga_id = $1', [
     stays.keluarga_id,
   ])
-  assert.deepEqual(rows, [{ desil: 2 }])
+  assert.deepEqual(rows, [{ desil: 6, desil_sampai: 10 }])
   assert.match(await desk.page('/petugas/jawaban'), /usulkan lagi \(1\).*?Mbah Sumi/s)
   const month = await act(regency, 'hendra', (a) => findJawabanMonth(a, '3201', '2026-11'))
   assert.equal(month.find((one) => one.jawaban_id === id)?.tahap, 'selesai')

@@ -2,7 +2,7 @@ import type { MadeFamily } from './families.ts'
 
 const WITH_HOME = { tanpa_tempat_tinggal: false }
 
-/** Thirty-four made-up families, with answers written from the text of the rules, one step either side of each limit. */
+/** Made-up families, with answers written from the text of the rules, one step either side of each limit. */
 // biome-ignore format: one family, one line
 export const FAMILIES: readonly MadeFamily[] = [
   { nama: 'ibu hamil dan dua anak SD', desil: 2, anggota: [{ umur: 31, hamil: true }, { umur: 9, sekolah: 'sd' }, { umur: 7, sekolah: 'sd' }], harap: { PKH: 'ya 4800000', BPNT: 'ya 200000', 'PIP/2': 'ya 450000', 'PIP/1': 'tidak umur_di_luar_sasaran' } },
@@ -16,6 +16,8 @@ export const FAMILIES: readonly MadeFamily[] = [
   { nama: 'desil empat, batas', desil: 4, anggota: [{ umur: 50 }, { umur: 3 }], harap: { PKH: 'ya 3000000', BPNT: 'ya 200000' } },
   { nama: 'desil lima', desil: 5, hunian: WITH_HOME, anggota: [{ umur: 50 }, { umur: 3 }], harap: { PKH: 'tidak desil_di_luar_sasaran', BPNT: 'tidak desil_di_luar_sasaran', 'PBI/1': 'ya 42000' } },
   { nama: 'desil enam', desil: 6, hunian: WITH_HOME, anggota: [{ umur: 50 }], harap: { 'PBI/1': 'tidak desil_di_luar_sasaran' } },
+  { nama: 'desil enam sampai sepuluh', desil: 6, desil_sampai: 10, hunian: WITH_HOME, anggota: [{ umur: 50 }], harap: { 'PBI/1': 'tidak desil_di_luar_sasaran', BPNT: 'tidak desil_di_luar_sasaran' } },
+  { nama: 'desil satu sampai lima, batas di dalamnya', desil: 1, desil_sampai: 5, anggota: [{ umur: 50 }], harap: { 'PBI/1': 'ya 42000', BPNT: 'belum menunggu_desil' } },
   { nama: 'desil delapan, rumah belum dilihat', desil: 8, anggota: [{ umur: 50 }], harap: { 'PBI/1': 'belum menunggu_hunian', BPNT: 'tidak desil_di_luar_sasaran' } },
   { nama: 'desil delapan, rumah sudah dilihat', desil: 8, hunian: { ...WITH_HOME, kepala_tidak_bekerja: false }, anggota: [{ umur: 50 }], harap: { 'PBI/1': 'tidak desil_di_luar_sasaran', BLT_DESA: 'tidak tidak_masuk_kriteria' } },
   { nama: 'tanpa tempat tinggal, tanpa desil, tanpa NIK', desil: null, hunian: { tanpa_tempat_tinggal: true }, anggota: [{ umur: 45, nik: 'tanpa' }], harap: { 'PBI/1': 'ya 42000', BPNT: 'belum menunggu_desil' } },

@@ -33,6 +33,7 @@ interface MadeMember {
 export interface MadeFamily {
   nama: string
   desil: number | null
+  desil_sampai?: number
   /** Answers about the dwelling; without it nobody has seen it. */
   hunian?: Readonly<Record<string, boolean>>
   ikut?: string
@@ -130,7 +131,8 @@ async function writeWelfare(tx: Tx, homes: readonly Home[]): Promise<void> {
     'desil',
     homes
       .filter(({ desil }) => desil !== null)
-      .map(({ keluarga_id, desil }) => ({
+      .map(({ keluarga_id, desil, desil_sampai = null }) => ({
+        desil_sampai,
         ...{ keluarga_id, desil, sumber: 'DTSEN', versi: '1', tanggal: '2026-09-01', kode_kabkota },
       })),
   )

@@ -149,7 +149,7 @@ interface ImporProps {
 
 /** The progress of an import, the result for its rows, and the file to download. */
 export function ImporPage(props: ImporProps) {
-  const { context, impor, penolakan, groups, mayMend, isLeft, mayTakeBack, isAgain, isForOther } = props
+  const { context, impor, penolakan, isLeft, mayTakeBack, isAgain, isForOther } = props
   const { nama_berkas, tahap, impor_id } = impor
   const at = `${IMPOR}/${impor_id}`
   return (
@@ -206,6 +206,17 @@ export function ImporPage(props: ImporProps) {
         </p>
       )}
     </Page>
+  )
+}
+
+/** "Nothing to mend" is said only when no earlier record needs a look either. */
+function Outcome({ at, groups, mayMend, ralat, mayOpenPeople }: ImporProps & { at: string }) {
+  const hasFindings = groups !== null && (groups.length > 0 || ralat.length === 0)
+  return (
+    <>
+      <RalatSection groups={ralat} mayOpen={mayOpenPeople} />
+      {hasFindings && <Findings at={at} groups={groups} mayMend={mayMend} />}
+    </>
   )
 }
 
