@@ -797,8 +797,11 @@ create table desil (
   tanggal date not null,
   desil smallint,
   kode_kabkota text not null,
+  desil_sampai smallint,
   primary key (keluarga_id, sumber, versi, kode_kabkota),
-  check (((desil >= 1) and (desil <= 10)))
+  check (((desil >= 1) and (desil <= 10))),
+  constraint desil_rentang check (((desil_sampai is null) or ((desil is not null) and (desil_sampai > desil)
+      and (desil_sampai <= 10)))) not valid
 );
 create index desil_kabkota on desil using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
 create policy baca on desil for select using (dalam_lingkup(kode_kabkota, null) and dalam_kolom('desil'));
@@ -2069,7 +2072,8 @@ create unlogged table fakta_keluarga (
   kriteria_262 smallint,
   sejak text not null,
   kode_desa text not null,
-  kode_kabkota text not null
+  kode_kabkota text not null,
+  desil_sampai smallint
 );
 grant delete, insert, select, update on fakta_keluarga to setara_nasional, setara_pekerja;
 
@@ -2162,6 +2166,7 @@ create table impor (
   rincian_enc bytea,
   penolakan_teks jsonb,
   macet_di integer,
+  sidik_lama bytea,
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -3034,8 +3039,8 @@ create table peristiwa_penting (
   kode_kabkota text not null,
   primary key (peristiwa_penting_id, kode_kabkota),
   constraint peristiwa_penting_sekali_batal unique (membatalkan_id, kode_kabkota),
-  constraint peristiwa_penting_peran check ((peran = any (array['operator_desa', 'petugas_lapangan', 'verifikator',
-      'sistem']))),
+  constraint peristiwa_penting_peran check (((peran = any (array['operator_desa', 'petugas_lapangan', 'verifikator',
+      'sistem'])) or ((peran = 'admin_kabkota') and (membatalkan_id is null) and (tinjau_pada is null)))) not valid,
   constraint peristiwa_penting_sistem check ((((petugas_id is null) = (peran = 'sistem'))
       and ((petugas_id is null) = (tugas is null)))),
   constraint peristiwa_penting_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -4553,6 +4558,21 @@ create policy baca on penelaah_luar for select using true;
 create policy buat on penelaah_luar for insert with check ((oleh_petugas_id = petugas_sesi())
     and (oleh_peran = peran_sesi()) and baru_saja(waktu) and diakui_sesi());
 grant insert, select on penelaah_luar to setara_nasional, setara_pekerja, setara_petugas;
+
+create table impor_ralat (
+  impor_id uuid not null,
+  baris integer not null,
+  hal text not null,
+  kolom text not null,
+  individu_id uuid not null,
+  perkara_id uuid,
+  kode_kabkota text not null,
+  primary key (impor_id, baris, hal, kolom, kode_kabkota),
+  check ((hal = any (array['diperbaiki', 'tetap', 'bantuan', 'dikeluarkan', 'pergi', 'bukan_orang', 'tak_disimpan']))),
+  foreign key (impor_id, kode_kabkota) references impor(impor_id, kode_kabkota)
+);
+create policy lingkup on impor_ralat using dalam_lingkup(kode_kabkota, null);
+grant insert, select on impor_ralat to setara_nasional, setara_pekerja, setara_petugas;
 
 create table indikator (
   periode text not null,

@@ -100,7 +100,14 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
   const penolakan = refusalOf(impor)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, impor))
-  return { kode_keluar: 0, laporan: [...storedReport(impor), ...(await reportAccount(run, impor)), ...(await linesOfRalat(run, impor))] }
+  return {
+    kode_keluar: 0,
+    laporan: [
+      ...storedReport(impor),
+      ...(await reportAccount(run, impor)),
+      ...(await linesOfRalat(run, impor)),
+    ],
+  }
 }
 
 function runOf({ deps, actor }: Register): ImporRun {

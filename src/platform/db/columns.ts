@@ -221,6 +221,7 @@ export const COLUMNS = {
     tanggal: 'date',
     desil: 'smallint',
     kode_kabkota: 'text',
+    desil_sampai: 'smallint',
   },
   diberitahu: {
     perkara_id: 'uuid',
@@ -264,6 +265,7 @@ export const COLUMNS = {
     sejak: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    desil_sampai: 'smallint',
   },
   fakta_orang: {
     keluarga_id: 'uuid',
@@ -405,6 +407,7 @@ export const COLUMNS = {
     rincian_enc: 'bytea',
     penolakan_teks: 'jsonb',
     macet_di: 'integer',
+    sidik_lama: 'bytea',
   },
   impor_baris: {
     impor_id: 'uuid',
@@ -416,6 +419,15 @@ export const COLUMNS = {
   impor_orang: {
     berkas: 'text',
     individu_id: 'uuid',
+    kode_kabkota: 'text',
+  },
+  impor_ralat: {
+    impor_id: 'uuid',
+    baris: 'integer',
+    hal: 'text',
+    kolom: 'text',
+    individu_id: 'uuid',
+    perkara_id: 'uuid',
     kode_kabkota: 'text',
   },
   impor_setuju: {

@@ -244,6 +244,7 @@ export interface Desil {
   tanggal: string
   desil: number | null
   kode_kabkota: string
+  desil_sampai: number | null
 }
 
 export interface Diberitahu {
@@ -290,6 +291,7 @@ export interface FaktaKeluarga {
   sejak: string
   kode_desa: string
   kode_kabkota: string
+  desil_sampai: number | null
 }
 
 export interface FaktaOrang {
@@ -439,6 +441,7 @@ export interface Impor {
   rincian_enc: Buffer | null
   penolakan_teks: Json | null
   macet_di: number | null
+  sidik_lama: Buffer | null
 }
 
 export interface ImporBaris {
@@ -452,6 +455,16 @@ export interface ImporBaris {
 export interface ImporOrang {
   berkas: string
   individu_id: string
+  kode_kabkota: string
+}
+
+export interface ImporRalat {
+  impor_id: string
+  baris: number
+  hal: string
+  kolom: string
+  individu_id: string
+  perkara_id: string | null
   kode_kabkota: string
 }
 
@@ -2468,6 +2481,7 @@ export interface DB {
   impor: Impor
   impor_baris: ImporBaris
   impor_orang: ImporOrang
+  impor_ralat: ImporRalat
   impor_setuju: ImporSetuju
   indikator: Indikator
   individu: Individu

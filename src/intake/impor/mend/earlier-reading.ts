@@ -1,7 +1,7 @@
 import { wordKey } from '../../../core/penduduk/cell.ts'
 import type { DwellingColumn } from '../read/dwelling-words.ts'
 import type { WordColumn } from '../read/word-columns.ts'
-import type { WordMap } from '../read/words.ts'
+import type { Susunan } from '../read/susunan.ts'
 
 /**
  * Part of every file's hash. Under another name the same bytes are a new import, which mends what the one before stored;
@@ -10,10 +10,7 @@ import type { WordMap } from '../read/words.ts'
 export const READING = 'bacaan 2/'
 
 /** The words of a column that the officer has mapped: the cells no longer show them. */
-export function mappedWords(
-  susunan: { baris_judul: number; kata?: WordMap } | null,
-  kolom: WordColumn,
-): string[] {
+export function mappedWords(susunan: Susunan | null, kolom: WordColumn): string[] {
   return Object.keys(susunan?.kata?.[kolom] ?? {}).map(wordKey)
 }
 

@@ -210,12 +210,12 @@ export function ImporPage(props: ImporProps) {
 }
 
 /** "Nothing to mend" is said only when no earlier record needs a look either. */
-function Outcome({ at, groups, mayMend, ralat, mayOpenPeople }: ImporProps & { at: string }) {
+function Outcome({ at, groups, mayMend, ralat, mayOpenPeople, account }: ImporProps & { at: string }) {
   const hasFindings = groups !== null && (groups.length > 0 || ralat.length === 0)
   return (
     <>
       <RalatSection groups={ralat} mayOpen={mayOpenPeople} />
-      {hasFindings && <Findings at={at} groups={groups} mayMend={mayMend} />}
+      {hasFindings && <Findings at={at} groups={groups} mayMend={mayMend} account={account} />}
     </>
   )
 }

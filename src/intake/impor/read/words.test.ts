@@ -18,6 +18,7 @@ const inVillage = async (kode_desa: string) =>
 
 for (const [door, name] of [
   ['usulan', '03-tidak-cacat.xlsx'],
+  ['register', '04a-kolom-status.xlsx'],
   ['register', '04b-kata-status.csv'],
   ['usulan', '13-kata-kartu-keluarga.csv'],
   ['register', '15-tanda-bantuan.xlsx'],
