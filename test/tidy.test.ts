@@ -27,7 +27,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
   oversight: 'pengaduan sanggahan keberatan',
   measures: 'survei indikator rencana',
-  channels: 'pendamping office citizen open',
+  channels: 'pendamping office lapangan citizen open',
   demo: 'simulasi latihan',
   main: 'main',
 }

@@ -1,0 +1,348 @@
+// The phone's bundle imports this file, so it imports nothing but plain data.
+import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
+
+/** A visit, a second interview, the listing of a survey's area, or the list of a disaster. */
+export type Tujuan = 'kunjungan' | 'wawancara' | 'cacah' | 'bencana'
+
+/** Degrees, and how far off the phone says it may be. */
+export interface Titik {
+  lintang: number
+  bujur: number
+  akurasi_m?: number
+}
+export type Nilai = boolean | number | string | readonly string[] | Titik
+/** By the name of the question. A question that is missing was not asked, which is not a "no". */
+export type Jawaban = Readonly<Record<string, Nilai>>
+
+/** Holds when each named question has one of these answers; null stands for no answer. */
+export type Syarat = Readonly<Record<string, readonly (boolean | number | string | null)[]>>
+export type Pilihan = readonly [nilai: string | number, teks: string]
+
+export interface Soal {
+  nama: string
+  teks: string
+  petunjuk?: string
+  /** `banyak`: any of the options. `desa`: one of the task's villages. A `foto` travels beside the answers. */
+  jenis: 'ya_tidak' | 'pilihan' | 'banyak' | 'angka' | 'teks' | 'desa' | 'titik' | 'foto'
+  pilihan?: readonly Pilihan[]
+  /** The range of a number, or of a text's length. */
+  batas?: readonly [number, number]
+  wajib?: true | Syarat
+  jika?: Syarat
+  /** Without it, every purpose of its block. */
+  untuk?: readonly Tujuan[]
+}
+
+export interface Blok {
+  nama: string
+  judul: string
+  untuk: readonly Tujuan[]
+  jika?: Syarat
+  /** Asked for each member. A member whom the register knows has the answer `individu_id`. */
+  tiap_anggota?: true
+  soal: readonly Soal[]
+}
+
+export interface Instrumen {
+  versi: number
+  blok: readonly Blok[]
+}
+
+/** Options with the codes 1, 2, 3 ... */
+const coded = (...texts: readonly string[]): Pilihan[] => texts.map((teks, n) => [n + 1, teks])
+const yesNo = (nama: string, teks: string): Soal => ({ nama, teks, jenis: 'ya_tidak' })
+const oneOf = (nama: string, teks: string, pilihan: readonly Pilihan[]): Soal => ({
+  nama,
+  teks,
+  jenis: 'pilihan',
+  pilihan,
+})
+
+const AGREED: Syarat = { setuju: [true] }
+const IS_NEW: Syarat = { individu_id: [null] }
+const AT_HOME: Syarat = { keberadaan: ['tinggal', null] }
+const NAME = [2, 200] as const
+const WORDS = [1, 2000] as const
+
+const HASIL: Blok = {
+  nama: 'hasil',
+  judul: 'Hasil dan persetujuan',
+  untuk: ['kunjungan', 'wawancara'],
+  soal: [
+    {
+      ...oneOf('hasil', 'Apakah keluarganya ditemui?', [
+        ['ditemui', 'Ditemui'],
+        ['belum_ditemui', 'Belum, akan dicoba lagi'],
+        ['tidak_ditemukan', 'Tidak dapat ditemukan'],
+      ]),
+      petunjuk: 'Tidak dapat ditemukan: sesudah dua kunjungan pada hari berbeda dan satu usaha lain.',
+      wajib: true,
+      untuk: ['kunjungan'],
+    },
+    {
+      ...oneOf('cara', 'Bila tidak ditemui: dicari dengan cara apa?', [
+        ['kunjungan', 'Datang ke rumah'],
+        ['telepon', 'Menelepon'],
+        ['tetangga', 'Bertanya kepada tetangga'],
+      ]),
+      wajib: true,
+      jika: { hasil: ['belum_ditemui', 'tidak_ditemukan'] },
+      untuk: ['kunjungan'],
+    },
+    {
+      ...yesNo('setuju', 'Keluarga bersedia ditanya?'),
+      petunjuk: 'Jelaskan dahulu: jawabannya dipakai untuk menilai bantuan, dan boleh tidak dijawab.',
+      wajib: true,
+      jika: { hasil: ['ditemui', null] },
+    },
+  ],
+}
+
+const ANGGOTA: Blok = {
+  nama: 'anggota',
+  judul: 'Anggota keluarga',
+  untuk: ['kunjungan'],
+  jika: AGREED,
+  tiap_anggota: true,
+  soal: [
+    { nama: 'nama_lengkap', teks: 'Nama lengkap', jenis: 'teks', batas: NAME, wajib: true, jika: IS_NEW },
+    { nama: 'umur', teks: 'Umur (tahun)', jenis: 'angka', batas: [0, 110], jika: IS_NEW },
+    {
+      ...oneOf('keberadaan', 'Keberadaan', [
+        ['tinggal', 'Tinggal bersama'],
+        ['meninggal', 'Meninggal'],
+        ['pindah', 'Pindah di dalam negeri'],
+        ['luar_negeri', 'Di luar negeri'],
+        ['tidak_dikenal', 'Tidak dikenal keluarga ini'],
+      ]),
+      wajib: true,
+    },
+    { ...oneOf('pekerjaan', 'Pekerjaan', coded(...JOBS_ON_CARD)), jika: AT_HOME },
+    {
+      ...oneOf(
+        'pendidikan',
+        'Pendidikan terakhir',
+        coded(
+          'Tidak/belum sekolah',
+          'Belum tamat SD',
+          'Tamat SD',
+          'SLTP',
+          'SLTA',
+          'D1/D2',
+          'D3/akademi',
+          'D4/S1',
+          'S2',
+          'S3',
+        ),
+      ),
+      jika: AT_HOME,
+    },
+    { nama: 'kelas', teks: 'Bila bersekolah: kelas (1-12)', jenis: 'angka', batas: [1, 12], jika: AT_HOME },
+  ],
+}
+
+const KRITERIA: Blok = {
+  nama: 'kriteria',
+  judul: 'Kriteria Kepmensos 262',
+  untuk: ['kunjungan', 'wawancara'],
+  jika: AGREED,
+  soal: [
+    { ...yesNo('tanpa_tempat_tinggal', 'Tidak punya tempat tinggal tetap'), wajib: true },
+    yesNo('kepala_tidak_bekerja', 'Kepala keluarga tidak bekerja'),
+    yesNo('khawatir_makan', 'Pernah khawatir tidak bisa makan'),
+    yesNo('pangan_lebih_separuh', 'Belanja makanan lebih dari separuh'),
+    yesNo('tanpa_belanja_pakaian', 'Tidak membeli pakaian setahun terakhir'),
+    yesNo('lantai_tanah', 'Lantai tanah atau plesteran'),
+    yesNo('dinding_bambu', 'Dinding bambu, kawat, atau kayu rendah'),
+    yesNo('tanpa_jamban', 'Tidak punya jamban sendiri'),
+    yesNo('listrik_450', 'Listrik 450 watt atau tanpa meteran'),
+  ],
+}
+
+/** The codes are those of the Regsosek 2022 household form. */
+const RUMAH: Blok = {
+  nama: 'rumah',
+  judul: 'Rumah',
+  untuk: ['kunjungan'],
+  jika: { setuju: [true], tanpa_tempat_tinggal: [false, null] },
+  // biome-ignore format: one question, one line
+  soal: [
+    oneOf('kepemilikan', 'Status rumah', coded('Milik sendiri', 'Kontrak/sewa', 'Bebas sewa', 'Dinas', 'Lainnya')),
+    { nama: 'luas_lantai', teks: 'Luas lantai (m²)', jenis: 'angka', batas: [1, 2000] },
+    oneOf('lantai', 'Lantai', coded('Marmer/granit', 'Keramik', 'Parket/vinil/karpet', 'Ubin/tegel/teraso', 'Kayu/papan', 'Semen/bata merah', 'Bambu', 'Tanah', 'Lainnya')),
+    oneOf('dinding', 'Dinding', coded('Tembok', 'Plesteran anyaman bambu/kawat', 'Kayu/papan/GRC', 'Anyaman bambu', 'Batang kayu', 'Bambu', 'Lainnya')),
+    oneOf('atap', 'Atap', coded('Beton', 'Genteng', 'Seng', 'Asbes', 'Kayu/sirap', 'Bambu', 'Jerami/ijuk/rumbia', 'Lainnya')),
+    oneOf('air', 'Air minum', coded('Air kemasan', 'Air isi ulang', 'Leding', 'Sumur bor/pompa', 'Sumur terlindung', 'Sumur tak terlindung', 'Mata air terlindung', 'Mata air tak terlindung', 'Air permukaan', 'Air hujan', 'Lainnya')),
+    oneOf('penerangan', 'Penerangan', coded('PLN dengan meteran', 'PLN tanpa meteran', 'Listrik bukan PLN', 'Bukan listrik')),
+    { ...oneOf('daya', 'Bila ada meteran: daya', [[450, '450 VA'], [900, '900 VA'], [1300, '1.300 VA'], [2200, '2.200 VA'], [3500, 'Di atas 2.200 VA']]), jika: { penerangan: [1, null] } },
+    oneOf('bahan_bakar', 'Bahan bakar memasak', coded('Listrik', 'Elpiji 5,5 kg', 'Elpiji 12 kg', 'Elpiji 3 kg', 'Gas kota', 'Biogas', 'Minyak tanah', 'Briket', 'Arang', 'Kayu bakar', 'Lainnya', 'Tidak memasak')),
+    oneOf('jamban', 'Jamban', coded('Sendiri', 'Bersama keluarga tertentu', 'MCK komunal', 'MCK umum', 'Ada, tidak digunakan', 'Tidak ada')),
+    oneOf('pembuangan', 'Pembuangan tinja', coded('Tangki septik', 'IPAL', 'Kolam/sawah/sungai/laut', 'Lubang tanah', 'Tanah lapang/kebun', 'Lainnya')),
+  ],
+}
+
+const ASET: Blok = {
+  nama: 'aset',
+  judul: 'Aset',
+  untuk: ['kunjungan'],
+  jika: AGREED,
+  soal: [
+    {
+      nama: 'aset',
+      teks: 'Yang dimiliki keluarga',
+      jenis: 'banyak',
+      pilihan: [
+        ['tabung_gas', 'Tabung gas 5,5 kg atau lebih'],
+        ['lemari_es', 'Lemari es'],
+        ['ac', 'AC'],
+        ['pemanas_air', 'Pemanas air'],
+        ['telepon_rumah', 'Telepon rumah'],
+        ['televisi', 'Televisi'],
+        ['emas_10_gram', 'Emas 10 gram atau lebih'],
+        ['komputer', 'Komputer'],
+        ['telepon_pintar', 'Telepon pintar'],
+        ['sepeda', 'Sepeda'],
+        ['sepeda_motor', 'Sepeda motor'],
+        ['mobil', 'Mobil'],
+        ['perahu', 'Perahu'],
+        ['perahu_motor', 'Perahu motor'],
+        ['lahan', 'Lahan lain'],
+        ['rumah_lain', 'Rumah lain'],
+        ['sapi', 'Sapi'],
+        ['kerbau', 'Kerbau'],
+        ['kuda', 'Kuda'],
+        ['babi', 'Babi'],
+        ['kambing', 'Kambing/domba'],
+      ],
+    },
+  ],
+}
+
+const FOTO: Blok = {
+  nama: 'foto',
+  judul: 'Foto',
+  untuk: ['kunjungan', 'wawancara'],
+  jika: AGREED,
+  soal: [
+    { nama: 'foto_depan', teks: 'Rumah dari depan', jenis: 'foto' },
+    { nama: 'foto_dalam', teks: 'Ruang dalam', jenis: 'foto' },
+    { nama: 'foto_dapur', teks: 'Dapur atau jamban', jenis: 'foto' },
+  ],
+}
+
+const LETAK: Blok = {
+  nama: 'letak',
+  judul: 'Letak',
+  untuk: ['kunjungan'],
+  jika: AGREED,
+  soal: [
+    {
+      ...yesNo('setuju_titik', 'Keluarga setuju letak tepat rumahnya disimpan?'),
+      petunjuk: 'Tanpa persetujuan, letak hanya disimpan sampai sekitar 100 meter.',
+    },
+    { nama: 'titik', teks: 'Letak rumah', jenis: 'titik' },
+  ],
+}
+
+const KESIMPULAN: Blok = {
+  nama: 'kesimpulan',
+  judul: 'Kesimpulan',
+  untuk: ['kunjungan', 'wawancara'],
+  soal: [
+    {
+      ...oneOf('rekomendasi', 'Rekomendasi Anda', [
+        ['layak', 'Layak'],
+        ['tidak_layak', 'Tidak layak'],
+        ['ragu', 'Ragu'],
+      ]),
+      petunjuk: 'Ini saran. Yang memutuskan adalah verifikator.',
+      wajib: true,
+      jika: AGREED,
+      untuk: ['kunjungan'],
+    },
+    {
+      nama: 'alasan',
+      teks: 'Alasan rekomendasi',
+      jenis: 'teks',
+      batas: WORDS,
+      wajib: { rekomendasi: ['tidak_layak', 'ragu'] },
+      jika: AGREED,
+      untuk: ['kunjungan'],
+    },
+    {
+      ...oneOf('kesimpulan', 'Kesimpulan wawancara', [
+        ['lolos', 'Usulan diteruskan'],
+        ['perlu_verifikasi_ulang', 'Perlu dikunjungi lagi'],
+      ]),
+      wajib: true,
+      jika: AGREED,
+      untuk: ['wawancara'],
+    },
+    { nama: 'catatan', teks: 'Catatan', jenis: 'teks', batas: WORDS, wajib: { hasil: ['tidak_ditemukan'] } },
+  ],
+}
+
+const CACAH: Blok = {
+  nama: 'cacah',
+  judul: 'Rumah yang dicacah',
+  untuk: ['cacah'],
+  soal: [
+    { nama: 'nomor', teks: 'Nomor urut', jenis: 'angka', batas: [1, 9999], wajib: true },
+    {
+      ...oneOf('penghuni', 'Keadaan', [
+        ['dihuni', 'Dihuni'],
+        ['kosong', 'Kosong'],
+        ['menolak', 'Menolak'],
+      ]),
+      wajib: true,
+    },
+    {
+      nama: 'nama_kepala',
+      teks: 'Nama kepala keluarga',
+      jenis: 'teks',
+      batas: NAME,
+      wajib: true,
+      jika: { penghuni: ['dihuni'] },
+    },
+    { nama: 'alamat', teks: 'Alamat atau ciri rumah', jenis: 'teks', batas: [1, 200], wajib: true },
+  ],
+}
+
+const TEMPAT: Blok = {
+  nama: 'tempat',
+  judul: 'Tempat',
+  untuk: ['bencana'],
+  soal: [
+    { nama: 'kode_desa', teks: 'Desa', jenis: 'desa', wajib: true },
+    { nama: 'tempat_sekarang', teks: 'Tempat tinggal sekarang', jenis: 'teks', batas: [1, 200] },
+  ],
+}
+
+const ORANG: Blok = {
+  nama: 'orang',
+  judul: 'Satu keluarga',
+  untuk: ['bencana'],
+  tiap_anggota: true,
+  soal: [
+    { nama: 'nama_lengkap', teks: 'Nama lengkap', jenis: 'teks', batas: NAME, wajib: true },
+    oneOf('jenis_kelamin', 'Jenis kelamin', [
+      ['P', 'Perempuan'],
+      ['L', 'Laki-laki'],
+    ]),
+    { nama: 'umur', teks: 'Umur (tahun)', jenis: 'angka', batas: [0, 110] },
+    { nama: 'keterangan', teks: 'Keterangan', jenis: 'teks', batas: [1, 200] },
+  ],
+}
+
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 1,
+  blok: [HASIL, ANGGOTA, KRITERIA, RUMAH, ASET, FOTO, LETAK, KESIMPULAN, CACAH, TEMPAT, ORANG],
+}
+
+/** A released version is never changed or removed: phones still hold work that was answered by it. */
+const VERSIONS: readonly Instrumen[] = [INSTRUMEN]
+
+export function findInstrumen(versi: number): Instrumen | undefined {
+  return VERSIONS.find((one) => one.versi === versi)
+}
