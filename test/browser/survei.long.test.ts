@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table-file.ts'
 import { startSession } from '../../src/core/petugas/session-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { assertFit } from '../support/axe.ts'
@@ -9,7 +10,6 @@ import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA, type OfficerName } from '../support/regency.ts'
 import { ANNOUNCEMENT, ANSWER_HEAD, csvOf, FRAME_HEAD, registerFamilies } from '../support/survei.ts'
 import { createWholeApp } from '../support/whole-app.ts'
-import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table-file.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

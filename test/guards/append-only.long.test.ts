@@ -151,10 +151,10 @@ const CHANGEABLE = [
   'update sambungan', // how a service outside answered last
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer
   'update sms_dialog', // the state of the conversation
-  'update tawaran', // its result, once
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
+  'update tawaran', // its result, once
   'update tiket', // another PIN; when it was opened
   'update tugas_lintas', // the judgement of a pair across two regencies
   'update usul_daerah', // its preview, counted again

@@ -48,11 +48,11 @@ export const PROPORTIONS = {
 export type Block = { baris: number; kosong: number } & Record<keyof typeof PROPORTIONS, Estimate>
 
 export function designOf(rows: readonly SampleRow[]): Design {
-  const strata = [...Map.groupBy(rows, (row) => row.strata)].map(([strata, own]) => {
+  const entries = [...Map.groupBy(rows, (row) => row.strata)].map(([strata, own]) => {
     const psu = new Set(own.map((row) => row.psu))
     return [strata, { psu, fraction: psu.size / (own[0]?.fpc ?? Infinity) }] as const
   })
-  return new Map(strata)
+  return new Map(entries)
 }
 
 /** The four estimates for some rows of a sample. */

@@ -85,6 +85,7 @@ function fileLink({ survei_id }: Survei, nama: string, text: string): Cell {
   return { text, href: `/petugas/survei/${survei_id}/berkas/${nama}` }
 }
 
+const NOT_YET = 'Menunggu langkah di atas.'
 const tell = (count: number) => count.toLocaleString('id')
 
 /** Rows of one cell: a step is a list of sentences and links. */
@@ -113,8 +114,8 @@ function lookFrame({ survei, frame, areas }: Progress): Section {
   ])
 }
 
-function lookListing({ survei, areas }: Progress): Section | null {
-  if (areas.length === 0) return null
+function lookListing({ survei, areas }: Progress): Section {
+  if (areas.length === 0) return stepOf('2. Cacah dan undian keluarga', [NOT_YET])
   const open = areas.filter(({ terpilih }) => !terpilih)
   const listed = areas.filter(({ tercacah }) => tercacah > 0).length
   const families = tell(sum(areas.map((area) => area.tercacah)))
@@ -129,8 +130,8 @@ function lookListing({ survei, areas }: Progress): Section | null {
   ])
 }
 
-function lookInterviews({ survei, drawn }: Progress): Section | null {
-  if (drawn.length === 0) return null
+function lookInterviews({ survei, drawn }: Progress): Section {
+  if (drawn.length === 0) return stepOf('3. Wawancara', [NOT_YET])
   const count = (hasil?: string) => tell(drawn.filter(({ answer }) => answer?.hasil === hasil).length)
   const state = [
     `${tell(drawn.length)} keluarga terundi: ${count('selesai')} diwawancarai, ${count('menolak')} menolak,`,
@@ -145,9 +146,9 @@ function lookInterviews({ survei, drawn }: Progress): Section | null {
   ])
 }
 
-function lookLinks({ survei, drawn }: Progress, act: Act): Section | null {
+function lookLinks({ survei, drawn }: Progress, act: Act): Section {
   const answered = drawn.filter(({ answer }) => answer?.hasil === 'selesai')
-  if (answered.length === 0) return null
+  if (answered.length === 0) return stepOf('4. Tautan ke register', ['Belum ada wawancara yang selesai.'])
   const linked = answered.filter(({ answer }) => answer?.tautan.length).length
   const refused = answered.filter(({ answer }) => !answer?.isi_enc).length
   const waiting = answered.filter(needsReview).length
@@ -163,19 +164,18 @@ function lookLinks({ survei, drawn }: Progress, act: Act): Section | null {
   ])
 }
 
-function lookPublication({ survei, areas, drawn }: Progress): Section | null {
+function lookPublication({ survei, areas, drawn }: Progress): Section {
   if (survei.terbit_pada)
     return stepOf('5. Terbitkan', [
       { text: 'Sudah terbit: lihat hasilnya', href: `/survei/${survei.survei_id}` },
-      fileLink(survei, 'analisis.csv', 'Berkas tanpa nama, untuk setara survei hitung'),
     ])
-  if (areas.length === 0) return null
+  if (areas.length === 0) return stepOf('5. Terbitkan', [NOT_YET])
   const isReady =
     areas.every(({ terpilih }) => terpilih) && drawn.every((one) => one.answer && !needsReview(one))
   const poor = drawn.filter(({ answer }) => answer?.miskin).length
   const small = `Sampel terlalu kecil: ${poor} keluarga miskin, sedangkan perlu ${LEAST_N}. Galat eksklusi akan terbit tanpa angka.`
   return stepOf('5. Terbitkan', [
-    isReady ? 'Siap diterbitkan.' : 'Menunggu langkah di atas.',
+    isReady ? 'Siap diterbitkan.' : NOT_YET,
     isReady && poor < LEAST_N && small,
     isReady && actLink(survei, 'publishSurvei', 'Terbitkan hasil'),
   ])

@@ -109,8 +109,12 @@ function Figure({ bahasa, angka }: { bahasa: Bahasa; angka: Angka | null }) {
       <ul class="govuk-list govuk-list--bullet">
         <li>{put(kata.dasar, { jumlah: formatAngka(bahasa, n) })}</li>
         {mutu === 'hati_hati' && <li>{kata.hatiHati}</li>}
-        <li>{put(kata.ragu, { bawah: angka.ragu_bawah, atas: angka.ragu_atas })}</li>
-        <li>{put(kata.batas, { bawah: angka.batas_bawah, atas: angka.batas_atas })}</li>
+        {angka.ragu_bawah < angka.ragu_atas && (
+          <li>{put(kata.ragu, { bawah: angka.ragu_bawah, atas: angka.ragu_atas })}</li>
+        )}
+        {angka.batas_bawah < angka.batas_atas && (
+          <li>{put(kata.batas, { bawah: angka.batas_bawah, atas: angka.batas_atas })}</li>
+        )}
       </ul>
     </>
   )

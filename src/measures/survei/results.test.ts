@@ -120,10 +120,10 @@ test('when one stratum is withheld, the next smallest is too', () => {
 })
 
 test('those who gave no answer lower the response rate and widen the bounds; a wrong listing does neither', () => {
-  const others = [
-    ...Array<Outcome>(40).fill(REFUSED),
-    ...Array<Outcome>(20).fill({ ...REFUSED, hasil: 'bukan_keluarga' }),
-  ]
+  const others = Array.from(
+    { length: 60 },
+    (_, n): Outcome => (n < 40 ? REFUSED : { ...REFUSED, hasil: 'bukan_keluarga' }),
+  )
   const areas = stratumOf('a', 160, 50, others)
   assert.equal(Math.round(sum(weigh(areas).map(({ bobot }) => bobot))), 2000)
   const { terpilih, respons_persen, eksklusi } = publishResults(areas).semua

@@ -87,8 +87,8 @@ function disclose(design: Design, areas: readonly Visited[], ukuran: Ukuran): An
   const unknown = [false, true].flatMap((miskin) =>
     [false, true].map((penerima) => valueOf(fillUnknown(areas, column, { miskin, penerima }))),
   )
-  const [ragu_bawah, ragu_atas] = roundOutwards([nilai, ...doubtful])
-  const [batas_bawah, batas_atas] = roundOutwards([nilai, ...doubtful, ...unknown])
+  const [ragu_bawah, ragu_atas] = rangeOf(nilai, doubtful)
+  const [batas_bawah, batas_atas] = rangeOf(nilai, [...doubtful, ...unknown])
   const [low, high] = roundOutwards([bawah, atas])
   const persen = Math.round(100 * nilai)
   return {
@@ -123,6 +123,12 @@ function fillUnknown(
 
 /** 0.29 × 100 is 28.999999999999996. */
 const NOISE = 1e-9
+
+/** Where nothing is unknown, both ends are the estimate itself. */
+function rangeOf(nilai: number, others: readonly number[]): [number, number] {
+  const isCertain = others.every((one) => Math.abs(one - nilai) < NOISE)
+  return isCertain ? [Math.round(100 * nilai), Math.round(100 * nilai)] : roundOutwards([nilai, ...others])
+}
 
 function roundOutwards(shares: readonly number[]): [number, number] {
   return [Math.floor(100 * Math.min(...shares) + NOISE), Math.ceil(100 * Math.max(...shares) - NOISE)]

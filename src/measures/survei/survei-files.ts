@@ -1,28 +1,24 @@
 import { readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import type { Act } from '../../platform/audit/act.ts'
-import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { type Sheet, writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
-import { findOutcomes, groupByBlok } from './find-outcomes.ts'
 import { titleOf } from './look-survei.ts'
 import type { Survei } from './published-store.ts'
 import { ANSWER_COLUMNS } from './read-wawancara.ts'
-import { weigh } from './results.ts'
 import { findFrame, listBlok, listDrawn, openAddresses, type StoredBlok } from './survei-store.ts'
 
-type Write = (act: Act, survei: Survei, blok?: number) => Promise<{ type: string; body: Buffer | string }>
+type Write = (act: Act, survei: Survei, blok?: number) => Promise<{ type: string; body: Buffer }>
 
-/** What the researchers download, by name. */
+/** What the researchers download, by name. None says what the register knows of a family. */
 export const FILES = {
   'kerangka.xlsx': writeFrame,
   'cacah.pdf': printListingSheets,
   'cacah.xlsx': writeListingTable,
   'wawancara.pdf': printInterviewSheets,
   'wawancara.xlsx': writeAnswerTable,
-  'analisis.csv': writeAnalysis,
 } as const satisfies Record<string, Write>
 
 /** The frame with the drawn areas' numbers and chances; before there is one, a row to fill in for each village. */
@@ -75,19 +71,6 @@ async function writeAnswerTable(act: Act, survei: Survei) {
       ...ANSWER_COLUMNS.map(() => ''),
     ])
   return tableOf('Wawancara', [['blok', 'nomor', 'nama_kepala', 'alamat', ...ANSWER_COLUMNS], ...rows])
-}
-
-/** Only after publication, when no answer can be changed. Within an area the rows are sorted, so that none is a family's. */
-async function writeAnalysis(act: Act, survei: Survei) {
-  if (!survei.publication) throw new Problem('survei.tanpa_berkas')
-  const areas = await listBlok(act, survei)
-  const families = await findOutcomes(act, survei, await listDrawn(act, survei, areas))
-  const tell = (value: boolean | null) => (value === null ? '' : String(Number(value)))
-  const lines = weigh(groupByBlok(areas, families)).map(({ strata, psu, bobot, miskin, penerima }) =>
-    csvLine([strata, psu, String(bobot), tell(miskin), tell(penerima)]),
-  )
-  const head = csvLine(['strata', 'psu', 'bobot', 'miskin', 'penerima'])
-  return { type: 'text/csv; charset=utf-8', body: head + lines.sort().join('') }
 }
 
 async function listToVisit(act: Act, survei: Survei, areas: readonly StoredBlok[]) {

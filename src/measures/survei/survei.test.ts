@@ -200,8 +200,6 @@ test('the published estimates equal a count by hand, with the doubtful links bou
   const notPoor = recipients.filter((one) => !one.miskin).length
   assert.equal(inklusi?.angka?.persen, Math.round((100 * notPoor) / (recipients.length + 5)))
   assert.equal(luar?.angka?.persen, Math.round((100 * poor.filter((one) => !one.isKnown).length) / linked))
-  const analysis = await read('ayu', `/petugas/survei/${survei_id}/berkas/analisis.csv`)
-  assert.equal(analysis.match(/"1","0"\n/g)?.length, missed.length)
   const page = await read('', `/survei/${survei_id}`)
   assert.ok(page.includes(`${eksklusi.angka.persen}%</strong> (selang 95%: ${eksklusi.angka.bawah} sampai`))
   assert.match(page, /300 keluarga yang diundi, 100% menjawab/)
