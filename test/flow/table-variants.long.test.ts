@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { decideReaktivasi } from '../../src/benefits/pbi/judge-pbi.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
-import { createRegency, type OfficerName, runWithout } from '../support/regency.ts'
+import { askAgain, payFor } from '../support/pbi.ts'
+import { act, createCitizen, createRegency, type OfficerName, runWithout } from '../support/regency.ts'
 import { sendTable } from '../support/table-form.ts'
 import { variantsOf } from '../support/table-variants.ts'
 import { createFamily, createAnswerDesk } from '../support/jawaban.ts'
@@ -103,10 +106,11 @@ test('BPJS’s list', () =>
   ))
 
 test('BPJS’s answer, sent by one officer and recorded by two', async () => {
-  const clean = String((await inputOf('recordBerkasBpjs'))['jawaban_bpjs']).replace(
-    'AKTIF,',
-    'GAGAL,Nama berbeda',
-  )
+  await payFor(regency, 9)
+  const perkara_id = await askAgain(regency, await createCitizen(regency, 'Bu Marni'))
+  const decided = { perkara_id, peristiwa_id: uuidFrom('reaktivasi Marni'), ke: 'didaftarkan_bpjs' } as const
+  await act(regency, 'budi', (a) => decideReaktivasi.take(a, [decided]))
+  const clean = `acuan,nik,status,keterangan\n${perkara_id}-2,,GAGAL,Nama berbeda`
   const part = /\d baris data|dilewati|GAGAL Nama berbeda/g
   await assertAlike(clean, /^\["1 baris data","GAGAL/, (jawaban_bpjs) =>
     shown('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs }, part),

@@ -1,4 +1,14 @@
+import assert from 'node:assert/strict'
+import type { FileRecord, FileSource } from '../../src/platform/lib/formats/csv-file.ts'
+import { openTableFile } from '../../src/platform/lib/formats/table-file.ts'
 import { zipForTest } from '../../src/platform/lib/formats/zip-for-test.ts'
+
+/** The first visible sheet of a workbook, in batches. */
+export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {
+  const { format, sheets } = await openTableFile(source, () => 0)
+  assert.equal(format, 'xlsx')
+  yield* sheets.find(({ isHidden }) => !isHidden)?.read() ?? []
+}
 
 interface TestSheet {
   nama: string

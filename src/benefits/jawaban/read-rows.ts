@@ -1,6 +1,6 @@
 import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
 import { galatOfFile } from '../../core/perkara/read-table.ts'
-import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
+import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
 import {
@@ -166,7 +166,7 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
 function readNumber(cell: string | undefined, baris: number): string {
   const text = readOptionalCell(cell)
   if (SCIENTIFIC.test(text)) throw wrongFile('jawaban_ilmiah', baris)
-  return readDigits(text.replace(/^="(.*)"$|^(\d{16})[.,]0+$/, '$1$2').replaceAll(',', ''))
+  return readCodeCell(text)
 }
 
 /** What a row says about the programme, and why. `lacksStatus`: a status was due and is missing. */

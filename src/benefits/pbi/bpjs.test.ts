@@ -15,6 +15,7 @@ import { decideReaktivasi } from './judge-pbi.ts'
 import { lookPbi } from './look-pbi.ts'
 import { runKelahiran } from './record-kelahiran.ts'
 import { recordBerkasBpjs, runAnswers } from './record-jawaban.ts'
+import { workbookOf } from '../../../test/support/workbook.ts'
 import { recordPeserta } from './record-peserta.ts'
 import { repairPbi } from './repair-pbi.ts'
 import { runBpjs } from './send-bpjs.ts'
@@ -94,7 +95,9 @@ test('wrong rows are named by row and column, and nothing is stored; a file chan
 test('what BPJS could not use is repaired and sent again; then the insurance is active, and the same answer changes nothing', async () => {
   const id = uuidFrom('reaktivasi', uuidFrom('orang', 'marni'))
   const failed = answer(`${id}-2,${NIK.marni},GAGAL,Tanggal lahir berbeda`)
-  await upload(failed)
+  // as a workbook, which comes by the name of its stored file
+  const workbook = workbookOf([{ nama: 'Jawaban', rows: failed.split('\n').map((line) => line.split(',')) }])
+  await upload(await regency.setara.berkas.put(workbook), createHash('sha256').update(workbook).digest('hex'))
   assert.equal((await readCase(regency, id)).status, 'perlu_perbaikan')
   const page = await act(regency, 'rina', async (a) => {
     const [perkara] = await readPerkara(a, pbi, [id])

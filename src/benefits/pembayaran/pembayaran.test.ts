@@ -20,10 +20,11 @@ import {
 } from '../../../test/support/regency.ts'
 import { reviewKeberatan, decideKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { readXlsx } from '../../platform/lib/formats/xlsx.ts'
+import { readXlsx } from '../../../test/support/workbook.ts'
 import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { findWritten, isLongerThan } from './recipients.ts'
 import { CODES, KEADAAN } from './keadaan.ts'
 
 const testDb = await createTestDatabase()
@@ -215,6 +216,12 @@ async function take(who: OfficerName, bentuk: string, periode = '2026-11', isi_d
 }
 const csvRows = (file: Buffer) =>
   [...file.toString('utf8').slice(1).trimEnd().split('\n')].map((line) => line.slice(1, -1).split('","'))
+
+test('the rows of a list are counted exactly, so that only one that no .xlsx holds is refused', async () => {
+  const list = { program: 'BPNT', periode: '2026-11', wilayah: '', isi_daftar: 'semua' } as const
+  const isLonger = (most: number) => act(regency, 'agus', async (a) => isLongerThan(a, list, await findWritten(a, list), most))
+  assert.deepEqual([await isLonger(RECEIVING.length - 1), await isLonger(RECEIVING.length)], [true, false])
+})
 
 test('a list of recipients: the same in each format, without protected people, with its fingerprint, marked for who took it', async () => {
   const { file, url } = await take('agus', 'csv')

@@ -2,12 +2,12 @@ import {
   type DateOrder,
   hasLostDigits,
   judgeDateOrder,
+  readCodeCell,
   readDateCell,
   readMonthCell,
   readNumberCell,
 } from '../../platform/lib/formats/cell-values.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
-import { readDigits } from '../../platform/lib/nik.ts'
 import { readCell } from '../penduduk/cell.ts'
 import { addFault, type FoundRow } from './table-gather.ts'
 
@@ -49,7 +49,7 @@ export function cellReader<C extends string>(
 function readKind(kind: CellKind, text: string, isNumber: boolean, order: DateOrder): string | null {
   switch (kind) {
     case 'code': {
-      const digits = readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, ''))
+      const digits = readCodeCell(text)
       return /^\d+$/.test(digits) ? digits : null
     }
     case 'date':

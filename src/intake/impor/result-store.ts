@@ -35,6 +35,7 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
   const perkaraOf = await run.act((act) => findPerkara(act, impor))
   return {
     ...{ records, kamus, tanggal, tujuan, wilayah: run.wilayah },
+    jumlah: impor.jumlah,
     masksOf: (first, last) => run.act((act) => findMasks(act, impor, first, last)),
     tiketOf: (first, last) => run.act((act) => findTiket(act, { first, last, perkaraOf })),
   }

@@ -11,6 +11,8 @@ import type { ReadRecords } from './read/open-file.ts'
 
 export interface ResultInput {
   records: ReadRecords
+  /** How many records were checked. */
+  jumlah: number
   kamus: RelationCodes
   /** What the file is for; by default proposals. */
   tujuan?: Tujuan

@@ -15,5 +15,5 @@ export function resultXlsx(input: ResultInput): AsyncGenerator<Buffer> {
   const rows = async function* () {
     for await (const batch of resultRows(input)) yield* batch
   }
-  return writeXlsx({ nama: 'Hasil', widths: COLUMN_WIDTHS, rows: rows() })
+  return writeXlsx({ nama: 'Hasil', widths: COLUMN_WIDTHS, rows: rows(), count: input.jumlah + 1 })
 }

@@ -1,4 +1,5 @@
-import { isSixteenDigits, readDigits } from '../../platform/lib/nik.ts'
+import { readCodeCell } from '../../platform/lib/formats/cell-values.ts'
+import { isSixteenDigits } from '../../platform/lib/nik.ts'
 import type { ColumnRole } from './answer-columns.ts'
 import { type Comparison, type Flags, judgeDifference, PADAN_COLUMNS } from './pemadanan.ts'
 import { isReason, joinRemarks, type Remark, readFlag, readRemark } from './read-remark.ts'
@@ -39,14 +40,10 @@ export function readAnswerRow(columns: readonly AnswerColumn[], cells: readonly 
   const words = marks.map(({ role, text }) => [text, meaningOf(role, text)] as const)
   const nama = filled.find(({ role, isMark }) => role === 'nama_lengkap' && !isMark)?.text ?? ''
   const typed = filled.filter(({ role, isMark }) => role === 'nik' && !isMark)
-  const [nik = '', another] = new Set(typed.map(({ text }) => readNik(text)))
+  const [nik = '', another] = new Set(typed.map(({ text }) => readCodeCell(text)))
   if (nik === '') return { nik, nama, words, answer: 'tanpa_nik' }
   if (!isSixteenDigits(nik)) return { nik: '', nama, words, answer: 'nik_rusak' }
   return { nik, nama, words, answer: another === undefined ? judgeMarks(marks) : 'tidak_jelas' }
-}
-
-function readNik(text: string): string {
-  return readDigits(text.replace(/^['‘’`]|^="|"$/g, ''))
 }
 
 function meaningOf(role: ColumnRole, text: string): Remark | null {

@@ -1,5 +1,6 @@
 /** Dates and numbers as offices, banks and spreadsheets write them into cells. */
 import { isFullTanggal, readTanggal, toIso } from '../date.ts'
+import { readDigits } from '../nik.ts'
 import type { FileRecord } from './csv-file.ts'
 
 /** Each month: its names, of which three letters or more stand for it, and other short forms. */
@@ -110,6 +111,13 @@ export function readNumberCell(cell: string, isNumberCell = false): number | nul
   // 1200.000 may be a million with a dot missing
   if (!plain || (!isNumberCell && plain[2]?.length === 3)) return null
   return Number(`${plain[1]}.${plain[2] ?? 0}`)
+}
+
+/** A NIK or another code without what keeps it a text ('320…, ="320…"), and without the separators and the .0 of a number. */
+export function readCodeCell(cell: string): string {
+  if (/^\d*$/.test(cell)) return cell
+  const text = cell.normalize('NFKC').trim().replace(/^['‘’`]\s*|^="|"$/g, '')
+  return readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, ''))
 }
 
 const SCIENTIFIC = /^\s*['‘’]?\s*\d(?:[.,]\d*)?E\+?\d{1,3}\s*$/i

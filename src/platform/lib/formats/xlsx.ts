@@ -1,9 +1,9 @@
 import { checkLimit } from '../limits.ts'
-import type { FileRecord, FileSource } from './csv-file.ts'
+import type { FileRecord } from './csv-file.ts'
 import { type Merge, mergeFiller, putCell, type TableSheet } from './table-sheet.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 import { columnOf, readLayout } from './xlsx-layout.ts'
-import { openXlsx, parsePart, type XlsxPackage } from './xlsx-package.ts'
+import { parsePart, type XlsxPackage } from './xlsx-package.ts'
 import { appendText, readEscapes, readWorkbook, type Workbook } from './xlsx-parts.ts'
 
 /**
@@ -29,12 +29,6 @@ export async function readXlsxSheets(file: XlsxPackage): Promise<TableSheet[]> {
     sheets.push({ nama, isHidden, hiddenColumns, read })
   }
   return sheets
-}
-
-/** The first visible sheet of a .xlsx, in batches. */
-export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {
-  const sheets = await readXlsxSheets(await openXlsx(source))
-  yield* sheets.find(({ isHidden }) => !isHidden)?.read() ?? []
 }
 
 /** Stands for a formula whose result the file does not have, so that the cell is not taken as empty. */
