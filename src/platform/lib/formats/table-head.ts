@@ -44,6 +44,8 @@ export function findHead<C extends string>(
   const filled = records.filter((record) => !isBlankRecord(record)).slice(0, HEAD_WITHIN + HEAD_ROWS_MAX)
   let best: { head: Head<C>; score: number } | null = null
   for (const [at, top] of filled.slice(0, HEAD_WITHIN).entries()) {
+    // a later table may name more columns, and the people of this one are no titles
+    if (best && isPerson(top, nameOf)) break
     // the words in a person's row may be names of columns too: PKH, Desa
     if (top.cells.some((cell) => /^'?\d{10,16}$/.test(cell))) continue
     const rows = [top]
@@ -60,6 +62,12 @@ export function findHead<C extends string>(
     }
   }
   return best?.head ?? null
+}
+
+/** A row with a NIK that is no label with its value, as "No. KK" above a family. */
+function isPerson<C extends string>({ cells }: FileRecord, nameOf: NameOf<C>): boolean {
+  const at = cells.findIndex((cell) => /^'?\d{16}$/.test(cell))
+  return at >= 0 && cells.slice(0, at).every((cell) => nameOf(cell) === '' && !cell.includes(':'))
 }
 
 /** The records of a sheet in which its head is looked for. */

@@ -25,6 +25,10 @@ test('a person is not taken for the second row of a head', () => {
   assert.equal(findHead(recordsOf('nama;desa;catatan', 'Enok;Sukamaju;RT'), nameOf)?.last, 1)
 })
 
+test('a later table with more columns does not make titles of the people above it', () => {
+  assert.equal(findHead(recordsOf('nik;nama', '3204092511759251;Enok', 'nik;nama;desa'), nameOf)?.baris, 1)
+})
+
 test('numbering, repeated heads, totals, signatures and notes are no data; whoever may be a person is', () => {
   const rows: [string, RowKind][] = [
     ['DAFTAR WARGA', 'judul'],
