@@ -219,7 +219,8 @@ const csvRows = (file: Buffer) =>
 
 test('the rows of a list are counted exactly, so that only one that no .xlsx holds is refused', async () => {
   const list = { program: 'BPNT', periode: '2026-11', wilayah: '', isi_daftar: 'semua' } as const
-  const isLonger = (most: number) => act(regency, 'agus', async (a) => isLongerThan(a, list, await findWritten(a, list), most))
+  const isLonger = (most: number) =>
+    act(regency, 'agus', async (a) => isLongerThan(a, list, await findWritten(a, list), most))
   assert.deepEqual([await isLonger(RECEIVING.length - 1), await isLonger(RECEIVING.length)], [true, false])
 })
 

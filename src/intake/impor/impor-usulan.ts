@@ -75,7 +75,13 @@ export async function checkUsulan(
   if (check.penolakan) return refused(check.penolakan)
   const { keys, records, account } = check
   if (input.hasil?.toLowerCase().endsWith('.xlsx'))
-    await writeResult(input.hasil, { ...input, kamus, records, jumlah: keys.count, masksOf: masksReader(keys) })
+    await writeResult(input.hasil, {
+      ...input,
+      kamus,
+      records,
+      jumlah: keys.count,
+      masksOf: masksReader(keys),
+    })
   else if (input.hasil !== undefined) await writeCodesCsv(input.hasil, keys)
   const laporan = [
     ...report(summarize(keys)),

@@ -116,7 +116,10 @@ export function readNumberCell(cell: string, isNumberCell = false): number | nul
 /** A NIK or another code without what keeps it a text ('320…, ="320…"), and without the separators and the .0 of a number. */
 export function readCodeCell(cell: string): string {
   if (/^\d*$/.test(cell)) return cell
-  const text = cell.normalize('NFKC').trim().replace(/^['‘’`]\s*|^="|"$/g, '')
+  const text = cell
+    .normalize('NFKC')
+    .trim()
+    .replace(/^['‘’`]\s*|^="|"$/g, '')
   return readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, ''))
 }
 
