@@ -4,11 +4,11 @@ import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
 /** Cileunyi Wetan, in the district Cileunyi of Kabupaten Bandung. */
 export const CILEUNYI_WETAN = '3204052002'
 
-const MEMBERS = [
+const MEMBERS: readonly (readonly [string, string, string, string, string])[] = [
   ['Ujang', '1978-02-21', 'L', 'kepala keluarga', 'kawin'],
   ['Rukmini', '1983-05-07', 'P', 'istri', 'kawin'],
   ['Darsa', '2004-11-03', 'L', 'anak', 'belum kawin'],
-] as const
+]
 
 let cards = 0
 
@@ -25,11 +25,11 @@ export function inventFamilies(count = 2) {
         nik: `320405${jenis_kelamin === 'P' ? Number(day) + 40 : day}${month}${year.slice(2)}${serial}`,
         nama_lengkap: `${nama} ${clan}`,
         tempat_lahir: 'Bandung',
-        tanggal_lahir: String(tanggal_lahir),
-        jenis_kelamin: String(jenis_kelamin),
+        tanggal_lahir,
+        jenis_kelamin,
         nama_ibu_kandung: `${nama}wati`,
-        hubungan_keluarga: String(hubungan_keluarga),
-        status_kawin: String(status_kawin),
+        hubungan_keluarga,
+        status_kawin,
         alamat: `Gang ${clan}`,
         rt: '004',
         rw: '002',

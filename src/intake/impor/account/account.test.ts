@@ -152,7 +152,7 @@ test('the command line names the village, a word, a misspelt village, the sheets
   const [one = [], two = [], three = []] = inventFamilies(3)
   const stored = async (family: typeof one) =>
     (await desk.stored()).filter(({ no_kk }) => no_kk === family[0]?.no_kk)
-  const bare = csvOf(tableOf(one.map(({ kode_desa: _, ...rest }) => ({ ...rest, pekerjaan: 'ngojek' }))))
+  const bare = csvOf(tableOf(one.map(({ kode_desa: _desa, ...rest }) => ({ ...rest, pekerjaan: 'ngojek' }))))
   await assert.rejects(command(bare, { desa: 'Cipagalo' }, CILEUNYI_WETAN), /--desa/)
   await assert.rejects(command(bare, { kata: 'pekerjaan:ngojek=ngebut' }), /--kata/)
   const told = await command(bare, { desa: 'cileunyi wetan', uji: '' })
@@ -160,12 +160,12 @@ test('the command line names the village, a word, a misspelt village, the sheets
   await command(bare, { desa: CILEUNYI_WETAN, kata: 'pekerjaan:Ngojek=transportasi' })
   assert.deepEqual(
     (await stored(one)).map((row) => [row.kode_desa, row.pekerjaan]),
-    Array(3).fill([CILEUNYI_WETAN, 14]),
+    one.map(() => [CILEUNYI_WETAN, 14]),
   )
 
   const named = (family: typeof one) =>
     tableOf(
-      family.map(({ kode_desa: _, ...rest }) => ({
+      family.map(({ kode_desa: _desa, ...rest }) => ({
         ...rest,
         nik: '',
         tanggal_lahir: '02/03/1980',

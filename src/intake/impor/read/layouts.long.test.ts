@@ -104,7 +104,7 @@ test('the hamlet is in the address, once', async () => {
 test('an operator of another village stores nobody: not by a column, a code under another name, or a title', async () => {
   const people = inventFamilies()
     .flat()
-    .map(({ kode_desa: _, ...one }) => one)
+    .map(({ kode_desa: _desa, ...one }) => one)
   const files = [
     berkas('18-kolom-nama-desa.csv'),
     csvOf(tableOf(people.map((one) => ({ ...one, 'Kode Wilayah': CILEUNYI_WETAN })))),
@@ -194,7 +194,7 @@ for (const door of ['usulan', 'register'] as const) {
       ['No. Kartu Keluarga', family[0]?.no_kk ?? ''],
       ['Nama Kepala Keluarga', ':', family[0]?.nama_lengkap ?? '', 'Desa/Kelurahan', ':', 'Cileunyi Wetan'],
       [`Alamat: ${family[0]?.alamat}  RT/RW: 004/002`],
-      ...tableOf(family.map(({ no_kk: _, alamat: _a, rt: _t, rw: _w, kode_desa: _d, ...own }) => own)),
+      ...tableOf(family.map(({ no_kk: _kk, alamat: _a, rt: _t, rw: _w, kode_desa: _d, ...own }) => own)),
       [],
     ])
     await assertAs(csvOf(tableOf(families.flat())), door, await xlsxOf({ KK: rows }))
@@ -238,9 +238,37 @@ test('one person without a card number in a list that gives it on every row is n
 
 test('a sheet for each village, named after it', async () => {
   const [one = [], two = []] = inventFamilies()
-  const bare = (family: Member[]) => tableOf(family.map(({ kode_desa: _, ...rest }) => rest))
+  const bare = (family: Member[]) => tableOf(family.map(({ kode_desa: _desa, ...rest }) => rest))
   const file = await xlsxOf({ 'Desa Cileunyi Wetan': bare(one), 'Desa Cipagalo': bare(two) })
   await desk.send('register', file)
   const names = (await takeNew()).own.map(({ kode_desa }) => desk.deps.wilayah.nama(kode_desa))
   assert.deepEqual(names.sort(), [...Array(3).fill('Cileunyi Wetan'), ...Array(3).fill('Cipagalo')])
+})
+
+test('tables below each other under the names of hamlets, the second with its columns in another order', async () => {
+  const [one = [], two = []] = inventFamilies()
+  const turned = tableOf(two.map((person) => ({ ...person, Catatan: 'baru' }))).map((row) => row.toReversed())
+  const rows = [...tableOf(one), [], ['', '', 'DUSUN CIREKAAN'], ['RT 05'], ...turned]
+  const text = await assertAs(csvOf(tableOf([...one, ...two])), 'usulan', csvOf(rows))
+  assert.match(text, /10 baris: 6 orang, 4 judul[\s\S]*tidak dibaca: "ke-/)
+})
+
+test('numbers with decimals or thousands are read, unless their last digit is lost', async () => {
+  const people = inventFamilies().flat()
+  const formatted = (change: (nik: string) => string) =>
+    csvOf(
+      tableOf(
+        people.map((one) => ({
+          ...one,
+          nik: BigInt(change(one.nik)).toLocaleString('en'),
+          kode_desa: `${one.kode_desa}.0`,
+        })),
+      ),
+    )
+  const lost = await desk.send(
+    'register',
+    formatted((nik) => `${nik.slice(0, 15)}0`),
+  )
+  assert.match(lost.text, /sel berjenis angka/)
+  await assertAs(csvOf(tableOf(people)), 'register', formatted(String))
 })

@@ -109,6 +109,7 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<FileRecor
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
+  const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
   for await (const batch of one.sheet.read()) {
     const people: FileRecord[] = []
     for (const record of batch) {
@@ -121,6 +122,7 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<FileRecor
       if (kind !== 'isi') continue
       const person = rows.place(record, susunan.kolom.length)
       const { cells } = person
+      if (susunan.lembar) readFormatted(person, numbered)
       if (isCounted) tally?.seePerson(person)
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below
@@ -136,6 +138,19 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<FileRecor
   }
 }
 
+const FORMATTED = /^\s*(\d{10}|\d{16}|\d(?:,\d{3}){3}|\d(?:,\d{3}){5})(?:[.,]0{1,2})?\s*$/
+
+/** 3204052001.0 and 3,204,052,001 were number cells before they became text, so their last digit may be lost too. */
+function readFormatted(person: FileRecord, places: readonly number[]): void {
+  for (const at of places) {
+    const text = person.cells[at] ?? ''
+    const digits = text.length === 16 || text.length <= 10 ? undefined : FORMATTED.exec(text)?.[1]?.replaceAll(',', '')
+    if (digits === undefined || digits === text.trim()) continue
+    person.cells[at] = digits
+    person.numbers = [...(person.numbers ?? []), at]
+  }
+}
+
 function addOrigin(cells: string[], at: number, origin: string): void {
   while (cells.length < at) cells.push('')
   cells.splice(at, 0, origin)
@@ -145,15 +160,4 @@ async function countUnread({ sheet }: SheetLayout, tally: Tally): Promise<void> 
   for await (const batch of sheet.read())
     for (const { baris, cells } of batch)
       if (cells.some((cell) => cell.trim() !== '')) tally.count('lembar_lain', baris)
-}
-
-/** The records of the first visible sheet, as they stand in the file. */
-export async function openRecords(source: FileSource): Promise<ReadRecords | 'xls_lama'> {
-  const sheet = (await layOut(source)).sheets.find((one) => !one.sheet.isHidden)?.sheet
-  return sheet ? () => sheet.read() : 'xls_lama'
-}
-
-export async function sampleRecords(read: ReadRecords): Promise<FileRecord[]> {
-  for await (const batch of read()) if (batch.length > 0) return batch
-  return []
 }

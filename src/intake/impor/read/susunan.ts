@@ -33,4 +33,3 @@ export interface Susunan {
 export function hasPlace(kolom: Susunan['kolom']): boolean {
   return kolom.includes('kode_desa') || kolom.includes('nama_desa')
 }
-export const HEAD_WITHIN = 20
