@@ -19,7 +19,7 @@ import { storedOf } from './store/stored-store.ts'
 import { arrangeImpor, openWaiting } from './susunan/arrange-impor.ts'
 import { lacksVillage, proposeSusunan, type Said } from './susunan/propose-susunan.ts'
 import { knownFinder } from './susunan/settle-susunan.ts'
-import { tellFamilies, tellQuestion, tellWays } from './susunan/tell-proposal.ts'
+import { tellFamilies, tellQuestion, tellWays } from './susunan/tell-plan.ts'
 import { isReadable } from './read/column-names.ts'
 import { writeResult } from './write-result.ts'
 import { writeCodesCsv } from './check/write-codes-csv.ts'
@@ -61,10 +61,10 @@ export async function checkUsulan(
   const findKnown = register
     ? knownFinder(runOf(register), { kode_wilayah, kode_kabkota: kabkotaOf(register.actor) })
     : undefined
-  const proposal = await proposeSusunan(source, { ...input, kode_wilayah, tujuan: 'usulan', findKnown })
-  if (proposal && !isReadable(proposal.susunan.kolom))
-    return { kode_keluar: 2, laporan: tellQuestion(proposal, { tujuan: 'usulan', wilayah }) }
-  const { susunan, kamus = input.kamus } = proposal ?? {}
+  const plan = await proposeSusunan(source, { ...input, kode_wilayah, tujuan: 'usulan', findKnown })
+  if (plan && !isReadable(plan.susunan.kolom))
+    return { kode_keluar: 2, laporan: tellQuestion(plan, { tujuan: 'usulan', wilayah }) }
+  const { susunan, kamus = input.kamus } = plan ?? {}
   const check = await checkRecords({
     ...input,
     source,
@@ -86,10 +86,10 @@ export async function checkUsulan(
   const laporan = [
     ...report(summarize(keys)),
     ...tellImpor(account, { susunan: susunan ?? null, tujuan: 'usulan', wilayah }),
-    ...tellFamilies(proposal?.families ?? []),
+    ...tellFamilies(plan?.families ?? []),
     ...tellWays(account),
   ]
-  if (proposal?.isUnsure && !input.acceptsColumns)
+  if (plan?.isUnsure && !input.acceptsColumns)
     laporan.push('Berkas ini baru disimpan bila cara membacanya dipastikan dengan --kolom-benar.')
   if (!register) laporan.push('Tanpa --petugas, wilayah tugas dan isi register tidak ikut diperiksa.')
   return { kode_keluar: 0, laporan: [...laporan, 'Tidak ada yang disimpan (--uji).'] }

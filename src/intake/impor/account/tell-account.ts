@@ -1,5 +1,4 @@
 import { type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
-import { formatAngka } from '../../../platform/web/words/format.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { columnWords } from '../read/column-names.ts'
 import type { Susunan } from '../read/susunan.ts'
@@ -16,7 +15,7 @@ const OUTCOMES: readonly (readonly [Outcome, string])[] = [
 const MOST_WORDS = 30
 const MOST_VILLAGES = 5
 
-const n = (count: number) => formatAngka('id', count)
+const n = (count: number) => count.toLocaleString('id')
 
 interface Told {
   susunan: Susunan | null

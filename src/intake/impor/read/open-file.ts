@@ -144,7 +144,8 @@ const FORMATTED = /^\s*(\d{10}|\d{16}|\d(?:,\d{3}){3}|\d(?:,\d{3}){5})(?:[.,]0{1
 function readFormatted(person: FileRecord, places: readonly number[]): void {
   for (const at of places) {
     const text = person.cells[at] ?? ''
-    const digits = text.length === 16 || text.length <= 10 ? undefined : FORMATTED.exec(text)?.[1]?.replaceAll(',', '')
+    const digits =
+      text.length === 16 || text.length <= 10 ? undefined : FORMATTED.exec(text)?.[1]?.replaceAll(',', '')
     if (digits === undefined || digits === text.trim()) continue
     person.cells[at] = digits
     person.numbers = [...(person.numbers ?? []), at]

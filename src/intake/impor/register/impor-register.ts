@@ -13,7 +13,7 @@ import {
   takeOrTellColumns,
 } from '../impor-usulan.ts'
 import { previewFamilies } from '../account/preview-families.ts'
-import { tellFamilies } from '../susunan/tell-proposal.ts'
+import { tellFamilies } from '../susunan/tell-plan.ts'
 import { linesOfRalat } from '../mend/tell-ralat.ts'
 import { openResult } from '../result-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'

@@ -8,12 +8,12 @@ const wilayah = loadWilayah()
 const BOGOR = { kode_wilayah: '3201', tanggal: '2026-11-21', tujuan: 'usulan' } as const
 
 async function see(text: string) {
-  const proposal = await proposeSusunan(sourceOf(Buffer.from(text)), { ...BOGOR, wilayah, kamus: 'siak' })
-  assert.ok(proposal)
-  const people = proposal.families.flatMap((family) => family.people).slice(0, 2)
+  const plan = await proposeSusunan(sourceOf(Buffer.from(text)), { ...BOGOR, wilayah, kamus: 'siak' })
+  assert.ok(plan)
+  const people = plan.families.flatMap((family) => family.people).slice(0, 2)
   const fact = (name: string) =>
     people.map(({ facts }) => facts.find((one) => one.startsWith(name))?.slice(name.length + 1))
-  return { ...proposal, clues: proposal.guess.clues, fact, names: people.map(({ nama }) => nama) }
+  return { ...plan, clues: plan.guess.clues, fact, names: people.map(({ nama }) => nama) }
 }
 
 const DTKS = `iddtks|kabupaten_kota|kecamatan|desa_kelurahan|kode_kelurahan|nomor_kk|nomor_nik|nama|tanggal_lahir|jenis_kelamin|hubungan_keluarga

@@ -17,7 +17,7 @@ export type Said = Partial<
 >
 
 /** How a file would be read, and what that gives. */
-export interface Proposal extends Confirmed, Survey {
+export interface Plan extends Confirmed, Survey {
   layout: Layout
   guess: Guess
   /** An officer of the region has confirmed these columns before. */
@@ -35,7 +35,7 @@ interface Proposing extends Sent {
 }
 
 /** For a check and for storing alike. Null when the file can't be read or has no head: the check says why. */
-export async function proposeSusunan(source: FileSource, input: Proposing): Promise<Proposal | null> {
+export async function proposeSusunan(source: FileSource, input: Proposing): Promise<Plan | null> {
   try {
     const layout = await layOut(source)
     const known = layout.headings.some(Boolean) ? ((await input.findKnown?.(layout)) ?? null) : null
@@ -73,6 +73,6 @@ export function hashHead(keystore: Keystore, { headings }: Layout): Buffer {
 }
 
 /** Neither a column nor a title says where the people live, as in the export of OpenSID. */
-export function lacksVillage({ susunan, account }: Pick<Proposal, 'susunan' | 'account'>): boolean {
+export function lacksVillage({ susunan, account }: Pick<Plan, 'susunan' | 'account'>): boolean {
   return susunan.kode_desa === '' && !hasPlace(susunan.kolom) && account.villages.length === 0
 }

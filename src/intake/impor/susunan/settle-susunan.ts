@@ -3,7 +3,7 @@ import { hasOpenRows, hasUnreadColumns } from '../account/account.ts'
 import type { Layout } from '../read/lay-out.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { getImpor, type Impor } from '../store/impor-store.ts'
-import { hashHead, lacksVillage, type Proposal, proposeSusunan, type Said } from './propose-susunan.ts'
+import { hashHead, lacksVillage, type Plan, proposeSusunan, type Said } from './propose-susunan.ts'
 import { findConfirmed, saveSusunan } from './susunan-store.ts'
 
 /** How a file arrives. */
@@ -25,12 +25,12 @@ export async function settleSusunan(
 ): Promise<Impor> {
   if (impor.tahap !== 'diperiksa' || impor.susunan !== null || impor.mengganti_id !== null) return impor
   const findKnown = knownFinder(run, impor)
-  const proposal = await proposeSusunan(source, { ...impor, wilayah: run.wilayah, said, findKnown })
-  if (!proposal) return impor
-  const waits = mustWait(proposal, impor) || (canAsk && shouldShow(proposal, impor))
-  const susunan = { ...proposal.susunan, tanya: canAsk && !proposal.account.isWhole }
+  const plan = await proposeSusunan(source, { ...impor, wilayah: run.wilayah, said, findKnown })
+  if (!plan) return impor
+  const waits = mustWait(plan, impor) || (canAsk && shouldShow(plan, impor))
+  const susunan = { ...plan.susunan, tanya: canAsk && !plan.account.isWhole }
   return run.act(async (act) => {
-    await saveSusunan(act, impor, { susunan, kamus: proposal.kamus }, waits ? 'disusun' : 'diperiksa')
+    await saveSusunan(act, impor, { susunan, kamus: plan.kamus }, waits ? 'disusun' : 'diperiksa')
     return getImpor(act, impor.impor_id)
   })
 }
@@ -40,18 +40,16 @@ export function knownFinder(run: ImporRun, region: Pick<Impor, 'kode_wilayah' | 
 }
 
 /** Also an unattended import stops here. */
-export function mustWait(proposal: Proposal, { tujuan }: Pick<Impor, 'tujuan'>): boolean {
-  return proposal.isUnsure || (tujuan === 'register' && lacksVillage(proposal))
+export function mustWait(plan: Plan, { tujuan }: Pick<Impor, 'tujuan'>): boolean {
+  return plan.isUnsure || (tujuan === 'register' && lacksVillage(plan))
 }
 
 /** Is anything left out, not understood, or read otherwise than it stands? A file of ranks has many other columns. */
-function shouldShow(proposal: Proposal, { tujuan }: Impor): boolean {
-  const { account, guess, susunan, isKnown } = proposal
+function shouldShow(plan: Plan, { tujuan }: Impor): boolean {
+  const { account, guess, susunan, isKnown } = plan
   if (tujuan === 'desil') return hasOpenRows({ ...account, words: [] })
   const isNew =
     guess.clues.some((clue) => clue !== '' && clue !== 'nama_sendiri') || hasUnreadColumns(account)
   const hasGaps = guess.hasCardGaps && (susunan.kk_turun || !susunan.kolom.includes('hubungan_keluarga'))
-  return (
-    hasOpenRows(account) || (isNew && !isKnown) || hasGaps || susunan.blok === true || lacksVillage(proposal)
-  )
+  return hasOpenRows(account) || (isNew && !isKnown) || hasGaps || susunan.blok === true || lacksVillage(plan)
 }
