@@ -5,7 +5,7 @@ import { previousPeriode } from '../../core/periode/wib.ts'
 import { findCounted } from './indikator-store.ts'
 import { findIndikator, KELOMPOK, type Key } from './indikator.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
-import type { Month } from './rows/month.ts'
+import { type Month, planForMany } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
 
 /** One of the things that a figure counts. Whom it is about is null where it is about nobody, as a meeting is. */
@@ -39,6 +39,7 @@ export async function findCases(
   { side, page }: { side: Side; page: number },
 ): Promise<{ rows: Behind[]; hasMore: boolean } | null> {
   const { dari = 'true', bagian = 'true' } = findIndikator(key.kode)?.query ?? {}
+  await planForMany(act)
   const source = await rowsOf(act, key)
   if (source === null) return null
   const { rows } = await sql<Row>`

@@ -11,7 +11,7 @@ import {
 } from './indikator-store.ts'
 import { addUp, publishCorong, publishMonth, publishRemoval, type Stored } from './publish.ts'
 import { countProposals } from './rows/corong-rows.ts'
-import type { Month } from './rows/month.ts'
+import { type Month, planForMany } from './rows/month.ts'
 import { lastMonthIn, monthsOf, triwulanOf } from './triwulan.ts'
 
 /** Regencies that are counted at the same time, as many as the monthly decision writes. */
@@ -59,6 +59,7 @@ async function storeMonth(
 
 async function publishKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Stored[]> {
   const { periode, kode_kabkota: kode_wilayah } = month
+  await planForMany(act)
   const monthly = publishMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
   const quarter = { periode: triwulanOf(periode), kode_wilayah }
   if (lastMonthIn(quarter.periode) !== periode) return monthly

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
 
 /** A finished month of one regency, as it is counted. */
@@ -16,6 +17,11 @@ export interface Month {
  * `perkara_id`; each may be null), and the columns that the indicators ask for. The figure and the cases behind it read the same rows.
  */
 export type Rows = (act: Act, month: Month) => RawBuilder<unknown> | Promise<RawBuilder<unknown>>
+
+/** Call it before reading rows. Policies hide from the planner how many there are, and it would join them one by one. */
+export async function planForMany({ tx }: Act): Promise<void> {
+  await setLocal(tx, { enable_nestloop: 'off', jit: 'off', work_mem: '48MB', max_parallel_workers_per_gather: '0' })
+}
 
 export function startOf({ periode }: Pick<Month, 'periode'>): Date {
   return startOfDate(`${periode}-01`)

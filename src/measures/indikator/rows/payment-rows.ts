@@ -4,7 +4,7 @@ import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { openAmounts, type Valued } from '../../../benefits/penetapan/amounts.ts'
 import { readDecided } from '../../../benefits/program/published-store.ts'
-import { countsIn, type Month, type Rows } from './month.ts'
+import { countsIn, type Month, type Rows, within } from './month.ts'
 import { MONTHS_IN } from './place-rows.ts'
 
 /** News about aid for a month that is longer ago is not counted. */
@@ -34,10 +34,10 @@ export const paidRows: Rows = async (act, month) => {
 
 const PAYMENT = sql`b.program, coalesce(k.kode_desa, i.kode_desa) as kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id`
 
-function placedSql({ kode_kabkota }: Month) {
+function placedSql(month: Month) {
   return sql`
-    left join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and k.kode_kabkota = ${kode_kabkota}
-    left join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and i.kode_kabkota = ${kode_kabkota}`
+    left join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and ${within(month, 'k')}
+    left join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and ${within(month, 'i')}`
 }
 
 /**

@@ -42,14 +42,15 @@ export const removalRows: Rows = (act, month) => {
 
 /** The month's decision; where the ministry decides elsewhere, what held on the month's last day. The same as the public page counts. */
 function placesSql({ luar }: Act, { kode_kabkota, periode }: Month) {
+  const places = receivesSql({ kode_kabkota, hari: lastDayOf(periode) })
+  const whose = sql`r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
+  if (!luar.includes('kementerian'))
+    return sql`select ${whose}, r.kode_desa from (${places}) r where r.status = 'ikut' and starts_with(r.periode, ${periode})`
   return sql`
-    select r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id,
-      coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa
-    from (${receivesSql({ kode_kabkota, hari: lastDayOf(periode) })}) r
+    select ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
     left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
     left join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    where r.status = 'ikut' and (${luar.includes('kementerian')} or starts_with(r.periode, ${periode}))
-      and (i.individu_id is null or i.status_hidup = 'hidup')`
+    where r.status = 'ikut' and (i.individu_id is null or i.status_hidup = 'hidup')`
 }
 
 /** A review of a person is one of their family's place too. One of their place in the register is one of every programme. */
