@@ -11,7 +11,7 @@ import {
 } from './rows/case-rows.ts'
 import { corongRows } from './rows/corong-rows.ts'
 import type { Rows } from './rows/month.ts'
-import { dueRows, paidRows } from './rows/payment-rows.ts'
+import { paymentRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { kuotaRows, placeRows, removalRows } from './rows/place-rows.ts'
 
@@ -93,11 +93,11 @@ const DECLARED = [
   { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
     query: { rows: placeRows, bagian: 'is_dilaporkan', listed: 'sisa' } },
   { ...BY_PROGRAM, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi',
-    query: { rows: paidRows, dari: 'is_penuh is not null', bagian: 'is_penuh', listed: 'sisa' } },
+    query: { rows: paymentRows, dari: 'is_penuh is not null', bagian: 'is_penuh', listed: 'sisa' } },
   { ...PLAIN, nomor: 8, kode: 'potongan', bidang: 'jumlah', baik: 'rendah', aturan: 'per_penerima',
     query: { rows: deductionRows, bagian: 'true', listed: null } },
   { ...BY_PROGRAM, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi',
-    query: { rows: dueRows, bagian: 'is_tepat', listed: 'sisa' } },
+    query: { rows: paymentRows, dari: 'is_tepat is not null', bagian: 'is_tepat', listed: 'sisa' } },
   { ...PLAIN, nomor: 10, kode: 'tanpa_putusan', bidang: 'waktu', baik: 'rendah',
     query: { rows: usulanRows, bagian: 'not is_selesai', listed: 'bagian' } },
   { ...PLAIN, nomor: 11, kode: 'nik_terbit', bidang: 'waktu', baik: 'tinggi',

@@ -20,7 +20,13 @@ export type Rows = (act: Act, month: Month) => RawBuilder<unknown> | Promise<Raw
 
 /** Call it before reading rows. Policies hide from the planner how many there are, and it would join them one by one. */
 export async function planForMany({ tx }: Act): Promise<void> {
-  await setLocal(tx, { enable_nestloop: 'off', jit: 'off', work_mem: '48MB', max_parallel_workers_per_gather: '0' })
+  await setLocal(tx, {
+    enable_nestloop: 'off',
+    enable_mergejoin: 'off',
+    jit: 'off',
+    work_mem: '48MB',
+    max_parallel_workers_per_gather: '0',
+  })
 }
 
 export function startOf({ periode }: Pick<Month, 'periode'>): Date {

@@ -1,4 +1,4 @@
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
@@ -10,34 +10,31 @@ import { MONTHS_IN } from './place-rows.ts'
 /** News about aid for a month that is longer ago is not counted. */
 const LONGEST_MONTHS = 24
 
-/** The payments that fall due. `is_tepat`: paid by that day. */
-export const dueRows: Rows = (_act, month) => sql`
-  select ${PAYMENT}, coalesce(b.tanggal <= b.jatuh_tempo, false) as is_tepat
-  from (${paymentsSql(month)}) b ${placedSql(month)}
-  where ${countsIn(month, sql`b.jatuh_tempo`, sql`b.tempo_dicatat`)}`
-
-/** The payments that were made. `is_penuh`: at least what the place is worth for their months; null: either is not known. */
-export const paidRows: Rows = async (act, month) => {
-  const paid = sql`select * from (${paymentsSql(month)}) b where ${countsIn(month, sql`b.tanggal`, sql`b.dicatat`)}`
-  const worth = await findWorth(act, month, paid)
-  const column = (name: keyof Worth) => worth.map((one) => one[name])
-  const known = sql`
-    select * from unnest(${column('program')}::text[], ${column('periode')}::text[], ${column('pemilik_id')}::uuid[],
-      ${column('setahun')}::bigint[]) w (program, periode, pemilik_id, setahun)`
+/**
+ * The payments that fall due or were made. `is_tepat`: paid by its due date; null: that is not known, or not in this month. `is_penuh`: at
+ * least what the place is worth for its months; null: either is not known, or it was not paid in this month.
+ */
+export const paymentRows: Rows = async (act, month) => {
+  const isDue = countsIn(month, sql`b.jatuh_tempo`, sql`b.tempo_dicatat`)
+  const isPaid = countsIn(month, sql`b.tanggal`, sql`b.dicatat`)
+  const worth = await findWorth(act, month)
+  const known = (own: readonly Worth[]) => {
+    const column = (name: keyof Worth) => own.map((one) => one[name])
+    return sql`unnest(${column('program')}::text[], ${column('periode')}::text[], ${column('pemilik_id')}::uuid[],
+      ${column('setahun')}::bigint[])`
+  }
   return sql`
-    with nilai as materialized (${known})
-    select ${PAYMENT}, b.jumlah >= coalesce(own.setahun, flat.setahun) * b.jumlah_bulan / ${MONTHS_IN.tahun} as is_penuh
-    from (${paid}) b ${placedSql(month)}
-    left join nilai own on own.program = b.program and own.periode = b.periode and own.pemilik_id = coalesce(b.individu_id, b.keluarga_id)
-    left join nilai flat on flat.program = b.program and flat.periode = b.periode and flat.pemilik_id is null`
-}
-
-const PAYMENT = sql`b.program, coalesce(k.kode_desa, i.kode_desa) as kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id`
-
-function placedSql(month: Month) {
-  return sql`
+    select b.program, coalesce(k.kode_desa, i.kode_desa) as kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id,
+      case when ${isDue} then coalesce(b.tanggal <= b.jatuh_tempo, false) end as is_tepat,
+      case when ${isPaid} then b.jumlah >= coalesce(own.setahun, flat.setahun) * b.jumlah_bulan / ${MONTHS_IN.tahun} end as is_penuh
+    from (${paymentsSql(month)}) b
     left join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and ${within(month, 'k')}
-    left join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and ${within(month, 'i')}`
+    left join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota and ${within(month, 'i')}
+    left join ${known(worth.filter(({ pemilik_id }) => pemilik_id !== null))} own (program, periode, pemilik_id, setahun)
+      on own.program = b.program and own.periode = b.periode and own.pemilik_id = coalesce(b.individu_id, b.keluarga_id)
+    left join ${known(worth.filter(({ pemilik_id }) => pemilik_id === null))} flat (program, periode, pemilik_id, setahun)
+      on flat.program = b.program and flat.periode = b.periode
+    where (${isDue}) or (${isPaid})`
 }
 
 /**
@@ -68,10 +65,13 @@ interface Worth {
 }
 
 /** What the paid places were worth in their first month. An amount that depends on the members is known only from an own list. */
-async function findWorth(act: Act, month: Month, paid: RawBuilder<unknown>): Promise<Worth[]> {
+async function findWorth(act: Act, month: Month): Promise<Worth[]> {
   const { kode_kabkota } = month
   const { rows } = await sql<{ program: string; periode: string }>`
-    select distinct program, periode from (${paid}) b where jumlah_bulan is not null`.execute(act.tx)
+    select distinct program, periode from pembayaran
+    where kode_kabkota = ${kode_kabkota} and keadaan = 'dibayar' and ${countsIn(month, sql`tanggal`, sql`waktu`)}`.execute(
+    act.tx,
+  )
   const found: Worth[][] = []
   for (const { program, periode } of rows) {
     const lists = await sql<{ periode: string }>`${listsSql({ kode_kabkota, program, periode })}`.execute(
