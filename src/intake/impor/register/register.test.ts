@@ -274,3 +274,17 @@ test('a NIK that the register did not know is added to its person', async () => 
     [{ ada: true }],
   )
 })
+
+test('somebody in the register whom a later file calls dead stays, and is named on its page with the next step', async () => {
+  const row = (status: string) =>
+    `3201010101100077,3201010203500077,Mbah Wiryo,1950-03-02,L,Sumi,kepala keluarga,${DESA},,,,,${status}`
+  await approve((await send([row('hidup')])).impor_id)
+  await drain()
+  const { at, impor_id } = await send([row('Wafat')], { tanggal: '2026-11-02' })
+  await approve(impor_id)
+  await drain()
+  assert.match((await get(at, 'agus')).body, /tetapi masih tercatat[\s\S]*Catat kabar duka[\s\S]*Baris 2: Mbah Wiryo/)
+  assert.deepEqual(await read("select status_hidup from individu where nama_lengkap = 'Mbah Wiryo'"), [
+    { status_hidup: 'hidup' },
+  ])
+})
