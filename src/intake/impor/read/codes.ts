@@ -2,7 +2,7 @@
  * The codes of a record as bits of one integer, so that the check of a file needs only 4 bytes per record for them.
  * Hard codes are in the column `kode` of the result, in ascending order (KODE.md); soft ones are tasks and hints.
  */
-export const HARD = [
+const HARD = [
   'A01',
   'A02',
   'A04',
@@ -21,7 +21,7 @@ export const HARD = [
   'DITOLAK',
 ] as const
 
-export const SOFT = [
+const SOFT = [
   'GANDA',
   'TANPA_NIK',
   'NIK_BEDA_TANGGAL',
@@ -70,7 +70,7 @@ const ABOVE = 2 ** 32
 /** What may be wrong with a row of a file of welfare tenths, which describes no people. */
 export const DESIL = ['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'DESIL_BEDA', 'KELUARGA_TAK_ADA'] as const
 
-export type HardCode = (typeof HARD)[number]
+type HardCode = (typeof HARD)[number]
 export type SoftCode = (typeof SOFT)[number]
 export type WordCode = (typeof WORD)[number]
 export type DesilCode = (typeof DESIL)[number]
@@ -85,12 +85,12 @@ const ALL: readonly BitCode[] = [...HARD, ...SOFT]
 export const PERSON_CODES: readonly PersonCode[] = [...ALL, ...WORD]
 
 /** The bit of each code. */
-export const BIT = bits()
+export const BIT = numberCodes()
 
 /** Records with one of these are only in the result. */
 export const NOT_STORED = BIT.DITOLAK | BIT.LUAR_WILAYAH | BIT.BUKAN_PENDUDUK
 
-function bits(): Readonly<Record<BitCode, number>> {
+function numberCodes(): Readonly<Record<BitCode, number>> {
   const record = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i]))
   if (isComplete(record)) return record
   throw new Error('a code without a bit')
@@ -128,7 +128,7 @@ export function changeMask(mask: number, bits: number): number {
   return joinMask(bits, mask >= ABOVE ? Math.floor(mask / ABOVE) : 0)
 }
 
-/** The same for a file with this purpose. The bits of a file of welfare tenths are those of its own list. */
+/** `kodeOf` for a file with this purpose. The bits of a file of welfare tenths are those of its own list. */
 export function readMask(mask: number, tujuan: string): readonly Kode[] {
   return tujuan === 'desil' ? DESIL.filter((_, bit) => mask & (1 << bit)) : kodeOf(mask)
 }

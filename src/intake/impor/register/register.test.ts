@@ -283,7 +283,10 @@ test('somebody in the register whom a later file calls dead stays, and is named 
   const { at, impor_id } = await send([row('Wafat')], { tanggal: '2026-11-02' })
   await approve(impor_id)
   await drain()
-  assert.match((await get(at, 'agus')).body, /tetapi masih tercatat[\s\S]*Catat kabar duka[\s\S]*Baris 2: Mbah Wiryo/)
+  assert.match(
+    (await get(at, 'agus')).body,
+    /tetapi masih tercatat[\s\S]*Catat kabar duka[\s\S]*Baris 2: Mbah Wiryo/,
+  )
   assert.deepEqual(await read("select status_hidup from individu where nama_lengkap = 'Mbah Wiryo'"), [
     { status_hidup: 'hidup' },
   ])
