@@ -50,9 +50,9 @@ export async function settleLeft(
     .filter(({ mayVoid }) => mayVoid && impor.tujuan === 'register')
     .map((one) => one.individu_id)
   const voided = await voidMisread(act, voidable, dateOf(act.now))
-  const notes = due.map(
-    ({ mayVoid: _, ...one }): Ralat => (voided.has(one.individu_id) ? { ...one, hal: 'dikeluarkan' } : one),
-  )
+  const notes = due.map(({ baris, hal, kolom, individu_id, perkara_id }): Ralat => {
+    return { baris, hal: voided.has(individu_id) ? 'dikeluarkan' : hal, kolom, individu_id, perkara_id }
+  })
   await recordRalat(act, impor, notes)
 }
 
