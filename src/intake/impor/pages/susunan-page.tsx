@@ -22,6 +22,8 @@ interface SusunanProps {
   villages: readonly SelectItem[]
   /** The file does not say where its people live. */
   asksVillage: boolean
+  /** Proposals are stored right after their check. */
+  isStoredNext: boolean
   galat: string | null
 }
 
@@ -57,7 +59,9 @@ export function SusunanPage(props: SusunanProps) {
         <ReadingFields waiting={waiting} />
         <Folded judul="Kolom yang tidak dipakai" list={pick('')} {...props} />
         <Folded judul="Kolom yang namanya sudah jelas" list={pick('nama_sendiri')} {...props} />
-        <Button>Sudah benar, periksa berkasnya</Button>{' '}
+        <Button>
+          {props.isStoredNext ? 'Sudah benar, periksa dan simpan' : 'Sudah benar, periksa berkasnya'}
+        </Button>{' '}
         <Button name="lihat" value="ya" classes="govuk-button--secondary">
           Lihat lagi hasilnya
         </Button>

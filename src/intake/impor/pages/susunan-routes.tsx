@@ -87,6 +87,7 @@ function pageOf(
       choices={kolomOf(impor.tujuan)}
       villages={villagesOf(wilayah, actor).filter(({ value }) => isOwn(value))}
       asksVillage={impor.tujuan !== 'desil' && (lacksVillage(waiting) || isChosen)}
+      isStoredNext={impor.tujuan === 'usulan'}
       galat={galat}
     />
   )

@@ -160,6 +160,8 @@ function birthStep(row: Cells): Step {
   }
 }
 
+const LETTER = /[a-z]/i
+
 function dateStep(row: Cells, { nama_bulan, bulan_dulu }: Susunan): Step {
   const at = row.at('tanggal_lahir')
   return (cells) => {
@@ -167,7 +169,7 @@ function dateStep(row: Cells, { nama_bulan, bulan_dulu }: Susunan): Step {
     if (!text) return
     // the order first: a month that has a name is never turned
     const ordered = bulan_dulu ? readMonthFirst(text) : text
-    cells[at] = nama_bulan ? readMonthName(ordered) : ordered
+    cells[at] = nama_bulan && LETTER.test(ordered) ? readMonthName(ordered) : ordered
   }
 }
 
