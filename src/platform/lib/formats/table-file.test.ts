@@ -61,7 +61,6 @@ test('a workbook of ExcelJS gives every sheet, hidden rows and columns, merged c
 
 for (const [bookType, format] of [
   ['biff8', 'xls'],
-  ['xlml', 'xml'],
   ['ods', 'ods'],
 ] as const)
   test(`${format} gives its sheets, merged cells, dates and numbers`, async () => {
@@ -118,6 +117,10 @@ test('what is no table is refused with the name of its format and the way out', 
     [gzipSync('nik\n1'), /gzip/],
     ['[{"nik": "1"}]', /JSON/],
     ['<?xml version="1.0"?><data/>', /XML/],
+    [
+      '<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"/>',
+      /XML Spreadsheet 2003/,
+    ],
     ['<html><body>Silakan masuk</body></html>', /halaman web/],
     [zipForTest([{ name: 'word/document.xml', body: '' }]), /dokumen Word/],
     [zipForTest([{ name: 'data.csv', body: 'nik' }]), /arsip ZIP/],

@@ -5,9 +5,9 @@ import type { TableSheet } from './table-sheet.ts'
 import { readXlsxSheets } from './xlsx.ts'
 import { openXlsx, readWhole } from './xlsx-package.ts'
 
-/** A file with tables. `xml` is Excel's "XML Spreadsheet 2003". */
+/** A file with tables. */
 export interface TableFile {
-  format: 'csv' | 'xlsx' | 'ods' | 'xls' | 'html' | 'xml'
+  format: 'csv' | 'xlsx' | 'ods' | 'xls' | 'html'
   /** All sheets, hidden ones too, in the order of their tabs. */
   sheets: readonly TableSheet[]
 }
@@ -47,14 +47,14 @@ export async function openTableFile(
 ): Promise<TableFile> {
   const start = await readStart(source)
   if (start.startsWith(ZIP)) return openPackage(source)
-  if (start.startsWith(COMPOUND)) return openOldExcel(source, 'xls')
+  if (start.startsWith(COMPOUND)) return openOldExcel(source)
   const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start))
   if (other) throw new FormatFault('bukan_tabel', other[1])
   const encoding = await detectEncoding(source)
   // without a byte order mark, and without the zeros of UTF-16
   const text = start.replace(/^(\xef\xbb\xbf|\xff\xfe|\xfe\xff)|\0/g, '')
   if (/^\s*<[!?a-z]/i.test(text)) {
-    if (EXCEL_XML.test(text)) return openOldExcel(source, 'xml')
+    if (EXCEL_XML.test(text)) throw new FormatFault('bukan_tabel', 'XML Spreadsheet 2003 dari Excel')
     if (HTML.test(text)) {
       const { readHtmlTables } = await import('./html-table.ts')
       return { format: 'html', sheets: await readHtmlTables(readText(withinLimit(source), encoding)) }
@@ -94,9 +94,9 @@ async function openPackage(source: FileSource): Promise<TableFile> {
   throw new FormatFault('bukan_tabel', other?.[1] ?? 'arsip ZIP')
 }
 
-async function openOldExcel(source: FileSource, format: 'xls' | 'xml'): Promise<TableFile> {
+async function openOldExcel(source: FileSource): Promise<TableFile> {
   const { readXlsSheets } = await import('./xls.ts')
-  return { format, sheets: await readXlsSheets(await readWhole(source)) }
+  return { format: 'xls', sheets: await readXlsSheets(await readWhole(source)) }
 }
 
 function withinLimit(source: FileSource): FileSource {

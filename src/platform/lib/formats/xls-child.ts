@@ -1,5 +1,6 @@
-/** The process in which SheetJS reads one file: see xls.ts. It gets the bytes and sends one answer. */
+/** The thread in which SheetJS reads one file: see xls.ts. It gets the bytes and sends one answer. */
 import { createRequire } from 'node:module'
+import { parentPort, workerData } from 'node:worker_threads'
 import type { CellObject, WorkSheet } from '@e965/xlsx'
 import type { Merge } from './table-sheet.ts'
 import { dateText, isDateFormat } from './xlsx-dates.ts'
@@ -17,7 +18,7 @@ interface XlsSheet {
 
 export type XlsAnswer = XlsSheet[] | 'bersandi' | 'xls_lama'
 
-process.on('message', (bytes: Buffer) => process.send?.(readSheets(bytes)))
+parentPort?.postMessage(readSheets(Buffer.from(workerData as Uint8Array)))
 
 function readSheets(bytes: Buffer): XlsAnswer {
   try {
@@ -45,15 +46,20 @@ function readSheet(sheet: WorkSheet, isDate1904: boolean): Omit<XlsSheet, 'nama'
       left: s.c,
       right: e.c,
     })),
-    rows: data.flatMap((row, n) => ({
+    rows: entriesOf(data).map(([n, row]) => ({
       baris: n + 1,
       isHidden: Boolean(sheet['!rows']?.[n]?.hidden),
-      cells: (row ?? []).flatMap((cell, column): [number, string, boolean][] => {
+      cells: entriesOf(row ?? []).flatMap(([column, cell]): [number, string, boolean][] => {
         const [text, isNumber] = readCell(cell, isDate1904)
         return text === '' ? [] : [[column, text, isNumber]]
       }),
     })),
   }
+}
+
+/** Only what a sparse array holds: a walk over its whole length could not be interrupted. */
+function entriesOf<T>(sparse: readonly T[]): [number, T][] {
+  return Object.entries(sparse).map(([at, item]) => [Number(at), item])
 }
 
 function readCell(cell: CellObject | undefined, isDate1904: boolean): [text: string, isNumber: boolean] {

@@ -1,4 +1,4 @@
-import { fork } from 'node:child_process'
+import { Worker } from 'node:worker_threads'
 import { LIMITS, LimitProblem } from '../limits.ts'
 import type { FileRecord } from './csv-file.ts'
 import { FormatFault } from './table-fault.ts'
@@ -8,13 +8,15 @@ import type { XlsAnswer } from './xls-child.ts'
 const HEAP_MB = 512
 
 /**
- * Reads Excel's formats from before 2007. SheetJS reads a file whole and has no limits, so it runs in a process of its own, with a
+ * Reads Excel's binary format from before 2007. SheetJS reads a file whole and has no limits, so it runs in a thread of its own, with a
  * limit on memory and time. Throws FormatFault and LimitProblem.
  */
 export async function readXlsSheets(bytes: Buffer): Promise<TableSheet[]> {
   if (hasStream(bytes, 'EncryptedPackage')) throw new FormatFault('bersandi', 'Excel')
   if (hasStream(bytes, 'WordDocument') && !hasStream(bytes, 'Workbook'))
     throw new FormatFault('bukan_tabel', 'dokumen Word')
+  // SheetJS would read any other format that is packed inside, with rows and columns beyond those of an .xls
+  if (!hasStream(bytes, 'Workbook') && !hasStream(bytes, 'Book')) throw new FormatFault('xls_lama', '.xls')
   const answer = await askChild(bytes)
   if (typeof answer === 'string') throw new FormatFault(answer, '.xls')
   const collector = new SheetCollector()
@@ -35,19 +37,26 @@ function hasStream(bytes: Buffer, name: string): boolean {
   return bytes.includes(`${name}\0`, 0, 'utf16le')
 }
 
-function askChild(bytes: Buffer): Promise<XlsAnswer> {
-  const child = fork(new URL('./xls-child.ts', import.meta.url), {
-    execArgv: [`--max-old-space-size=${HEAP_MB}`],
-    serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-    timeout: LIMITS.xlsSeconds * 1_000,
-    killSignal: 'SIGKILL',
+async function askChild(bytes: Buffer): Promise<XlsAnswer> {
+  const worker = new Worker(new URL('./xls-child.ts', import.meta.url), {
+    workerData: bytes,
+    execArgv: [],
+    resourceLimits: { maxOldGenerationSizeMb: HEAP_MB },
+    // SheetJS prints what it does not understand
+    stdout: true,
+    stderr: true,
   })
-  return new Promise<XlsAnswer>((resolve, reject) => {
-    child.once('message', (answer) => resolve(answer as XlsAnswer))
-    child.on('error', reject)
-    // without an answer, it ran out of time or of memory
-    child.once('close', () => (child.killed ? reject(new LimitProblem('xlsSeconds')) : resolve('xls_lama')))
-    child.send(bytes, () => {})
-  }).finally(() => child.kill('SIGKILL'))
+  let timer: NodeJS.Timeout | undefined
+  try {
+    return await new Promise<XlsAnswer>((resolve, reject) => {
+      timer = setTimeout(() => reject(new LimitProblem('xlsSeconds')), LIMITS.xlsSeconds * 1_000)
+      worker.once('message', resolve)
+      worker.on('error', (error: NodeJS.ErrnoException) =>
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? resolve('xls_lama') : reject(error),
+      )
+    })
+  } finally {
+    clearTimeout(timer)
+    await worker.terminate()
+  }
 }
