@@ -276,6 +276,23 @@ test('the forms of other programs mean the same: comparisons in pairs, OpenSPPâ€
     )
 })
 
+test('a locale that is no language code is refused', async () => {
+  const statusWith = async (locale: string) => {
+    const request = {
+      reference_id: '1',
+      timestamp: new Date().toISOString(),
+      search_criteria: where({}),
+      locale,
+    }
+    return (await post('/registry/sync/search', messageOf('search', { search_request: [request] })))
+      .statusCode
+  }
+  assert.deepEqual(
+    [await statusWith('eng'), await statusWith('en'), await statusWith('english!')],
+    [200, 400, 400],
+  )
+})
+
 test('a partner sees and asks only what its permission names', async () => {
   const [person] = (await search(where({ age: { $gt: 70 } }))).data?.reg_records ?? []
   assert.deepEqual(person?.demographic_info?.birth_date, '1951-08-17')

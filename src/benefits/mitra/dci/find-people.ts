@@ -160,11 +160,28 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
     ...(program.includes('PBI') ? [insuredSql(wanted, regency)] : []),
   ]
   const r = branches.length > 0 ? sql.join(branches, sql` union all `) : NOBODY
-  return sql`(${r}) r
-    join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
+  // `offset 0` makes computed ids plain columns: under row-level security no index is searched by a computed value.
+  return sql`(select * from (${r}) u offset 0) r
+    join ${personSql(sql`r.individu_id`, regency.kode_kabkota)} i on i.kode_kabkota = r.kode_kabkota
     where i.kode_kabkota = ${regency.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
       and i.protection_level = 'biasa' ${branches.length > 1 ? sql`and ${onceSql(program)}` : sql``}
       and ${filter ? sql`(${filter})` : sql`true`}`
+}
+
+/**
+ * One person by their key, for each row before. Under row-level security the planner expects a single row on both sides of a
+ * plain join, and then reads one table again for each row of the other.
+ */
+function personSql(id: RawBuilder<unknown>, kode_kabkota: string): RawBuilder<unknown> {
+  return sql`lateral (select x.individu_id, x.kode_desa, x.tanggal_lahir, x.jenis_kelamin, x.status_hidup, x.digabung_ke,
+      x.protection_level, x.terdaftar_sejak, x.kode_kabkota, coalesce(x.digabung_ke, x.individu_id) as merged_id
+    from individu x where x.individu_id = ${id} and x.kode_kabkota = ${kode_kabkota} offset 0)`
+}
+
+/** Their family of today, looked up in the same way. */
+function memberSql(id: RawBuilder<unknown>, kode_kabkota: string): RawBuilder<unknown> {
+  return sql`lateral (select x.keluarga_id, x.kode_kabkota from anggota_keluarga x
+    where x.individu_id = ${id} and x.kode_kabkota = ${kode_kabkota} and x.sampai is null offset 0)`
 }
 
 /** Programmes whose places a list gives: neither the register itself nor health insurance. */
@@ -207,9 +224,8 @@ function placesSql(
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
     from (${heldSql(regency, program, whom)}) b
-    join individu o on o.individu_id = b.individu_id and o.kode_kabkota = b.kode_kabkota and o.protection_level = 'biasa'
-    left join anggota_keluarga a on a.individu_id = coalesce(o.digabung_ke, o.individu_id)
-      and a.kode_kabkota = o.kode_kabkota and a.sampai is null
+    join ${personSql(sql`b.individu_id`, kode_kabkota)} o on o.kode_kabkota = b.kode_kabkota and o.protection_level = 'biasa'
+    left join ${memberSql(sql`o.merged_id`, kode_kabkota)} a on a.kode_kabkota = o.kode_kabkota
     where ${villagesSql('b', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and b.keluarga_id = any (${homesSql(whom, kode_kabkota)})` : sql``}`
   return sql`
@@ -217,7 +233,7 @@ function placesSql(
       select b.kode_desa, b.keluarga_id, case when b.diganti
           then (select m.individu_id ${members} order by m.hubungan_keluarga, m.individu_id limit 1) else b.individu_id end as individu_id,
         b.sejak, b.program, b.kode_kabkota
-      from (${holders}) b) p
+      from (${holders} offset 0) b) p
     where ${whom ? sql`p.keluarga_id = any (${whom.keluarga_ids}::uuid[])` : sql`true`}
       ${whom && entity === 'Member' ? sql`and ${own}` : sql``}`
 }
@@ -243,7 +259,7 @@ function listedSql({ wilayah, whom, villages }: Wanted, { kode_kabkota }: Regenc
     select l.kode_desa, coalesce(a.keluarga_id, l.individu_id) as keluarga_id, l.individu_id, l.terdaftar_sejak as sejak,
       ${DTKS}::text as program, l.kode_kabkota
     from individu l
-    left join anggota_keluarga a on a.individu_id = l.individu_id and a.kode_kabkota = l.kode_kabkota and a.sampai is null
+    left join ${memberSql(sql`l.individu_id`, kode_kabkota)} a on a.kode_kabkota = l.kode_kabkota
     where l.kode_kabkota = ${kode_kabkota} and l.terdaftar_sejak is not null and ${villagesSql('l', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and l.individu_id = any (${whom.individu_ids}::uuid[])` : sql``}`
 }
@@ -254,8 +270,8 @@ function insuredSql({ wilayah, whom, villages }: Wanted, { kode_kabkota }: Regen
     select l.kode_desa, coalesce(a.keluarga_id, l.individu_id) as keluarga_id, l.individu_id,
       to_char(t.aktif_sejak, 'YYYY-MM') as sejak, t.program, l.kode_kabkota
     from pbi_tempat t
-    join individu l on l.individu_id = t.individu_id and l.kode_kabkota = t.kode_kabkota
-    left join anggota_keluarga a on a.individu_id = l.individu_id and a.kode_kabkota = l.kode_kabkota and a.sampai is null
+    join ${personSql(sql`t.individu_id`, kode_kabkota)} l on l.kode_kabkota = t.kode_kabkota
+    left join ${memberSql(sql`l.individu_id`, kode_kabkota)} a on a.kode_kabkota = l.kode_kabkota
     where t.kode_kabkota = ${kode_kabkota} and t.aktif_sejak is not null and ${villagesSql('l', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and l.individu_id = any (${whom.individu_ids}::uuid[])` : sql``}`
 }

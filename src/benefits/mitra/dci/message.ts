@@ -17,8 +17,10 @@ const Id = Type.String({ minLength: 1, maxLength: 99 })
 const Time = Type.String({
   pattern: String.raw`^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[+-]\d{2}:\d{2})$`,
 })
+/** A language by ISO 639-3. */
+const Locale = Type.String({ pattern: '^[a-z]{3}$' })
 /** What every request in a message has. */
-const ITEM = { reference_id: Id, timestamp: Time }
+const ITEM = { reference_id: Id, timestamp: Time, locale: Type.Optional(Locale) }
 
 const Header = Type.Object({
   version: Type.Optional(Type.String()),
