@@ -161,6 +161,21 @@ test('by SMS, an answer that could mean both is asked again, each answer is kept
   )
 })
 
+test('by SMS, who receives two programmes names the one that she rates', async () => {
+  const { nilai: kata } = wordsIn('id').sms
+  const { tiket, pin } = kasusOf('Bu Sariyem')
+  const say = (message: string) => text('62800000300', message)
+  assert.equal(await say(`NILAI ${tiket} ${pin}`), kata.program)
+  assert.equal(await say('PKH'), `${kata.ulang} ${kata.program}`)
+  assert.equal(await say('blt desa'), kata.tanya.sampai)
+  assert.equal(await say('sudah'), kata.tanya.utuh)
+  assert.equal(await say('STOP'), kata.batal)
+  const { rows } = await testDb.owner.query(
+    `select kanal, sampai, utuh from penilaian where program = 'BLT_DESA'`,
+  )
+  assert.deepEqual(rows, [{ kanal: 'sms', sampai: true, utuh: null }])
+})
+
 test('no officer of a village, and no verifikator, can read who answered what', async () => {
   const count = (nama: 'rina' | 'budi' | 'hendra') =>
     act(

@@ -124,7 +124,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program': { open: ALL },
   'GET /petugas/program/:program': { open: ALL },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
-  'GET /petugas/indikator/:kode': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },
+  'GET /api/v1/indikator': { open: ALL },
+  'GET /petugas/indikator/:indikator': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },
   'GET /petugas/mutu': { open: ['kepala_opd', 'perguruan_tinggi', 'auditor', 'pusdatin'] },
   // there is no survey
   'GET /petugas/survei/:survei_id/berkas/:nama': { open: [] },
@@ -326,7 +327,15 @@ async function tellAbout(
   })
   const { impor_id } = sent.json()
   await continueImpor(createImporDeps(whole), actor('sistem'), { impor_id, peran: 'operator_desa' })
-  return { perkara_id, pasangan_id, foto_id, impor_id, individu_id: warga.individu_id, program: 'PKH' }
+  return {
+    perkara_id,
+    pasangan_id,
+    foto_id,
+    impor_id,
+    individu_id: warga.individu_id,
+    program: 'PKH',
+    indikator: 'mutakhir',
+  }
 }
 
 let asked = 0

@@ -24,6 +24,7 @@ import {
 } from '../../../test/support/survei.ts'
 import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
+import { findNilai, pickNilai } from '../indikator/find-indikator.ts'
 import { findTerbitan } from './published-store.ts'
 import { cacahIdOf } from './survei-store.ts'
 import { surveiRoutes } from './survei-routes.tsx'
@@ -200,6 +201,13 @@ test('the published estimates equal a count by hand, with the doubtful links bou
   const notPoor = recipients.filter((one) => !one.miskin).length
   assert.equal(inklusi?.angka?.persen, Math.round((100 * notPoor) / (recipients.length + 5)))
   assert.equal(luar?.angka?.persen, Math.round((100 * poor.filter((one) => !one.isKnown).length) / linked))
+  const figures = await findNilai(testDb.db.publik, '3201')
+  assert.deepEqual(
+    (['eksklusi', 'inklusi', 'di_luar_daftar'] as const)
+      .map((kode) => pickNilai(figures, { kode, periode: '2026-12' }))
+      .map(({ persen, selang }) => [persen, selang?.bawah, selang?.atas]),
+    [eksklusi, inklusi, luar].map((one) => [one?.angka?.persen, one?.angka?.bawah, one?.angka?.atas]),
+  )
   const page = await read('', `/survei/${survei_id}`)
   assert.ok(page.includes(`${eksklusi.angka.persen}%</strong> (selang 95%: ${eksklusi.angka.bawah} sampai`))
   assert.match(page, /300 keluarga yang diundi, 100% menjawab/)

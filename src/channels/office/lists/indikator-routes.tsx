@@ -45,19 +45,19 @@ const Asked = Type.Object({
   sisi: Type.Optional(Type.Enum(['bagian', 'sisa'])),
   halaman: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,4}$' })),
 })
-const schema = { params: Type.Object({ kode: Type.String({ maxLength: 40 }) }), querystring: Asked }
+const schema = { params: Type.Object({ indikator: Type.String({ maxLength: 40 }) }), querystring: Asked }
 const KABKOTA = 4
 
-/** GET /petugas/indikator/:kode: what stands behind a figure. Above a regency its regencies; in one, the people and cases. */
+/** GET /petugas/indikator/:indikator: what stands behind a figure. Above a regency its regencies; in one, the people and cases. */
 export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void {
   scope
     .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/indikator/:kode', { schema }, async (request, reply) => {
+    .get('/petugas/indikator/:indikator', { schema }, async (request, reply) => {
       const actor = requireActor(request)
       if (!CASE_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
       const html = await runAct(deps, actor, async (act) => {
         const frame = await readFrame(act, deps, atOf(request))
-        const nilai = await readNilai(act, request.params.kode, request.query)
+        const nilai = await readNilai(act, request.params.indikator, request.query)
         const { nama, arti, cara } = sayIndikator('id', nilai.kode)
         const behind =
           nilai.kode_wilayah.length < KABKOTA
