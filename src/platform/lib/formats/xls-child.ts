@@ -1,12 +1,12 @@
 /** The thread in which SheetJS reads one file: see xls.ts. It gets the bytes and sends one answer. */
 import { createRequire } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { CellObject, WorkSheet } from '@e965/xlsx'
+import type { CellObject, read as readBook, WorkSheet } from '@e965/xlsx'
 import type { Merge } from './table-sheet.ts'
 import { dateText, isDateFormat } from './xlsx-dates.ts'
 
 // only the CommonJS build loads the code pages, which files from before Excel 97 need
-const { read } = createRequire(import.meta.url)('@e965/xlsx') as typeof import('@e965/xlsx')
+const { read } = createRequire(import.meta.url)('@e965/xlsx') as { read: typeof readBook }
 
 interface XlsSheet {
   nama: string
@@ -18,7 +18,7 @@ interface XlsSheet {
 
 export type XlsAnswer = XlsSheet[] | 'bersandi' | 'xls_lama'
 
-parentPort?.postMessage(readSheets(Buffer.from(workerData as Uint8Array)))
+parentPort?.postMessage(readSheets(Buffer.from(workerData as Uint8Array)), [])
 
 function readSheets(bytes: Buffer): XlsAnswer {
   try {
