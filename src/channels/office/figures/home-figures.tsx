@@ -3,7 +3,8 @@ import { formatPeriode } from '../../../platform/web/words/format.ts'
 import { wordsIn } from '../../../platform/web/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findNilai, findNilaiInside, type Nilai } from '../../../measures/indikator/find-indikator.ts'
-import { CASE_READERS, casesPath, findIndikator, triwulanOf } from '../../../measures/indikator/indikator.ts'
+import { CASE_READERS, casesPath, triwulanOf } from '../../../measures/indikator/indikator.ts'
+import { findCounted } from '../../../measures/indikator/indikator-store.ts'
 import { say } from '../frame/words.ts'
 import { CorongSection } from './corong-section.tsx'
 import { Figures, LimaT } from './lima-t.tsx'
@@ -25,8 +26,7 @@ export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<Ow
   if (!CASE_READERS.includes(act.actor.peran)) return null
   const kode = (act.actor.tugas[0] ?? '').slice(0, 4)
   const all = await findNilai(act, kode)
-  const months = all.filter((one) => /-\d\d$/.test(one.periode) && findIndikator(one.kode)?.kala !== 'survei')
-  const periode = months[0]?.periode ?? null
+  const periode = [...(await findCounted(act)).keys()].toSorted().at(-1) ?? null
   const inside =
     periode === null || kode.length === 4 ? [] : await findNilaiInside(act, periode, kode, COMPARED)
   const nama = nameCounted('id', wilayah, kode, regenciesOf(inside))

@@ -41,8 +41,8 @@ export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
         {five.map(({ tepat, nilai, tren }) => (
           <li>
             <h3>{sayLabel(bahasa, tepat)}</h3>
-            <Headline bahasa={bahasa} nilai={nilai} />
             <a href={hrefOf(nilai)}>{sayIndikator(bahasa, nilai.kode).nama}</a>
+            <Headline bahasa={bahasa} nilai={nilai} />
             <Trend bahasa={bahasa} nilai={nilai} tren={tren} />
           </li>
         ))}
@@ -55,9 +55,11 @@ export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
           head={[t.bulan, ...five.map(({ nilai }) => sayIndikator(bahasa, nilai.kode).nama)]}
           rows={shown.map((one) => [
             formatPeriode(bahasa, one),
-            ...five.map(({ nilai: { kode, program } }) =>
-              sayNilai(bahasa, pickNilai(all, { kode, program, periode: one })),
-            ),
+            ...five.map(({ nilai: { kode, program } }) => {
+              const found = pickNilai(all, { kode, program, periode: one })
+              // a survey is about one month, and says nothing about the next
+              return found.periode === one ? sayNilai(bahasa, found) : sayLabel(bahasa, 'tidak_diketahui')
+            }),
           ])}
         />
       </details>
@@ -67,7 +69,9 @@ export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
 
 /** A percentage is large; words in its place are not. */
 export function Headline({ bahasa, nilai }: { bahasa: Bahasa; nilai: Nilai }) {
-  return <p class={percentOf(nilai) === null ? 'besar besar--kata' : 'besar'}>{sayNilai(bahasa, nilai)}</p>
+  return (
+    <div class={percentOf(nilai) === null ? 'besar besar--kata' : 'besar'}>{sayNilai(bahasa, nilai)}</div>
+  )
 }
 
 function Trend({ bahasa, nilai, tren }: { bahasa: Bahasa; nilai: Nilai; tren: readonly Nilai[] }) {

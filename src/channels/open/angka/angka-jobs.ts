@@ -2,6 +2,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
+import { findFirstMonth } from '../../../measures/indikator/indikator-store.ts'
 import { type MonthCounts, publishAngka } from './angka.ts'
 import { countAngka, findKabkota, findPeriodeAngka, findFirstPeriode, insertAngka } from './angka-store.ts'
 
@@ -13,7 +14,8 @@ export const ANGKA_JOB = 'angka.hitung'
  */
 export async function runAngka(setara: ActDeps, sistem: Actor): Promise<void> {
   const { awal, ada, kini } = await runAct(setara, sistem, async (act) => ({
-    awal: await findFirstPeriode(act),
+    // a register with people and nothing else has indicators, and their page needs the month
+    awal: (await findFirstPeriode(act)) ?? (await findFirstMonth(act)),
     ada: await findPeriodeAngka(act),
     kini: periodeOf(act.now),
   }))

@@ -26,8 +26,8 @@
         set text(size: 9pt)
         set par(spacing: 0.8em)
         par(strong(c.title))
+        block(height: 2.2em, c.name)
         par(text(size: if c.figure.len() > 5 { 12pt } else { 24pt }, weight: "bold", c.figure))
-        par(c.name)
         par(text(fill: luma(70), c.note))
       }),
     )

@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
+import { actor, createCitizen, createRegency, runWithout } from '../../../../test/support/regency.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { runIndikator } from '../../../measures/indikator/indikator-jobs.ts'
+import { addKajianRoutes } from '../kajian/kajian-routes.ts'
+import { runAngka } from './angka-jobs.ts'
+import { addAngkaRoutes } from './angka-routes.tsx'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const deps = { publik: testDb.db.publik, wilayah: loadWilayah() }
+const app = createOfficeApp(
+  doorsOf(regency),
+  (own) => addAngkaRoutes(own, deps),
+  (own) => addKajianRoutes(own, deps),
+)
+const ask = clientOf(app)
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+async function count(): Promise<void> {
+  for (const run of [runAngka, runIndikator]) await run(regency.setara, actor('sistem'))
+}
+
+test('an empty register of a regency on its own says that it has no figures', async () => {
+  await count()
+  for (const { body } of [await ask('', 'GET', '/angka'), await ask('hendra', 'GET', '/petugas')])
+    assert.match(body, /Belum ada bulan yang selesai/)
+})
+
+test('with three people and no proposal, its first month has a page and a study, and every T is unknown', async () => {
+  for (const nama of ['Sariyem', 'Made', 'Yohana']) await createCitizen(regency, nama)
+  await testDb.setJam('2026-12-01T09:00:00+07:00')
+  await count()
+  assert.equal((await ask('', 'GET', '/angka')).headers.location, '/angka/2026-11/3201')
+  const home = (await ask('hendra', 'GET', '/petugas')).body
+  for (const body of [home, (await ask('', 'GET', '/angka/2026-11/3201')).body]) {
+    assert.equal(body.match(/Itu bukan nol/g)?.length, 5)
+    assert.doesNotMatch(body, />[^<]*\d%/)
+  }
+  const links = [...home.matchAll(/href="(\/angka[^"]*)"/g)].map(([, href = '']) => href)
+  assert.equal(links.length, 2)
+  for (const href of links) assert.equal((await ask('', 'GET', href)).statusCode, 200, href)
+})

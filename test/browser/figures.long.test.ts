@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { after, test } from 'node:test'
+import type { BrowserContextOptions, Page } from 'playwright-core'
+import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
+import { addAngkaRoutes } from '../../src/channels/open/angka/angka-routes.tsx'
+import { addKajianRoutes } from '../../src/channels/open/kajian/kajian-routes.ts'
+import { assertFit, overflowPx } from '../support/axe.ts'
+import { openChromium } from '../support/chromium.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { storeCounts, storeFigures } from '../support/figures.ts'
+import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
+import { createRegency } from '../support/regency.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await storeCounts(regency, '2026-10')
+await storeFigures(regency, '2026-10')
+const deps = { publik: testDb.db.publik, wilayah: loadWilayah() }
+const app = createOfficeApp(
+  doorsOf(regency),
+  (own) => addAngkaRoutes(own, deps),
+  (own) => addKajianRoutes(own, deps),
+)
+const base = await app.listen({ port: 0, host: '127.0.0.1' })
+const browser = await openChromium()
+after(async () => {
+  await browser.close()
+  await app.close()
+  await testDb.close()
+})
+
+const SMALL = { width: 320, height: 640 }
+
+async function open(path: string, options: BrowserContextOptions, token = ''): Promise<Page> {
+  const context = await browser.newContext(options)
+  if (token !== '') await context.addCookies([{ name: 'petugas', value: token, url: base }])
+  const page = await context.newPage()
+  await page.goto(base + path)
+  return page
+}
+
+async function follow(page: Page, selector: string): Promise<void> {
+  await Promise.all([page.waitForEvent('load'), page.locator(selector).first().click()])
+}
+
+test('an analyst with a small telephone and no scripts goes from the nation to one indicator, and takes the study', async () => {
+  const page = await open('/angka', { viewport: SMALL, javaScriptEnabled: false })
+  assert.equal(await page.locator('.lima > li').count(), 5)
+  await follow(page, '#daerah >> text=Kabupaten Bogor')
+  assert.match(await page.locator('#corong').innerText(), /Paling tertinggal: Penyandang disabilitas/)
+  const [paid, proposed] = await Promise.all(
+    ['4', '0'].map((shade) => page.locator(`#corong ol .batang__${shade}`).boundingBox()),
+  )
+  assert.equal(((paid?.width ?? 0) / (proposed?.width ?? 1)).toFixed(2), '0.40')
+  await page.click('#corong summary')
+  assert.match(await page.locator('#corong table').last().innerText(), /SMS/)
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('#kajian a >> nth=0')])
+  assert.match(download.suggestedFilename(), /^setara-kajian-2026-T4-3201-2026-11-\d\d\.pdf$/)
+  assert.equal((await readFile(await download.path())).subarray(0, 4).toString(), '%PDF')
+  await follow(page, '.lima > li:nth-child(3) a')
+  assert.match(await page.locator('main').innerText(), /78%\s+780 dari 1\.000[\s\S]*Cara menghitungnya/)
+})
+
+test('the pages of figures fit 320 px with all their tables open, and axe finds nothing', async () => {
+  const page = await open('/angka/cara', { viewport: SMALL })
+  for (const path of ['', '/3201', '/indonesia/indikator/mutakhir', '/3201/indikator/corong']) {
+    await page.goto(`${base}/angka/2026-10${path}`)
+    for (const summary of await page.locator('main details:not([open]) > summary').elementHandles())
+      await summary.click()
+    await assertFit(page, path)
+  }
+})
+
+test('the head finds the five T at home, and each leads to the cases behind it', async () => {
+  const page = await open('/petugas', { viewport: { width: 1366, height: 768 } }, tokenOf('hendra'))
+  await assertFit(page, 'beranda')
+  await page.setViewportSize(SMALL)
+  assert.ok((await overflowPx(page)) <= 0)
+  const links = await page.locator('.lima a, #corong a').all()
+  assert.equal(links.length, 9)
+  for (const link of links) {
+    const href = (await link.getAttribute('href')) ?? ''
+    assert.equal((await page.request.get(base + href)).status(), 200, href)
+  }
+  const name = await page.locator('.lima > li:nth-child(3) a').innerText()
+  await follow(page, '.lima > li:nth-child(3) a')
+  assert.ok((await page.locator('h1').innerText()).includes(name))
+})
