@@ -68,7 +68,8 @@ async function open(peran: string, page = ''): Promise<{ statusCode: number; bod
 
 test('the first month shows every final status of a proposal, and none of its cases is left unfinished', async () => {
   const found = await names(
-    `select distinct status as nama from perkara where jenis = 'usulan' and created_at < '${SECOND}-01'`,
+    `select distinct status as nama from perkara
+    where jenis = 'usulan' and kode_kabkota = '3201' and created_at < '${SECOND}-01'`,
   )
   for (const status of ['ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik'])
     assert.ok(found.has(status), status)
@@ -122,7 +123,35 @@ test('each story has come to its end', async () => {
     new Set(['bayi']),
   )
   const moved = await names(`select distinct kode_kabkota as nama from individu where status_hidup = 'hidup'`)
-  assert.equal(moved.size, 2)
+  assert.ok(moved.has('3202'))
+})
+
+test("the history adds up: each month's register has grown by those who were approved, as far as rounding tells", async () => {
+  const { rows } = await testDb.owner.query<{ lebih: number | null }>(`
+    select t.jumlah - lag(t.jumlah) over (partition by t.kode_wilayah order by t.periode) - coalesce(d.jumlah, 0) as lebih
+    from angka t left join angka d on (d.periode, d.kode_wilayah, d.hal) = (t.periode, t.kode_wilayah, 'ditetapkan')
+    where t.hal = 'terdaftar' and length(t.kode_wilayah) = 4`)
+  const gaps = rows.flatMap(({ lebih }) => lebih ?? [])
+  assert.equal(gaps.length, 4 * 11)
+  assert.ok(
+    gaps.every((one) => Math.abs(one) <= 20),
+    gaps.join(),
+  )
+})
+
+test('four regencies differ; payments, re-interviews, answers, outreach and a survey give figures', async () => {
+  const counted = await names(
+    `select kode as nama from indikator where periode = '${SECOND}' and kode_wilayah = ''`,
+  )
+  for (const kode of ['dibayar_penuh', 'dibayar_tepat', 'wawancara_sama', 'berguna', 'diberitahu'])
+    assert.ok(counted.has(kode), kode)
+  const punctual = await names(`select (100 * bagian / dari)::text as nama from indikator
+    where periode = '${SECOND}' and kode = 'dibayar_tepat' and program = '' and length(kode_wilayah) = 4`)
+  assert.equal(punctual.size, 4)
+  assert.equal((await names('select kode_kabkota as nama from penjangkauan')).size, 4)
+  assert.deepEqual(await names('select kode_wilayah as nama from survei_terbitan'), new Set(['3201']))
+  const { body } = await app.inject(`/angka/${SECOND}`)
+  assert.match(body, /Indonesia: 4 dari 514[\s\S]*Orang yang diusulkan pada triwulan 1 tahun 2026/)
 })
 
 test('the front page names these people; an officer and they themselves can open what it links to', async () => {

@@ -17,8 +17,8 @@ export interface Example {
   /** Families that came from an older list. */
   terdaftar: SyntheticKeluarga[]
   fileList: string[]
-  /** What the villages and the ministry propose in the last days of a longer demo. */
-  kemudian: { desa: string; kementerian: string }
+  /** What the villages and the ministry propose in the last days of a longer demo, and the villages in its second month. */
+  kemudian: { desa: string; kementerian: string; kedua: string }
   dukcapilFile: string
   /** Poor people whom no village proposes: they propose themselves. */
   warga: Resident[]
@@ -36,8 +36,8 @@ export const DEMO_REGISTER = { kode_kabkota: '3201', keluarga: 2000, seed: 7 } a
  * percentage.
  */
 const PROPOSED_FAMILIES = 75
-/** The same for the last days of a longer demo: by the villages, and by the ministry. */
-const PROPOSED_LATER = { desa: 24, kementerian: 24 } as const
+/** The same for the last days of a longer demo: by the villages, and by the ministry. And for its second month. */
+const PROPOSED_LATER = { desa: 24, kementerian: 24, kedua: 45 } as const
 /** How many more propose themselves. */
 const CITIZEN = 12
 /** And in a longer demo. */
@@ -55,9 +55,7 @@ export async function createDemoRegister(
   const candidates = populasi.filter(isCandidate)
   const proposed = candidates.slice(0, -CITIZEN - NEWCOMERS)
   const diusulkan = proposed.splice(0, PROPOSED_FAMILIES)
-  const [desa, kementerian] = [PROPOSED_LATER.desa, PROPOSED_LATER.kementerian].map((n) =>
-    proposed.splice(0, n),
-  )
+  const [desa, kementerian, kedua] = Object.values(PROPOSED_LATER).map((n) => proposed.splice(0, n))
   markDeadWrongly(diusulkan)
   const newcomers = candidates.slice(-CITIZEN - NEWCOMERS, -CITIZEN)
   const baru = new Set([...diusulkan.filter((_, at) => at % NEW_EVERY === 0), ...newcomers])
@@ -70,6 +68,7 @@ export async function createDemoRegister(
   const kemudian = {
     desa: await write('usulan-terbaru', desa),
     kementerian: await write('usulan-kementerian', kementerian, 0, { sumber: 'kemensos' }),
+    kedua: await write('usulan-kedua', kedua, 0),
   }
   const dukcapilFile = join(dir, `dukcapil-${kode_kabkota}.jsonl`)
   const lines = populasi.flatMap((keluarga) => keluarga.dukcapil.map(dukcapilLine))
@@ -102,7 +101,7 @@ function markDeadWrongly(diusulkan: readonly SyntheticKeluarga[]): void {
 }
 
 /** Poor and not listed yet. */
-function isCandidate({ anggota, kebenaran }: SyntheticKeluarga): boolean {
+export function isCandidate({ anggota, kebenaran }: SyntheticKeluarga): boolean {
   return anggota.every((row) => row.terdaftar_sejak === null) && (kebenaran[0]?.desil ?? 10) <= 6
 }
 
@@ -113,7 +112,7 @@ export function headOf({ anggota: [head], kebenaran: [truth], kode_desa }: Synth
   return [{ nik, nama_lengkap, tanggal_lahir, kode_desa, jenis_kelamin: head.jenis_kelamin ?? 'P' }]
 }
 
-function papersOf({
+export function papersOf({
   kebenaran,
 }: SyntheticKeluarga): (readonly [string, Pick<Resident, 'nama_lengkap' | 'tanggal_lahir'>])[] {
   return kebenaran.flatMap(({ nik, nama_lengkap, tanggal_lahir }) =>

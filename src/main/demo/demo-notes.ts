@@ -8,6 +8,8 @@ import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 /** The state that the demo needs to continue after a stop. It contains no real people. */
 export interface DemoNotes {
   tokens: Readonly<Record<OfficerName, string>>
+  /** Those of the other regencies, by regency. */
+  others?: Readonly<Record<string, Readonly<Record<OfficerName, string>>>>
   /** The last day, for a demo of several months. */
   today?: string
   /** Number of finished scenes. */

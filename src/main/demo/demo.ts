@@ -9,15 +9,24 @@ import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
 import { addPetugas, tokenPetugas } from '../../core/petugas/petugas-command.ts'
+import { recordPenilaian } from '../../measures/indikator/penilaian.ts'
 import { chooseCast } from '../../demo/simulasi/cast.ts'
 import { createDemoRegister, DEMO_REGISTER, type Example } from '../../demo/simulasi/contoh.ts'
 import { loadPopulation } from '../../demo/simulasi/load.ts'
 import { pickTryOuts } from '../../demo/simulasi/month/citizens.ts'
 import { firstMonthOf, scenesUntil } from '../../demo/simulasi/month/last-months.ts'
 import { type Day, playScenes, scenesOfMonth } from '../../demo/simulasi/month/month.ts'
-import { appointTeam, FIRST, OFFICERS, signIn } from '../../demo/simulasi/month/officers.ts'
+import {
+  appointOtherTeam,
+  appointTeam,
+  FIRST,
+  nameIn,
+  OFFICERS,
+  signIn,
+} from '../../demo/simulasi/month/officers.ts'
 import type { Saga, Stage } from '../../demo/simulasi/month/stage.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
+import { createOtherRegencies, HOME_HABITS, type OtherRegency } from '../../demo/simulasi/other-regencies.ts'
 import { spawnDukcapil } from '../../demo/simulasi/spawn-dukcapil.ts'
 import type { Config } from '../settings/config.ts'
 import { writeOldAngka } from './demo-angka.ts'
@@ -78,6 +87,7 @@ export async function startDemo(
   const dir = join(setara.config.data, 'contoh', `${plan.kode_kabkota}-${plan.periode}`)
   const notes = await readNotes(dir)
   const contoh = await createDemoRegister(plan, dir)
+  const others = plan.today === undefined ? [] : await createOtherRegencies(plan, dir, contoh.dukcapilFile)
   const dukcapil = await spawnDukcapil(contoh.dukcapilFile)
   // in so small a regency the usual sample would often be empty: half of the cases never are
   const config = { ...setara.config, dukcapil_url: dukcapil.url, sampel_per_10000: 5_000 }
@@ -88,13 +98,9 @@ export async function startDemo(
       // whoever asks for an earlier day finds the people who were there when the first month began
       await startClock(setara, `${plan.periode}-01 00:00`)
       await loadPopulation(setara, { ...SISTEM, kabkota: plan.kode_kabkota }, contoh.terdaftar)
-      if (plan.today !== undefined)
-        await runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
-          writeOldAngka(act, plan.kode_kabkota, plan.periode),
-        )
-    }
+    } else if (!notes.tryOuts) await startClock(setara, stoppedAt(notes, plan.periode))
     worker = await startWorker(withRegistry)
-    return notes?.tryOuts ? notes : playOn(withRegistry, { address, plan, contoh, dir, notes, onDay })
+    return notes?.tryOuts ? notes : playOn(withRegistry, { address, plan, contoh, others, dir, notes, onDay })
   }
   return {
     played: play(),
@@ -106,6 +112,13 @@ export async function startDemo(
   }
 }
 
+/** When the last finished scene was. A worker that started at the real time would count months that are not played yet. */
+function stoppedAt({ today, done }: DemoNotes, periode: string): string {
+  const scenes = today === undefined ? scenesOfMonth(periode) : scenesUntil(today)
+  const [hari = `${periode}-01`, hour = '09:00'] = scenes[done - 1] ?? []
+  return `${hari} ${hour}`
+}
+
 const DASAR = 'SK Contoh 1/2026'
 const SISTEM = { ...{ petugas_id: null, peran: 'sistem', tugas: [], desa: '' }, dasar: DASAR }
 
@@ -113,6 +126,7 @@ interface Scene {
   address: string
   plan: DemoPlan
   contoh: Example
+  others: readonly OtherRegency[]
   dir: string
   notes: DemoNotes | null
   onDay(day: Day): void
@@ -120,7 +134,7 @@ interface Scene {
 
 async function playOn(
   setara: Setara,
-  { address, plan, contoh, dir, onDay, ...begun }: Scene,
+  { address, plan, contoh, others, dir, onDay, ...begun }: Scene,
 ): Promise<DemoNotes> {
   const { kode_kabkota, periode, files = contoh.fileList } = plan
   const clock = await openDemoClock(setara)
@@ -130,6 +144,8 @@ async function playOn(
       ...{ address, kode_kabkota, periode, hari: '', files, team: signIn(address, notes.tokens) },
       ...{ residents: contoh.warga, truth: contoh.kebenaran },
       ...{ fates: new Map(notes.fates), receipts: notes.receipts },
+      habits: HOME_HABITS,
+      families: contoh.terdaftar,
     }
     const keep = (done: number) => writeNotes(dir, { ...notes, done, fates: [...stage.fates] })
     const progress = { done: notes.done, onDay, onDone: keep }
@@ -138,8 +154,19 @@ async function playOn(
       const { kemudian, terdaftar, newcomers } = contoh
       const readLetter = (perkara_id: string) => openLetter(setara, perkara_id)
       const people = { cast: chooseCast(terdaftar), newcomers, stories: notes.stories }
-      const saga: Saga = { ...stage, ...people, kemudian, readLetter }
+      notes.others ??= await joinOthers(setara, stage, others, notes.tokens)
+      const saga: Saga = {
+        ...stage,
+        ...people,
+        kemudian,
+        readLetter,
+        rate: rateIn(setara),
+        others: stagesOf(stage, others, notes.others),
+      }
       await playScenes(saga, scenesUntil(notes.today), clock, progress)
+      await runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
+        writeOldAngka(act, [saga, ...saga.others], periode),
+      )
       await findTwice(setara, { kode_kabkota, malam: `${notes.today.slice(0, 7)}-01` })
     }
     const played = { ...notes, tryOuts: await pickTryOuts(stage) }
@@ -150,11 +177,57 @@ async function playOn(
   }
 }
 
+/** Fills the other regencies and appoints their officers, when visitors can already come in as those of the first one. */
+async function joinOthers(
+  setara: Setara,
+  { address, periode }: Stage,
+  others: readonly OtherRegency[],
+  home: DemoNotes['tokens'],
+): Promise<NonNullable<DemoNotes['others']>> {
+  const teams: Record<string, DemoNotes['tokens']> = {}
+  for (const { kode_kabkota, terdaftar } of others) {
+    await loadPopulation(setara, { ...SISTEM, kabkota: kode_kabkota }, terdaftar)
+    const nama = nameIn(kode_kabkota, 'admin')
+    const { peran } = OFFICERS.admin
+    await addPetugas(setara, { nama, peran, wilayah: kode_kabkota, dasar: DASAR, mulai: `${periode}-01` })
+    const admin = await tokenPetugas(setara, nama, TOKEN_DAYS)
+    teams[kode_kabkota] = await appointOtherTeam(address, { kode_kabkota, periode }, home, admin)
+    await signIn(address, home).pusdatin.act('jumlah_penduduk', 'recordPenduduk', kode_kabkota, {
+      kode_kabkota,
+      tahun: Number(periode.slice(0, 4)) - 1,
+      jumlah_penduduk: terdaftar.length * FAMILY_SIZE,
+      sumber_penduduk: 'perkiraan untuk contoh ini',
+    })
+  }
+  return teams
+}
+
+function stagesOf(
+  home: Stage,
+  others: readonly OtherRegency[],
+  teams: NonNullable<DemoNotes['others']>,
+): Stage[] {
+  return others.flatMap(({ kode_kabkota, habits, files, kebenaran: truth, terdaftar: families }) => {
+    const tokens = teams[kode_kabkota]
+    if (!tokens) return []
+    const team = signIn(home.address, tokens)
+    return [{ ...home, kode_kabkota, team, habits, files, truth, families, residents: [], receipts: [] }]
+  })
+}
+
 /** The demo skips the nights' searches. The one of the first night of a month compares everybody, here in the background. */
 async function findTwice(setara: Setara, isi: { kode_kabkota: string; malam: string }): Promise<void> {
   await runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
     enqueue(act.tx, { nama: GANDA_JOB, isi, key: isi.kode_kabkota }),
   )
+}
+
+/** Stores an answer as the case page does, in the session of the ticket: hundreds of whole pages would take a minute. */
+function rateIn(setara: Setara): Saga['rate'] {
+  return ({ perkara_id, kode_kabkota: kabkota }, said) => {
+    const holder = { petugas_id: null, peran: 'subjek', tugas: [], kabkota, desa: '', perkara: [perkara_id] }
+    return runAct(setara, holder, async (act) => recordPenilaian(act, await getRow(act, perkara_id), said))
+  }
 }
 
 /** Ticket and PIN on the letter that proposes the end of somebody's aid. */

@@ -64,7 +64,7 @@ export async function verifySome(saga: Saga): Promise<void> {
 }
 
 const visitAll = (saga: Saga, cases: readonly WaitingCase[]) =>
-  forEachCase(cases, ({ perkara_id }) => visit(saga, saga.team.lapangan, perkara_id))
+  forEachCase(cases, (one) => visit(saga, saga.team.lapangan, one))
 
 function leaveSome<T>(list: readonly T[], most: number): readonly T[] {
   return list.slice(0, -Math.min(most, Math.ceil(list.length / 3)))

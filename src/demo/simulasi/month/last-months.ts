@@ -1,6 +1,7 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import { reportToBoard } from './board.ts'
+import { everywhere, ordinaryMonth, reachOut } from './elsewhere.ts'
 import {
   askCorrection,
   bear,
@@ -38,6 +39,7 @@ import { beginNext, promiseSeed } from './ministry.ts'
 import { nothing, type Scene, scenesAfterLetter, scenesUntilLetter } from './month.ts'
 import { importOldRegister, visitOldData } from './old-data.ts'
 import type { Saga } from './stage.ts'
+import { announceSurvey, runSurvey } from './survey.ts'
 import {
   closeEvent,
   giveNik,
@@ -54,7 +56,7 @@ import { visitAgain } from './visits.ts'
 export const firstMonthOf = (today: string) => addPeriode(today.slice(0, 7), -2)
 
 /**
- * Three months of one regency until this day, YYYY-MM-DD: two whole ones, and the one that goes on. What begins in the
+ * Three months of the demo's regencies until this day, YYYY-MM-DD: two whole ones, and the one that goes on. What begins in the
  * first takes effect by the decision of the second.
  */
 export function scenesUntil(today: string): readonly Scene<Saga>[] {
@@ -62,10 +64,17 @@ export function scenesUntil(today: string): readonly Scene<Saga>[] {
   const scenes = [
     ...[...scenesUntilLetter(first), ...besides(first), ...scenesAfterLetter(first, 0)],
     ...secondMonth(addPeriode(first, 1)),
+    ...[0, 1].map((month) => reaching(addPeriode(first, month))),
+    ...ordinaryMonth(first, 0),
+    ...ordinaryMonth(addPeriode(first, 1), 1),
     ...lastDays(today),
   ]
   const timeOf = ([hari, hour]: Scene<Saga>) => `${hari} ${hour}`
   return scenes.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)))
+}
+
+function reaching(periode: string): Scene<Saga> {
+  return [`${periode}-02`, '08:00', 'Petugas menjangkau desa-desa', everywhere(reachOut)]
 }
 
 /** What else happens in the month that begins with the villages' proposals. */
@@ -92,6 +101,7 @@ function secondMonth(periode: string): readonly Scene<Saga>[] {
   const on = (day: string) => `${periode}-${day}`
   return [
     [on('02'), '08:00', 'Benih undian dijanjikan', promiseSeed],
+    [on('02'), '08:00', 'Peneliti mengumumkan survei', announceSurvey],
     [on('03'), '09:00', 'Surat jaminan kesehatan', signInsurance],
     [on('05'), '10:00', 'Seorang bayi lahir', bear],
     [on('06'), '10:00', 'Seorang warga minta tanggal lahirnya diperbaiki', askCorrection],
@@ -110,7 +120,7 @@ function secondMonth(periode: string): readonly Scene<Saga>[] {
     [on('16'), '09:00', 'Surat pengesahan kepala daerah', (stage) => endorse(stage, 'usulan')],
     [on('17'), '10:00', 'Berkas orang tanpa NIK dikembalikan untuk dilengkapi', returnReferrals],
     ...scenesAfterLetter(periode, 0),
-    [on('28'), '16:00', '', nothing],
+    [on('28'), '16:00', 'Hasil survei terbit', runSurvey],
     [on('28'), '16:30', 'BPJS menjawab', answerAsBpjs],
     [on('28'), '17:00', 'Jaminan seorang pasien diaktifkan lagi', insureAgain],
     [on('28'), '18:00', 'BPJS menjawab', answerAsBpjs],
@@ -135,6 +145,7 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(1), '10:00', 'Warga, rumah sakit, dan daerah meminta', askToday],
     [ago(1), '14:00', 'Seorang petugas membuka data banyak orang', lookUpMany],
     [today, '00:10', 'Rancangan penetapan bulan ini', beginNext],
+    [today, '00:10', 'Peneliti mengumumkan survei berikutnya', announceSurvey],
     [today, '00:20', '', nothing],
   ]
 }

@@ -1,16 +1,21 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
-import { forEachCase } from './client.ts'
-import type { Stage } from './stage.ts'
+import { forEachCase, type WaitingCase } from './client.ts'
+import { isAmong, type Stage } from './stage.ts'
+import { dwellingIn } from './visits.ts'
 
 /** Seed and quota of the month. In production the seed is random, and is kept secret until the draw. */
-export async function promiseSeed({ team, kode_kabkota, periode }: Stage): Promise<void> {
+export async function promiseSeed({ team, kode_kabkota, periode, habits }: Stage): Promise<void> {
   await team.pusdatin.act('benih', 'promiseBenih', periode, { periode, benih: seedOf(periode) })
   const next = nextPeriode(periode)
   await team.pusdatin.act('benih', 'promiseBenih', next, { periode: next, benih: seedOf(next) })
   for (const [program, jumlah] of Object.entries(KUOTA))
     await team.pusdatin.act('kuota', 'recordKuota', `${program} ${kode_kabkota} ${periode}`, {
-      ...{ program, kode_kabkota, periode, jumlah, dasar: 'SK Contoh 3/2026 tentang kuota' },
+      program,
+      kode_kabkota,
+      periode,
+      jumlah: Math.round((jumlah * habits.kuota) / 100),
+      dasar: 'SK Contoh 3/2026 tentang kuota',
     })
 }
 
@@ -50,14 +55,24 @@ async function readNik({ team }: Stage, perkara_id: string): Promise<string> {
  * The university interviews the sample again, and finds one case that must be verified again. The last
  * `left` are left for the visitors of the demo.
  */
-export async function interviewSample({ team }: Stage, left: number): Promise<void> {
+export async function interviewSample({ team, habits }: Stage, left: number): Promise<void> {
   const cases = await team.university.list('usulan', 'qa')
-  await forEachCase([...cases.slice(0, cases.length - left).entries()], ([at, { perkara_id }]) =>
+  await forEachCase([...cases.slice(0, cases.length - left).entries()], ([at, { perkara_id, kode_desa }]) =>
     team.university.take(perkara_id, 'recordQa', {
       ke: at === 0 ? 'perlu_verifikasi_ulang' : 'lolos',
       bukti: 'Wawancara ulang oleh mahasiswa.',
+      kriteria: answerAgain({ perkara_id, kode_desa }, habits.agrees),
     }),
   )
+}
+
+/** What the officer noted at the visit, but for some answers. */
+function answerAgain({ perkara_id, kode_desa }: WaitingCase, agrees: number): Record<string, boolean> {
+  const { tanpa_tempat_tinggal = false, ...asked } = dwellingIn(kode_desa)
+  const said = Object.entries(asked).map(
+    ([name, noted]) => [name, isAmong(agrees, name, perkara_id) === noted] as const,
+  )
+  return { tanpa_tempat_tinggal, ...Object.fromEntries(said) }
 }
 
 /** The ministry decides the month: pusdatin proposes, the minister determines. */

@@ -109,10 +109,12 @@ export async function playScenes<S extends Stage>(
   clock: Clock,
   progress: Progress,
 ): Promise<void> {
+  let now = ''
   for (const [at, [hari, hour, nama, play]] of scenes.entries()) {
     if (at < progress.done) continue
     if (nama !== '') progress.onDay({ hari, nama })
-    await clock.turnTo(`${hari} ${hour}`)
+    if (now !== `${hari} ${hour}`) await clock.turnTo(`${hari} ${hour}`)
+    now = `${hari} ${hour}`
     await play({ ...stage, hari, periode: hari.slice(0, 7) })
     await progress.onDone(at + 1)
   }

@@ -99,6 +99,36 @@ export async function appointTeam(
   return Object.fromEntries(tokens) as Record<OfficerName, string>
 }
 
+/** The name of an officer of another regency: names tell the demo's accounts apart. */
+export function nameIn(kode_kabkota: string, name: OfficerName): string {
+  return `${OFFICERS[name].nama} (${loadWilayah().nama(kode_kabkota)})`
+}
+
+/** The administrator of another regency, who has a token, appoints its officers. Those above it are the ones of `home`. */
+export async function appointOtherTeam(
+  address: string,
+  { kode_kabkota, periode }: { kode_kabkota: string; periode: string },
+  home: Readonly<Record<OfficerName, string>>,
+  admin: string,
+): Promise<Readonly<Record<OfficerName, string>>> {
+  const tokens = { ...home, admin }
+  const by = new Officer(address, admin)
+  for (const name of Object.keys(OFFICERS) as OfficerName[]) {
+    if (name === 'admin' || name === 'tetangga' || OFFICERS[name].peran in ABOVE) continue
+    const once = `${name} ${periode} ${kode_kabkota}`
+    const { petugas_id } = await by.act<{ petugas_id: string }>('petugas', 'appointPetugas', once, {
+      nama: nameIn(kode_kabkota, name),
+      peran: OFFICERS[name].peran,
+      mulai: `${periode}-01`,
+      dasar: DASAR,
+      kode_wilayah: kode_kabkota,
+    })
+    const made = await by.act<{ token: string }>('petugas', 'createToken', once, { petugas_id, hari: DAYS })
+    tokens[name] = made.token
+  }
+  return tokens
+}
+
 /** How people reach the office; every page of the demo shows it. The numbers are nobody's. */
 async function recordOffice(admin: Officer, kode_kabkota: string): Promise<void> {
   await admin.act('kantor', 'recordKantor', kode_kabkota, {

@@ -1,5 +1,7 @@
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Cast } from '../cast.ts'
 import type { Example } from '../contoh.ts'
+import type { Habits } from '../other-regencies.ts'
 import type { Fate } from './fate.ts'
 import type { Team } from './officers.ts'
 import type { Receipt } from './visitor.ts'
@@ -54,6 +56,9 @@ export interface Stage {
   periode: string
   hari: string
   team: Team
+  habits: Habits
+  /** Those who were in the register when the demo began. */
+  families: Example['terdaftar']
   /** Files with proposals that the villages upload. */
   files: readonly string[]
   residents: readonly Resident[]
@@ -65,19 +70,36 @@ export interface Stage {
   receipts: [Resident, Receipt][]
 }
 
+/** What a recipient says about their aid. */
+interface Rating {
+  program: string
+  keluarga_id: string | null
+  answers: Readonly<Record<'sampai' | 'utuh' | 'tepat_waktu' | 'berguna', boolean>>
+  kanal: 'web'
+}
+
 /** What a demo of several months has besides. */
 export interface Saga extends Stage {
   cast: Cast
+  /** The smaller regencies beside this one. */
+  others: readonly Stage[]
   /** People who propose themselves besides the residents; the first has no NIK yet. */
   newcomers: readonly Resident[]
   /** The files of proposals of the last days. */
   kemudian: Example['kemudian']
   /** What has happened to whom. */
   stories: Partial<Record<StoryName, Story>>
+  /** A recipient answers the scorecard on the page of their ticket's case. */
+  rate: (kasus: { perkara_id: string; kode_kabkota: string }, said: Rating) => Promise<void>
   /** Somebody opens the letter about their case at home: it has the ticket and the first PIN. */
   readLetter(perkara_id: string): Promise<Receipt>
 }
 
 export function fateOf({ fates }: Stage, perkara_id: string): Fate {
   return fates.get(perkara_id) ?? 'plain'
+}
+
+/** True for about this percentage of all ids, and always for the same ones. Each `question` picks others. */
+export function isAmong(percent: number, question: string, id: string): boolean {
+  return Number.parseInt(uuidFrom(question, id).slice(-6), 16) % 100 < percent
 }

@@ -78,10 +78,15 @@ async function meet(stage: Stage, kode_desa: string, cases: readonly WaitingCase
 
 function recordMeeting({ team, hari: tanggal }: Stage, kode_desa: string, number: number, isFull: boolean) {
   const nomor = `140/${number}/${tanggal}`
-  return team.operator.act<{ musyawarah_id: string }>('musyawarah', 'recordMusyawarah', nomor, {
-    ...{ kode_desa, dasar: 'berita_acara', nomor, tanggal },
-    ...{ hadir_perempuan: isFull ? 11 : 4, hadir_laki_laki: 19, kehadiran: attendance(isFull) },
-  })
+  return team.operator.act<{ musyawarah_id: string }>(
+    'musyawarah',
+    'recordMusyawarah',
+    `${kode_desa} ${nomor}`,
+    {
+      ...{ kode_desa, dasar: 'berita_acara', nomor, tanggal },
+      ...{ hadir_perempuan: isFull ? 11 : 4, hadir_laki_laki: 19, kehadiran: attendance(isFull) },
+    },
+  )
 }
 
 /** The groups at a meeting; without `isFull` two of them are missing. */

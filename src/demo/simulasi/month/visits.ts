@@ -1,6 +1,7 @@
 import { addDays } from '../../../platform/lib/date.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usulan/alasan.ts'
-import { forEachCase, type Officer } from './client.ts'
+import { forEachCase, type Officer, type WaitingCase } from './client.ts'
 import type { Fate } from './fate.ts'
 import { fateOf, type Stage } from './stage.ts'
 
@@ -12,7 +13,7 @@ export async function visitPeople(stage: Stage): Promise<void> {
     stage.fates.set(perkara_id, DIRECT[at] ?? 'plain')
   const cases = [...direct, ...(await lapangan.list('usulan', 'daftar_akhir'))]
   const inTime = cases.filter(({ perkara_id }) => fateOf(stage, perkara_id) !== 'late')
-  await forEachCase(inTime, ({ perkara_id }) => visit(stage, lapangan, perkara_id))
+  await forEachCase(inTime, (one) => visit(stage, lapangan, one))
 }
 
 /** Fates of the last people who proposed themselves, so that their tickets show different results. */
@@ -25,11 +26,15 @@ export async function visitLate(stage: Stage): Promise<void> {
     ...(await lapangan.list('usulan', 'daftar_akhir')),
     ...(await lapangan.list('usulan', 'diajukan')),
   ]
-  await forEachCase(cases, ({ perkara_id }) => visit(stage, lapangan, perkara_id))
+  await forEachCase(cases, (one) => visit(stage, lapangan, one))
   await verify(stage)
 }
 
-export async function visit(stage: Stage, officer: Officer, perkara_id: string): Promise<void> {
+export async function visit(
+  stage: Stage,
+  officer: Officer,
+  { perkara_id, kode_desa }: WaitingCase,
+): Promise<void> {
   const fate = fateOf(stage, perkara_id)
   const tanggal = stage.hari
   const once = { tanggal, cara: 'kunjungan' }
@@ -40,9 +45,12 @@ export async function visit(stage: Stage, officer: Officer, perkara_id: string):
         kunjungan: [{ ...once, tanggal: addDays(tanggal, -1) }, once, { tanggal, cara: 'tetangga' }],
         bukti: 'Rumah kosong pada dua kunjungan; tetangga tidak tahu.',
       }
-    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingOf(perkara_id) }
+    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingIn(kode_desa) }
   await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
 }
+
+/** By village, so that the members of a family, and whoever interviews them again, find the same dwelling. */
+export const dwellingIn = (kode_desa: string) => dwellingOf(uuidFrom('hunian', kode_desa))
 
 const QUESTIONS = [
   ...['kepala_tidak_bekerja', 'khawatir_makan', 'pangan_lebih_separuh', 'tanpa_belanja_pakaian'],
@@ -67,12 +75,12 @@ export async function verify(stage: Stage): Promise<void> {
   const isFit = ({ perkara_id }: { perkara_id: string }) =>
     typeof fateOf(stage, perkara_id) !== 'object' && fateOf(stage, perkara_id) !== 'visited_again'
   await verifikator.takeAll('usulan', 'verifyUsulan', cases.filter(isFit))
-  for (const { perkara_id } of cases.filter((one) => !isFit(one))) {
+  for (const { perkara_id, kode_desa } of cases.filter((one) => !isFit(one))) {
     const fate = fateOf(stage, perkara_id)
     if (typeof fate === 'object') await refuse(stage, perkara_id, fate.refused)
     else {
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'perlu_verifikasi_ulang' })
-      await visit(stage, lapangan_lain, perkara_id)
+      await visit(stage, lapangan_lain, { perkara_id, kode_desa })
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
     }
   }
@@ -81,8 +89,8 @@ export async function verify(stage: Stage): Promise<void> {
 /** Another officer visits whom the university has found in doubt. */
 export async function visitAgain(stage: Stage): Promise<void> {
   const { lapangan_lain, verifikator } = stage.team
-  for (const { perkara_id } of await lapangan_lain.list('usulan', 'perlu_verifikasi_ulang')) {
-    await visit(stage, lapangan_lain, perkara_id)
+  for (const { perkara_id, kode_desa } of await lapangan_lain.list('usulan', 'perlu_verifikasi_ulang')) {
+    await visit(stage, lapangan_lain, { perkara_id, kode_desa })
     await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
   }
 }
