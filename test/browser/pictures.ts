@@ -64,6 +64,7 @@ const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')
 if (isPractice) await takePractice(browser)
 else {
+  await takeFigures(browser)
   for (const screen of SCREENS) await takePictures(browser, screen)
   await takeDuties(browser)
 }
@@ -90,6 +91,16 @@ async function takePictures(from: Browser, screen: (typeof SCREENS)[number]): Pr
     await page.click('main form button')
     await save(page, `kasus-${screen.nama}`)
   }
+  await page.close()
+}
+
+/** The five T and the funnel, for the README. */
+async function takeFigures(from: Browser): Promise<void> {
+  const page = await from.newPage({ viewport: { width: 1280, height: 1000 } })
+  await page.goto(`${alamat}/angka`)
+  const { y = 0, height = 0 } = (await page.locator('#corong').boundingBox()) ?? {}
+  await page.setViewportSize({ width: 1280, height: Math.ceil(y + height) })
+  await save(page, 'angka-1280')
   await page.close()
 }
 
