@@ -16,7 +16,7 @@ create table penjangkauan (
   kode_kabkota text not null,
   primary key (penjangkauan_id, kode_kabkota),
   constraint penjangkauan_sekali unique (kode_desa, tanggal, cara, untuk, kode_kabkota),
-  constraint penjangkauan_sudah check (tanggal <= hari),
+  constraint penjangkauan_sudah check (tanggal <= hari + 1), -- the day begins earlier in the east
   constraint penjangkauan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
     references penugasan_hari (petugas_id, peran, kode_wilayah, hari, kode_kabkota)
 );

@@ -1160,7 +1160,7 @@ create table foto (
   kode_kabkota text not null,
   primary key (foto_id, kode_kabkota),
   constraint foto_urut unique (perkara_id, urutan, kode_kabkota),
-  constraint foto_paling_banyak check (((urutan >= 1) and (urutan <= 3))),
+  constraint foto_paling_banyak check (((urutan >= 1) and (urutan <= 6))) not valid,
   check ((octet_length(sidik_bi) = 16)),
   constraint foto_terhapus check ((((isi_enc is null) = (dihapus_pada is not null)) and ((kecil_enc is null)
       or (isi_enc is not null)))),
@@ -3073,6 +3073,7 @@ create table kunjungan_keluarga (
   dicatat_oleh uuid,
   kode_desa text not null,
   kode_kabkota text not null,
+  peristiwa_id uuid,
   primary key (kunjungan_id, kode_kabkota),
   check ((kode_kabkota = left(kode_desa, 4))),
   constraint kunjungan_keluarga_hasil check ((num_nonnulls(hasil, dikunjungi_pada, dicatat_oleh) = any (array[0, 3]))),
@@ -3092,7 +3093,7 @@ create policy buat on kunjungan_keluarga for insert with check (dalam_lingkup(ko
 create policy catat on kunjungan_keluarga for update using (dalam_lingkup(kode_kabkota, kode_desa)
     and (hasil is null)) with check (dicatat_oleh = petugas_sesi());
 grant select on kunjungan_keluarga to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (hasil, dikunjungi_pada, dicatat_oleh) on kunjungan_keluarga to setara_petugas;
+grant insert, update (hasil, dikunjungi_pada, dicatat_oleh, peristiwa_id) on kunjungan_keluarga to setara_petugas;
 
 create table foto_hunian (
   foto_id uuid not null,
@@ -4649,7 +4650,7 @@ create table penjangkauan (
   check (((kode_desa ~ '^[0-9]{10}$') and starts_with(kode_desa, kode_kabkota))),
   check (starts_with(kode_desa, tugas)),
   check ((peran = any (array['operator_desa', 'kepala_opd', 'admin_kabkota']))),
-  constraint penjangkauan_sudah check (tanggal <= hari),
+  constraint penjangkauan_sudah check ((tanggal <= (hari + 1))),
   check ((untuk = any (array['umum', 'perempuan', 'lansia', 'disabilitas', 'tanpa_nik', 'tanpa_tempat_tinggal',
       'adat']))),
   constraint penjangkauan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -4895,6 +4896,19 @@ create policy buat on laporan for insert with check ((dalam_lingkup(kode_kabkota
     or (peran_sesi() = 'kemendagri')) and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on laporan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on laporan to setara_petugas;
+
+create table sidik_tindakan (
+  sidik_tindakan_id uuid not null,
+  sidik_bi bytea not null,
+  petugas_id uuid,
+  kode_kabkota text not null,
+  primary key (sidik_tindakan_id, kode_kabkota),
+  check ((octet_length(sidik_bi) = 16))
+);
+create policy baca on sidik_tindakan for select using ((petugas_id = petugas_sesi())
+    or dalam_lingkup(kode_kabkota, null));
+create policy buat on sidik_tindakan for insert with check (not (petugas_id is distinct from petugas_sesi()));
+grant insert, select on sidik_tindakan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table hari_libur (
   peristiwa_id uuid not null,

@@ -74,12 +74,12 @@ test('the village office cannot see a photo, whoever added it, and neither can a
   await testDb.owner.query('delete from foto')
 })
 
-test('at most three photos per case, each once, and not larger than declared', async () => {
+test('at most six photos per case, each once, and not larger than declared', async () => {
   const three = [1, 2, 3].map((urutan) => insert({ urutan }))
   assert.deepEqual(await direct(testDb, rina, three), [1, 1, 1])
   const guard = (name: string) => constraint(testDb, 'foto', name)
   const most = 'foto_paling_banyak'
-  await assertGuard(testDb, () => put({ urutan: 4 }), unfit(most), await guard(most))
+  await assertGuard(testDb, () => put({ urutan: 7 }), unfit(most), await guard(most))
   const twice = () => direct(testDb, rina, [insert(), insert()])
   await assertGuard(testDb, twice, taken('foto_urut'), await guard('foto_urut'))
   const short = () => put({ isi: Buffer.alloc(38) })

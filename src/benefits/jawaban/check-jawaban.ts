@@ -8,7 +8,6 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { readDesilCell } from '../../core/penduduk/desil.ts'
-import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { compareFile, compareTyped } from './compare-jawaban.ts'
@@ -16,6 +15,7 @@ import { findById } from './find-people.ts'
 import { JAWABAN_JOB, type Jawaban, MINISTRY_PROGRAMS } from './jawaban.ts'
 import { getJawaban } from './jawaban-store.ts'
 import type { Row } from './read-rows.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 
 const ProgramField = Type.String({ pattern: '^[A-Z][A-Z0-9_]+$', maxLength: 24 })
 /** A million rows with NIK, card, name and status. */
@@ -116,7 +116,7 @@ type Sent = Pick<Jawaban, 'jawaban_id' | 'cakupan' | 'program' | 'kode_wilayah' 
 async function createJawaban(act: Act, sent: Sent): Promise<Jawaban | null> {
   const { jawaban_id, cakupan, program, kode_wilayah, tanggal } = sent
   requireTugas(act, kode_wilayah)
-  if (tanggal > dateOf(act.now))
+  if (tanggal > todayOf(act))
     throw new Problem('masukan.tidak_sah', {}, undefined, { tanggal_jawaban: 'galat.belum_tiba' })
   if (MINISTRY_PROGRAMS.every((one) => one.program !== program))
     throw new Problem('masukan.tidak_sah', {}, undefined, { program_jawaban: 'galat.enum' })

@@ -3,7 +3,7 @@ import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
-import { requirePast } from '../../records/individu/require-past.ts'
+import { findVisitDayFault } from '../../core/periode/local-day.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../../core/penduduk/keluarga.ts'
@@ -23,7 +23,7 @@ const Answers = Type.Object(
 /**
  * What a field officer found at a family without a case: somebody was there and the data are fresh again, with the answers about the
  * home if they were asked; or nobody was, and the family comes back onto the list. `keraguan`: why the family may no longer qualify,
- * which others examine. Problem kunjungan.tidak_ada.
+ * which others examine. Problems: kunjungan.tidak_ada, kunjungan.sudah_dicatat.
  */
 export const recordKunjungan = defineOfficeAct('kunjungan', 'recordKunjungan', {
   oleh: ['petugas_lapangan'],
@@ -35,20 +35,23 @@ export const recordKunjungan = defineOfficeAct('kunjungan', 'recordKunjungan', {
     keraguan: Type.Optional(Kata),
   },
   async run(act, { peristiwa_id, kunjungan_id, hasil, mulai, kriteria, keraguan }) {
-    requirePast(act, mulai)
     const visit = await getVisit(act, kunjungan_id)
-    if (visit.isDone) return
+    if (visit.peristiwa_id === peristiwa_id) return
+    const fault = findVisitDayFault(act, mulai)
+    if (fault) throw new Problem('masukan.tidak_sah', {}, undefined, { mulai: fault })
     const { keluarga_id, kode_desa, kode_kabkota } = visit
     requireTugas(act, kode_desa)
+    const { numAffectedRows } = await sql`
+      update kunjungan_keluarga set hasil = ${hasil}, dikunjungi_pada = ${mulai}::date,
+        dicatat_oleh = ${act.actor.petugas_id}, peristiwa_id = ${peristiwa_id}
+      where kunjungan_id = ${kunjungan_id} and kode_kabkota = ${kode_kabkota} and hasil is null`.execute(
+      act.tx,
+    )
+    if (numAffectedRows === 0n) throw new Problem('kunjungan.sudah_dicatat')
     const answers: Partial<Kriteria262> = kriteria ?? {}
     const seen = { ...tickedKriteria([]), ...answers, keluarga_id, kode_kabkota }
     if (hasil === 'ditemui' && Object.keys(answers).length > 0)
       await recordHunian262(act, [{ ...seen, sumber: 'kunjungan', tanggal_sumber: mulai }])
-    await sql`update kunjungan_keluarga set hasil = ${hasil}, dikunjungi_pada = ${mulai}::date,
-        dicatat_oleh = ${act.actor.petugas_id}
-      where kunjungan_id = ${kunjungan_id} and kode_kabkota = ${kode_kabkota} and hasil is null`.execute(
-      act.tx,
-    )
     const isi = { kunjungan_id, hasil, mulai, ...(keraguan !== undefined && { keraguan }) }
     await recordAudit(act, { jenis: 'kunjungan.record', kode_kabkota, subject_id: keluarga_id, isi })
     if (keraguan !== undefined) await referFamily(act, visit, { peristiwa_id, bukti: keraguan })
@@ -59,12 +62,13 @@ interface Visit {
   keluarga_id: string
   kode_desa: string
   kode_kabkota: string
-  isDone: boolean
+  /** The act that recorded its result. */
+  peristiwa_id: string | null
 }
 
 async function getVisit({ tx }: Act, kunjungan_id: string): Promise<Visit> {
   const { rows } = await sql<Visit>`
-    select keluarga_id, kode_desa, kode_kabkota, hasil is not null as "isDone" from kunjungan_keluarga
+    select keluarga_id, kode_desa, kode_kabkota, peristiwa_id from kunjungan_keluarga
     where kunjungan_id = ${kunjungan_id}`.execute(tx)
   if (!rows[0]) throw new Problem('kunjungan.tidak_ada')
   return rows[0]

@@ -83,7 +83,7 @@ export async function readFindings(
     left join hunian w on w.hunian_id = v.hunian_id and w.kode_kabkota = v.kode_kabkota
     where v.perkara_id = any (${items.map(({ perkara_id }) => perkara_id)}::uuid[]) and v.kode_kabkota = ${kode_kabkota}
       and v.jenis = 'lapangan'
-    order by v.perkara_id, e.urutan desc`.execute(act.tx)
+    order by v.perkara_id, e.urutan desc, w.versi desc`.execute(act.tx)
   const subjects = new Map(
     items
       .filter(({ hasPlace }) => hasPlace)

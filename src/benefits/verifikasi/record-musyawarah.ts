@@ -4,11 +4,11 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createSubjectKeys, openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, Jumlah, KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
 import { findMissingKelompok, hasInclusionQuorum, KELOMPOK } from './musyawarah.ts'
 import { isRecorded } from './musyawarah-store.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 
 const Attendance = Type.Object({
   kelompok: Type.Enum(KELOMPOK),
@@ -40,7 +40,7 @@ export const recordMusyawarah = defineOfficeAct('musyawarah', 'recordMusyawarah'
     const kuorum_inklusi = hasInclusionQuorum(musyawarah)
     const answer = { musyawarah_id, ...(said.dasar === 'berita_acara' && { kuorum_inklusi }) }
     if (await isRecorded(act, musyawarah_id)) return answer
-    if (said.tanggal > dateOf(act.now)) throw new Problem('masukan.tidak_sah', { isian: 'tanggal' })
+    if (said.tanggal > todayOf(act)) throw new Problem('masukan.tidak_sah', { isian: 'tanggal' })
     const missing = findMissingKelompok(musyawarah)
     if (missing.length > 0)
       throw new Problem('masukan.tidak_sah', { isian: 'kehadiran', kelompok: missing.join() })

@@ -31,8 +31,8 @@ export const Kriteria = Type.Object({
 
 /**
  * Records a field officer's visit, with earlier visits and attempts: the answers of Kepmensos 262, or other evidence
- * (a homeless person has no floor to look at), or that the person was not found. The answers become the newest
- * version of the family's dwelling. Problems: masukan.tidak_sah (a date in the future), usulan.bukti_kurang,
+ * (a homeless person has no floor to look at), or that the person was not found. The answers become a
+ * version of the family's dwelling. Problems: masukan.tidak_sah (a day to come, or long ago), usulan.bukti_kurang,
  * usulan.kunjungan_kurang (not found after too few attempts: missVisit records each attempt until then).
  */
 export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapangan', {

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { dateOf } from '../../core/periode/wib.ts'
+import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
 import { Kata, Tanggal } from '../../core/perkara/fields.ts'
 import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../intake/usulan/alasan.ts'
 
@@ -16,10 +16,14 @@ export const KunjunganList = Type.Array(
   { minItems: 1, maxItems: 12 },
 )
 
-/** Problem masukan.tidak_sah for a visit with a date in the future. */
-export function requirePast({ now }: Pick<Act, 'now'>, visits: readonly Kunjungan[]): void {
-  if (visits.some(({ tanggal }) => tanggal > dateOf(now)))
-    throw new Problem('masukan.tidak_sah', { isian: 'kunjungan' })
+/** Problem masukan.tidak_sah for a visit on a day to come, or long ago. */
+export function requirePast(act: Pick<Act, 'now' | 'actor'>, visits: readonly Kunjungan[]): void {
+  const faults = visits.flatMap(({ tanggal }, n) => {
+    const fault = findVisitDayFault(act, tanggal)
+    return fault === null ? [] : [[`kunjungan.${n}.tanggal`, fault] as const]
+  })
+  if (faults.length > 0)
+    throw new Problem('masukan.tidak_sah', { isian: 'kunjungan' }, undefined, Object.fromEntries(faults))
 }
 
 /** `tidak_ditemukan` needs at least two visits on different days and one attempt by phone or through a neighbour. */
@@ -34,6 +38,6 @@ export const Alasan = Type.Enum(Object.keys(ALASAN_TIDAK_LAYAK) as AlasanTidakLa
 export const Refusal = { alasan: Alasan, bukti: Kata, kata: Kata }
 
 /** Initial values for a field officer, who fills in the form during the visit. */
-export function visitToday({ now }: Pick<Act, 'now'>) {
-  return { 'kunjungan.0.tanggal': dateOf(now), 'kunjungan.0.cara': 'kunjungan' }
+export function visitToday(act: Pick<Act, 'now' | 'actor'>) {
+  return { 'kunjungan.0.tanggal': todayOf(act), 'kunjungan.0.cara': 'kunjungan' }
 }

@@ -15,7 +15,7 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import { findOptions } from '../../core/perkara/options.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
-import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import type { CaseRow } from './forms/act-form.tsx'
 import { pageOfThing, readUsul } from './forms/read-usul.ts'
@@ -40,6 +40,7 @@ import {
 import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
 import { aloneFields, type FormBody, takeAlone, takeMarked } from './forms/take-form.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
@@ -92,7 +93,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: strin
     async show(act, { request, frame, again }) {
       requirePart(act, declared)
       const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
-      const today = dateOf(act.now)
+      const today = todayOf(act)
       const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
       const body = { ...fresh, ...request.query, ...again?.body }
       const errors = errorsOf(again?.verdicts ?? [], fields)

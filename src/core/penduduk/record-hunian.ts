@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Sumber } from './individu.ts'
-import type { Kriteria262, NewHunian } from './keluarga.ts'
+import { KRITERIA_262, type Kriteria262, tickedKriteria } from './keluarga.ts'
 
 /** The answers to the criteria of Kepmensos 262/HUK/2022, as seen at a family's dwelling on a given day. */
 export interface Hunian262 extends Kriteria262, Sumber {
@@ -11,10 +11,18 @@ export interface Hunian262 extends Kriteria262, Sumber {
   kode_kabkota: string
 }
 
+type Version = Hunian262 & { hunian_id: string; versi: number }
+
+const DWELLING = ['lantai', 'dinding', 'atap', 'air', 'penerangan', 'daya', 'jamban', 'luas_lantai', 'aset']
+const FACTS = [...KRITERIA_262, ...DWELLING]
+/** Sources of a proposal. Nobody has seen what it says, so a visit replaces all its criteria, whatever the day. */
+const UNSEEN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos']
+
 /**
- * Adds a new version of families' dwellings. Earlier versions stay, and facts that a visit does not ask for (floor,
- * roof ...) keep their last value. Returns the dwellings' ids by family. If members of one family are visited at the
- * same time, the second call waits and continues from the first one's version. Errors: a family that occurs twice.
+ * Adds a new version of families' dwellings. Earlier versions stay, and what a visit did not ask keeps its last value.
+ * The highest version is always the newest observation: an older one that arrives later is stored, and the newer one
+ * again after it. Returns the dwellings' ids by family. If members of one family are visited at the same time, the
+ * second call waits and continues from the first one's version. Errors: a family that occurs twice.
  */
 export async function recordHunian262(
   act: Act,
@@ -24,23 +32,32 @@ export async function recordHunian262(
   for (const kode_kabkota of new Set(seen.map((hunian) => hunian.kode_kabkota)))
     await sql`select from keluarga where keluarga_id = any(${ids}::uuid[]) and kode_kabkota = ${kode_kabkota}
       order by keluarga_id for no key update`.execute(act.tx)
-  const { rows } = await sql<NewHunian & { versi: number }>`
-    select distinct on (keluarga_id, kode_kabkota) hunian_id, keluarga_id, versi, lantai, dinding, atap, air, penerangan,
-      daya, jamban, luas_lantai, aset
+  const { rows } = await sql<Version>`
+    select distinct on (keluarga_id, kode_kabkota) hunian_id, keluarga_id, versi, sumber, tanggal_sumber, kode_kabkota,
+      ${sql.join(FACTS.map((name) => sql.ref(name)))}
     from hunian where keluarga_id = any(${ids}::uuid[]) order by keluarga_id, kode_kabkota, versi desc`.execute(
     act.tx,
   )
   const lastOf = new Map(rows.map((row) => [row.keluarga_id, row]))
-  const written = seen.map((hunian) => {
-    const last = lastOf.get(hunian.keluarga_id)
-    const hunian_id = last?.hunian_id ?? uuidFrom('hunian', hunian.keluarga_id)
-    return { ...NOT_ASKED, ...last, ...hunian, hunian_id, versi: (last?.versi ?? 0) + 1 }
-  })
+  const written = seen.flatMap((hunian) => nextVersions(hunian, lastOf.get(hunian.keluarga_id)))
   await insertRows(act.tx, 'hunian', written)
   return new Map(written.map((row) => [row.keluarga_id, row.hunian_id]))
 }
 
-const NOT_ASKED = {
-  ...{ lantai: null, dinding: null, atap: null, air: null, penerangan: null, daya: null, jamban: null },
-  ...{ luas_lantai: null, aset: null },
+function nextVersions(hunian: Hunian262, last: Version | undefined): Version[] {
+  const hunian_id = last?.hunian_id ?? uuidFrom('hunian', hunian.keluarga_id)
+  const next = { ...hunian, hunian_id, versi: (last?.versi ?? 0) + 1 }
+  if (!last) return [fillGaps(next, {})]
+  if (UNSEEN.includes(last.sumber)) return [fillGaps(next, { ...last, ...tickedKriteria([]) })]
+  if (last.tanggal_sumber <= hunian.tanggal_sumber) return [fillGaps(next, last)]
+  return [fillGaps(next, {}), fillGaps({ ...last, versi: next.versi + 1 }, hunian)]
+}
+
+/** A version with every fact: its own, else the older one's, else null. */
+function fillGaps(version: Version, older: object): Version {
+  const [own, known] = [new Map(Object.entries(version)), new Map(Object.entries(older))]
+  return {
+    ...version,
+    ...Object.fromEntries(FACTS.map((name) => [name, own.get(name) ?? known.get(name) ?? null])),
+  }
 }

@@ -8,11 +8,12 @@ import { inSpan } from '../../platform/lib/span.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
 import type { Section } from './look.ts'
-import { endUsul, findUsul, proposeAct, type Usul } from './usul-store.ts'
+import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
 import { readOffice } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
+import { claimAnswers, requireAsProposed } from './same-answers.ts'
 
 /**
  * Which case, which act, and the new status. The caller chooses the act's id: an act sent twice with one id is done
@@ -228,6 +229,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     // a party has joined or left since it was proposed
     if (kedua && proposed && proposed.peran !== kedua)
       throw new Problem('perkara.tanpa_paraf', { peran: kedua })
+    if (proposed) requireAsProposed(sent, proposed.isi)
     if (kedua && !proposed) {
       if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
       const input = readOffice(spec.fields, sent)
@@ -243,6 +245,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
     const input = readOffice(spec.fields, proposed?.isi ?? sent)
     await requireSigned(act, input)
+    if (!proposed) await claimAnswers(act, { tindakan, input, kode_kabkota: ownKabkota(act) })
     const hasil = await spec.run(act, input, proposed)
     if (proposed) await endUsul(act, proposed)
     return hasil === undefined ? [] : [{ perkara_id: '', hasil }]

@@ -6,10 +6,10 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { dateOf } from '../periode/wib.ts'
 import { defineOfficeAct, type OfficeInput, type Proposer } from './act.ts'
 import { Dasar, FileField, Tanggal } from './fields.ts'
 import type { Section } from './look.ts'
+import { todayOf } from '../periode/local-day.ts'
 
 /** The document by which a party that is not on this installation acted. */
 export const DOKUMEN = {
@@ -70,7 +70,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
 /** Refuses a record for a party that acts here itself, and a document of a day that has not come. */
 export function checkDokumen(act: Act, pihak: Pihak, { tanggal_dokumen }: Dokumen): void {
   if (!act.luar.includes(pihak)) throw new Problem('perkara.pihak_hadir')
-  if (tanggal_dokumen > dateOf(act.now))
+  if (tanggal_dokumen > todayOf(act))
     throw new Problem('perkara.dokumen_mendatang', {}, undefined, { tanggal_dokumen: 'galat.belum_tiba' })
 }
 

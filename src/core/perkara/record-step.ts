@@ -19,6 +19,7 @@ import { RECORDERS, recordedSteps, type Step } from './steps.ts'
 import { takeAll, type Verdict } from './take.ts'
 import { endUsul } from './usul-store.ts'
 import { subjectOf } from './write-steps.ts'
+import { requireAsProposed } from './same-answers.ts'
 
 /**
  * An officer's act on one case, from its page or the API. The step of an outside party is not taken at once: a
@@ -31,6 +32,7 @@ export async function takeOne(act: Act, declared: CaseAct, sent: Partial<CaseInp
   if (!locked) return declared.call(act, { perkara: [sent] })
   const all = await findPrepared(act, declared.kind, locked)
   const known = all.find((one) => one.usul_id === peristiwa_id && one.tindakan === declared.tindakan)
+  if (known) requireAsProposed(sent, known.input)
   if (known) return answerPrepared(act, declared, locked, known)
   const [only, ...others] = Object.keys(declared.ke)
   const ke = sent.ke ?? (others.length === 0 ? only : undefined)

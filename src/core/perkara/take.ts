@@ -6,6 +6,7 @@ import { findOptions, type Option } from './options.ts'
 import { beginPerkara, findTaken, lockPerkara, type Perkara } from './perkara-store.ts'
 import { readInput } from './read-input.ts'
 import { writeSteps } from './write-steps.ts'
+import { keepAnswers, requireSameAnswers, type SentAct } from './same-answers.ts'
 
 /** The result for one case: its status and the returned data, or the Problem that prevented it. */
 export interface Verdict<R = unknown> {
@@ -29,7 +30,7 @@ export async function takeEach(
   const isParaf = steps.every(({ peran }) => peran !== act.actor.peran)
   const read = []
   for (const one of sent) read.push(await admit(act, declared, readInput(declared, one, isParaf)))
-  return decide(act, declared, sent, read)
+  return decide(act, declared, read, sent)
 }
 
 async function admit(act: Act, declared: CaseAct, input: CaseInput | Problem): Promise<CaseInput | Problem> {
@@ -52,7 +53,7 @@ export async function takeAll<R>(
   declared: CaseAct,
   inputs: readonly CaseInput[],
 ): Promise<Verdict<R>[]> {
-  const verdicts = await decide<R>(act, declared, inputs, inputs)
+  const verdicts = await decide<R>(act, declared, inputs, null)
   for (const { masalah } of verdicts) if (masalah) throw masalah
   return verdicts
 }
@@ -60,20 +61,23 @@ export async function takeAll<R>(
 function decide<R>(
   act: Act,
   declared: CaseAct,
-  sent: readonly Partial<CaseInput>[],
   inputs: readonly (CaseInput | Problem)[],
+  sent: readonly Partial<CaseInput>[] | null,
 ): Promise<Verdict<R>[]> {
   if (inputs.length === 0) return Promise.resolve([])
   const nama = `${declared.kind.jenis}/${declared.tindakan}`
-  return inSpan(nama, () => decideAll(act, declared, sent, inputs))
+  return inSpan(nama, () => decideAll(act, declared, inputs, sent))
 }
 
-/** Checks all cases before writing anything. Then it writes those that passed, together. */
+/**
+ * Checks all cases before writing anything. Then it writes those that passed, together. `sent`: what came through a
+ * page or the API; only there can an id come again with other answers.
+ */
 async function decideAll<R>(
   act: Act,
   declared: CaseAct,
-  sent: readonly Partial<CaseInput>[],
   inputs: readonly (CaseInput | Problem)[],
+  sent: readonly Partial<CaseInput>[] | null,
 ): Promise<Verdict<R>[]> {
   const valid = inputs.flatMap((input) => (input instanceof Problem ? [] : [input]))
   const locked = await lockPerkara(act, declared.kind, valid, declared.begin !== undefined)
@@ -83,7 +87,7 @@ async function decideAll<R>(
   const known: Case[] = []
   const verdicts: Verdict<R>[] = []
   for (const [n, input] of inputs.entries()) {
-    const perkara_id = sent[n]?.perkara_id ?? ''
+    const perkara_id = (sent ?? valid)[n]?.perkara_id ?? ''
     try {
       if (input instanceof Problem) throw input
       if (seen.has(perkara_id)) throw new Problem('perkara.langkah_salah')
@@ -91,6 +95,7 @@ async function decideAll<R>(
       const found = locked.get(perkara_id) ?? (await beginPerkara(act, declared, input))
       const perkara = placePerkara(found, input)
       const before = taken.get(input.peristiwa_id)
+      if (sent && before !== undefined) await requireSameAnswers(act, sentOf(declared, { perkara, input }))
       const option = before === undefined ? await judge(act, declared, { perkara, input }) : null
       if (option && !hasInitialled(act, perkara, option)) passed.push({ perkara, input, option })
       known.push({ perkara, input })
@@ -101,7 +106,16 @@ async function decideAll<R>(
     }
   }
   await writePassed(act, declared, passed)
+  const stepped = sent ? passed.filter(({ option }) => !option.isParaf) : []
+  await keepAnswers(
+    act,
+    stepped.map((one) => sentOf(declared, one)),
+  )
   return declared.hand ? handOver(act, declared, verdicts, known) : verdicts
+}
+
+function sentOf({ tindakan }: CaseAct, { perkara, input }: Case): SentAct {
+  return { tindakan, input, kode_kabkota: perkara.kode_kabkota }
 }
 
 /** The case, with the month and the person that this step sets. */

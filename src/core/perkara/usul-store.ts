@@ -34,11 +34,15 @@ interface NewUsul {
   input: { peristiwa_id: string; kode_kabkota?: unknown }
 }
 
+/** The region under which an officer's rows stand when they are about no place. */
+export function ownKabkota({ actor }: Pick<Act, 'actor'>): string {
+  return actor.tugas[0]?.slice(0, 4) || NASIONAL
+}
+
 /** Stores the input of the first officer until another officer sends the same id. */
 export async function proposeAct(act: Act, { noun, tindakan, input }: NewUsul): Promise<void> {
   const { petugas_id, peran, tugas: appointments } = act.actor
-  const own = appointments[0]?.slice(0, 4) || NASIONAL
-  const kode_kabkota = typeof input.kode_kabkota === 'string' ? input.kode_kabkota : own
+  const kode_kabkota = typeof input.kode_kabkota === 'string' ? input.kode_kabkota : ownKabkota(act)
   const tugas = appointments.find((kode) => kode.startsWith(kode_kabkota) || kode_kabkota.startsWith(kode))
   requireDuty(act, kode_kabkota)
   const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input }

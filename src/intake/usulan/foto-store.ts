@@ -19,13 +19,16 @@ export interface Foto {
   /** False after the picture was erased. */
   isAda: boolean
   hasSmall: boolean
+  /** An officer added it; else somebody who holds the ticket. */
+  isByPetugas: boolean
 }
 
 type OwnCaseRef = Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota' | 'tenggat'>
 
 /**
  * Adds a picture from readFoto to a proposal that is still open. The same picture sent again is the same
- * photo. Returns 'cukup' when there are already three. Problem perkara.langkah_salah when the case has ended.
+ * photo. Returns 'cukup' when the sender's side, officers or the ticket's holders, already has three.
+ * Problem perkara.langkah_salah when the case has ended.
  */
 export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): Promise<'ada' | 'cukup'> {
   const { perkara_id, akar_id, kode_kabkota } = perkara
@@ -34,7 +37,8 @@ export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): 
   const known = await listFoto(act, perkara_id)
   if (known.some((foto) => foto.foto_id === foto_id)) return 'ada'
   if (perkara.tenggat === null) throw new Problem('perkara.langkah_salah')
-  if (known.length >= MAX_FOTO) return 'cukup'
+  const own = known.filter(({ isByPetugas }) => isByPetugas === (act.actor.petugas_id !== null))
+  if (own.length >= MAX_FOTO) return 'cukup'
   const subject_id = subjectOf(usulan, perkara)
   const { petugas_id, peran } = act.actor
   const row = {
@@ -51,8 +55,9 @@ export async function addFoto(act: Act, perkara: OwnCaseRef, picture: NewFoto): 
 /** The photos of a case that the session may see, oldest first. */
 export async function listFoto(act: Act, perkara_id: string): Promise<Foto[]> {
   const { rows } = await sql<Foto>`
-    select foto_id, waktu, isi_enc is not null as "isAda", kecil_enc is not null as "hasSmall" from foto
-    where perkara_id = ${perkara_id} order by urutan`.execute(act.tx)
+    select foto_id, waktu, isi_enc is not null as "isAda", kecil_enc is not null as "hasSmall",
+      petugas_id is not null as "isByPetugas"
+    from foto where perkara_id = ${perkara_id} order by urutan`.execute(act.tx)
   return rows
 }
 

@@ -1,6 +1,6 @@
 import { LIMITS } from '../../platform/lib/limits.ts'
 
-/** Maximum number of photos per case. */
+/** Maximum number of photos per case from each side: the ticket's holders, and officers. */
 export const MAX_FOTO = 3
 /** Upload limit. A phone's photo has 2 to 6 MB. */
 export const FOTO_MASUK_BYTES = LIMITS.fotoBytes

@@ -16,7 +16,7 @@ import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { ALASAN_TIDAK_LAYAK } from './alasan.ts'
 import type { Usulan } from './details.ts'
 import { PERAN_FOTO } from './foto.ts'
-import { listFoto } from './foto-store.ts'
+import { type Foto, listFoto } from './foto-store.ts'
 import { KODE } from './record-nik-elsewhere.ts'
 import { usulan } from './steps.ts'
 import { messageCell } from './submit-usulan.ts'
@@ -179,17 +179,16 @@ async function readSaid(
     ...catatan.flatMap((one) => tellCatatan(one, tell)),
   ]
   const foto = await listFoto(act, perkara.perkara_id)
-  const pictures = foto.map(({ foto_id, isAda, hasSmall }, n): Cell[] => [
-    `Foto ${n + 1}`,
-    isAda
-      ? {
-          text: 'Lihat',
-          href: `/petugas/foto/${foto_id}`,
-          ...(hasSmall && { image: `/petugas/foto/${foto_id}?kecil=ya` }),
-        }
-      : 'gambarnya sudah dihapus',
-  ])
-  return [{ title: 'Yang disampaikan', rows: [...said, ...pictures] }].filter(({ rows }) => rows.length > 0)
+  return [
+    { title: 'Yang disampaikan', rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)] },
+    { title: 'Foto dari petugas', rows: foto.filter((one) => one.isByPetugas).map(tellFoto) },
+  ].filter(({ rows }) => rows.length > 0)
+}
+
+function tellFoto({ foto_id, isAda, hasSmall }: Foto, n: number): Cell[] {
+  const href = `/petugas/foto/${foto_id}`
+  const link = { text: 'Lihat', href, ...(hasSmall && { image: `${href}?kecil=ya` }) }
+  return [`Foto ${n + 1}`, isAda ? link : 'gambarnya sudah dihapus']
 }
 
 async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {

@@ -13,6 +13,7 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
 import { proposeIndividu } from './propose-individu.ts'
 import { writeForm } from './write-form.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 
 const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
 
@@ -47,7 +48,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     const { nik = null, tanggal_lahir = null } = said
     const { jenis_kelamin = null, nama_ibu_kandung = null, alamat = null } = said
     if (nik !== null && !isWellFormed(nik)) throw new Problem('masukan.tidak_sah', { isian: 'nik' })
-    if (tanggal_lahir !== null && tanggal_lahir > dateOf(act.now))
+    if (tanggal_lahir !== null && tanggal_lahir > todayOf(act))
       throw new Problem('masukan.tidak_sah', { isian: 'tanggal_lahir' })
     if (perkiraan_lahir !== undefined) requireMother({ jenis_kelamin, tanggal_lahir }, dateOf(act.now))
     const telepon = readPhoneNumber(typed ?? '')

@@ -808,6 +808,7 @@ export const COLUMNS = {
     dicatat_oleh: 'uuid',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    peristiwa_id: 'uuid',
   },
   kuota: {
     kuota_id: 'uuid',
@@ -1957,6 +1958,12 @@ export const COLUMNS = {
     nomor: 'smallint',
     induk_id: 'uuid',
     jawab_hari: 'smallint',
+    kode_kabkota: 'text',
+  },
+  sidik_tindakan: {
+    sidik_tindakan_id: 'uuid',
+    sidik_bi: 'bytea',
+    petugas_id: 'uuid',
     kode_kabkota: 'text',
   },
   sms_dialog: {

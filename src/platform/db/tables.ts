@@ -875,6 +875,7 @@ export interface KunjunganKeluarga {
   dicatat_oleh: string | null
   kode_desa: string
   kode_kabkota: string
+  peristiwa_id: string | null
 }
 
 export interface Kuota {
@@ -2125,6 +2126,13 @@ export interface Sanggahan {
   kode_kabkota: string
 }
 
+export interface SidikTindakan {
+  sidik_tindakan_id: string
+  sidik_bi: Buffer
+  petugas_id: string | null
+  kode_kabkota: string
+}
+
 export interface SmsDialog {
   pengirim_bi: Buffer
   urutan: number
@@ -2610,6 +2618,7 @@ export interface DB {
   rujukan: Rujukan
   sambungan: Sambungan
   sanggahan: Sanggahan
+  sidik_tindakan: SidikTindakan
   sms_dialog: SmsDialog
   sms_kirim: SmsKirim
   sms_tujuan: SmsTujuan

@@ -12,6 +12,7 @@ export type BlindField =
   | 'berkas'
   | 'undian'
   | 'foto'
+  | 'tindakan'
   | 'komponen'
   | 'kerja'
   | 'limit'

@@ -4,8 +4,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { tellPhone } from '../../core/kabar/follow-phone.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
-import type { IndividuFakta } from '../../core/penduduk/individu.ts'
-import { findFakta } from '../../core/penduduk/open-individu.ts'
+import type { IndividuFakta, Sumber } from '../../core/penduduk/individu.ts'
+import { findFakta, findFaktaRiwayat, lockIndividu } from '../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Kata, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { NEIGHBOURS } from './case-team.ts'
@@ -35,6 +35,8 @@ const IDENTITY = {
   status_kawin: Type.Optional(codes(4)),
 }
 const FACTS = Type.Object({ ...SMALL, ...IDENTITY })
+const CORRECTABLE = Object.keys(FACTS.properties) as (keyof Static<typeof FACTS>)[]
+const SOURCES = ['warga', 'dokumen', 'kunjungan'] as const
 const CLEARABLE = [
   ...['telepon', 'alamat', 'pendidikan', 'pekerjaan', 'nik', 'tempat_lahir', 'tanggal_lahir'],
   ...['jenis_kelamin', 'nama_ibu_kandung', 'status_kawin'],
@@ -43,13 +45,13 @@ const CLEARABLE = [
 /**
  * Corrects facts about a person, who is told. Only the fields that were sent change, and those in `kosongkan` become unknown; the
  * earlier values stay in the history, and it can be undone. Problems: individu.tidak_ada, individu.perlu_verifikator,
- * individu.nik_dipakai.
+ * individu.nik_dipakai, individu.lebih_baru.
  */
 export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
   oleh: ['operator_desa', 'petugas_lapangan', 'verifikator'],
   fields: {
     individu_id: Uuid,
-    menurut: Type.Enum(['warga', 'dokumen', 'kunjungan']),
+    menurut: Type.Enum([...SOURCES]),
     bukti: Kata,
     mulai: Tanggal,
     ...SMALL,
@@ -68,6 +70,7 @@ export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'perbaikan', mulai, bukti } as const
     await recordPeristiwa(act, [person], event, async () => {
       const source = { sumber: menurut, tanggal_sumber: mulai, bukti }
+      await requireNewest(act, person.individu_id, fakta, source)
       const change = { ...fakta, ...precisionOf(fakta) }
       await changeIndividu(act, { ...source, individu_id: person.individu_id, fakta: change })
       await tellPhone(act, person.individu_id, fakta)
@@ -83,6 +86,35 @@ async function requireAllowed(act: Act, individu_id: string, names: readonly str
   const known = await findFakta(act, individu_id)
   if (NEIGHBOURS.includes(peran) || identity.some((name) => !isMissing(name, known)))
     throw new Problem('individu.perlu_verifikator')
+}
+
+/**
+ * What held on an earlier day does not replace a later word about the same fact. The day of a visit is when it was seen,
+ * so any later source counts. Else `mulai` may be long before a wrong entry: only later corrections of what changes in
+ * a life count.
+ */
+async function requireNewest(
+  act: Act,
+  individu_id: string,
+  fakta: Partial<IndividuFakta>,
+  { sumber, tanggal_sumber }: Sumber,
+): Promise<void> {
+  await lockIndividu(act, individu_id)
+  const versions = await findFaktaRiwayat(act, individu_id)
+  const isVisit = sumber === 'kunjungan'
+  const names = (Object.keys(fakta) as (keyof IndividuFakta)[]).filter(
+    (name) => (isVisit || name in SMALL) && fakta[name] !== versions[0]?.[name],
+  )
+  for (const [n, version] of versions.entries()) {
+    const before = versions[n + 1]
+    const isCorrection = before !== undefined && SOURCES.some((one) => one === version.sumber)
+    if (version.tanggal_sumber <= tanggal_sumber || !(isVisit || isCorrection)) continue
+    const isChanged = (name: keyof IndividuFakta) => (version[name] ?? null) !== (before?.[name] ?? null)
+    // a correction that changed nothing has confirmed what stood there
+    const isConfirmed = isCorrection && !CORRECTABLE.some(isChanged)
+    if (names.some((name) => isChanged(name) || (isConfirmed && version[name] !== null)))
+      throw new Problem('individu.lebih_baru', { tanggal: version.tanggal_sumber })
+  }
 }
 
 /** A birth date that somebody can show is known to the day. */

@@ -10,6 +10,7 @@ import { peristiwaCell } from '../../core/penduduk/void-misread.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { NEIGHBOURS } from './case-team.ts'
 import type { Person } from './open-person.ts'
+import { Problem } from '../../platform/lib/problem.ts'
 
 /** What can happen in a person's life. Deaths and moves to another regency have tables of their own. */
 export const JENIS_PERISTIWA = [
@@ -80,7 +81,8 @@ export async function recordPeristiwa(
   change: () => Promise<void>,
 ): Promise<void> {
   const [first] = people
-  if (!first || (await isThere(act, said.peristiwa_penting_id))) return
+  if (!first) return
+  if (await isThere(act, said.peristiwa_penting_id)) return requireSameEvent(act, first, said)
   const { kode_kabkota } = first
   const ids = people.flatMap(({ records }) => records)
   await lockFamilies(act, ids, kode_kabkota)
@@ -143,6 +145,13 @@ export function isSamePlace(one: Standing | undefined, other: Standing | undefin
 async function isThere({ tx }: Act, id: string): Promise<boolean> {
   const { rows } = await sql`select from peristiwa_penting where peristiwa_penting_id = ${id}`.execute(tx)
   return rows.length > 0
+}
+
+/** Problem perkara.isi_lain when the id belongs to another kind of event, or to somebody else. */
+async function requireSameEvent(act: Act, person: Person, said: NewPeristiwa): Promise<void> {
+  const events = await findPeristiwa(act, person)
+  const known = events.find((one) => one.peristiwa_penting_id === said.peristiwa_penting_id)
+  if (known?.jenis !== said.jenis) throw new Problem('perkara.isi_lain')
 }
 
 async function lockFamilies(act: Act, ids: readonly string[], kode_kabkota: string): Promise<void> {

@@ -11,6 +11,7 @@ import { issuePin } from '../../../core/perkara/tiket.ts'
 import type { Holder } from './holder.ts'
 import { NEIGHBOUR_ACTS } from './audience.ts'
 import { WORDS } from './own-case.ts'
+import { claimAnswers } from '../../../core/perkara/same-answers.ts'
 
 /** A form of the case page, as the browser sent it. */
 export interface SentForm {
@@ -47,7 +48,8 @@ export async function actOnCase(
       const jenis = sent.tindakan === 'addBukti' ? 'bukti' : 'belum_selesai'
       if (isOpen !== (jenis === 'bukti')) throw new Problem('perkara.langkah_salah')
       const { isi = '' } = typedOf(WORDS, sent)
-      await recordCatatan(act, of.kind, [{ catatan_id: sent.id, perkara, jenis, isi }])
+      // other words from the same page are another note
+      await recordCatatan(act, of.kind, [{ catatan_id: uuidFrom(sent.id, isi), perkara, jenis, isi }])
       return {}
     }
     case 'submitKeberatan':
@@ -61,6 +63,8 @@ export async function actOnCase(
         peristiwa_id: sent.id,
         akar_id: holder.akar_id,
       }
+      const input = { ...ids, isi, program }
+      await claimAnswers(act, { tindakan: 'submitKeberatan', input, kode_kabkota: perkara.kode_kabkota })
       await submitKeberatan.take(act, [
         { ...ids, ke: 'diajukan', kanal: 'web', isi, ...(program && { program }) },
       ])

@@ -39,13 +39,13 @@ function FotoList({ context, fotoList, session }: FotoProps) {
   const { foto: kata } = wordsIn(context.bahasa).kasus
   return (
     <ul class="govuk-list">
-      {fotoList.map(({ foto_id, waktu, isAda }) => {
+      {fotoList.map(({ foto_id, waktu, isAda, isByPetugas }) => {
         const hari = formatTanggalOf(context.bahasa, waktu)
         if (!isAda) return <li>{fill(kata.dihapus, { waktu: hari })}</li>
         return (
           <li>
             <form method="post" action={addressOf(context.bahasa, '/kasus/foto/lihat')}>
-              {`${fill(kata.diterima, { waktu: hari })} `}
+              {`${fill(isByPetugas ? kata.petugas : kata.diterima, { waktu: hari })} `}
               <input type="hidden" name="sesi" value={session} />
               <input type="hidden" name="foto_id" value={foto_id} />
               <Button classes="tombol-kedua">{kata.lihat}</Button>

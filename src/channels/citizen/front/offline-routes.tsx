@@ -50,6 +50,8 @@ export function addOfflineRoutes(app: FastifyInstance): void {
     for (const [path, key] of [
       ['/luring', 'luring'],
       ['/luring/tersimpan', 'antre'],
+      ['/luring/penuh', 'penuh'],
+      ['/luring/ditolak', 'ditolak'],
       ['/tersimpan', 'kosong'],
     ] as const)
       app.get(addressOf(bahasa, path), async (request, reply) =>
@@ -58,7 +60,13 @@ export function addOfflineRoutes(app: FastifyInstance): void {
   }
 }
 
-function LuringPage({ context, isi }: { context: PageContext; isi: 'luring' | 'antre' | 'kosong' }) {
+function LuringPage({
+  context,
+  isi,
+}: {
+  context: PageContext
+  isi: 'luring' | 'antre' | 'penuh' | 'ditolak' | 'kosong'
+}) {
   const { judul, kata } = wordsIn(context.bahasa).ponsel[isi]
   return (
     <Page context={context} judul={judul}>
@@ -69,6 +77,28 @@ function LuringPage({ context, isi }: { context: PageContext; isi: 'luring' | 'a
           {wordsIn(context.bahasa).bantuan.judul}
         </a>
       </p>
+      {isi === 'ditolak' && <RefusedForm context={context} />}
     </Page>
+  )
+}
+
+/** The module of every page fills this in for each kept form that was refused. */
+function RefusedForm({ context }: { context: PageContext }) {
+  const { ditolak, hapus } = wordsIn(context.bahasa).ponsel
+  return (
+    <template>
+      <form method="post" class="govuk-inset-text" data-ditolak>
+        <h2 class="govuk-heading-m">{ditolak.judul}</h2>
+        <p class="govuk-body">{ditolak.kata}</p>
+        <details class="tindakan">
+          <summary>{ditolak.tulisan}</summary>
+          <p class="govuk-body" />
+        </details>
+        <button class="govuk-button">{ditolak.kirim}</button>{' '}
+        <button type="button" class="govuk-button tombol-kedua">
+          {hapus}
+        </button>
+      </form>
+    </template>
   )
 }

@@ -6,7 +6,7 @@ import { ActForm, type ActFormProps } from '../forms/act-form.tsx'
 import type { CaseView } from './case-store.ts'
 import { formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
-import { FotoForm } from './foto-form.tsx'
+import { FotoForm, FotoPart } from './foto-form.tsx'
 import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
 import { Again, type Sent } from '../forms/again.tsx'
 import { documentHref, PreparedCard } from '../forms/prepared-card.tsx'
@@ -88,7 +88,7 @@ export function CasePage({
       </div>
       {wish && <p class="note warn">{say('yang_diminta', { kata: wish })}</p>}
       {others.length > 0 && <p class="note info">{say('juga_dibuka', { nama: others.join(', ') })}</p>}
-      {again && <Again sent={again} errors={form.errors} />}
+      {again && <NotTaken sent={again} errors={form.errors} />}
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
         <div class="card">
           <h2>{say('yang_berubah')}</h2>
@@ -103,7 +103,7 @@ export function CasePage({
         </div>
         <Decide view={view} form={form} peristiwa_id={peristiwa_id} />
         <div>
-          {foto !== null && <FotoForm action={`/petugas/kasus/${perkara.perkara_id}/foto`} result={foto} />}
+          {foto !== null && <Foto view={view} result={foto} />}
           <History perkara_id={perkara.perkara_id} steps={steps} />
         </div>
       </div>
@@ -122,9 +122,24 @@ function Decide({ view, form, peristiwa_id }: Pick<CasePageProps, 'view' | 'form
   return (
     <div class="prepared">
       <PreparedCard view={prepared} choices={form.choices} />
-      {(!prepared.isWaiting || options.some(({ problem }) => problem === null)) && steps}
+      {hasSteps(view) && steps}
     </div>
   )
+}
+
+function hasSteps({ prepared, options }: CaseView): boolean {
+  return !prepared?.isWaiting || options.some(({ problem }) => problem === null)
+}
+
+function Foto({ view, result }: { view: CaseView; result: string }) {
+  if (hasSteps(view)) return <FotoPart result={result} />
+  return <FotoForm action={`/petugas/kasus/${view.perkara.perkara_id}/foto`} result={result} />
+}
+
+/** Why the form is shown again: it was refused, or only its photo was taken. */
+function NotTaken({ sent, errors }: Parameters<typeof Again>[0]) {
+  if (sent.verdicts.length > 0) return <Again sent={sent} errors={errors} />
+  return <p class="note info">{`${say(`foto.${sent.foto}`)}. ${say('foto.langkah_belum')}`}</p>
 }
 
 /** "3 dari 312": where the case stands among those that wait. */

@@ -15,7 +15,7 @@ import { readChoices } from '../forms/choices.ts'
 import type { FormState } from '../forms/fields.tsx'
 import { addFormPage } from '../forms/form-page.tsx'
 import { kindsOf, type OfficeDeps } from '../frame/office.ts'
-import { PHOTOGRAPHERS } from './foto-routes.ts'
+import { addCaseFoto, PHOTOGRAPHERS } from './foto-routes.ts'
 import { findNeighbours } from '../queue/queue-order.ts'
 import { withQuery } from '../queue/queue-address.ts'
 import { QUEUE_QUERY, type QueueQuery } from '../queue/queue-routes.tsx'
@@ -34,6 +34,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
     path: '/petugas/kasus/:perkara_id',
     acts,
     hasDokumen: true,
+    takeFoto: (request) => addCaseFoto(deps, request),
     // the page itself never waits for the civil registry
     ask: async (request) =>
       request.query['dukcapil'] === undefined
@@ -61,7 +62,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const jumlah = frame.waiting.find((one) => one.jenis === perkara.jenis && one.status === perkara.status)
       const { baru: saved, foto: result = '' } = request.query
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
-      const foto = mayAdd && perkara.tenggat !== null ? result : null
+      const foto = mayAdd && perkara.tenggat !== null ? (again?.foto ?? result) : null
       const back = isOnRoute
         ? { href: '/petugas/rute', text: say('rute') }
         : { href: queueOf(perkara, part), text: say(`jenis.${perkara.jenis}`) }

@@ -21,7 +21,7 @@ import type { SentBody } from '../forms/take-form.ts'
 export const PHOTOGRAPHERS: readonly string[] = ['petugas_lapangan', 'verifikator']
 
 /** What happened to a sent picture: stored, one too many, or what is wrong with it. */
-type Result = 'ada' | 'cukup' | FotoGalat
+type Result = 'ada' | 'cukup' | 'selesai' | FotoGalat
 
 /**
  * POST /petugas/kasus/:perkara_id/foto and /petugas/individu/:individu_id/foto: a foto from a visit, encoded again to remove
@@ -30,11 +30,9 @@ type Result = 'ada' | 'cukup' | FotoGalat
 export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
   const options = { bodyLimit: 2 * FOTO_MASUK_BYTES }
   scope.post('/petugas/kasus/:perkara_id/foto', options, async (request: FormRequest, reply) => {
-    const actor = requirePhotographer(request)
     const { perkara_id } = request.params
-    const { perkara } = await runAct(deps, actor, (act) => openCase(act, deps, perkara_id))
-    if (perkara.jenis !== 'usulan') throw new Problem('perkara.langkah_salah')
-    const result = await take(request, (read) => runAct(deps, actor, (act) => addFoto(act, perkara, read)))
+    const result = await addCaseFoto(deps, request)
+    if (result === 'selesai') throw new Problem('perkara.langkah_salah')
     return sendAnswer(reply, redirectAnswer(`/petugas/kasus/${perkara_id}?foto=${result}`))
   })
   const schema = { params: Type.Object({ individu_id: Uuid }) }
@@ -50,6 +48,15 @@ export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
       const seen = `keperluan=diperiksa&foto=${result}`
       return sendAnswer(reply, redirectAnswer(`/petugas/individu/${individu_id}?${seen}`))
     })
+}
+
+/** Stores the photo of a form with its case. When the case has ended meanwhile, the page says so beside what was typed. */
+export async function addCaseFoto(deps: OfficeDeps, request: FormRequest): Promise<Result> {
+  const actor = requirePhotographer(request)
+  const { perkara } = await runAct(deps, actor, (act) => openCase(act, deps, request.params.perkara_id))
+  if (perkara.jenis !== 'usulan') throw new Problem('perkara.langkah_salah')
+  if (perkara.tenggat === null) return 'selesai'
+  return take(request, (read) => runAct(deps, actor, (act) => addFoto(act, perkara, read)))
 }
 
 function requirePhotographer(request: FastifyRequest): Actor {

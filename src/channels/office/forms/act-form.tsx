@@ -22,6 +22,9 @@ export interface ActFormProps {
   peristiwa_id: string
 }
 
+/** The id of the form, for fields that stand outside it. */
+export const ACT_FORM = 'formulir-langkah'
+
 /** One form for all possible steps. It is multipart, because any act may need a file. */
 export function ActForm({ cases, once, form, peristiwa_id }: ActFormProps) {
   const isPossible = cases.length === 0 || cases.some(({ options }) => options.some(isOpen))
@@ -29,6 +32,7 @@ export function ActForm({ cases, once, form, peristiwa_id }: ActFormProps) {
   const hint = once && findWords(`${once.tindakan}.petunjuk`)
   return (
     <form
+      id={ACT_FORM}
       method="post"
       enctype="multipart/form-data"
       class={`card ${isMany ? 'many' : 'decide'}`}

@@ -7,6 +7,8 @@ import { findWords, say, sayFault } from '../frame/words.ts'
 export interface Sent {
   body: FormState['body']
   verdicts: readonly Verdict[]
+  /** What became of a photo that came with it. */
+  foto?: string | undefined
 }
 
 /**
@@ -31,7 +33,7 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
             {`: ${sayFault(key)}`}
           </li>
         ))}
-        {problems.has('perkara.berubah') &&
+        {(problems.has('perkara.berubah') || problems.has('perkara.isi_lain')) &&
           typed.map(([name, value]) => <li>{`${tellPlace(name, body)}: ${say([String(value)])}`}</li>)}
       </ul>
     </div>

@@ -44,6 +44,8 @@ export interface FormPage {
   hasDokumen?: true
   /** Asks the civil registry for the page, before its transaction: nobody else's database connection waits for it. */
   ask?(request: FormRequest): Promise<Beside | null>
+  /** Stores a photo that came with the form. Returns what became of it. */
+  takeFoto?(request: FormRequest): Promise<string>
   /** Renders the page, with the earlier values when something has to be corrected. */
   show(
     act: Act,
@@ -75,7 +77,9 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
   scope.get(page.path, (request: FormRequest, reply) => show(request, reply))
   scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
-    const { tanda, isi_tanda, dilihat, ...body } = await keepFiles(deps, page.acts, request.body)
+    const { foto, texts, isFotoOnly } = await takeFoto(page, request)
+    const { tanda, isi_tanda, dilihat, ...body } = await keepFiles(deps, page.acts, texts)
+    if (isFotoOnly) return show(request, reply, { body, verdicts: [], foto })
     if (typeof tanda === 'string' && typeof isi_tanda === 'string')
       await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
     const list = page.acts.find(({ preview }) => preview)
@@ -87,8 +91,8 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const taken = await runAct(deps, actor, (act) => page.take(act, body, request)).catch(refusalOf)
     const { verdicts } = taken
     const unsigned = verdicts.find(({ masalah }) => masalah?.code === 'petugas.perlu_tanda')
-    if (unsigned) return askToSign(request, reply, body, String(unsigned.masalah?.data['sidik']))
-    if (verdicts.some(({ masalah }) => masalah)) return show(request, reply, { body, verdicts })
+    if (unsigned) return sendAnswer(reply, htmlAnswer(await askToSign(deps, request, page, body, unsigned)))
+    if (verdicts.some(({ masalah }) => masalah)) return show(request, reply, againOf(body, verdicts, foto))
     const next = await runAct(deps, actor, (act) => taken.next(act))
     if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
     const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
@@ -96,16 +100,6 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const done = <DonePage {...{ frame, verdicts, next, list: slips }} />
     return sendAnswer(reply, htmlAnswer(renderPage(done)))
   })
-
-  async function askToSign(request: FormRequest, reply: FastifyReply, body: FormBody, sidik: string) {
-    const asked = await askTanda(deps, requireActor(request), sidik)
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const told = await tellSent(act, deps, page.acts, body)
-      return renderPage(<SignPage {...{ frame, body, asked, ...told }} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
-  }
 
   async function show(request: FormRequest, reply: FastifyReply, again?: Sent): Promise<FastifyReply> {
     const asked = (await page.ask?.(request)) ?? null
@@ -116,6 +110,40 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const status = again?.verdicts.find(({ masalah }) => masalah)?.masalah?.status
     return sendAnswer(reply, htmlAnswer(html, status))
   }
+}
+
+async function askToSign(
+  deps: OfficeDeps,
+  request: FormRequest,
+  page: FormPage,
+  body: FormBody,
+  { masalah }: Verdict,
+): Promise<string> {
+  const asked = await askTanda(deps, requireActor(request), String(masalah?.data['sidik']))
+  return runAct(deps, requireActor(request), async (act) => {
+    const frame = await readFrame(act, deps, atOf(request))
+    const told = await tellSent(act, deps, page.acts, body)
+    return renderPage(<SignPage frame={frame} body={body} asked={asked} {...told} />)
+  })
+}
+
+/**
+ * A photo never goes to the file store, where it would keep what the camera noted. `isFotoOnly`: no step is taken,
+ * because only the photo was to be saved, or because it was refused and the officer must learn that first.
+ */
+async function takeFoto(page: FormPage, request: FormRequest) {
+  if (!page.takeFoto) return { foto: undefined, texts: request.body, isFotoOnly: false }
+  const { foto: file, simpan_foto, ...texts } = request.body
+  const isAsked = simpan_foto !== undefined
+  const foto = isAsked || Buffer.isBuffer(file) ? await page.takeFoto(request) : undefined
+  return { foto, texts, isFotoOnly: isAsked || (foto !== undefined && foto !== 'ada') }
+}
+
+/** A form whose id belongs to other answers comes back with a new id, so that it can be sent as a new act. */
+function againOf(body: FormBody, verdicts: readonly Verdict[], foto: string | undefined): Sent {
+  const { peristiwa_id: _used, ...typed } = body
+  const isUsed = verdicts.some(({ masalah }) => masalah?.code === 'perkara.isi_lain')
+  return { body: isUsed ? typed : body, verdicts, foto }
 }
 
 /** A list that was sent, where nothing is signed: the officer sees it before anything is done. */

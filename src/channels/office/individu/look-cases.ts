@@ -11,7 +11,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { PERAN_FOTO } from '../../../intake/usulan/foto.ts'
-import { listFoto } from '../../../intake/usulan/foto-store.ts'
+import { type Foto, listFoto } from '../../../intake/usulan/foto-store.ts'
 import { formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
@@ -107,21 +107,29 @@ async function lookPhotos(act: Act, person: Person, cases: readonly Row[]): Prom
   const keluarga_id = await findKeluarga(act, person)
   const seen = keluarga_id === null ? [] : await listFotoHunian(act, { keluarga_id, kode_kabkota })
   if (seen.length > 0)
-    return [tellPhotos(seen.map(({ foto_id, waktu }) => [`/petugas/foto-hunian/${foto_id}`, waktu]))]
-  for (const { perkara_id, jenis, waktu } of cases) {
+    return [
+      tellPhotos(
+        '/petugas/foto-hunian',
+        seen.map((one) => ({ ...one, isByPetugas: true })),
+      ),
+    ]
+  for (const { perkara_id, jenis } of cases) {
     const photos = jenis === 'usulan' ? await listFoto(act, perkara_id) : []
     const kept = photos.filter(({ isAda }) => isAda)
-    if (kept.length > 0) return [tellPhotos(kept.map(({ foto_id }) => [`/petugas/foto/${foto_id}`, waktu]))]
+    if (kept.length > 0) return [tellPhotos('/petugas/foto', kept)]
   }
   return []
 }
 
-function tellPhotos(photos: readonly [href: string, waktu: Date][]): Section {
-  const rows = photos.map(([href, waktu], n): Cell[] => [
-    { text: `${say('foto')} ${n + 1}`, href },
+function tellPhotos(
+  path: string,
+  photos: readonly Pick<Foto, 'foto_id' | 'waktu' | 'isByPetugas'>[],
+): Section {
+  const rows = photos.map(({ foto_id, waktu, isByPetugas }, n): Cell[] => [
+    { text: `${say(isByPetugas ? 'foto' : 'foto.warga')} ${n + 1}`, href: `${path}/${foto_id}` },
     formatDay(waktu),
   ])
-  return { title: say('foto'), rows }
+  return { title: say('foto.rumah'), rows }
 }
 
 function tellCase({ perkara_id, jenis, status }: Row): Cell[] {

@@ -4,12 +4,12 @@ import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { KodeDesa, Tanggal } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { say } from '../../office/frame/words.ts'
+import { todayOf } from '../../../core/periode/local-day.ts'
 
 const CARA = ['pertemuan', 'dari_rumah', 'layanan_keliling'] as const
 const AUDIENCES = [
@@ -37,7 +37,7 @@ export const recordPenjangkauan = defineOfficeAct('penjangkauan', 'recordPenjang
   },
   async run(act, { peristiwa_id: penjangkauan_id, kode_desa, tanggal, cara_jangkau, untuk_kelompok }) {
     const tugas = requireTugas(act, kode_desa)
-    if (tanggal > dateOf(act.now))
+    if (tanggal > todayOf(act))
       throw new Problem('masukan.tidak_sah', {}, undefined, { tanggal: 'galat.belum_terjadi' })
     if (loadWilayah().find(kode_desa) === null)
       throw new Problem('masukan.tidak_sah', {}, undefined, { kode_desa: 'galat.kode_di_sini' })

@@ -42,6 +42,12 @@ export const penduduk = {
     pesan: 'Tidak ada lagi yang perlu diperbaiki pada data orang ini.',
     langkah: 'Mungkin petugas lain sudah memperbaikinya. Untuk perubahan lain, buka halaman orangnya.',
   },
+  'individu.lebih_baru': {
+    status: 409,
+    pesan: 'Untuk data ini sudah ada keterangan dari hari yang lebih baru.',
+    langkah:
+      'Lihat riwayat orangnya. Bila keterangan Anda masih benar sekarang, kirim dengan tanggal hari ini. Belum ada yang berubah.',
+  },
   'individu.perlu_verifikator': {
     status: 403,
     pesan: 'Nama, NIK, kelahiran, dan data diri lain diperbaiki oleh verifikator dinas sosial.',
@@ -61,6 +67,11 @@ export const penduduk = {
     status: 422,
     pesan: 'Yang ikut harus dari keluarga yang sama.',
     langkah: 'Pilih lagi siapa yang ikut. Belum ada yang berubah.',
+  },
+  'kunjungan.sudah_dicatat': {
+    status: 409,
+    pesan: 'Hasil kunjungan ini sudah dicatat. Hasil yang baru ini belum disimpan.',
+    langkah: 'Lihat yang tercatat di halaman keluarganya, dan perbaiki dari sana bila keliru.',
   },
   'kunjungan.tidak_ada': {
     status: 404,

@@ -16,6 +16,11 @@ export const perkara = {
     pesan: 'Petugas lain baru saja mengubah kasus ini.',
     langkah: 'Lihat keadaannya yang baru. Yang Anda tulis masih ada di bawah.',
   },
+  'perkara.isi_lain': {
+    status: 409,
+    pesan: 'Kiriman dengan id ini sudah diterima dengan isi yang lain. Isi yang baru ini belum disimpan.',
+    langkah: 'Lihat yang sudah tersimpan. Bila isi yang baru tetap perlu, kirim sebagai kiriman baru.',
+  },
   'perkara.peran_lain': {
     status: 403,
     pesan: 'Langkah ini dilakukan oleh peran lain.',

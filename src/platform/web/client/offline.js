@@ -9,9 +9,32 @@ const isFirst = document.querySelector('link[rel=stylesheet]') === null
 if ('serviceWorker' in navigator && (!isFirst || navigator.serviceWorker.controller)) {
   const ready = navigator.serviceWorker.register('/sw.js').then(() => navigator.serviceWorker.ready)
   const send = () => void ready.then((registration) => registration.active?.postMessage('kirim'))
+  navigator.serviceWorker.addEventListener('message', ({ data }) => void showRefused(data.refused))
   addEventListener('online', send)
   send()
   void ready.then(offerToSave)
+}
+
+/** Kept forms that the server did not accept: each with its text, to send again and read why, or to delete. */
+async function showRefused(forms) {
+  const { lang } = document.documentElement
+  const answer = await fetch(`${lang === 'id' ? '' : `/${lang}`}/luring/ditolak`)
+  const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
+  for (const old of document.querySelectorAll('[data-ditolak]')) old.remove()
+  for (const { id, url, body } of forms) {
+    const form = page.querySelector('template').content.firstElementChild.cloneNode(true)
+    form.setAttribute('action', url)
+    for (const [name, value] of new URLSearchParams(body)) {
+      form.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }))
+      if (name.startsWith('isi.')) form.querySelector('details p').append(`${value} `)
+    }
+    form.querySelector('details').hidden = form.querySelector('details p').textContent === ''
+    form.querySelector('[type=button]').addEventListener('click', () => {
+      navigator.serviceWorker.controller?.postMessage({ hapus: id })
+      form.remove()
+    })
+    document.querySelector('main').prepend(form)
+  }
 }
 
 /**

@@ -25,6 +25,7 @@ const KEPT_PAGES = [
   '/',
   '/luring',
   '/luring/tersimpan',
+  '/luring/penuh',
   '/surat',
   ...['', '/cara-kerja', '/hak', '/istilah', '/mudah/cara-kerja', '/mudah/hak', '/mudah/istilah'].map(
     (path) => `/bantuan${path}`,

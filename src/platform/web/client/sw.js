@@ -8,6 +8,8 @@ const LINGUAL = /^\/(?:en|jv|su)(?=\/|$)/
 const QUEUED = /^\/(?:usul|sanggah|aduan)\/(?!keluar|mulai|lanjut)[a-z_-]+$|^\/kasus\/tindakan$/
 /** Acts on the page of a case that may be sent later. A new PIN or a withdrawal may not. */
 const MAY_WAIT = /^(?:addBukti|completeUsulan|answerSanggahan|submitKeberatan|reopenPengaduan|sayUnfinished)$/
+/** Statuses that say nothing about the form. */
+const LATER = [408, 429]
 
 self.addEventListener('install', (event) => {
   event.waitUntil(
@@ -43,7 +45,8 @@ self.addEventListener('fetch', (event) => {
 })
 
 self.addEventListener('message', (event) => {
-  if (event.data === 'kirim') event.waitUntil(sendQueue())
+  if (event.data === 'kirim') event.waitUntil(sendQueue().then(() => tellRefused(event.source)))
+  else if (event.data.hapus) event.waitUntil(remove(event.data.hapus))
 })
 
 /** The page from the network. Offline: the cached help page, or else the page that says there is no connection. */
@@ -72,47 +75,76 @@ async function fromSaved(request) {
  * becomes the same case.
  */
 async function sendOrQueue(request) {
-  const body = await request.clone().text()
+  const form = { url: request.url, body: await request.clone().text() }
+  const answer = await fetch(request).catch(() => null)
+  if (answer !== null) {
+    // the answer must reach the reader, also when the storage can't be read
+    if (isAccepted(answer)) await forget(form).catch(() => null)
+    return answer
+  }
+  const tindakan = new URLSearchParams(form.body).get('tindakan')
+  if (tindakan !== null && !MAY_WAIT.test(tindakan)) return caches.match('/luring')
   try {
-    return await fetch(request)
+    await put(form)
+    return await caches.match('/luring/tersimpan')
   } catch {
-    const tindakan = new URLSearchParams(body).get('tindakan')
-    if (tindakan !== null && !MAY_WAIT.test(tindakan)) return caches.match('/luring')
-    await put({ url: request.url, body })
-    return caches.match('/luring/tersimpan')
+    return caches.match('/luring/penuh')
   }
 }
 
 /**
- * Sends the kept forms in the order in which they were written. A form is removed once the server has answered,
- * except after a 429 or a 5xx.
+ * Sends the kept forms in the order in which they were written. A form is removed only when the server has accepted it.
+ * One that it refused stays until the reader has seen it, and holds up no other.
  */
 async function sendQueue() {
-  for (const { id, url, body } of await all()) {
+  for (const form of (await all()).filter(({ isRefused }) => !isRefused)) {
     const headers = { 'content-type': 'application/x-www-form-urlencoded', accept: 'text/html' }
-    const answer = await fetch(url, { method: 'POST', body, headers, credentials: 'same-origin' }).catch(
-      () => null,
-    )
-    if (answer === null || answer.status >= 500 || answer.status === 429) return
-    await remove(id)
+    const sent = { method: 'POST', body: form.body, headers, credentials: 'same-origin' }
+    const answer = await fetch(form.url, sent).catch(() => null)
+    if (answer === null || answer.status >= 500 || LATER.includes(answer.status)) return
+    await (isAccepted(answer) ? remove(form.id) : put({ ...form, isRefused: true }))
   }
 }
 
-function store(mode) {
+function isAccepted(answer) {
+  return answer.ok || answer.type === 'opaqueredirect'
+}
+
+async function tellRefused(page) {
+  const refused = (await all()).filter(({ isRefused }) => isRefused)
+  if (refused.length > 0) page.postMessage({ refused })
+}
+
+/** Removes the kept copies of a form that is sent again. */
+async function forget({ url, body }) {
+  const plain = (text) => String(new URLSearchParams(text))
+  for (const kept of await all()) if (kept.url === url && plain(kept.body) === plain(body)) await remove(kept.id)
+}
+
+/** Resolves after the commit: a request succeeds before the browser finds that the storage is full. */
+async function transact(mode, ask) {
   const opening = indexedDB.open('setara', 1)
   opening.addEventListener('upgradeneeded', () =>
     opening.result.createObjectStore('antrean', { keyPath: 'id', autoIncrement: true }),
   )
-  return done(opening).then((base) => base.transaction('antrean', mode).objectStore('antrean'))
+  await until(opening, 'success', 'error')
+  try {
+    const transaction = opening.result.transaction('antrean', mode, { durability: 'strict' })
+    const request = ask(transaction.objectStore('antrean'))
+    await until(transaction, 'complete', 'abort')
+    return request.result
+  } finally {
+    opening.result.close()
+  }
 }
 
-function done(request) {
+function until(target, done, failed) {
   return new Promise((resolve, reject) => {
-    request.addEventListener('success', () => resolve(request.result))
-    request.addEventListener('error', () => reject(request.error))
+    target.addEventListener(done, resolve)
+    target.addEventListener(failed, () => reject(target.error))
   })
 }
 
-const put = async (item) => done((await store('readwrite')).add(item))
-const all = async () => done((await store('readonly')).getAll())
-const remove = async (id) => done((await store('readwrite')).delete(id))
+const put = (form) => transact('readwrite', (store) => store.put(form))
+const all = () => transact('readonly', (store) => store.getAll())
+const remove = (id) => transact('readwrite', (store) => store.delete(id))
