@@ -55,8 +55,8 @@ export async function findDaysOff(
 /** Fills each year that has no computed days yet, as the owner. A year is never computed twice. */
 export async function loadHolidays(owner: pg.Client): Promise<void> {
   const { rows } = await owner.query<{ tahun: number }>(
-    `select generate_series($1::int, extract(year from greatest(jam(), now()))::int + $2::int) as tahun
-     except select extract(year from tanggal)::int from hari_libur where petugas_id is null`,
+    `select tahun from generate_series($1::int, extract(year from greatest(jam(), now()))::int + $2::int) as tahun
+     where tahun <> all (array(select extract(year from tanggal)::int from hari_libur where petugas_id is null))`,
     [FIRST_YEAR, YEARS_AHEAD],
   )
   if (rows.length === 0) return
@@ -66,7 +66,7 @@ export async function loadHolidays(owner: pg.Client): Promise<void> {
   const days = rows.flatMap(({ tahun }) => calendar.getHolidays(tahun))
   await owner.query(
     `insert into hari_libur (peristiwa_id, tanggal, kode_wilayah, libur, nama)
-     select $1, tanggal, $2, true, nama from unnest($3::date[], $4::text[]) as d (tanggal, nama) on conflict do nothing`,
-    [uuidFrom('hari_libur'), NATION, days.map(({ date }) => date.slice(0, 10)), days.map(({ name }) => name)],
+     values ${days.map((_, n) => `($1, $${2 * n + 3}, $2, true, $${2 * n + 4})`).join()} on conflict do nothing`,
+    [uuidFrom('hari_libur'), NATION, ...days.flatMap(({ date, name }) => [date.slice(0, 10), name])],
   )
 }
