@@ -42,6 +42,9 @@ create table sambungan (
   galat text,
   istirahat_sampai timestamptz,
   waktu timestamptz not null,
+  hari date,
+  dipakai integer default 0 not null,
+  batas integer,
   primary key (nama),
   check ((nama = any (array['dukcapil', 'sms', 'surel'])))
 );

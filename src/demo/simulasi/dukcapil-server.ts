@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type DukcapilRow, compareBaris } from './dukcapil-compare.ts'
+import { answerFlat, FLAT_PATH } from './dukcapil-flat.ts'
 
 /**
  * How the fake registry misbehaves: `mati` answers 503, `gantung` never answers, `putus` cuts the connection, `kacau`
@@ -32,12 +33,17 @@ const Control = Type.Object({
   lambat_ms: Type.Optional(Type.Integer({ minimum: 0, maximum: 60_000 })),
   /** Seconds in the Retry-After header of `kuota`. */
   tunda_s: Type.Optional(Type.Integer({ minimum: 0, maximum: 3_600 })),
+  /** Calls about one person that are answered from now on. */
+  kuota: Type.Optional(Type.Integer({ minimum: 0 })),
 })
 const MOST = { maxItems: 1000 }
 const QuestionByNik = Type.Object({ NIK: Type.Array(Type.String(), MOST) })
 const QuestionToCompare = Type.Object({
   content: Type.Array(Type.Record(Type.String(), Type.String()), MOST),
 })
+
+const OnePerson = Type.Record(Type.String(), Type.String())
+const QUOTA = 1_000_000
 
 /** Requests per second; above this the answer is 429, as in the contracts. */
 const REQUESTS_A_SECOND = 50
@@ -50,12 +56,13 @@ export interface DukcapilServer {
 /**
  * A fake civil registry on 127.0.0.1. POST /biodata {"NIK":[...]} answers {"content":[...]} with the quirks that
  * clients of the real service know: NIK and NO_KK as JSON numbers, three date formats, remarks in RESPON. POST /cocok
- * {"content":[{NIK, NAMA_LGKP, ...}]} answers which of the fields agree, without data (dukcapil-compare.ts). PUT
+ * {"content":[{NIK, NAMA_LGKP, ...}]} answers which of the fields agree, without data (dukcapil-compare.ts). POST
+ * /dukcapil/get_json/AGENCY/METHOD does both for one person, as the real service is called (dukcapil-flat.ts). PUT
  * /kendali makes it slow, wrong or down; GET /kendali returns how often it was called since then.
  */
 export async function startDukcapil(file: string, port: number): Promise<DukcapilServer> {
   const people = await readPeople(file)
-  const state: State = { mode: 'hidup', lambat_ms: 0, tunda_s: 1, calls: 0, rows: 0 }
+  const state: State = { mode: 'hidup', lambat_ms: 0, tunda_s: 1, kuota: QUOTA, calls: 0, rows: 0 }
   const limit = createLimit()
   const server = createServer((request, response) => {
     void serve(people, state, limit, request, response).catch(() => response.destroy())
@@ -88,6 +95,7 @@ interface State {
   mode: ModeDukcapil
   lambat_ms: number
   tunda_s: number
+  kuota: number
   /** Number of answered calls, and of rows. */
   calls: number
   rows: number
@@ -105,10 +113,24 @@ async function serve(
   }
   const body: unknown = JSON.parse((await text(request)) || '{}')
   if (request.method === 'PUT' && request.url === '/kendali' && Value.Check(Control, body)) {
-    Object.assign(state, { lambat_ms: 0, tunda_s: 1, calls: 0, ...body })
+    Object.assign(state, { lambat_ms: 0, tunda_s: 1, kuota: QUOTA, calls: 0, ...body })
     return send(response, 204, '')
   }
   state.calls += 1
+  const method = FLAT_PATH.exec(request.url ?? '')?.[1]
+  if (method !== undefined && Value.Check(OnePerson, body)) {
+    const answer = answerFlat(
+      method,
+      body,
+      state.mode === 'kuota' ? 0 : state.kuota - state.calls + 1,
+      (nik) => {
+        const found = findBaris(people, state, nik)
+        return { rows: found, written: format(nik, found) }
+      },
+    )
+    if (state.lambat_ms > 0) await delay(state.lambat_ms)
+    return sendInMode(state.mode, answer, request, response)
+  }
   const rows = request.method === 'POST' ? answerRows(people, state, request.url ?? '', body) : null
   if (!rows) return send(response, 400, '{"RESPON":"Permintaan salah"}')
   if (state.mode === 'kuota' || !limit()) {

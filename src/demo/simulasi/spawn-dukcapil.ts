@@ -9,7 +9,12 @@ import type { ModeDukcapil } from './dukcapil-server.ts'
 export interface DukcapilProcess {
   url: string
   /** Makes the fake registry slow, wrong or down (see `startDukcapil`). */
-  setControl(kendali: { mode: ModeDukcapil; lambat_ms?: number; tunda_s?: number }): Promise<void>
+  setControl(kendali: {
+    mode: ModeDukcapil
+    lambat_ms?: number
+    tunda_s?: number
+    kuota?: number
+  }): Promise<void>
   /** Number of calls since `setControl`. */
   countCalls(): Promise<number>
   stop(): Promise<void>

@@ -8,7 +8,10 @@ import {
   createDukcapilClient,
   type DukcapilOptions,
   type FindDukcapil,
+  isFlat,
 } from '../../records/padan/dukcapil-client.ts'
+import { openDailyQuota } from '../../records/padan/daily-quota.ts'
+import type { OfficeFault } from '../../records/padan/dukcapil-flat.ts'
 import { openAgent } from '../../records/padan/dukcapil-http.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import type { PersonAsked } from '../../records/padan/pemadanan.ts'
@@ -28,9 +31,20 @@ export function createPadanDeps(setara: {
 }): PadanDeps | null {
   const { db, keystore, config } = setara
   if (config.dukcapil_url === '') return null
-  const findDukcapil = clients.get(config) ?? createDukcapilClient(optionsOf(config, db))
+  const quota = isFlat(contractOf(config))
+    ? openDailyQuota(db.pools.pekerja, config.dukcapil_kuota)
+    : undefined
+  const findDukcapil = clients.get(config) ?? createDukcapilClient({ ...optionsOf(config, db), quota })
   clients.set(config, findDukcapil)
-  return { db, keystore, findDukcapil, masa: validityOf(config) }
+  return { db, keystore, findDukcapil, masa: validityOf(config), quota }
+}
+
+/** An address that names agency and method is the service as its public clients know it. */
+function contractOf({ dukcapil_kontrak, dukcapil_url }: Config): NonNullable<DukcapilOptions['kontrak']> {
+  if (dukcapil_kontrak !== 'alamat') return dukcapil_kontrak
+  const steps = new URL(dukcapil_url).pathname.split('/').filter(Boolean)
+  if (steps.length < 3) return 'data'
+  return /verif/i.test(steps.at(-1) ?? '') ? 'verify' : 'call_nik'
 }
 
 export function validityOf(config: Config): PadanValidity {
@@ -39,13 +53,20 @@ export function validityOf(config: Config): PadanValidity {
 
 /** One call outside the limits, about nobody. Throws when the registry does not answer it. */
 export async function tryDukcapil(config: Config): Promise<void> {
-  const find = createDukcapilClient({ ...optionsOf(config), tries: 1 })
+  let code = 'dukcapil.diam'
+  const onFault = (fault: OfficeFault | null): void => void (code = fault ?? code)
+  const find = createDukcapilClient({ ...optionsOf(config), tries: 1, onFault })
   const answers = await find([NOBODY])
-  if (answers.get(NOBODY.nik)?.keadaan === 'gangguan') throw new DukcapilSilent()
+  if (answers.get(NOBODY.nik)?.keadaan === 'gangguan') throw new DukcapilSilent(code)
 }
 
 class DukcapilSilent extends Error {
-  readonly code = 'dukcapil.diam'
+  readonly code: string
+
+  constructor(code: string) {
+    super()
+    this.code = code
+  }
 }
 
 const NOBODY: PersonAsked = {
@@ -56,7 +77,11 @@ const NOBODY: PersonAsked = {
 function optionsOf(config: Config, db?: Database): DukcapilOptions {
   return {
     url: config.dukcapil_url,
-    kontrak: config.dukcapil_kontrak,
+    kontrak: contractOf(config),
+    ip: config.dukcapil_ip,
+    onFault: (fault, rest_ms) => {
+      if (db) noteSambungan(db.pools.pekerja, 'dukcapil', fault, rest_ms).catch(() => {})
+    },
     ...(config.dukcapil_sertifikat !== '' && { agent: readCertificate(config.dukcapil_sertifikat) }),
     timeoutMs: config.dukcapil_ms,
     batch: config.dukcapil_sekaligus,

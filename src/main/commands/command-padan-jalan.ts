@@ -3,7 +3,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { groupPadan, KELOMPOK_PADAN } from '../../records/padan/report.ts'
 import type { Putaran } from '../../records/padan/round-store.ts'
-import { runPutaran } from '../../records/padan/run-round.ts'
+import { type RoundEnd, runPutaran } from '../../records/padan/run-round.ts'
 import type { CommandInput } from './command.ts'
 import { readKabkota } from './option.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
@@ -42,11 +42,11 @@ export async function run({ config, options, switches }: CommandInput): Promise<
         semua,
         onProgress: showProgress,
       })
-    let { putaran, postponed } = await ask()
+    let end = await ask()
     // this call may have finished an older, smaller round; now start the requested one
-    if (!postponed && semua && !putaran.semua) ({ putaran, postponed } = await ask())
-    for (const line of formatPutaran(putaran, postponed)) console.log(line)
-    return postponed ? 1 : 0
+    if (!end.postponed && semua && !end.putaran.semua) end = await ask()
+    for (const line of formatPutaran(end)) console.log(line)
+    return end.postponed || end.isCut ? 1 : 0
   } finally {
     await setara.close()
   }
@@ -60,13 +60,16 @@ function countOf(hitungan: Putaran['hitungan']): number {
   return Object.values(hitungan).reduce((sum, jumlah) => sum + jumlah, 0)
 }
 
-function formatPutaran({ putaran_id, hitungan }: Putaran, postponed: boolean): string[] {
+function formatPutaran({ putaran: { putaran_id, hitungan }, postponed, isCut }: RoundEnd): string[] {
+  const done = isCut
+    ? 'Bagian kuota hari ini sudah terpakai, untuk yang paling mendesak. Yang lain ditanyakan pada putaran berikutnya.'
+    : 'Selesai. Yang berselisih menjadi tugas petugas; tidak ada yang dikeluarkan.'
   const groups = groupPadan(hitungan)
   return [
     `Putaran ${putaran_id}: ${countOf(hitungan).toLocaleString('id')} orang ditanyakan.`,
     ...KELOMPOK_PADAN.map((nama) => `${groups[nama].toLocaleString('id').padStart(12)}  ${nama}`),
     postponed
       ? 'Layanan Dukcapil sedang terganggu. Tidak dihitung melawan siapa pun. Ulangi perintah ini untuk meneruskan.'
-      : 'Selesai. Yang berselisih menjadi tugas petugas; tidak ada yang dikeluarkan.',
+      : done,
   ]
 }

@@ -16,7 +16,7 @@ export async function askSambungan(home: string, { ask }: Terminal): Promise<voi
   )
   if (!isNow) return
   console.log('  Enter melewati yang belum ada.')
-  await ask('Dukcapil, misalnya https://nama:sandi@host:', (typed) =>
+  await ask('Dukcapil, misalnya https://nama:sandi@host/dukcapil/get_json/INSTANSI/METODE:', (typed) =>
     connect(home, 'dukcapil', typed, { SETARA_DUKCAPIL_URL: typed }),
   )
   await ask('Server surel, misalnya smtps://nama:sandi@host:', (typed) =>

@@ -81,7 +81,7 @@ const SETTINGS = {
   ),
   dukcapil_url: addressSetting(
     'SETARA_DUKCAPIL_URL',
-    'Alamat layanan Dukcapil, dengan nama pengguna dan sandinya bila ada: `https://nama:sandi@host`. Kosong: tanpa Dukcapil; `mulai` dan `bulan` menjalankan tiruannya sendiri.',
+    'Alamat layanan Dukcapil, dengan nama pengguna dan sandinya bila ada: `http://nama:sandi@host/dukcapil/get_json/INSTANSI/METODE`, utuh seperti dalam perjanjian. Kosong: tanpa Dukcapil; `mulai` dan `bulan` menjalankan tiruannya sendiri.',
     ['http:', 'https:'],
   ),
   dukcapil_sertifikat: textSetting(
@@ -98,9 +98,21 @@ const SETTINGS = {
   ),
   dukcapil_kontrak: choiceSetting(
     'SETARA_DUKCAPIL_KONTRAK',
-    'data',
-    'Apa yang dijawab Dukcapil. `data`: NIK dikirim, data orangnya dijawab. `cocok`: data kita dikirim, hanya cocok atau tidak yang dijawab; pakai ini bila tersedia',
-    ['data', 'cocok'],
+    'alamat',
+    'Cara bertanya kepada Dukcapil. `call_nik`: satu NIK dikirim, data orangnya dijawab. `verify`: data kita dikirim, hanya sesuai atau tidak yang dijawab; pakai ini bila tersedia. `data` dan `cocok`: hal yang sama untuk banyak orang sekaligus, di `/biodata` dan `/cocok`. `alamat`: menurut metode di ujung alamatnya; tanpa itu `data`',
+    ['alamat', 'call_nik', 'verify', 'data', 'cocok'],
+  ),
+  dukcapil_ip: textSetting(
+    'SETARA_DUKCAPIL_IP',
+    '',
+    'Alamat IP yang didaftarkan kepada Dukcapil, dikirim sebagai `IP_USER`.',
+  ),
+  dukcapil_kuota: numberSetting(
+    'SETARA_DUKCAPIL_KUOTA',
+    0,
+    'Panggilan `call_nik` atau `verify` sehari menurut perjanjian; 0 bila hanya layanannya yang tahu',
+    0,
+    100_000_000,
   ),
   dukcapil_sekaligus: numberSetting(
     'SETARA_DUKCAPIL_SEKALIGUS',
@@ -226,6 +238,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     dukcapil_sertifikat: read(SETTINGS.dukcapil_sertifikat),
     dukcapil_ms: read(SETTINGS.dukcapil_ms),
     dukcapil_kontrak: read(SETTINGS.dukcapil_kontrak),
+    dukcapil_ip: read(SETTINGS.dukcapil_ip),
+    dukcapil_kuota: read(SETTINGS.dukcapil_kuota),
     dukcapil_sekaligus: read(SETTINGS.dukcapil_sekaligus),
     dukcapil_serentak: read(SETTINGS.dukcapil_serentak),
     dukcapil_per_detik: read(SETTINGS.dukcapil_per_detik),

@@ -1947,6 +1947,9 @@ export const COLUMNS = {
     galat: 'text',
     istirahat_sampai: 'timestamp with time zone',
     waktu: 'timestamp with time zone',
+    hari: 'date',
+    dipakai: 'integer',
+    batas: 'integer',
   },
   sanggahan: {
     perkara_id: 'uuid',

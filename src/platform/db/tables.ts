@@ -2111,6 +2111,9 @@ export interface Sambungan {
   galat: string | null
   istirahat_sampai: Date | null
   waktu: Date
+  hari: string | null
+  dipakai: Generated<number>
+  batas: number | null
 }
 
 export interface Sanggahan {

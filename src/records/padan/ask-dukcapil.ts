@@ -1,3 +1,4 @@
+import type { Urgency } from './daily-quota.ts'
 import type { FindDukcapil } from './dukcapil-client.ts'
 import type { OrangRegister } from './pemadanan-store.ts'
 import { comparePadan, type Comparison, type PersonAsked } from './pemadanan.ts'
@@ -9,11 +10,12 @@ import { comparePadan, type Comparison, type PersonAsked } from './pemadanan.ts'
 export async function askDukcapil(
   findDukcapil: FindDukcapil,
   people: readonly Pick<OrangRegister, 'orang'>[],
+  urgency: Urgency = 'now',
 ): Promise<Comparison[]> {
   const asked = people.flatMap(({ orang }): PersonAsked[] =>
     orang.nik === null ? [] : [{ ...orang, nik: orang.nik }],
   )
-  const answers = asked.length > 0 ? await findDukcapil(asked) : new Map()
+  const answers = asked.length > 0 ? await findDukcapil(asked, urgency) : new Map()
   return people.map(({ orang }) =>
     comparePadan(orang, answers.get(orang.nik ?? '') ?? { keadaan: 'gangguan' }),
   )

@@ -1,22 +1,32 @@
 import type { Agent } from 'node:https'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Breaker, type BreakerOptions, createBreaker } from './breaker.ts'
+import type { DailyQuota, Urgency } from './daily-quota.ts'
+import { type FlatContract, type OfficeFault, readFlatAnswer, writeFlatCall } from './dukcapil-flat.ts'
 import { callDukcapil } from './dukcapil-http.ts'
 import { readMatches, readAnswers, writeQuestion } from './dukcapil-json.ts'
 import { createPace, type Pace } from './pace.ts'
 import type { DukcapilAnswer, PersonAsked } from './pemadanan.ts'
 
 /** Asks the registry about people: NIK → answer. During an outage the answer is `gangguan`; it does not throw. */
-export type FindDukcapil = (orangList: readonly PersonAsked[]) => Promise<ReadonlyMap<string, DukcapilAnswer>>
+export type FindDukcapil = (
+  orangList: readonly PersonAsked[],
+  urgency?: Urgency,
+) => Promise<ReadonlyMap<string, DukcapilAnswer>>
 
 /** The terms of the contract with the registry. */
 export interface DukcapilOptions {
   url: string
   /**
    * `data`: we send NIKs, and the registry sends its data. `cocok`: we send our data, and the registry only answers
-   * which columns agree, so we never receive its data.
+   * which columns agree, so we never receive its data. `call_nik` and `verify` are the same two for one person a call.
    */
-  kontrak?: 'data' | 'cocok'
+  kontrak?: 'data' | 'cocok' | FlatContract
+  /** This machine's address as the registry knows it. */
+  ip?: string
+  quota?: DailyQuota | undefined
+  /** The service refuses this office; it is not called for `rest_ms`. With null it answers again. */
+  onFault?: (fault: OfficeFault | null, rest_ms: number) => void
   /** Shows the certificate of this office, where the contract asks for one. */
   agent?: Agent
   /** Timeout of one call. */
@@ -41,8 +51,15 @@ const OUTAGE: DukcapilAnswer = { keadaan: 'gangguan' }
 const PATH = { data: '/biodata', cocok: '/cocok' } as const
 const READ = { data: readAnswers, cocok: readMatches } as const
 
-interface Line extends Required<Omit<DukcapilOptions, 'breaker' | 'agent'>> {
+/** A wrong password is not tried again soon, since that may lock the account. */
+const REFUSED_MS = 3_600_000
+
+interface Line
+  extends Required<Omit<DukcapilOptions, 'breaker' | 'agent' | 'quota' | 'onFault'>>,
+    Pick<DukcapilOptions, 'quota' | 'onFault'> {
   agent?: Agent
+  /** Until when the service is known to refuse this office; null while it answers. */
+  refusedUntil: number | null
   breaker: Breaker
   pace: Pace
 }
@@ -57,6 +74,8 @@ export function createDukcapilClient(options: DukcapilOptions): FindDukcapil {
   const { atOnce = 4, perSecond = 20 } = options
   const line: Line = {
     kontrak: 'data',
+    ip: '',
+    refusedUntil: 0,
     batch: 100,
     tries: 4,
     pauseMs: 200,
@@ -68,7 +87,8 @@ export function createDukcapilClient(options: DukcapilOptions): FindDukcapil {
     breaker: createBreaker({ limit: 5, restMs: 30_000, restMaxMs: 600_000, ...options.breaker }),
     pace: createPace({ atOnce, perSecond }),
   }
-  return async (orangList) => {
+  if (isFlat(line.kontrak)) line.batch = 1
+  return async (orangList, urgency = 'now') => {
     const byNik = new Map(orangList.map((orang) => [orang.nik, orang]))
     const people = [...byNik.values()]
     const answers = new Map(people.map(({ nik }) => [nik, OUTAGE]))
@@ -77,7 +97,7 @@ export function createDukcapilClient(options: DukcapilOptions): FindDukcapil {
     )
     await Promise.all(
       parts.map(async (part) => {
-        for (const [nik, jawaban] of await askWithRetry(line, part)) answers.set(nik, jawaban)
+        for (const [nik, jawaban] of await askWithRetry(line, part, urgency)) answers.set(nik, jawaban)
       }),
     )
     return answers
@@ -89,14 +109,14 @@ type Found = ReadonlyMap<string, DukcapilAnswer>
 /**
  * Repeats the question until all have an answer or no tries are left. Each try includes only those without an answer.
  */
-async function askWithRetry(line: Line, part: readonly PersonAsked[]): Promise<Found> {
+async function askWithRetry(line: Line, part: readonly PersonAsked[], urgency: Urgency): Promise<Found> {
   const answers = new Map<string, DukcapilAnswer>()
   let left = part
   for (let attempt = 0; attempt < line.tries && left.length > 0; attempt++) {
     if (attempt > 0) await delay(fullJitter(line, attempt))
     const asked = left
-    const isDown = () => line.breaker.state() === 'open'
-    const found = await line.pace.run<Found | 'berhenti'>(() => ask(line, asked), isDown, 'berhenti')
+    const isDown = () => line.breaker.state() === 'open' || performance.now() < (line.refusedUntil ?? 0)
+    const found = await line.pace.run<Found | 'berhenti'>(() => ask(line, asked, urgency), isDown, 'berhenti')
     if (found === 'berhenti') break
     for (const { nik } of asked) {
       const jawaban = found.get(nik)
@@ -114,12 +134,21 @@ function fullJitter({ pauseMs, pauseMaxMs, random }: Line, attempt: number): num
 
 const NOBODY: Found = new Map()
 
-async function ask(line: Line, part: readonly PersonAsked[]): Promise<Found | 'berhenti'> {
-  const { breaker, pace, kontrak, url, timeoutMs, agent } = line
-  if (!breaker.take()) return 'berhenti'
-  const question = writeQuestion(kontrak, part)
-  const call = await callDukcapil(new URL(PATH[kontrak], url), question, timeoutMs, agent)
-  const found = call.hasil === 'jawaban' ? readAnswer(kontrak, call.teks) : NOBODY
+/** Does this contract ask about one person a call? */
+export function isFlat(kontrak: Line['kontrak']): kontrak is FlatContract {
+  return kontrak === 'call_nik' || kontrak === 'verify'
+}
+
+async function ask(line: Line, part: readonly PersonAsked[], urgency: Urgency): Promise<Found | 'berhenti'> {
+  const { breaker, pace, timeoutMs, agent } = line
+  if ((await line.quota?.take(urgency)) === false || !breaker.take()) return 'berhenti'
+  const { address, body, read } = writeCall(line, part)
+  const call = await callDukcapil(address, body, timeoutMs, agent)
+  const found = call.hasil === 'jawaban' ? await read(call.teks) : NOBODY
+  if (found === 'berhenti') {
+    breaker.succeed()
+    return found
+  }
   // a request to slow down is not a failure; we wait, but not longer than the maximum pause
   if (call.hasil === 'gagal' && call.tunda_ms !== null) {
     pace.hold(Math.min(call.tunda_ms, line.pauseMaxMs))
@@ -131,12 +160,57 @@ async function ask(line: Line, part: readonly PersonAsked[]): Promise<Found | 'b
   return call.hasil === 'ditolak' ? 'berhenti' : found
 }
 
-function readAnswer(kontrak: Line['kontrak'], text: string): Found {
+interface Call {
+  address: URL
+  body: unknown
+  read(text: string): Promise<Found | 'berhenti'>
+}
+
+function writeCall(line: Line, part: readonly PersonAsked[]): Call {
+  const { kontrak } = line
+  if (!isFlat(kontrak)) {
+    const body = writeQuestion(kontrak, part)
+    return {
+      address: new URL(PATH[kontrak], line.url),
+      body,
+      read: async (text) => readAnswer(kontrak, text),
+    }
+  }
+  const [orang] = part
+  if (!orang) throw new Error('a call about nobody')
+  const { address, body } = writeFlatCall(kontrak, line, orang)
+  const read = async (text: string): Promise<Found | 'berhenti'> => {
+    const said = tryRead(() => readFlatAnswer(kontrak, text, body, orang.nik))
+    if (!said) return NOBODY
+    const left = said.fault === 'dukcapil.kuota' ? 0 : said.left
+    if (left !== null) await line.quota?.learn(left)
+    if (said.fault) return refuse(line, said.fault)
+    if (line.refusedUntil !== null) line.onFault?.(null, 0)
+    line.refusedUntil = null
+    return said.answer.keadaan === 'gangguan' ? NOBODY : new Map([[orang.nik, said.answer]])
+  }
+  return { address, body, read }
+}
+
+/** A spent quota is kept by `quota`, until the next day. */
+function refuse(line: Line, fault: OfficeFault): 'berhenti' {
+  const rest_ms = fault === 'dukcapil.kuota' ? 0 : REFUSED_MS
+  line.refusedUntil = performance.now() + rest_ms
+  line.onFault?.(fault, rest_ms)
+  return 'berhenti'
+}
+
+function tryRead<T>(read: () => T): T | null {
   try {
-    // a row that was not understood is no answer: it is asked again, and counts for the breaker
-    return new Map([...READ[kontrak](text)].filter(([, { keadaan }]) => keadaan !== 'gangguan'))
+    return read()
   } catch {
     // not a valid answer of the registry
-    return NOBODY
+    return null
   }
+}
+
+function readAnswer(kontrak: keyof typeof READ, text: string): Found {
+  const rows = tryRead(() => [...READ[kontrak](text)]) ?? []
+  // a row that was not understood is no answer: it is asked again, and counts for the breaker
+  return new Map(rows.filter(([, { keadaan }]) => keadaan !== 'gangguan'))
 }

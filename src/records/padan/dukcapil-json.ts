@@ -48,13 +48,18 @@ export function readMatches(text: string): Map<string, DukcapilAnswer> {
   return readContent(text, toFlags)
 }
 
-function readContent(text: string, read: (baris: Baris) => DukcapilAnswer): Map<string, DukcapilAnswer> {
+/** The rows of an answer with every value as text, and the calls that the service says are left. */
+export function readRows(text: string): { rows: Baris[]; quotaLimiter: string | null } {
   const parsed = parseNumbersAsText(text)
-  const content = isRecord(parsed) ? parsed.content : undefined
-  if (!Array.isArray(content)) throw new SyntaxError('not an answer of the civil registry')
+  if (!isRecord(parsed) || !Array.isArray(parsed.content))
+    throw new SyntaxError('not an answer of the civil registry')
+  return { rows: parsed.content.map(toBaris), quotaLimiter: toText(parsed.quotaLimiter ?? null) }
+}
+
+function readContent(text: string, read: (baris: Baris) => DukcapilAnswer): Map<string, DukcapilAnswer> {
   const rows = new Map<string, string>()
   const answers = new Map<string, DukcapilAnswer>()
-  for (const baris of content.map(toBaris)) {
+  for (const baris of readRows(text).rows) {
     const nik = baris.NIK ?? ''
     if (!NIK.test(nik)) throw new SyntaxError('an answer without a NIK')
     const row = JSON.stringify(baris)

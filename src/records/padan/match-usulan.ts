@@ -5,6 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { askDukcapil } from './ask-dukcapil.ts'
+import type { DailyQuota } from './daily-quota.ts'
 import type { FindDukcapil } from './dukcapil-client.ts'
 import { type Comparison, nextStatus, type StatusPadan } from './pemadanan.ts'
 import { findCasesToMatch, type CaseToMatch } from './pemadanan-store.ts'
@@ -20,6 +21,8 @@ export interface PadanDeps {
   keystore: Keystore
   findDukcapil: FindDukcapil
   masa: PadanValidity
+  /** Where the registry allows only so many calls a day. */
+  quota?: DailyQuota | undefined
 }
 
 interface Answered extends Comparison {
@@ -54,7 +57,7 @@ const NOBODY = '00000000-0000-0000-0000-000000000000'
 async function answerAll(findDukcapil: FindDukcapil, list: readonly CaseToMatch[]): Promise<Answered[]> {
   const known = list.filter((kasus) => kasus.jawaban_id !== null)
   const open = list.filter((kasus) => kasus.jawaban_id === null)
-  const answers = await askDukcapil(findDukcapil, open)
+  const answers = await askDukcapil(findDukcapil, open, 'case')
   return [
     ...known.map((kasus) => ({ status: 'padan' as const, kolom_beda: [], kasus })),
     ...answers.flatMap((hasil, at) => (open[at] ? [{ ...hasil, kasus: open[at] }] : [])),

@@ -84,16 +84,13 @@ export async function findOrangDue(
   input: Cursor & { kode_kabkota: string; semua: boolean; mulai_pada: Date },
   limit: number,
 ): Promise<Page<OrangRegister, Cursor>> {
-  const { kode_kabkota, kursor_desa, kursor_individu, semua, mulai_pada } = input
-  const due = semua
-    ? sql`(s.diperiksa_pada is null or s.diperiksa_pada < ${mulai_pada})`
-    : sql`(s.tanggal_jawaban is null or s.kedaluwarsa <= ${mulai_pada} or s.versi < i.versi)`
+  const { kode_kabkota, kursor_desa, kursor_individu } = input
   const from = kursor_desa === '' ? `${kode_kabkota}000000` : kursor_desa
   const rows = await selectOrang(
     act,
     sql`i.kode_desa >= ${from} and i.kode_desa <= ${`${kode_kabkota}999999`} and i.kode_kabkota = ${kode_kabkota}
       and (i.kode_desa > ${from} or i.individu_id > ${kursor_individu}::uuid)
-      and (i.status_hidup = 'hidup' or i.status_padan = 'meninggal') and ${due}`,
+      and ${dueSql(input)}`,
     limit,
   )
   const last = rows.at(-1)
@@ -101,6 +98,30 @@ export async function findOrangDue(
     list: await openOrang(act, rows),
     last: last ? { kursor_desa: last.kode_desa, kursor_individu: last.individu_id } : null,
   }
+}
+
+function dueSql({ semua, mulai_pada }: { semua: boolean; mulai_pada: Date }): RawBuilder<unknown> {
+  const due = semua
+    ? sql`(s.diperiksa_pada is null or s.diperiksa_pada < ${mulai_pada})`
+    : sql`(s.tanggal_jawaban is null or s.kedaluwarsa <= ${mulai_pada} or s.versi < i.versi)`
+  return sql`(i.status_hidup = 'hidup' or i.status_padan = 'meninggal') and ${due}`
+}
+
+/**
+ * The due people of a regency for whom an answer matters most: whose data were corrected since the last one, then who never had
+ * one, then who has waited longest.
+ */
+export async function findMostUrgent(
+  act: Act,
+  input: { kode_kabkota: string; semua: boolean; mulai_pada: Date },
+  limit: number,
+): Promise<Place[]> {
+  const { rows } = await sql<Place>`
+    select i.individu_id, i.kode_desa, i.kode_kabkota from individu i ${joinCurrent('i')}
+    where i.kode_kabkota = ${input.kode_kabkota} and i.digabung_ke is null and ${dueSql(input)}
+    order by coalesce(s.versi < i.versi, false) desc, s.tanggal_jawaban is null desc, s.diperiksa_pada nulls first, i.individu_id
+    limit ${limit}`.execute(act.tx)
+  return rows
 }
 
 /** One person, due or not; empty when out of scope. */

@@ -3,11 +3,19 @@ import { runAct } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { askDukcapil } from './ask-dukcapil.ts'
+import type { DailyQuota } from './daily-quota.ts'
 import { closeIdle, type PadanResult } from './record-padan.ts'
 import { countPadan, addUp } from './report-store.ts'
 import { DUKCAPIL, type PadanDeps } from './match-usulan.ts'
 import type { Comparison } from './pemadanan.ts'
-import { findOrangById, findOrangDue, type Cursor, type OrangRegister } from './pemadanan-store.ts'
+import {
+  findMostUrgent,
+  findOrangById,
+  findOrangDue,
+  openOrang,
+  type Cursor,
+  type OrangRegister,
+} from './pemadanan-store.ts'
 import {
   finishPutaran,
   getPutaran,
@@ -38,18 +46,22 @@ export interface PutaranInput {
   halaman?: number
 }
 
+export interface RoundEnd {
+  putaran: Putaran
+  postponed: boolean
+  /** The day's quota ended it; the others wait for the next round. */
+  isCut?: true
+}
+
 /**
  * Asks the civil registry about all people of a regency who are due. Each page and the new cursor are saved in one
  * transaction, so that an interruption loses nothing and repeats nothing, and two processes can share a round. When
  * the service is down, the round stops and stays open (`tertunda`). The remaining people are asked about when it
  * continues, or in the next round if it has been open for days. A finished round is not changed.
  */
-export async function runPutaran(
-  deps: PadanDeps,
-  sistem: Actor,
-  input: PutaranInput,
-): Promise<{ putaran: Putaran; postponed: boolean }> {
+export async function runPutaran(deps: PadanDeps, sistem: Actor, input: PutaranInput): Promise<RoundEnd> {
   let putaran = await runAct(deps, sistem, (act) => startPutaran(act, input))
+  if (deps.quota && putaran.selesai_pada === null) return runRationed(deps, deps.quota, sistem, putaran)
   let kursor: Cursor = putaran
   let diam = 0
   while (putaran.selesai_pada === null) {
@@ -72,6 +84,36 @@ export async function runPutaran(
     input.onProgress?.(putaran)
   }
   return { putaran, postponed: false }
+}
+
+/** More calls than one night has time for. */
+const MOST_RATIONED = 200_000
+const RATIONED_PAGE = 100
+
+/** A round under a daily quota: the most urgent people first, as far as it reaches. Who was not asked gets no result. */
+async function runRationed(
+  deps: PadanDeps,
+  quota: DailyQuota,
+  sistem: Actor,
+  begun: Putaran,
+): Promise<RoundEnd> {
+  let putaran = begun
+  let silent = 0
+  const due = await runAct(deps, sistem, (act) => findMostUrgent(act, begun, MOST_RATIONED))
+  for (let at = 0; at < due.length; at += RATIONED_PAGE) {
+    const asked = await runAct(deps, sistem, (act) => openOrang(act, due.slice(at, at + RATIONED_PAGE)))
+    const all = await askDukcapil(deps.findDukcapil, asked, 'round')
+    const isAnswered = (_: unknown, n: number): boolean => all[n]?.status !== 'layanan_gangguan'
+    const page = { kursor: putaran, people: asked.filter(isAnswered), hasil: all.filter(isAnswered) }
+    putaran = await recordPage(deps, sistem, putaran, page)
+    const isLeft = page.people.length < asked.length || at + RATIONED_PAGE < due.length
+    if (isLeft && (await quota.isSpent('round')))
+      return { putaran: await finish(deps, sistem, putaran), postponed: false, isCut: true }
+    silent = isSilent(asked, all) ? silent + 1 : 0
+    if (silent >= SILENT_PAGES) break
+  }
+  if (silent > 0 && !putaran.basi) return { putaran, postponed: true }
+  return { putaran: await finish(deps, sistem, putaran), postponed: false }
 }
 
 /** Did the registry answer nothing, although there were people to ask about? */

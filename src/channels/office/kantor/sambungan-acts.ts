@@ -61,6 +61,8 @@ function tellState(row: Row | undefined): Cell {
   const { galat, istirahat_sampai } = row
   if (galat === null) return { text: '', tag: say('sambungan.lancar'), tone: 'good' }
   if (galat === 'belum_diatur') return say('sambungan.belum_diatur')
+  if (/^dukcapil\.(login|ip|kuota)$/.test(galat))
+    return { text: `${say(`sambungan.${galat}`)} `, tag: say('sambungan.terganggu'), tone: 'bad' }
   if (istirahat_sampai)
     return {
       text: `${say('sambungan.istirahat', { kapan: formatMinute(istirahat_sampai) })} `,

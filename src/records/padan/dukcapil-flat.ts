@@ -1,0 +1,82 @@
+import { readAnswers, readMatches, readRows } from './dukcapil-json.ts'
+import type { DukcapilAnswer, PersonAsked } from './pemadanan.ts'
+import { readFlag } from './read-remark.ts'
+
+/** The service as its public clients call it: one person a call. `call_nik` gives data, `verify` gives verdicts. */
+export type FlatContract = 'call_nik' | 'verify'
+
+/** What the service says about this office, never about the person. */
+export type OfficeFault = 'dukcapil.login' | 'dukcapil.ip' | 'dukcapil.kuota'
+
+export interface FlatAnswer {
+  answer: DukcapilAnswer
+  fault: OfficeFault | null
+  /** The calls that are left today, when the service says so. */
+  left: number | null
+}
+
+/** Only an equal name agrees, as in our own comparison. A near one comes with its score, and goes to an officer. */
+const THRESHOLD = '100'
+const SEXES = { L: 'Laki-Laki', P: 'Perempuan' } as const
+const OUTAGE: DukcapilAnswer = { keadaan: 'gangguan' }
+const FAULTS: readonly (readonly [RegExp, OfficeFault])[] = [
+  [/\b[kq]uota\b.*\bhabis\b/i, 'dukcapil.kuota'],
+  [/\blogin\s+gagal\b/i, 'dukcapil.login'],
+  [/^ip\b.*\btidak\b/i, 'dukcapil.ip'],
+]
+
+/** The address without name and password, which go into the body. */
+export function writeFlatCall(
+  contract: FlatContract,
+  { url, ip }: { url: string; ip: string },
+  orang: PersonAsked,
+): { address: URL; body: object } {
+  const address = new URL(url)
+  const office = {
+    user_id: decodeURIComponent(address.username),
+    password: decodeURIComponent(address.password),
+    IP_USER: ip,
+  }
+  address.username = ''
+  address.password = ''
+  const person = contract === 'call_nik' ? { nik: orang.nik } : writeElements(orang)
+  return { address, body: { ...person, ...office } }
+}
+
+function writeElements(orang: PersonAsked): object {
+  const day = orang.presisi_tanggal === 'hari' ? orang.tanggal_lahir : null
+  return {
+    NIK: orang.nik,
+    NAMA_LGKP: orang.nama_lengkap,
+    ...(day && { TGL_LHR: day.split('-').toReversed().join('-') }),
+    ...(orang.jenis_kelamin && { JENIS_KLMIN: SEXES[orang.jenis_kelamin] }),
+    ...(orang.no_kk && { NO_KK: orang.no_kk }),
+    ...(orang.nama_ibu_kandung && { NAMA_LGKP_IBU: orang.nama_ibu_kandung }),
+    TRESHOLD: THRESHOLD,
+  }
+}
+
+/**
+ * Reads the answer to one call. It belongs to the person who was asked about: its `NIK` is a verdict, or is missing. One that
+ * names another number, or is not understood, is an outage. Throws a SyntaxError for what is no answer of the service.
+ */
+export function readFlatAnswer(contract: FlatContract, text: string, asked: object, nik: string): FlatAnswer {
+  const { rows, quotaLimiter } = readRows(text)
+  const left = /^-?\d{1,9}$/.test(quotaLimiter ?? '') ? Number(quotaLimiter) : null
+  const remark = rows[0]?.RESPON ?? ''
+  const fault = FAULTS.find(([pattern]) => pattern.test(remark))?.[1] ?? null
+  const isForeign = rows.some(({ NIK }) => NIK && NIK !== nik && readFlag(NIK) === null)
+  if (fault || isForeign || rows.length === 0) return { answer: OUTAGE, fault, left }
+  if (!remark && readFlag(rows[0]?.NIK ?? '')?.sesuai === false)
+    return { answer: { keadaan: 'nik_tidak_ditemukan' }, fault, left }
+  const read = contract === 'call_nik' ? readAnswers : readMatches
+  // A verdict on an element that was not sent says nothing about the person.
+  const isKept = (name: string): boolean => contract === 'call_nik' || name in asked || !ELEMENT.test(name)
+  const content = rows.map((row) => ({
+    ...Object.fromEntries(Object.entries(row).filter(([name]) => isKept(name))),
+    NIK: nik,
+  }))
+  return { answer: read(JSON.stringify({ content })).get(nik) ?? OUTAGE, fault, left }
+}
+
+const ELEMENT = /^(TGL_LHR|JENIS_KLMIN|NO_KK|NAMA_LGKP_IBU)$/
