@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<string, string>> = {
 }
 const ORDER = Object.values(GROUPS).flatMap((folders) => folders.split(' '))
 // Folders that are all HTTP and HTML.
-const EDGE = ['web', 'http', 'office', 'citizen', 'open', 'latihan', 'main']
+const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'latihan', 'main']
 const DECLARATION =
   /^(?:export )?(?:default )?(?:async )?(?:function\*?|class|interface|type|const|let) +([A-Za-z_$][\w$]*)/gm
 const MAX_FUNCTION = 60

@@ -4900,6 +4900,133 @@ create policy buat on laporan for insert with check ((dalam_lingkup(kode_kabkota
 grant select on laporan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on laporan to setara_petugas;
 
+create table ponsel (
+  ponsel_id uuid not null,
+  petugas_id uuid not null,
+  penelitian boolean not null,
+  kunci_enc bytea not null,
+  diunduh_pada timestamptz,
+  terhubung_pada timestamptz default jam() not null,
+  belum_terkirim integer default 0 not null,
+  kode_kabkota text not null,
+  primary key (ponsel_id, kode_kabkota),
+  foreign key (petugas_id) references petugas(petugas_id)
+);
+create policy baca on ponsel for select using (dalam_lingkup(kode_kabkota, null) and (penelitian = oleh_peneliti())
+    and ((petugas_id = petugas_sesi()) or pembaca_kiriman()));
+create policy buat on ponsel for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (penelitian = oleh_peneliti()) and (petugas_id = petugas_sesi()));
+create policy ubah on ponsel for update using (dalam_lingkup(kode_kabkota, null) and (petugas_id = petugas_sesi()));
+grant insert, select, update (diunduh_pada, terhubung_pada, belum_terkirim) on ponsel to setara_petugas;
+
+create table kiriman (
+  terima_id uuid not null,
+  kiriman_id uuid not null,
+  sidik text not null,
+  kembar boolean not null,
+  ponsel_id uuid,
+  nomor integer,
+  petugas_id uuid not null,
+  pengunggah_id uuid not null,
+  dari_berkas boolean not null,
+  penelitian boolean not null,
+  tujuan text,
+  kode_wilayah text not null,
+  tentang uuid[] not null,
+  mengganti uuid,
+  foto jsonb not null,
+  isi_enc bytea,
+  balasan_enc bytea,
+  status text default 'diterima' not null,
+  bagian jsonb default '[]'::jsonb not null,
+  tanda jsonb default '[]'::jsonb not null,
+  waktu timestamptz default jam() not null,
+  tenggat timestamptz,
+  penyelesai_id uuid,
+  selesai_pada timestamptz,
+  kode_kabkota text not null,
+  primary key (terima_id, kode_kabkota),
+  constraint kiriman_diselesaikan check (((status <> all (array['dilampirkan', 'dikembalikan', 'disisihkan']))
+      or (penyelesai_id is not null))),
+  constraint kiriman_menunggu check ((((status = any (array['diterima', 'ditahan'])) = (tenggat is not null))
+      and ((tenggat is null) = (isi_enc is null)) and ((tenggat is null) = (selesai_pada is not null)))),
+  constraint kiriman_orang_lain check ((penelitian or (penyelesai_id <> petugas_id))),
+  check ((status = any (array['diterima', 'diterapkan', 'ditahan', 'dilampirkan', 'dikembalikan', 'disisihkan',
+      'diganti']))),
+  check ((tujuan = any (array['kunjungan', 'wawancara', 'cacah', 'bencana']))),
+  foreign key (petugas_id) references petugas(petugas_id)
+);
+create index kiriman_antrean on kiriman (kode_kabkota, tenggat) where (tenggat is not null);
+create index kiriman_kiriman_id on kiriman (kiriman_id);
+create index kiriman_mengganti on kiriman (mengganti) where (mengganti is not null);
+create index kiriman_petugas on kiriman (petugas_id, waktu);
+create index kiriman_waktu on kiriman (kode_kabkota, waktu);
+create policy baca on kiriman for select using (dalam_lingkup(kode_kabkota, null) and ((peran_sesi() = 'sistem')
+    or ((penelitian = oleh_peneliti()) and ((petugas_id = petugas_sesi()) or pembaca_kiriman()))));
+create policy buat on kiriman for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (penelitian = oleh_peneliti()) and baru_saja(waktu) and (status = 'diterima') and (pengunggah_id = petugas_sesi())
+      and ((petugas_id = petugas_sesi()) or dari_berkas));
+create policy hapus on kiriman for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (tenggat is null));
+create policy ubah on kiriman for update using (dalam_lingkup(kode_kabkota, null) and (tenggat is not null)
+    and (penelitian = oleh_peneliti()) and ((petugas_id = petugas_sesi()) or (peran_sesi() = 'verifikator')
+      or penelitian)) with check (dalam_lingkup(kode_kabkota, null) and ((penyelesai_id is null)
+      or ((penyelesai_id = petugas_sesi()) and ((peran_sesi() = 'verifikator') or penelitian))));
+grant update (balasan_enc) on kiriman to setara_pekerja;
+grant select on kiriman to setara_pekerja, setara_petugas;
+grant insert, update (dari_berkas, tentang, isi_enc, balasan_enc, status, bagian, tanda, tenggat, penyelesai_id,
+    selesai_pada) on kiriman to setara_petugas;
+
+create table kiriman_foto (
+  foto_id uuid not null,
+  terima_id uuid not null,
+  label text not null,
+  sidik text not null,
+  rusak boolean not null,
+  isi_enc bytea,
+  kecil_enc bytea,
+  penelitian boolean not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (foto_id, kode_kabkota),
+  foreign key (terima_id, kode_kabkota) references kiriman(terima_id, kode_kabkota)
+);
+create index kiriman_foto_terima on kiriman_foto (terima_id);
+create policy baca on kiriman_foto for select using (dalam_lingkup(kode_kabkota, null)
+    and ((peran_sesi() = any (array['sistem', 'pusdatin'])) or (pembaca_kiriman() and (penelitian
+      or (not oleh_peneliti())))));
+create policy buat on kiriman_foto for insert with check (dalam_lingkup(kode_kabkota, null) and pembaca_kiriman()
+    and (penelitian = oleh_peneliti()) and baru_saja(waktu));
+create policy hapus on kiriman_foto for update to setara_pekerja using dalam_lingkup(kode_kabkota, null)
+    with check ((isi_enc is null) and (kecil_enc is null));
+grant select on kiriman_foto to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc, kecil_enc) on kiriman_foto to setara_pekerja;
+grant insert on kiriman_foto to setara_petugas;
+
+create table temuan (
+  terima_id uuid not null,
+  keluarga_id uuid,
+  perkara uuid[] not null,
+  petugas_id uuid not null,
+  tanggal date not null,
+  bertitik boolean not null,
+  isi_enc bytea not null,
+  waktu timestamptz default jam() not null,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (terima_id, kode_kabkota),
+  check ((kode_kabkota = left(kode_desa, 4))),
+  foreign key (terima_id, kode_kabkota) references kiriman(terima_id, kode_kabkota)
+);
+create index temuan_desa on temuan (kode_desa, tanggal);
+create index temuan_keluarga on temuan (keluarga_id);
+create policy baca on temuan for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin', 'sistem'])));
+create policy buat on temuan for insert with check (dalam_lingkup(kode_kabkota, kode_desa) and pembaca_kiriman()
+    and baru_saja(waktu));
+grant select on temuan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on temuan to setara_petugas;
+
 create table sidik_tindakan (
   sidik_tindakan_id uuid not null,
   sidik_bi bytea not null,
@@ -5643,4 +5770,9 @@ end $$;
 
 create or replace function oleh_peneliti() returns boolean language sql stable parallel safe
     return (coalesce(current_setting('app.peran', true), '') = any (array['perguruan_tinggi', 'peneliti']));
+-- may call it: everybody
+
+create or replace function pembaca_kiriman() returns boolean language sql stable parallel safe
+    return (coalesce(current_setting('app.peran', true), '') = any (array['petugas_lapangan', 'verifikator', 'kepala_opd',
+      'perguruan_tinggi', 'peneliti']));
 -- may call it: everybody

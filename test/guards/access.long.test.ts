@@ -49,6 +49,20 @@ const ANSWERABLE: readonly Role[] = [
   ...(['operator_desa', 'camat', 'verifikator', 'kepala_opd', 'admin_kabkota'] as const),
   ...(['auditor', 'provinsi', 'pusdatin', 'menteri'] as const),
 ]
+const SENDERS: readonly Role[] = [
+  'operator_desa',
+  'petugas_lapangan',
+  'verifikator',
+  'perguruan_tinggi',
+  'peneliti',
+]
+const RESCUERS: readonly Role[] = [
+  'petugas_lapangan',
+  'verifikator',
+  'kepala_opd',
+  'perguruan_tinggi',
+  'peneliti',
+]
 const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 
 /** The same page in another language, which redirects to the page itself. */
@@ -145,7 +159,21 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/penerima/:berkas_id/sidik': { open: [] },
   'GET /petugas/pemadanan/:daftar_id/daftar.:bentuk': { open: [] },
   'GET /petugas/kematian': { open: ['operator_desa', 'petugas_lapangan', 'verifikator'] },
-  'GET /petugas/rute': { open: ['petugas_lapangan', 'perguruan_tinggi'] },
+  'GET /petugas/rute': { open: ['petugas_lapangan', 'perguruan_tinggi', 'peneliti'] },
+  // no such task, submission or photo exists
+  'GET /petugas/rute/:tugas_id': { open: [] },
+  'POST /petugas/rute/:tugas_id': { open: SENDERS },
+  'GET /petugas/kiriman': { open: [...SENDERS, 'kepala_opd'] },
+  'GET /petugas/kiriman/lihat/:terima_id': { open: [] },
+  'POST /petugas/kiriman/lihat/:terima_id/foto': { open: ['petugas_lapangan', 'perguruan_tinggi'] },
+  'GET /petugas/kiriman/foto/:foto_id': { open: [] },
+  'GET /petugas/kiriman/berkas': { open: RESCUERS },
+  'POST /petugas/kiriman/berkas': { open: RESCUERS },
+  'POST /petugas/lapangan/api/ponsel': { open: SENDERS },
+  'POST /petugas/lapangan/api/ponsel/:ponsel_id/daftar': { open: SENDERS },
+  'POST /petugas/lapangan/api/ponsel/:ponsel_id/keadaan': { open: SENDERS },
+  'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id': { open: SENDERS },
+  'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id/foto/:sidik': { open: SENDERS },
   'GET /petugas/desa': { open: ['operator_desa'], plain: ['operator_desa'] },
   'GET /petugas/kabar/surat.pdf': {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],

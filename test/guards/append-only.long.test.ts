@@ -113,6 +113,8 @@ const CHANGEABLE = [
   'update kelayakan_utang', // the last month that is owed
   'update keluarga', // the number of its card
   'update kemajuan', // counted again every few minutes
+  'update kiriman', // what came of it; its copy, erased when nothing waits
+  'update kiriman_foto', // erased, by setara_pekerja
   'update kunjungan_keluarga', // its result, once
   'update lembaga', // its last day
   'update mitra', // the day it was stopped
@@ -148,6 +150,7 @@ const CHANGEABLE = [
   'update petugas_undangan', // replaced by a newer one
   'update pindah', // carried out, by setara_pekerja
   'update pindah_program', // likewise
+  'update ponsel', // when it was last heard from
   'update sambungan', // how a service outside answered last
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer
   'update sms_dialog', // the state of the conversation

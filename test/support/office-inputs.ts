@@ -22,6 +22,7 @@ import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PENYERAHAN_INPUTS } from './penyerahan.ts'
 import { JAWABAN_INPUTS } from './jawaban-inputs.ts'
 import { BOARD_INPUTS } from './board.ts'
+import { LAPANGAN_INPUTS } from './lapangan.ts'
 import { SURVEI_INPUTS } from './survei.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from './regency.ts'
@@ -57,6 +58,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...BOARD_INPUTS,
   ...JAWABAN_INPUTS,
   ...SURVEI_INPUTS,
+  ...LAPANGAN_INPUTS,
   ...PETUGAS_INPUTS,
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,

@@ -4,6 +4,8 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import { findVisitVillages } from './visit-villages.ts'
 
+const INBOX_READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'kepala_opd']
+
 /** The villages with their assigned field officer and the number of waiting visits. */
 export async function lookKunjungan(act: Act): Promise<Look> {
   const rows = (await findVisitVillages(act)).map(({ nama, kecamatan, jumlah, pengunjung }): Cell[] => [
@@ -11,7 +13,9 @@ export async function lookKunjungan(act: Act): Promise<Look> {
     jumlah.toLocaleString('id'),
     pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
   ])
-  return { sections: [{ title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }] }
+  const section = { title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }
+  const next = { href: '/petugas/kiriman', text: 'Kiriman dari lapangan: yang ditahan, dan ponsel petugas' }
+  return { sections: [INBOX_READERS.includes(act.actor.peran) ? { ...section, next } : section] }
 }
 
 /** The current field officers in the officer's regencies. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase, readCase, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { createFieldClient } from '../../../test/support/lapangan.ts'
 import { act, actor, createRegency } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
@@ -10,7 +10,7 @@ import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verif
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const ask = createOfficeClient(regency)
+const { ask } = createFieldClient(regency)
 
 test('a university asks again without seeing the first answers, and sees afterwards how far both agree', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Halimah', 'daftar_akhir')

@@ -29,7 +29,6 @@ import { addQueuePages } from './queue/queue-routes.tsx'
 import { addBoardPages } from './rencana/board-routes.tsx'
 import { addRencanaPages } from './rencana/rencana-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
-import { addVisitsPage } from './lists/visits-routes.tsx'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -44,7 +43,6 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addAccountPage(scope, deps)
       addQueuePages(scope, deps)
       addCasePage(scope, deps)
-      addVisitsPage(scope, deps)
       addAgreementPage(scope, deps)
       addIndikatorPage(scope, deps)
       addPadanPages(scope, deps)

@@ -5,7 +5,7 @@ import type { NewFoto } from './read-foto.ts'
 
 /** Where an encrypted picture stands, and whose key opens it. */
 export interface FotoPlace {
-  table: 'foto' | 'foto_hunian'
+  table: 'foto' | 'foto_hunian' | 'kiriman_foto'
   foto_id: string
   subject_id: string
 }

@@ -28,6 +28,7 @@ import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
 import { feature as pendamping } from '../../channels/pendamping/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
+import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
 import { feature as open } from '../../channels/open/feature.ts'
 import { joinFeatures } from './join-features.ts'
@@ -62,6 +63,7 @@ export const FEATURES = [
   rencana,
   pendamping,
   office,
+  lapangan,
   citizen,
   open,
   sharedKinds,

@@ -8,7 +8,9 @@ import type { LookCase } from '../../core/perkara/look.ts'
 import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
-import { startVisit } from '../../benefits/verifikasi/start-visit.ts'
+import { lookTemuan } from '../../benefits/verifikasi/look-temuan.ts'
+import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
+import { lookTugas } from '../../channels/lapangan/look-tugas.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -22,13 +24,14 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const [person, ...said] = look.sections
   const found = [
     ...(await lookVerifikasi(act, usulan, perkara)),
+    ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookPemadanan(act, perkara)),
     ...(await lookGanda(act, perkara)),
     ...(await lookKeluarga(act, perkara)),
   ]
   const isVisitor = act.actor.peran === 'petugas_lapangan'
-  const visit = isVisitor ? await startVisit(act, perkara) : null
+  const visit = await lookTugas(act, perkara)
   const asked = isVisitor ? await lookHealth(act, perkara.individu_id) : []
-  const sections = [...(person ? [person] : []), ...(visit?.sections ?? []), ...found, ...said, ...asked]
-  return { ...look, values: visit?.values ?? {}, sections }
+  const sections = [...visit, ...(person ? [person] : []), ...found, ...said, ...asked]
+  return { ...look, values: isVisitor ? visitToday(act) : {}, sections }
 }

@@ -860,6 +860,47 @@ export interface Kepesertaan {
   pencatatan_id: string | null
 }
 
+export interface Kiriman {
+  terima_id: string
+  kiriman_id: string
+  sidik: string
+  kembar: boolean
+  ponsel_id: string | null
+  nomor: number | null
+  petugas_id: string
+  pengunggah_id: string
+  dari_berkas: boolean
+  penelitian: boolean
+  tujuan: string | null
+  kode_wilayah: string
+  tentang: string[]
+  mengganti: string | null
+  foto: Json
+  isi_enc: Buffer | null
+  balasan_enc: Buffer | null
+  status: Generated<string>
+  bagian: Generated<Json>
+  tanda: Generated<Json>
+  waktu: Generated<Date>
+  tenggat: Date | null
+  penyelesai_id: string | null
+  selesai_pada: Date | null
+  kode_kabkota: string
+}
+
+export interface KirimanFoto {
+  foto_id: string
+  terima_id: string
+  label: string
+  sidik: string
+  rusak: boolean
+  isi_enc: Buffer | null
+  kecil_enc: Buffer | null
+  penelitian: boolean
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface KunjunganKeluarga {
   kunjungan_id: string
   pembagian_id: string
@@ -2029,6 +2070,17 @@ export interface PindahProgram {
   kode_kabkota: string
 }
 
+export interface Ponsel {
+  ponsel_id: string
+  petugas_id: string
+  penelitian: boolean
+  kunci_enc: Buffer
+  diunduh_pada: Date | null
+  terhubung_pada: Generated<Date>
+  belum_terkirim: Generated<number>
+  kode_kabkota: string
+}
+
 export interface Pratinjau {
   periode: string
   program: string
@@ -2327,6 +2379,19 @@ export interface Telaah {
   kode_kabkota: string
 }
 
+export interface Temuan {
+  terima_id: string
+  keluarga_id: string | null
+  perkara: string[]
+  petugas_id: string
+  tanggal: string
+  bertitik: boolean
+  isi_enc: Buffer
+  waktu: Generated<Date>
+  kode_desa: string
+  kode_kabkota: string
+}
+
 export interface Tiket {
   tiket: string
   perkara_id: string
@@ -2522,6 +2587,8 @@ export interface DB {
   kematian: Kematian
   kematian_keterangan: KematianKeterangan
   kepesertaan: Kepesertaan
+  kiriman: Kiriman
+  kiriman_foto: KirimanFoto
   kunjungan_keluarga: KunjunganKeluarga
   kuota: Kuota
   laporan: Laporan
@@ -2613,6 +2680,7 @@ export interface DB {
   pihak_luar: PihakLuar
   pindah: Pindah
   pindah_program: PindahProgram
+  ponsel: Ponsel
   pratinjau: Pratinjau
   program_nilai: ProgramNilai
   rancangan: Rancangan
@@ -2641,6 +2709,7 @@ export interface DB {
   tantangan: Tantangan
   tawaran: Tawaran
   telaah: Telaah
+  temuan: Temuan
   tiket: Tiket
   tiket_gagal: TiketGagal
   tugas_lintas: TugasLintas

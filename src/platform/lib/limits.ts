@@ -9,6 +9,8 @@ export const LIMITS = {
   /** The ministry's answer for a whole regency. */
   answerBytes: 90_000_000,
   fotoBytes: 8_000_000,
+  /** A phone's unsent visits with their photos. */
+  rescueBytes: 200_000_000,
   /** A companion's form with its proof of consent. */
   consentBytes: 15_000_000,
   /** An officer's form without a file. */
@@ -65,6 +67,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   fileBytes: ['Ukuran berkas', 'bita', SPLIT],
   answerBytes: ['Ukuran berkas jawaban', 'bita', SPLIT],
   fotoBytes: ['Ukuran foto', 'bita', 'Perkecil fotonya, lalu kirim lagi.'],
+  rescueBytes: ['Ukuran berkas penyelamat', 'bita', SPLIT],
   consentBytes: ['Ukuran bukti persetujuan', 'bita', 'Perkecil berkasnya, lalu kirim lagi.'],
   formBytes: ['Ukuran isian', 'bita', SPLIT],
   messageBytes: ['Ukuran pesan', 'bita', SPLIT],

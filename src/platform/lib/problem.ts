@@ -6,6 +6,7 @@ import { penduduk } from './problems/penduduk.ts'
 import { penetapan } from './problems/penetapan.ts'
 import { jawaban } from './problems/jawaban.ts'
 import { kejadian } from './problems/kejadian.ts'
+import { lapangan } from './problems/lapangan.ts'
 import { kelompok } from './problems/kelompok.ts'
 import { mitra } from './problems/mitra.ts'
 import { pengaduan } from './problems/pengaduan.ts'
@@ -40,6 +41,7 @@ export const PROBLEMS = {
   ...survei,
   ...jawaban,
   ...kejadian,
+  ...lapangan,
   ...kelompok,
   ...pengaduan,
   ...rencana,

@@ -30,7 +30,8 @@ export async function eraseIndividu(act: Act, individu_id: string): Promise<{ ku
   await releaseNikBulk(act, rows)
   let kunci = 0
   const surveyed = await findSurveyed(act, records)
-  for (const id of [...records, ...cases.map(({ perkara_id }) => perkara_id), ...surveyed])
+  const sent = await findSent(act, records)
+  for (const id of [...records, ...cases.map(({ perkara_id }) => perkara_id), ...surveyed, ...sent])
     if (await eraseSubject(act, id)) kunci += 1
   const isi = { individu_id, kunci }
   await recordAudit(act, { jenis: 'individu.erase', kode_kabkota, subject_id: null, isi })
@@ -43,4 +44,11 @@ async function findSurveyed({ tx }: Act, records: readonly string[]): Promise<st
     select cacah_id from survei_jawaban where tautan && ${records}::uuid[]
     union select cacah_id from survei_telaah where individu_id = any (${records}::uuid[])`.execute(tx)
   return rows.map((row) => row.cacah_id)
+}
+
+/** Field work that names one of these records. Its key also opens its photos and its findings. */
+async function findSent({ tx }: Act, records: readonly string[]): Promise<string[]> {
+  const { rows } = await sql<{ terima_id: string }>`
+    select terima_id from kiriman where tentang && ${records}::uuid[]`.execute(tx)
+  return rows.map((row) => row.terima_id)
 }

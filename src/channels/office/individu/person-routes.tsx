@@ -23,6 +23,8 @@ import { findInsured } from '../../../benefits/pbi/tempat.ts'
 import { lookPayments } from '../../../benefits/pembayaran/look-payments.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
+import { lookTemuan } from '../../../benefits/verifikasi/look-temuan.ts'
+import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
 import { lookAnswers } from '../../../benefits/program/look-answers.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
@@ -103,12 +105,15 @@ async function showPerson(
   const letter =
     hari === today && hasPart(createSuratTerdaftar, act.actor.peran) ? await lookSurat(act, person) : []
   const group = await lookOwnKelompok(act, person, hari)
+  const visits =
+    hari === today ? await lookTemuan(act, { ...person, keluarga_id: await findKeluarga(act, person) }) : []
   const cases = await lookCases(act, deps, person, hari === today ? null : endOfDate(hari))
   const sections = [
     ...(await lookLembar(act, person)),
     ...letter,
     ...look.sections,
     ...group,
+    ...visits,
     ...answers,
     ...cases,
   ]

@@ -107,13 +107,15 @@ async function load(link) {
   }
 }
 
-// The place of a visit, rounded before it is typed in.
+// The place of a visit, rounded before it is typed in. A form that asks for consent gets it to about a metre.
 const DECIMALS = 3
+const EXACT_DECIMALS = 5
 for (const button of document.querySelectorAll('[data-titik]')) {
   button.hidden = !navigator.geolocation
   button.addEventListener('click', () =>
     navigator.geolocation.getCurrentPosition(({ coords }) => {
-      const place = [coords.latitude, coords.longitude].map((one) => one.toFixed(DECIMALS))
+      const decimals = 'tepat' in button.dataset ? EXACT_DECIMALS : DECIMALS
+      const place = [coords.latitude, coords.longitude].map((one) => one.toFixed(decimals))
       document.getElementById(button.dataset.titik).value = place.join(', ')
     }),
   )

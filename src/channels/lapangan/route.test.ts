@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase, readCase, type TestCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { createFieldClient } from '../../../test/support/lapangan.ts'
 import { act, createRegency, DESA, DESA_LAIN } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
@@ -10,7 +10,7 @@ import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individ
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const ask = createOfficeClient(regency)
+const { ask } = createFieldClient(regency)
 const read = async (who: Parameters<typeof ask>[0], url: string) => (await ask(who, 'GET', url)).body
 const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
 
@@ -64,39 +64,6 @@ test('nobody at home: the attempt is recorded, the case still waits, and the pag
     await read('asep', answer.headers.location ?? ''),
     /tersimpan[\s\S]*Bu Sawah[\s\S]*Belum ditemui: 10 November 2026/,
   )
-})
-
-test('a family’s home is seen once: for its second member, the answers of the same day stand there already', async () => {
-  const [mother, child] = [
-    await createCase(regency, 'Bu Sekeluarga', 'daftar_akhir'),
-    await createCase(regency, 'Anak Sekeluarga', 'daftar_akhir'),
-  ]
-  const { rows } = await testDb.owner.query('select keluarga_id from perkara where perkara_id = $1', [
-    mother.perkara_id,
-  ])
-  await testDb.owner.query('update perkara set keluarga_id = $1 where perkara_id = $2', [
-    rows[0]?.keluarga_id,
-    child.perkara_id,
-  ])
-  const url = `/petugas/kasus/${child.perkara_id}`
-  const told = /Rumahnya sudah dilihat hari ini/
-  const before = await read('asep', url)
-  assert.doesNotMatch(before, told)
-  assert.match(
-    before,
-    /Apa yang sulit dilakukan[^]*recordDisabilitas\?individu_id=/,
-    'facts that no form adds',
-  )
-  await ask('asep', 'POST', `/api/v1/perkara/${mother.perkara_id}/recordVerifikasiLapangan`, {
-    ...{ peristiwa_id: uuidFrom('sekeluarga'), ke: 'terverifikasi_lapangan', hasil: 'ditemui' },
-    ...{ kunjungan: [{ tanggal: '2026-11-10', cara: 'kunjungan' }], kriteria: { lantai_tanah: true } },
-  })
-  const page = await read('asep', url)
-  assert.match(page, told)
-  assert.match(page, /name="[^"]+kriteria.lantai_tanah"[^]*?value="true" selected/)
-  await testDb.setJam('2026-11-11T09:00:00+07:00')
-  assert.doesNotMatch(await read('asep', url), told, 'a day later it is asked again')
-  await testDb.setJam('2026-11-10T09:00:00+07:00')
 })
 
 test('the place of a visit is kept to about 100 m for who decides, and never on the special path', async () => {

@@ -1,0 +1,65 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
+import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { findTemuan, type Temuan, type TitikRumah } from './temuan-store.ts'
+
+const TONES: Readonly<Record<string, Tone>> = { layak: 'good', tidak_layak: 'bad', ragu: 'warn' }
+
+/** What visits found about a person's family, for who decides. Of the members, only this person is shown. */
+export async function lookTemuan(
+  act: Act,
+  about: { individu_id: string | null; keluarga_id: string | null; perkara_id?: string; kode_desa: string },
+): Promise<Section[]> {
+  if (!DECIDERS.includes(act.actor.peran)) return []
+  const sections: Section[] = []
+  for (const temuan of await findTemuan(act, about)) {
+    const { terima_id, tanggal, kode_desa, isi } = temuan
+    const rows = [
+      ...tellTemuan(temuan),
+      ...(await lookFotoKiriman(act, { terima_id, kode_kabkota: kode_desa.slice(0, 4) }, isi.foto)),
+      ...(isi.anggota[about.individu_id ?? ''] ?? []),
+      ...isi.rincian,
+    ]
+    sections.push({ title: `${isi.judul}, ${formatTanggal(tanggal)}`, rows })
+  }
+  return sections
+}
+
+/** "1 dari 3", and the photos that have arrived with what each shows. */
+export async function lookFotoKiriman(
+  { tx }: Act,
+  { terima_id, kode_kabkota }: { terima_id: string; kode_kabkota: string },
+  announced: number,
+): Promise<Cell[][]> {
+  const { rows } = await sql<{ foto_id: string; label: string; rusak: boolean; isAda: boolean }>`
+    select foto_id, label, rusak, isi_enc is not null as "isAda" from kiriman_foto
+    where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, label`.execute(tx)
+  const pictures = rows.map(({ foto_id, label, rusak, isAda }): Cell[] => {
+    const href = `/petugas/kiriman/foto/${foto_id}`
+    if (isAda) return [label, { text: label, href, image: `${href}?kecil=ya` }]
+    return [label, rusak ? 'yang sampai bukan gambar' : 'gambarnya sudah dihapus']
+  })
+  return announced === 0 ? pictures : [['Foto', `${rows.length} dari ${announced} sudah sampai`], ...pictures]
+}
+
+function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Cell[][] {
+  const rows: Cell[][] = [['Oleh', oleh]]
+  if (lampiran !== null) rows.push(['Ditahan, lalu dilampirkan', lampiran])
+  if (rekomendasi !== null)
+    rows.push([
+      'Rekomendasi',
+      { text: '', tag: rekomendasi.replace('_', ' '), tone: TONES[rekomendasi] ?? 'info' },
+    ])
+  if (titik !== null) rows.push(tellTitik(titik))
+  return rows
+}
+
+function tellTitik({ lintang, bujur, akurasi_m, isTepat }: TitikRumah): Cell[] {
+  const accuracy = isTepat && akurasi_m !== undefined ? ` (± ${Math.round(akurasi_m)} m)` : ''
+  return [
+    isTepat ? 'Letak tepat, dengan persetujuan' : 'Letak, sampai sekitar 100 m',
+    { text: `${lintang}, ${bujur}${accuracy}`, href: `geo:${lintang},${bujur}` },
+  ]
+}

@@ -1,0 +1,113 @@
+import { hash } from 'node:crypto'
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { runAct } from '../../platform/audit/act.ts'
+import { jsonAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireActor } from '../../platform/http/session.ts'
+import { describeError } from '../../platform/lib/describe-error.ts'
+import { LIMITS } from '../../platform/lib/limits.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { Jumlah, Uuid } from '../../core/perkara/fields.ts'
+import type { OfficeDeps } from '../office/frame/office.ts'
+import { downloadDaftar } from './find-tugas.ts'
+import { receiveFoto } from './kiriman-foto.ts'
+import { getKiriman } from './kiriman-store.ts'
+import { getOwnPonsel, openPonsel } from './ponsel-store.ts'
+import { API } from './protocol.ts'
+import { Sidik } from './read-kiriman.ts'
+import { readReceipts, receiveKiriman, reportPonsel, type Sender } from './receive-kiriman.ts'
+import { SENDERS } from './roles.ts'
+
+const PONSEL = `${API}/ponsel/:ponsel_id`
+const OfPonsel = Type.Object({ ponsel_id: Uuid })
+
+/** What the field app asks of the server (docs/reference/lapangan.md). */
+export function apiRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
+  return (app) => {
+    app.register(async (scope) => {
+      // before the body is read, so that only officers can upload
+      scope.addHook('onRequest', async (request) => void requireRole(request, SENDERS))
+      scope.addContentTypeParser('application/octet-stream', { parseAs: 'buffer' }, (_request, body, done) =>
+        done(null, body),
+      )
+      addPonselRoutes(scope, deps)
+      addKirimanRoutes(scope, deps)
+    })
+  }
+}
+
+export function requireRole(request: FastifyRequest, roles: readonly string[]) {
+  const actor = requireActor(request)
+  if (!roles.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+  return actor
+}
+
+export function senderOf(request: FastifyRequest, deps: OfficeDeps): Sender {
+  const onError = (error: unknown) => request.log.error(describeError(error), 'gagal')
+  return { deps, actor: requireActor(request), onError }
+}
+
+function addPonselRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
+  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
+  const device = { body: Type.Object({ perangkat_id: Uuid }) }
+  typed.post(`${API}/ponsel`, { schema: device }, async (request, reply) => {
+    const ponsel = await runAct(deps, requireActor(request), (act) =>
+      openPonsel(act, request.body.perangkat_id),
+    )
+    return sendAnswer(reply, jsonAnswer(ponsel))
+  })
+  const list = { params: OfPonsel, body: Type.Object({ punya: Type.Optional(Type.Array(Type.String())) }) }
+  typed.post(`${PONSEL}/daftar`, { schema: list, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
+    const daftar = await runAct(deps, requireActor(request), async (act) =>
+      downloadDaftar(
+        act,
+        deps.wilayah,
+        await getOwnPonsel(act, request.params.ponsel_id),
+        request.body.punya ?? [],
+      ),
+    )
+    return sendAnswer(reply, jsonAnswer(daftar))
+  })
+  const state = { params: OfPonsel, body: Type.Object({ belum_terkirim: Jumlah }) }
+  typed.post(`${PONSEL}/keadaan`, { schema: state }, async (request, reply) => {
+    const { params, body } = request
+    return sendAnswer(
+      reply,
+      jsonAnswer(await reportPonsel(senderOf(request, deps), params.ponsel_id, body.belum_terkirim)),
+    )
+  })
+}
+
+function addKirimanRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
+  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
+  const params = Type.Object({ ponsel_id: Uuid, kiriman_id: Uuid })
+  const answers = { schema: { params }, bodyLimit: LIMITS.formBytes }
+  typed.post(`${PONSEL}/kiriman/:kiriman_id`, answers, async (request, reply) => {
+    const terima_id = await receiveKiriman(senderOf(request, deps), {
+      ...request.params,
+      bytes: bytesOf(request),
+    })
+    const [receipt] = await runAct(deps, requireActor(request), async (act) =>
+      readReceipts(act, [await getKiriman(act, terima_id)]),
+    )
+    return sendAnswer(reply, jsonAnswer(receipt))
+  })
+  const photo = {
+    schema: { params: Type.Object({ ...params.properties, sidik: Sidik }) },
+    bodyLimit: LIMITS.fotoBytes,
+  }
+  typed.post(`${PONSEL}/kiriman/:kiriman_id/foto/:sidik`, photo, async (request, reply) => {
+    const { ponsel_id, kiriman_id, sidik } = request.params
+    const actor = requireActor(request)
+    const bytes = bytesOf(request)
+    await runAct(deps, actor, (act) => getOwnPonsel(act, ponsel_id))
+    if (hash('sha256', bytes) !== sidik) throw new Problem('kiriman.foto_terpotong')
+    return sendAnswer(reply, jsonAnswer(await receiveFoto(deps, actor, { ponsel_id, kiriman_id, bytes })))
+  })
+}
+
+function bytesOf({ body }: FastifyRequest): Buffer {
+  if (!Buffer.isBuffer(body)) throw new Problem('masukan.tidak_sah', { isian: 'content-type' })
+  return body
+}

@@ -1,0 +1,144 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import type { AnyAct } from '../../core/perkara/act.ts'
+import { recordKunjungan } from '../../benefits/kelayakan/record-kunjungan.ts'
+import { recordQa } from '../../benefits/penetapan/draw-sample.ts'
+import { missVisit } from '../../benefits/verifikasi/miss-visit.ts'
+import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
+import { applyFacts } from './apply-facts.ts'
+import { attempt, attemptBagian, type Bagian, holdAll } from './bagian.ts'
+import { isTitik } from './check-answers.ts'
+import { findAbout, type About, type VisitedCase } from './find-about.ts'
+import type { Applied } from './judge-kiriman.ts'
+import { copyFoto } from './kiriman-foto.ts'
+import type { KirimanRow } from './kiriman-store.ts'
+import { markVisit } from './mark-visit.ts'
+import type { Kiriman } from './protocol.ts'
+import { pickAnswers, type Read, textOf } from './read-kiriman.ts'
+import { recordTemuan } from './record-temuan.ts'
+
+/** A visit or an attempt: a step on each member's case, the family's own visit, then the facts that were seen. */
+export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
+  const { kiriman } = read
+  const about = await findAbout(act, kiriman.sasaran)
+  if (about === null) return { bagian: holdAll('sasaran') }
+  const before = row.bagian.filter(({ sebab }) => sebab === null)
+  const isOpen = (kunci: string) => !before.some((one) => one.kunci === kunci)
+  const cases = about.cases.filter(({ perkara_id }) => isOpen(`perkara/${perkara_id}`))
+  const bagian = [...before, ...about.unknown, ...(await visitCases(act, row, kiriman, cases))]
+  if (about.kunjungan && isOpen('kunjungan')) bagian.push(await visitFamily(act, row, kiriman, about))
+  // work that nothing has taken changes no fact either
+  if (bagian.every(({ sebab }) => sebab !== null)) return { bagian }
+  await copyFoto(act, { ...row, bagian })
+  if (before.length > 0) {
+    const facts = row.bagian.filter(({ kunci }) => !bagian.some((one) => one.kunci === kunci))
+    return { bagian: [...bagian, ...facts] }
+  }
+  const tanda = await markVisit(act, kiriman, about)
+  await recordTemuan(act, row, read, { about, lampiran: null })
+  return { bagian: [...bagian, ...(await applyFacts(act, row, kiriman, about))], tanda }
+}
+
+/** A second interview: its answers are compared with the visit's, and never become facts. */
+export async function applyInterview(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
+  const { sasaran, jawaban } = read.kiriman
+  const about = await findAbout(act, sasaran)
+  if (about === null || about.cases.length === 0) return { bagian: holdAll('sasaran') }
+  const before = row.bagian.filter(({ sebab }) => sebab === null)
+  const cases = about.cases.filter(({ perkara_id }) => !before.some((one) => one.kunci.endsWith(perkara_id)))
+  const input = {
+    ke: textOf(jawaban, 'kesimpulan') ?? '',
+    kriteria: pickAnswers(jawaban, KRITERIA_262),
+    bukti: textOf(jawaban, 'catatan') ?? '',
+  }
+  const stepped = await stepCases(act, row, { declared: recordQa, cases }, () => input)
+  const bagian = [...before, ...about.unknown, ...stepped]
+  if (before.length > 0 || stepped.every(({ sebab }) => sebab !== null)) return { bagian }
+  await recordTemuan(act, row, read, { about, lampiran: null })
+  return { bagian, tanda: await markVisit(act, read.kiriman, about) }
+}
+
+async function visitCases(
+  act: Act,
+  row: KirimanRow,
+  { tanggal, jawaban, anggota }: Kiriman,
+  cases: readonly VisitedCase[],
+): Promise<Bagian[]> {
+  const { hasil, cara = 'kunjungan', catatan, titik } = jawaban
+  const said = { kunjungan: [{ tanggal, cara }], ...(catatan !== undefined && { bukti: catatan }) }
+  const partOf = (sebab: Bagian['sebab']) => (one: VisitedCase) => ({
+    kunci: `perkara/${one.perkara_id}`,
+    sebab,
+  })
+  if (hasil === 'belum_ditemui') {
+    // an attempt that arrives after the officer's own visit is kept in the findings, and nobody is told of it
+    const late = cases.filter(({ isVisitedSince }) => isVisitedSince)
+    const open = { declared: missVisit, cases: cases.filter((one) => !late.includes(one)) }
+    return [
+      ...late.map(partOf(null)),
+      ...(await stepCases(act, row, open, ({ status }) => ({ ...said, ke: status }))),
+    ]
+  }
+  const isThere = ({ individu_id }: VisitedCase) =>
+    hasil !== 'ditemui' ||
+    anggota.some((one) => one['individu_id'] === individu_id && one['keberadaan'] === 'tinggal')
+  const input = {
+    ...said,
+    ke: 'terverifikasi_lapangan',
+    hasil,
+    kriteria: pickAnswers(jawaban, KRITERIA_262),
+    ...(isTitik(titik) && { titik: `${titik.lintang.toFixed(3)}, ${titik.bujur.toFixed(3)}` }),
+  }
+  const met = { declared: recordVerifikasiLapangan, cases: cases.filter(isThere) }
+  return [
+    ...(await stepCases(act, row, met, () => input)),
+    ...cases.filter((one) => !isThere(one)).map(partOf('anggota')),
+  ]
+}
+
+/** One act on all cases. A case that refuses it stops no other. */
+async function stepCases(
+  act: Act,
+  { terima_id }: KirimanRow,
+  { declared, cases }: { declared: AnyAct; cases: readonly VisitedCase[] },
+  inputOf: (one: VisitedCase) => { ke: string },
+): Promise<Bagian[]> {
+  if (cases.length === 0) return []
+  const perkara = cases.map((one) => ({ ...inputOf(one), perkara_id: one.perkara_id, urutan: one.urutan }))
+  const verdicts = await attempt(act, () => declared.call(act, { peristiwa_id: terima_id, perkara }))
+  return cases.map(({ perkara_id }, n) => ({
+    kunci: `perkara/${perkara_id}`,
+    sebab: (verdicts instanceof Problem ? verdicts : verdicts[n]?.masalah)?.code ?? null,
+  }))
+}
+
+/** The visit that was given out for a family whose data are old. An attempt leaves it open. */
+async function visitFamily(
+  act: Act,
+  row: KirimanRow,
+  { tanggal, jawaban }: Kiriman,
+  about: About,
+): Promise<Bagian> {
+  const kunci = 'kunjungan'
+  const { hasil, rekomendasi, alasan } = jawaban
+  const kunjungan_id = about.kunjungan?.kunjungan_id
+  if (hasil === 'belum_ditemui') return { kunci, sebab: null }
+  const { rows } = await sql`
+    select kunjungan_id from kunjungan_keluarga
+    where kunjungan_id = ${kunjungan_id} and kode_kabkota = ${about.kode_desa.slice(0, 4)} and hasil is null
+    for update`.execute(act.tx)
+  if (rows.length === 0) return { kunci, sebab: 'sudah_dicatat' }
+  const input = {
+    peristiwa_id: uuidFrom(row.terima_id, kunci),
+    kunjungan_id,
+    hasil,
+    mulai: tanggal,
+    kriteria: pickAnswers(jawaban, KRITERIA_262),
+    // without a case no verifikator would read the advice, so it is passed on as a doubt
+    ...(rekomendasi === 'tidak_layak' && about.cases.length === 0 && { keraguan: alasan }),
+  }
+  return attemptBagian(act, kunci, () => recordKunjungan.call(act, input))
+}

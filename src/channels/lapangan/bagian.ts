@@ -1,0 +1,68 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { nameConstraint, problemOfDatabase } from '../../platform/db/constraint.ts'
+import { Problem, type ProblemCode, PROBLEMS } from '../../platform/lib/problem.ts'
+
+/** Why the inbox itself holds work. All other reasons are the refusals of acts. */
+const HELD = {
+  rusak: 'Isinya rusak dan tidak bisa dibaca.',
+  versi: 'Versi pertanyaannya tidak dikenal server ini.',
+  jawaban: 'Ada jawaban yang kurang atau tidak sah.',
+  berkas: 'Datang lewat berkas penyelamat, bukan dari petugasnya.',
+  kembar: 'Kiriman lain dengan nomor yang sama sudah diterima, dan isinya berbeda.',
+  koreksi: 'Ini koreksi atas kiriman yang sudah diterapkan.',
+  tanggal: 'Tanggalnya sebelum daftar kerja diunduh, atau sesudah kiriman tiba. Mungkin jam ponselnya salah.',
+  peran: 'Dikirim dalam peran yang tidak mengerjakan ini.',
+  sasaran: 'Tidak menyebut kasus, kunjungan, kejadian, atau blok yang dituju.',
+  menolak: 'Keluarganya tidak bersedia ditanya.',
+  sudah_dicatat: 'Hasil lain sudah dicatat untuk kunjungan ini.',
+  anggota: 'Anggota keluarga berbeda dengan register.',
+  lebih_baru: 'Register punya keterangan yang lebih baru.',
+  cacah: 'Nomor ini sudah dipakai rumah lain, atau pencacahan bloknya sudah ditutup.',
+} as const
+
+export type Sebab = keyof typeof HELD | ProblemCode
+
+/** One thing that a submission asks of the register. It holds no personal data. */
+export interface Bagian {
+  /** `semua`, `kunjungan`, `perkara/<id>`, `anggota/<id>`, `pekerjaan/<id>` ... */
+  kunci: string
+  /** Null when it was applied. */
+  sebab: Sebab | null
+}
+
+export function holdAll(sebab: Sebab): Bagian[] {
+  return [{ kunci: 'semua', sebab }]
+}
+
+export function tellSebab(sebab: Sebab): string {
+  if (sebab === 'perkara.berubah') return 'Kasusnya sudah berubah sejak daftar kerja diunduh.'
+  return sebab in HELD ? HELD[sebab as keyof typeof HELD] : PROBLEMS[sebab as ProblemCode].pesan
+}
+
+/** The cases that took the submission. */
+export function appliedCases(bagian: readonly Bagian[]): string[] {
+  return bagian.flatMap(({ kunci, sebab }) => (sebab === null && /^perkara\/(.+)/.exec(kunci)?.[1]) || [])
+}
+
+/** Runs acts. When one refuses, their writes are undone, the transaction goes on, and the Problem is returned. */
+export async function attempt<T>({ tx }: Act, run: () => Promise<T>): Promise<T | Problem> {
+  await sql`savepoint bagian`.execute(tx)
+  try {
+    const result = await run()
+    await sql`release savepoint bagian`.execute(tx)
+    return result
+  } catch (error) {
+    const problem = error instanceof Problem ? error : problemOfDatabase(nameConstraint(error))
+    // a failure of the server says nothing about the work, which is judged again
+    if (problem === null || problem.status >= 500) throw error
+    await sql`rollback to savepoint bagian`.execute(tx)
+    return problem
+  }
+}
+
+/** The same, as a part. */
+export async function attemptBagian(act: Act, kunci: string, run: () => Promise<unknown>): Promise<Bagian> {
+  const result = await attempt(act, run)
+  return { kunci, sebab: result instanceof Problem ? result.code : null }
+}

@@ -1,0 +1,32 @@
+import { runAct } from '../../platform/audit/act.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import type { OfficeDeps } from '../office/frame/office.ts'
+import { eraseOldKiriman } from './erase-old.ts'
+import { countKiriman, INBOX, lookKiriman } from './look-kiriman.ts'
+import { SENDERS, SUPERVISORS } from './roles.ts'
+import { settleKiriman } from './settle-kiriman.ts'
+
+export const feature: Feature<unknown, { office: OfficeDeps }> = {
+  acts: [{ rank: 125, list: [settleKiriman] }],
+  nouns: { kiriman: lookKiriman },
+  menu: [
+    {
+      rank: 100,
+      path: INBOX,
+      isDerived: true,
+      isRare: true,
+      nama: 'Kiriman dari lapangan',
+      keterangan: 'Kunjungan yang ditahan atau dikembalikan, dan ponsel yang lama tidak mengirim.',
+      peran: [...new Set([...SENDERS, ...SUPERVISORS])],
+      count: countKiriman,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    'kiriman.hapus': { cron: '50 17 * * *', run: () => runAct(deps, sistem, eraseOldKiriman) },
+  }),
+  routes: async () => {
+    const { apiRoutes } = await import('./api-routes.ts')
+    const { pageRoutes } = await import('./page-routes.ts')
+    return ({ office }) => [apiRoutes(office), pageRoutes(office)]
+  },
+}

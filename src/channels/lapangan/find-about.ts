@@ -1,0 +1,73 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Bagian } from './bagian.ts'
+import type { Sasaran } from './protocol.ts'
+
+export interface VisitedCase {
+  perkara_id: string
+  individu_id: string | null
+  keluarga_id: string | null
+  jalur: string
+  status: string
+  kode_desa: string
+  /** The last step that the officer knows: the one on the work list, or a later attempt of their own. */
+  urutan: number
+  /** The officer has recorded the visit since the work list was made. */
+  isVisitedSince: boolean
+}
+
+/** What a visit is about, by the register and not by what the phone says. */
+export interface About {
+  cases: readonly VisitedCase[]
+  /** What the phone named and this officer can't see. */
+  unknown: readonly Bagian[]
+  kunjungan: { kunjungan_id: string } | null
+  keluarga_id: string | null
+  kode_desa: string
+  /** Nobody on the special path is to be found by a place or through their family. */
+  isSpecial: boolean
+}
+
+/** Null when the register shows this officer none of what the submission names. */
+export async function findAbout(act: Act, { perkara = [], kunjungan_id }: Sasaran): Promise<About | null> {
+  const cases = await findCases(act, perkara)
+  const { rows } = await sql<{ kunjungan_id: string; keluarga_id: string; kode_desa: string }>`
+    select kunjungan_id, keluarga_id, kode_desa from kunjungan_keluarga
+    where kunjungan_id = any (${[kunjungan_id ?? []].flat()}::uuid[])`.execute(act.tx)
+  const [kunjungan = null] = rows
+  const first = cases[0] ?? kunjungan
+  if (first === null) return null
+  const unknown = perkara
+    .filter(({ perkara_id }) => !cases.some((one) => one.perkara_id === perkara_id))
+    .map(({ perkara_id }): Bagian => ({ kunci: `perkara/${perkara_id}`, sebab: 'perkara.tidak_ada' }))
+  if (kunjungan_id && !kunjungan) unknown.push({ kunci: 'kunjungan', sebab: 'kunjungan.tidak_ada' })
+  const { keluarga_id, kode_desa } = first
+  const isSpecial = cases.some(({ jalur }) => jalur === 'khusus')
+  return { cases, unknown, kunjungan, keluarga_id, kode_desa, isSpecial }
+}
+
+async function findCases({ tx, actor }: Act, named: NonNullable<Sasaran['perkara']>): Promise<VisitedCase[]> {
+  const ids = named.map((one) => one.perkara_id)
+  const cases = await sql<Omit<VisitedCase, 'isVisitedSince'>>`
+    select perkara_id, individu_id, keluarga_id, jalur, status, kode_desa, urutan from perkara
+    where perkara_id = any (${ids}::uuid[]) and jenis = 'usulan' order by perkara_id`.execute(tx)
+  const steps = await sql<{
+    perkara_id: string
+    urutan: number
+    tindakan: string
+    petugas_id: string | null
+  }>`
+    select perkara_id, urutan, tindakan, petugas_id from peristiwa where perkara_id = any (${ids}::uuid[])`.execute(
+    tx,
+  )
+  return cases.rows.map((one) => {
+    const seen = named.find(({ perkara_id }) => perkara_id === one.perkara_id)?.urutan ?? 0
+    const since = steps.rows.filter(
+      ({ perkara_id, urutan }) => perkara_id === one.perkara_id && urutan > seen,
+    )
+    const own = since.filter(({ petugas_id }) => petugas_id === actor.petugas_id).map((step) => step.tindakan)
+    const isKnown = own.length === since.length && own.every((tindakan) => tindakan === 'missVisit')
+    const urutan = isKnown && since.length > 0 ? one.urutan : seen
+    return { ...one, urutan, isVisitedSince: own.includes('recordVerifikasiLapangan') }
+  })
+}

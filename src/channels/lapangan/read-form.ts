@@ -1,0 +1,59 @@
+import type { Isian } from './check-answers.ts'
+import type { Blok, Jawaban, Nilai, Soal } from './instrumen.ts'
+
+export type Typed = Readonly<Record<string, unknown>>
+
+/** Ticked among the options of a question of the kind `banyak`, it says "none", which differs from not asked. */
+export const NONE = '-'
+const PLACE = /^(-?\d{1,2}(?:\.\d+)?)\s*[,; ]\s*(-?\d{1,3}(?:\.\d+)?)$/
+
+/**
+ * The answers of the plain page. What can't be read stays text, so that the check names it. `rows`: the row of the
+ * page that each member was typed into, because empty rows are left out.
+ */
+export function readForm(blocks: readonly Blok[], typed: Typed): Isian & { rows: number[] } {
+  const questions = (isMember: boolean) =>
+    blocks.filter(({ tiap_anggota = false }) => tiap_anggota === isMember).flatMap(({ soal }) => soal)
+  const members = rowsOf(typed).flatMap((row) => {
+    const answers = readAnswers(questions(true), typed, `anggota.${row}.`)
+    const individu_id = typed[`anggota.${row}.individu_id`]
+    if (typeof individu_id === 'string') return [{ row, answers: { ...answers, individu_id } }]
+    return Object.keys(answers).some((nama) => nama !== 'keberadaan') ? [{ row, answers }] : []
+  })
+  return {
+    jawaban: readAnswers(questions(false), typed, ''),
+    anggota: members.map(({ answers }): Jawaban => answers),
+    rows: members.map(({ row }) => row),
+  }
+}
+
+/** The numbers of the members' rows that a form has. */
+export function rowsOf(typed: Typed): number[] {
+  const numbers = Object.keys(typed).flatMap((name) => /^anggota\.(\d{1,2})\./.exec(name)?.[1] ?? [])
+  return [...new Set(numbers.map(Number))].toSorted((a, b) => a - b)
+}
+
+export function typedTexts(typed: Typed, name: string): string[] {
+  return [typed[name]]
+    .flat()
+    .flatMap((one) => (typeof one === 'string' && one.trim() !== '' ? [one.trim()] : []))
+}
+
+function readAnswers(questions: readonly Soal[], typed: Typed, at: string): Jawaban {
+  return Object.fromEntries(
+    questions.flatMap((soal) => {
+      const texts = typedTexts(typed, at + soal.nama)
+      return texts.length === 0 ? [] : [[soal.nama, readAnswer(soal, texts)]]
+    }),
+  )
+}
+
+function readAnswer({ jenis, pilihan = [] }: Soal, texts: readonly string[]): Nilai {
+  const [text = ''] = texts
+  if (jenis === 'banyak') return texts.filter((one) => one !== NONE)
+  if (jenis === 'ya_tidak' && ['true', 'false'].includes(text)) return text === 'true'
+  if (jenis === 'angka' && /^\d{1,9}$/.test(text)) return Number(text)
+  const place = jenis === 'titik' && PLACE.exec(text)
+  if (place) return { lintang: Number(place[1]), bujur: Number(place[2]) }
+  return pilihan.find(([nilai]) => String(nilai) === text)?.[0] ?? text
+}

@@ -1,0 +1,111 @@
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import type { VisitVillage } from '../../benefits/verifikasi/visit-villages.ts'
+import { type Frame, OfficePage, tellCount } from '../office/frame/frame.tsx'
+import { say } from '../office/frame/words.ts'
+import type { NewTugas } from './describe-families.ts'
+import { INBOX } from './look-kiriman.ts'
+import { Sheet } from './sheet.tsx'
+
+interface RoutePageProps {
+  frame: Frame
+  /** A university asks again, and gets no villages. */
+  isInterview: boolean
+  tasks: readonly NewTugas[]
+  /** The cases of protected people. */
+  sealed: readonly string[]
+  /** The villages that are assigned to this officer. */
+  own: readonly VisitVillage[]
+  /** The selected village, if only one is shown. */
+  desa: string | undefined
+  isSheet: boolean
+  /** The case that was saved just before. */
+  saved: string | undefined
+}
+
+/** An officer's work, for a telephone: who, where, what to ask, and a number to call. Also as a sheet to print. */
+export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isSheet, saved }: RoutePageProps) {
+  const order = isInterview ? 'rute.wawancara' : own.length > 0 ? 'rute.urut' : 'rute.belum_dibagi'
+  const sheet = new URLSearchParams({ ...(desa !== undefined && { desa }), lembar: 'ya' })
+  return (
+    <OfficePage frame={frame} title={say('rute')}>
+      <div class="row">
+        <h1>{say('rute')}</h1>
+        {!isSheet && tasks.length > 0 && <a href={`/petugas/rute?${sheet}`}>{say('rute.lembar')}</a>}
+        {!isSheet && <a href={INBOX}>{say('noun.kiriman')}</a>}
+      </div>
+      <p class="dim">{say(isSheet ? 'rute.cetak' : order)}</p>
+      {saved !== undefined && (
+        <p role="status">
+          <span class="tag good">{say('tersimpan_satu', { kode: saved })}</span>
+        </p>
+      )}
+      {!isSheet && own.length > 1 && <Villages own={own} desa={desa} />}
+      {tasks.length + sealed.length === 0 && <p>{say('antrean_kosong')}</p>}
+      {tasks.map((tugas) => (
+        <section class={isSheet ? 'card sheet' : 'card visit'}>
+          <h2>
+            {tugas.judul} <span class="dim">{kodeOf(tugas.tugas_id)}</span>
+          </h2>
+          <Whereabouts tugas={tugas} />
+          {isSheet ? (
+            <Sheet tugas={tugas} />
+          ) : (
+            <a class="button" href={`/petugas/rute/${tugas.tugas_id}`}>
+              {say('rute.catat')}
+            </a>
+          )}
+        </section>
+      ))}
+      {sealed.map((perkara_id) => (
+        <section class="card visit">
+          <h2>{kodeOf(perkara_id)}</h2>
+          <p>{say('rute.tersegel')}</p>
+          <a class="button" href={`/petugas/kasus/${perkara_id}`}>
+            {say('rute.catat')}
+          </a>
+        </section>
+      ))}
+    </OfficePage>
+  )
+}
+
+export function Whereabouts({ tugas }: { tugas: NewTugas }) {
+  const { alamat, wilayah, telepon, titik, pesan, anggota } = tugas
+  const street = anggota.length > 0 ? [alamat ?? say('rute.tanpa_alamat')] : []
+  return (
+    <>
+      <p>
+        {[...street, wilayah].join(', ')}{' '}
+        {titik && <a href={`geo:${titik.lintang},${titik.bujur}`}>Letak rumah</a>}
+      </p>
+      {anggota.length > 1 && <p class="dim">{anggota.map(({ nama }) => nama).join(', ')}</p>}
+      {telepon !== null && (
+        <p>
+          <a href={`tel:${telepon.replaceAll(/[^\d+]/g, '')}`}>{say('rute.telepon', { telepon })}</a>
+        </p>
+      )}
+      {pesan.map((text) => (
+        <p class="dim">{text}</p>
+      ))}
+    </>
+  )
+}
+
+function Villages({ own, desa }: Pick<RoutePageProps, 'own' | 'desa'>) {
+  return (
+    <nav aria-label={say('saringan')}>
+      <ul class="chips">
+        {[undefined, ...own].map((one) => (
+          <li>
+            <a
+              href={one ? `/petugas/rute?desa=${one.kode_desa}` : '/petugas/rute'}
+              {...(one?.kode_desa === desa && { 'aria-current': 'page' })}
+            >
+              {one ? `${one.nama} ${tellCount(one.jumlah)}` : say('rute.semua')}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  )
+}

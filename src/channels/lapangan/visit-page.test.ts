@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import sharp from 'sharp'
+import { readCase, step } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { beginCase } from '../../../test/support/first-case.ts'
+import { findHtmlFaults } from '../../../test/support/html.ts'
+import { createFieldClient, createWaitingFamily } from '../../../test/support/lapangan.ts'
+import { createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
+import type { Step } from '../../core/perkara/steps.ts'
+import { kejadian } from '../../intake/kejadian/steps.ts'
+import { DWELLING_WORDS } from '../../intake/impor/read/dwelling-words.ts'
+import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
+import { blocksFor } from './check-answers.ts'
+import { INSTRUMEN } from './instrumen.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const { ask, upload } = createFieldClient(regency)
+const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
+const QUESTIONS = blocksFor(INSTRUMEN, 'kunjungan').flatMap(({ soal }) => soal)
+const MET = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
+
+/** Opens the form, and returns a function that sends it with what it had filled in already. */
+async function openForm(tugas_id: string) {
+  const url = `/petugas/rute/${tugas_id}`
+  const page = await read('asep', url)
+  assert.deepEqual(findHtmlFaults(page), [])
+  const inputs = [
+    ...page.matchAll(/<input (?:type="hidden"|id="tanggal") name="([^"]+)"[^>]*? value="([^"]*)"/g),
+  ]
+  const chosen = [...page.matchAll(/name="([^"]+)"><option[^>]*>—<\/option><option value="(\w+)" selected/g)]
+  const filled = [...inputs, ...chosen].map(([, name, value = '']) => [name, value.replaceAll('&quot;', '"')])
+  return (typed: object) => ask('asep', 'POST', url, { ...Object.fromEntries(filled), ...typed })
+}
+
+test('a family of five is saved once, also when the button is pressed twice, and its photo comes afterwards', async () => {
+  const { keluarga_id, members } = await createWaitingFamily(regency, [
+    'Bu Polos',
+    'Ani',
+    'Budi',
+    'Cici',
+    'Dodi',
+  ])
+  const caseUrl = `/petugas/kasus/${members[1]?.perkara_id}`
+  assert.equal((await read('asep', '/petugas/rute')).match(/Catat hasil/g)?.length, 1)
+  assert.ok((await read('asep', caseUrl)).includes(`/petugas/rute/${keluarga_id}`))
+  assert.doesNotMatch(await read('asep', `/petugas/rute/${keluarga_id}`), /type="file"/)
+  const send = await openForm(keluarga_id)
+  const typed = { ...MET, aset: '-', titik: '-6.48231, 106.83117', setuju_titik: 'true' }
+  const { location = '' } = (await send(typed)).headers
+  assert.equal((await send(typed)).headers.location, location)
+  for (const { perkara_id } of members)
+    assert.equal((await readCase(regency, perkara_id)).status, 'terverifikasi_lapangan')
+  const form = new FormData()
+  const jpeg = await sharp({ create: { width: 64, height: 48, channels: 3, background: 'red' } })
+    .jpeg()
+    .toBuffer()
+  form.set('label', 'foto_dalam')
+  form.set('foto', new Blob([new Uint8Array(jpeg)]), 'rumah.jpg')
+  assert.equal((await upload('dewi', `${location}/foto`, form)).statusCode, 404)
+  assert.equal((await upload('asep', `${location}/foto`, form)).headers.location, `${location}?foto=ada`)
+  assert.match(
+    await read('budi', caseUrl),
+    /geo:-6.48231,106.83117[^]*Ruang dalam[^]*Yang dimiliki keluarga<\/th><td>Tidak ada/,
+  )
+})
+
+test('a wrong answer is named at its place, and everything typed comes back', async () => {
+  const { keluarga_id } = await createWaitingFamily(regency, ['Bu Keliru'])
+  const send = await openForm(keluarga_id)
+  const typed = {
+    ...MET,
+    tanggal: '1970-01-01',
+    rekomendasi: 'ragu',
+    luas_lantai: 'tiga puluh',
+    catatan: 'Atap <bocor>',
+  }
+  const { statusCode, body } = await send({ ...typed, aset: ['sapi', 'mobil'], 'anggota.2.umur': '3' })
+  assert.equal(statusCode, 422)
+  const named = [...body.matchAll(/<li><a href="#([^"]+)"/g)].map(([, tempat]) => tempat)
+  assert.deepEqual(named, ['tanggal', 'anggota.2.nama_lengkap', 'luas_lantai', 'alasan'])
+  assert.match(
+    body,
+    /value="tiga puluh"[^]*value="mobil" checked[^]*value="ragu" selected[^]*Atap &lt;bocor>/,
+  )
+  const skipped = await send({ hasil: 'belum_ditemui', cara: 'kunjungan', lantai_tanah: 'true' })
+  assert.match(skipped.body, /Lantai tanah atau plesteran: Tidak ditanyakan/)
+  assert.equal((await send({ hasil: 'belum_ditemui', cara: 'kunjungan' })).statusCode, 303)
+  assert.match(await read('asep', '/petugas/rute'), /Bu Keliru[^]*Belum ditemui: 10 November 2026/)
+})
+
+test('a form that is sent after its case was withdrawn is kept, and says that it is held', async () => {
+  const { keluarga_id, members } = await createWaitingFamily(regency, ['Bu Keburu'])
+  const send = await openForm(keluarga_id)
+  await step(regency, members[0]?.perkara_id ?? '', 'warga', 'withdrawUsulan', 'ditarik')
+  const { location = '' } = (await send({ ...MET, catatan: 'Sakit keras.' })).headers
+  assert.match(await read('asep', location), /ditahan[^]*Sakit keras/)
+})
+
+test('the same page lists the people of a disaster and shows their tickets', async () => {
+  const send = await openForm(await beginCase(regency, kejadian, kejadian.steps[0] as Step, 'Banjir'))
+  assert.match((await send({ kode_desa: DESA })).body, /Isi 1 sampai 40 orang/)
+  const { location = '' } = (await send({ kode_desa: DESA, 'anggota.0.nama_lengkap': 'Mak Iyah' })).headers
+  assert.match(await read('asep', location), /Mak Iyah<\/td><td>3201\w{8}/)
+})
+
+test('the paper sheet has every question, and the instrument has the register’s criteria and codes', async () => {
+  const sheet = await read('asep', '/petugas/rute?lembar=ya')
+  for (const { teks } of QUESTIONS) assert.ok(sheet.includes(teks), teks)
+  const soalOf = (name: string) => QUESTIONS.find(({ nama }) => nama === name)
+  for (const [nama, teks] of Object.entries(KRITERIA_WORDS)) assert.equal(soalOf(nama)?.teks, teks)
+  for (const [nama, words] of Object.entries(DWELLING_WORDS))
+    assert.equal(soalOf(nama)?.pilihan?.length, words.length, nama)
+})

@@ -1,0 +1,136 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, runAct } from '../../platform/audit/act.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { addDays, isDate } from '../../platform/lib/date.ts'
+import { LIMITS } from '../../platform/lib/limits.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { renderPage } from '../../platform/web/page.tsx'
+import { dateOf } from '../../core/periode/wib.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { atOf } from '../office/forms/form-page.tsx'
+import { readFrame } from '../office/frame/frame-store.ts'
+import type { OfficeDeps } from '../office/frame/office.ts'
+import { requireRole, senderOf } from './api-routes.ts'
+import { blocksFor, type Fault, findFaults, keepAsked } from './check-answers.ts'
+import type { NewTugas } from './describe-families.ts'
+import { openTugas } from './find-tugas.ts'
+import { findInstrumen, INSTRUMEN } from './instrumen.ts'
+import { latestDayOf } from './judge-kiriman.ts'
+import { INBOX } from './look-kiriman.ts'
+import type { Kiriman } from './protocol.ts'
+import { readForm, type Typed, typedTexts } from './read-form.ts'
+import { hideExact, readJson, SasaranSchema } from './read-kiriman.ts'
+import { receiveKiriman } from './receive-kiriman.ts'
+import { SENDERS } from './roles.ts'
+import { VisitPage, type VisitPageProps } from './visit-page.tsx'
+
+const PATH = '/petugas/rute/:tugas_id'
+const schema = { params: Type.Object({ tugas_id: Uuid }) }
+/** A paper sheet is typed in within this many days. */
+const OLDEST_DAYS = 90
+
+/** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
+export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
+  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
+  const render = async (act: Act, request: FastifyRequest, props: Omit<VisitPageProps, 'frame'>) =>
+    renderPage(<VisitPage {...props} frame={await readFrame(act, deps, atOf(request))} />)
+  typed.get(PATH, { schema }, async (request, reply) => {
+    const html = await runAct(deps, requireRole(request, SENDERS), async (act) => {
+      const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
+      if (!tugas) throw new Problem('kunjungan.tidak_ada')
+      const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
+      return render(act, request, { tugas, blocks, typed: startForm(act, tugas), faults: [] })
+    })
+    return sendAnswer(reply, htmlAnswer(html))
+  })
+  typed.post(PATH, { schema, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
+    const actor = requireRole(request, SENDERS)
+    const body: Typed = Object(request.body)
+    const { kiriman, blocks, faults } = readVisit(body)
+    const again = await runAct(deps, actor, async (act) => {
+      const all = [...findDayFaults(act, kiriman.tanggal), ...faults]
+      if (all.length === 0) return null
+      const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
+      return render(act, request, { tugas, blocks, typed: body, faults: all })
+    })
+    if (again !== null) return sendAnswer(reply, htmlAnswer(again, 422))
+    const sent = {
+      kiriman_id: kiriman.kiriman_id,
+      bytes: Buffer.from(JSON.stringify(kiriman)),
+      ponsel_id: null,
+    }
+    return sendAnswer(
+      reply,
+      redirectAnswer(`${INBOX}/lihat/${await receiveKiriman(senderOf(request, deps), sent)}`),
+    )
+  })
+}
+
+/** Empty rows for people whom the register does not know. */
+const NEW_ROWS = { kunjungan: 3, bencana: 20, wawancara: 0, cacah: 0 }
+
+/** No answer of the register is filled in: it would count as seen today. */
+function startForm({ now }: Act, { sasaran, anggota }: NewTugas): Typed {
+  const known = sasaran.tujuan === 'kunjungan' ? anggota : []
+  const rows = Array.from({ length: known.length + NEW_ROWS[sasaran.tujuan] }, (_, n) => [
+    [`anggota.${n}.keberadaan`, 'tinggal'],
+    ...(known[n] ? [[`anggota.${n}.individu_id`, known[n].individu_id]] : []),
+  ])
+  const start = { kiriman_id: uuid7(now), versi: String(INSTRUMEN.versi), sasaran: JSON.stringify(sasaran) }
+  return { ...Object.fromEntries(rows.flat()), ...start, tanggal: dateOf(now) }
+}
+
+/** The form carries its target and its version, so it can be sent after either has changed. */
+function readVisit(body: Typed) {
+  const [kiriman_id = '', versi, target = '', tanggal = ''] = [
+    'kiriman_id',
+    'versi',
+    'sasaran',
+    'tanggal',
+  ].map((name) => typedTexts(body, name)[0])
+  const sasaran = readJson(target)
+  const instrumen = findInstrumen(Number(versi))
+  if (!instrumen || !Value.Check(Uuid, kiriman_id) || !Value.Check(SasaranSchema, sasaran))
+    throw new Problem('masukan.tidak_sah')
+  const blocks = blocksFor(instrumen, sasaran.tujuan)
+  const { jawaban, anggota, rows } = readForm(blocks, body)
+  const onPage = (tempat: string) => tempat.replace(/(?<=^anggota\.)\d+/, (n) => String(rows[Number(n)]))
+  const faults = findFaults(blocks, { jawaban, anggota }).map((one) => ({
+    ...one,
+    tempat: onPage(one.tempat),
+  }))
+  const kiriman: Kiriman = {
+    kiriman_id,
+    nomor: 0,
+    versi: instrumen.versi,
+    daftar_id: kiriman_id,
+    sasaran,
+    tanggal,
+    jawaban: hideExact(jawaban),
+    anggota,
+    foto: [],
+  }
+  return { kiriman, blocks, faults: [...faults, ...findSkipped(blocks, kiriman)] }
+}
+
+function findDayFaults({ now }: Act, tanggal: string): Fault[] {
+  const isSound =
+    isDate(tanggal) && tanggal <= latestDayOf(now) && tanggal >= addDays(dateOf(now), -OLDEST_DAYS)
+  return isSound
+    ? []
+    : [{ tempat: 'tanggal', pesan: `Isi hari ini, atau paling lama ${OLDEST_DAYS} hari yang lalu.` }]
+}
+
+/** Without a script no question can hide itself. An answer that would be dropped is pointed out instead. */
+function findSkipped(blocks: VisitPageProps['blocks'], kiriman: Kiriman): Fault[] {
+  const kept = keepAsked(blocks, kiriman).jawaban
+  const dropped = Object.keys(kiriman.jawaban).filter((nama) => !(nama in kept))
+  return dropped.map((tempat) => ({
+    tempat,
+    pesan: 'Tidak ditanyakan menurut jawaban di atasnya. Kosongkan, atau ubah jawaban itu.',
+  }))
+}
