@@ -25,7 +25,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   intake: 'rujukan usulan impor kejadian',
   records: 'linkage padan ganda individu kelompok perubahan',
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
-  oversight: 'pengaduan sanggahan keberatan',
+  oversight: 'pengaduan sanggahan keberatan log',
   measures: 'survei indikator rencana',
   channels: 'pendamping office lapangan citizen open',
   demo: 'simulasi latihan',

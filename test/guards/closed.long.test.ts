@@ -16,6 +16,8 @@ const PUBLIC = [
   'public.jendela_hari',
   'public.kantor', // only how to reach the office
   'public.layanan',
+  'public.log_checkpoint',
+  'public.log_tile', // commitments, and what is published anyway
   'public.migrasi',
   'public.perpanjangan',
   'public.pihak_luar',

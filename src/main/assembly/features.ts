@@ -23,6 +23,7 @@ import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
 import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
 import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
+import { feature as log } from '../../oversight/log/feature.ts'
 import { feature as survei } from '../../measures/survei/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
@@ -58,6 +59,7 @@ export const FEATURES = [
   pengaduan,
   sanggahan,
   keberatan,
+  log,
   survei,
   indikator,
   rencana,

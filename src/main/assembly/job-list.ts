@@ -8,6 +8,7 @@ import { runBerkasPadan } from '../../records/padan/apply-berkas-padan.ts'
 import { CHECK_JOB, FILE_JOB, MATCH_JOB, PEMADANAN_PUTARAN } from '../../records/padan/enqueue-padan.ts'
 import { runCheck, runMatch, runRounds } from '../../records/padan/pemadanan-jobs.ts'
 import { runUnmatched, UNMATCHED_JOB } from '../../benefits/penetapan/skip-checks.ts'
+import { readWitnesses } from '../../oversight/log/ask-witnesses.ts'
 import { KABAR_SMS, sendKabar } from '../../channels/citizen/sms/send-sms.ts'
 import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-store.ts'
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
@@ -34,6 +35,7 @@ export function createJobs(
     ...setara,
     impor: createImporDeps(setara),
     openModel: openModelIndividu,
+    logSettings: { alamat: setara.config.alamat, witnesses: readWitnesses(setara.config.saksi) },
     sampel_per_10000: setara.config.sampel_per_10000,
   }
   return joinJobs([

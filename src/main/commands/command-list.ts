@@ -1,5 +1,6 @@
 import type { Command } from './command.ts'
 import { DEVELOPER_COMMANDS } from './developer-commands.ts'
+import { LOG_COMMANDS } from './log-commands.ts'
 import { OPERATOR_COMMANDS } from './operator-commands.ts'
 
 /** How the file of an import is read. */
@@ -33,6 +34,7 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-latihan.ts'),
   },
   ...OPERATOR_COMMANDS,
+  ...LOG_COMMANDS,
   {
     nama: 'generate',
     ringkas: 'Buat penduduk tiruan dan simpan, atau tulis ke folder. Tidak ada orang sungguhan.',

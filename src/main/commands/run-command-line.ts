@@ -10,7 +10,7 @@ import { VERSI } from '../../platform/lib/version.ts'
 import { readSettings } from '../settings/settings-file.ts'
 
 /** These are about a register that is there. Without SETARA_DATA they would make another one, and work on that. */
-const ON_REGISTER = /^(impor register|kunci|lembaga|orang|pendamping|petugas)\b/
+const ON_REGISTER = /^(impor register|kunci|log (susul|baru|kunci)|lembaga|orang|pendamping|petugas)\b/
 
 /** Runs a command of the command line, and returns its exit code. */
 export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Promise<number> {

@@ -57,6 +57,11 @@ const SETTINGS = {
     '',
     'Berkas PEM berisi sertifikat akar penyelenggara sertifikasi elektronik (PSrE) yang diakui, misalnya BSrE. Ambil langsung dari penyelenggaranya, jangan dari surat yang ditandatangani. Kosong: surat pengesahan hanya diterima dengan tanda tangan basah.',
   ),
+  saksi: textSetting(
+    'SETARA_SAKSI',
+    '',
+    'Saksi yang ikut menandatangani log publik: baris `KUNCI@ALAMAT` dari `setara saksi`, beberapa dipisah spasi. Kosong: log tetap terbit, tanpa tanda tangan saksi.',
+  ),
   clamd: textSetting(
     'SETARA_CLAMD',
     '',
@@ -228,6 +233,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     log: read(SETTINGS.log),
     dasar: read(SETTINGS.dasar),
     akar_psre: read(SETTINGS.akar_psre),
+    saksi: read(SETTINGS.saksi),
     clamd: read(SETTINGS.clamd),
     oidc_penerbit: read(SETTINGS.oidc_penerbit),
     oidc_nama: read(SETTINGS.oidc_nama),

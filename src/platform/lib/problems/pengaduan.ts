@@ -1,6 +1,12 @@
 import type { ProblemEntry } from './entry.ts'
 
 export const pengaduan = {
+  'log.tertahan': {
+    status: 503,
+    pesan: 'Log publik ditahan, karena register ini lebih lama daripada yang sudah diterbitkannya.',
+    langkah:
+      'Pengelola mesin menjalankan `log susul` dengan alamat seorang saksi, atau `log baru`. Kiriman warga tetap diterima.',
+  },
   'pengaduan.kantor_sendiri': {
     status: 403,
     pesan: 'Pengaduan ini tentang tempat Anda juga bertugas dengan peran lain.',

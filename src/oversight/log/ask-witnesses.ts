@@ -1,0 +1,81 @@
+import { sql } from 'kysely'
+import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { findCheckpoint, tilesOf } from './log-store.ts'
+import { type Checkpoint, findSignature, readVerifier, type Verifier, WITNESS_KEY } from './note.ts'
+import { fetchSmall } from './remote-log.ts'
+import { openTree } from './tree.ts'
+
+export interface Witness {
+  verifier: Verifier
+  /** Its submission prefix. */
+  url: string
+}
+
+/** Reads the setting: `VKEY@URL`, several with spaces between. Throws LaunchProblem. */
+export function readWitnesses(setting: string): Witness[] {
+  return setting
+    .split(/\s+/)
+    .filter(Boolean)
+    .map((one) => {
+      const [, vkey = '', url = ''] = /^(.+?)@(https?:\/\/.+?)\/?$/.exec(one) ?? []
+      const verifier = readVerifier(vkey)
+      if (verifier?.kind === WITNESS_KEY) return { verifier, url }
+      throw new LaunchProblem(
+        'Isi SETARA_SAKSI tidak sah.',
+        'Salin baris yang ditulis `setara saksi` di mesin saksinya: KUNCI@ALAMAT.',
+      )
+    })
+}
+
+/**
+ * Shows the newest checkpoint to each witness (c2sp.org/tlog-witness), and publishes their cosignatures with it. One that does not
+ * answer is asked again next time. `ahead`: one has cosigned more of this log than there is.
+ */
+export async function askWitnesses(
+  deps: ActDeps,
+  sistem: Actor,
+  witnesses: readonly Witness[],
+): Promise<'ahead' | 'done'> {
+  for (const witness of witnesses) {
+    const checkpoint = await runAct(deps, sistem, findCheckpoint)
+    if (!checkpoint) return 'done'
+    const prove = (oldSize: number): Promise<Buffer[]> =>
+      runAct(deps, sistem, (act) => openTree(checkpoint.size, tilesOf(act)).proveConsistency(oldSize))
+    const answer = await submit(witness, checkpoint, prove)
+    // another process may have added entries meanwhile
+    if (answer === 'ahead' && (await runAct(deps, sistem, findCheckpoint))?.size === checkpoint.size)
+      return answer
+    if (answer === null || answer === 'ahead' || findSignature(checkpoint.note, witness.verifier) !== null)
+      continue
+    await runAct(deps, sistem, ({ tx }) =>
+      sql`update log_checkpoint set catatan = catatan || ${`${answer.line}\n`} where catatan = ${checkpoint.note}`.execute(
+        tx,
+      ),
+    )
+  }
+  return 'done'
+}
+
+async function submit(
+  { verifier, url }: Witness,
+  checkpoint: Checkpoint,
+  prove: (oldSize: number) => Promise<Buffer[]>,
+): Promise<{ line: string } | 'ahead' | null> {
+  const post = async (oldSize: number): Promise<{ status: number; bytes: Buffer } | null> => {
+    const proof = (await prove(oldSize)).map((hash) => `${hash.toString('base64')}\n`)
+    const body = `old ${oldSize}\n${proof.join('')}\n${checkpoint.note}`
+    return fetchSmall(`${url}/add-checkpoint`, body).catch(() => null)
+  }
+  let answer = await post(0)
+  if (answer?.status === 409) {
+    const known = /^\d{1,15}\n$/.test(answer.bytes.toString()) ? Number(answer.bytes) : null
+    if (known === null) return null
+    if (known > checkpoint.size) return 'ahead'
+    answer = await post(known)
+  }
+  if (answer?.status !== 200) return null
+  const line = findSignature(`${checkpoint.text}\n${answer.bytes.toString()}`, verifier)
+  return line === null ? null : { line }
+}

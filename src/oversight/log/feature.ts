@@ -1,0 +1,12 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { LOG_JOB, type LogSettings, runSequencer } from './sequence.ts'
+
+export const feature: Feature<{ logSettings: LogSettings }> = {
+  jobs: (deps, sistem) => ({
+    [LOG_JOB]: { cron: '* * * * *', atStart: true, run: () => runSequencer(deps, sistem, deps.logSettings) },
+  }),
+  routes: async () => {
+    const { logRoutes } = await import('./log-routes.ts')
+    return ({ db }) => [logRoutes(db)]
+  },
+}

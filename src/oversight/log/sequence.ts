@@ -1,0 +1,104 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { askWitnesses, type Witness } from './ask-witnesses.ts'
+import { createLeafMaker, type Logged } from './leaves.ts'
+import { append, dropKnown, type Gap, lockSequencer, readPlace, saveSequencer } from './log-store.ts'
+import { beginLog } from './renew-log.ts'
+
+export const LOG_JOB = 'log.susun'
+
+export interface LogSettings {
+  /** The site's address, from which a new log takes its name. */
+  alamat: string
+  witnesses: readonly Witness[]
+}
+
+/** Numbers of audit entries that one transaction looks at. */
+const BATCH = 20_000
+/** A number that is missing for so long was rolled back: no transaction of the program lasts so long. */
+const GAP_MS = 6 * 3_600_000
+
+/**
+ * Job log.susun: adds the new audit entries to the log, signs it, and asks the witnesses. Each batch is one transaction with its
+ * cursor, so an interruption loses and doubles nothing. Problem log.tertahan: the log may be older than what was published.
+ */
+export async function runSequencer(deps: ActDeps, sistem: Actor, settings: LogSettings): Promise<void> {
+  // A disk that was rolled back shows only in what a witness has seen.
+  if ((await askWitnesses(deps, sistem, settings.witnesses)) === 'ahead') throw new Problem('log.tertahan')
+  let isDone = false
+  for (let isFirst = true; !isDone; isFirst = false)
+    isDone = await runAct(deps, sistem, (act) => sequenceNext(act, settings, isFirst))
+  await askWitnesses(deps, sistem, settings.witnesses)
+}
+
+async function sequenceNext(act: Act, settings: LogSettings, withGaps: boolean): Promise<boolean> {
+  let state = (await lockSequencer(act)) ?? (await beginLog(act, settings.alamat, null))
+  if (state.tempat !== (await readPlace(act))) {
+    // With a witness the operator chooses: its copy may have what the backup lacks.
+    if (settings.witnesses.length > 0) throw new Problem('log.tertahan')
+    state = await beginLog(act, settings.alamat, state)
+  }
+  const { last, now } = await readEnd(act)
+  const kursor = Math.max(state.kursor, Math.min(last, state.kursor + BATCH))
+  const fresh: Gap[] = kursor > state.kursor ? [[state.kursor + 1, kursor, now]] : []
+  const asked = [...(withGaps ? state.celah : []), ...fresh]
+  const rows = await readEntries(act, asked)
+  const entries = await dropKnown(act, rows.map(createLeafMaker(act.keystore)))
+  if (entries.length > 0) await append(act, state, entries)
+  const open = findGaps(asked, rows).filter(([, , since]) => since > now - GAP_MS)
+  const celah = joinGaps([...(withGaps ? [] : state.celah), ...open])
+  await saveSequencer(act, { ...state, kursor, celah })
+  return kursor >= last
+}
+
+/** The highest number that was handed out, and the real time: the demo's clock jumps. */
+async function readEnd({ tx }: Act): Promise<{ last: number; now: number }> {
+  const { rows } = await sql<{ last: number; now: Date }>`
+    select (case when is_called then last_value else 0 end)::float8 as last, now() from audit_n_seq`.execute(
+    tx,
+  )
+  return { last: rows[0]?.last ?? 0, now: rows[0]?.now.getTime() ?? 0 }
+}
+
+async function readEntries({ tx }: Act, ranges: readonly Gap[]): Promise<(Logged & { n: number })[]> {
+  if (ranges.length === 0) return []
+  const within = ranges.map(([from, to]) => sql`a.n between ${from} and ${to}`)
+  const { rows } = await sql<Logged & { n: number }>`
+    select a.n::float8 as n, audit_id, jenis, komitmen, isi from audit a
+    where ${sql.join(within, sql` or `)} order by a.n`.execute(tx)
+  return rows
+}
+
+/** What is left of these ranges without the numbers that were found. Both are in ascending order. */
+function findGaps(ranges: readonly Gap[], found: readonly { n: number }[]): Gap[] {
+  const gaps: Gap[] = []
+  let at = 0
+  for (const [from, to, since] of ranges) {
+    let next = from
+    for (let row = found[at]; row && row.n <= to; row = found[++at]) {
+      if (row.n > next) gaps.push([next, row.n - 1, since])
+      next = row.n + 1
+    }
+    if (next <= to) gaps.push([next, to, since])
+  }
+  return gaps
+}
+
+const MOST_GAPS = 200
+
+/** Keeps the statement that reads them short, by joining the nearest. What lies between is then read again, and known. */
+function joinGaps(gaps: readonly Gap[]): readonly Gap[] {
+  if (gaps.length <= MOST_GAPS) return gaps
+  const distances = gaps.slice(1).map(([from], n) => from - (gaps[n]?.[1] ?? 0))
+  const nearest = distances.toSorted((a, b) => b - a)[MOST_GAPS - 1] ?? 0
+  const joined: Gap[] = []
+  for (const gap of gaps) {
+    const last = joined.at(-1)
+    if (last && gap[0] - last[1] <= nearest)
+      joined[joined.length - 1] = [last[0], gap[1], Math.max(last[2], gap[2])]
+    else joined.push(gap)
+  }
+  return joined
+}

@@ -1,0 +1,44 @@
+import { createServer, type IncomingMessage, type Server } from 'node:http'
+import { readPath, widthAt } from './tiles.ts'
+import type { LogWitness } from './witness.ts'
+
+const MOST_BYTES = 100_000
+const NOT_FOUND = { status: 404, body: 'not found\n' }
+
+/** POST /add-checkpoint for the log, and the copy under /log, at the same paths as on the site. */
+export function createWitnessServer(witness: LogWitness): Server {
+  return createServer((request, response) => {
+    answer(witness, request).then(
+      ({ status, body }) => {
+        const text = status === 409 ? 'text/x.tlog.size' : 'text/plain; charset=utf-8'
+        response.writeHead(status, {
+          'content-type': typeof body === 'string' ? text : 'application/octet-stream',
+        })
+        response.end(body)
+      },
+      () => response.writeHead(500).end(),
+    )
+  })
+}
+
+async function answer(
+  witness: LogWitness,
+  request: IncomingMessage,
+): Promise<{ status: number; body: string | Buffer }> {
+  const { method, url = '' } = request
+  if (method === 'POST' && url === '/add-checkpoint') {
+    let text = ''
+    for await (const chunk of request.setEncoding('utf8')) {
+      text += chunk
+      if (text.length > MOST_BYTES) return { status: 413, body: 'too long\n' }
+    }
+    return witness.addCheckpoint(text)
+  }
+  const { copied } = witness
+  if (method !== 'GET' || !copied) return NOT_FOUND
+  if (url === '/log/checkpoint') return { status: 200, body: copied.note }
+  if (url === '/log/vkey') return { status: 200, body: witness.folder.read('vkey') }
+  const place = readPath(url.replace(/^\/log\//, ''))
+  if (!place || place.width > widthAt(copied.size, place.level, place.index)) return NOT_FOUND
+  return { status: 200, body: await witness.readTile(place) }
+}
