@@ -71,7 +71,7 @@ test('rows in = rows read + rows named, and every person of a visible sheet with
     const filled = sheets.flatMap((one) => one.rows).filter(({ cells }) => cells.length > 0)
     const people = sheets
       .flatMap((one) => (one.isRead ? one.rows : []))
-      .filter(({ cells }) => /^3204/.test(String(cells[1])))
+      .filter(({ cells }) => String(cells[1]).startsWith('3204'))
     const { isi = 0, ...named } = account.rows
     assert.deepEqual(
       rows.map(({ nik }) => nik),

@@ -6,6 +6,8 @@ export const FLAT_PATH = /^\/(?:dukcapil\/get_json|\d\d-\d\d)\/[^/]+\/([^/]+)$/
 /** The account that the fake registry knows. */
 const ACCOUNT = { user_id: 'contoh', password: 'contoh' } as const
 
+const CALLS_LEFT = 'quotaLimiter'
+
 type Asked = Readonly<Record<string, string>>
 
 /**
@@ -32,7 +34,7 @@ export function answerFlat(
   return JSON.stringify({
     content: [{ ...verdicts, NIK: 'Sesuai' }],
     totalElements: 1,
-    quotaLimiter: left - 1,
+    [CALLS_LEFT]: left - 1,
   })
 }
 

@@ -43,7 +43,7 @@ const QuestionToCompare = Type.Object({
 })
 
 const OnePerson = Type.Record(Type.String(), Type.String())
-const QUOTA = 1_000_000
+const CALLS_A_DAY = 1_000_000
 
 /** Requests per second; above this the answer is 429, as in the contracts. */
 const REQUESTS_A_SECOND = 50
@@ -62,7 +62,7 @@ export interface DukcapilServer {
  */
 export async function startDukcapil(file: string, port: number): Promise<DukcapilServer> {
   const people = await readPeople(file)
-  const state: State = { mode: 'hidup', lambat_ms: 0, tunda_s: 1, kuota: QUOTA, calls: 0, rows: 0 }
+  const state: State = { mode: 'hidup', lambat_ms: 0, tunda_s: 1, kuota: CALLS_A_DAY, calls: 0, rows: 0 }
   const limit = createLimit()
   const server = createServer((request, response) => {
     void serve(people, state, limit, request, response).catch(() => response.destroy())
@@ -113,7 +113,7 @@ async function serve(
   }
   const body: unknown = JSON.parse((await text(request)) || '{}')
   if (request.method === 'PUT' && request.url === '/kendali' && Value.Check(Control, body)) {
-    Object.assign(state, { lambat_ms: 0, tunda_s: 1, kuota: QUOTA, calls: 0, ...body })
+    Object.assign(state, { lambat_ms: 0, tunda_s: 1, kuota: CALLS_A_DAY, calls: 0, ...body })
     return send(response, 204, '')
   }
   state.calls += 1

@@ -10,7 +10,7 @@ import {
   type FindDukcapil,
   isFlat,
 } from '../../records/padan/dukcapil-client.ts'
-import { openDailyQuota } from '../../records/padan/daily-quota.ts'
+import { openDailyCalls } from '../../records/padan/daily-calls.ts'
 import type { OfficeFault } from '../../records/padan/dukcapil-flat.ts'
 import { openAgent } from '../../records/padan/dukcapil-http.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
@@ -31,12 +31,12 @@ export function createPadanDeps(setara: {
 }): PadanDeps | null {
   const { db, keystore, config } = setara
   if (config.dukcapil_url === '') return null
-  const quota = isFlat(contractOf(config))
-    ? openDailyQuota(db.pools.pekerja, config.dukcapil_kuota)
+  const calls = isFlat(contractOf(config))
+    ? openDailyCalls(db.pools.pekerja, config.dukcapil_kuota)
     : undefined
-  const findDukcapil = clients.get(config) ?? createDukcapilClient({ ...optionsOf(config, db), quota })
+  const findDukcapil = clients.get(config) ?? createDukcapilClient({ ...optionsOf(config, db), calls })
   clients.set(config, findDukcapil)
-  return { db, keystore, findDukcapil, masa: validityOf(config), quota }
+  return { db, keystore, findDukcapil, masa: validityOf(config), calls }
 }
 
 /** An address that names agency and method is the service as its public clients know it. */

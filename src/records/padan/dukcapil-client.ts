@@ -1,7 +1,7 @@
 import type { Agent } from 'node:https'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Breaker, type BreakerOptions, createBreaker } from './breaker.ts'
-import type { DailyQuota, Urgency } from './daily-quota.ts'
+import type { DailyCalls, Urgency } from './daily-calls.ts'
 import { type FlatContract, type OfficeFault, readFlatAnswer, writeFlatCall } from './dukcapil-flat.ts'
 import { callDukcapil } from './dukcapil-http.ts'
 import { readMatches, readAnswers, writeQuestion } from './dukcapil-json.ts'
@@ -24,7 +24,7 @@ export interface DukcapilOptions {
   kontrak?: 'data' | 'cocok' | FlatContract
   /** This machine's address as the registry knows it. */
   ip?: string
-  quota?: DailyQuota | undefined
+  calls?: DailyCalls | undefined
   /** The service refuses this office; it is not called for `rest_ms`. With null it answers again. */
   onFault?: (fault: OfficeFault | null, rest_ms: number) => void
   /** Shows the certificate of this office, where the contract asks for one. */
@@ -55,8 +55,8 @@ const READ = { data: readAnswers, cocok: readMatches } as const
 const REFUSED_MS = 3_600_000
 
 interface Line
-  extends Required<Omit<DukcapilOptions, 'breaker' | 'agent' | 'quota' | 'onFault'>>,
-    Pick<DukcapilOptions, 'quota' | 'onFault'> {
+  extends Required<Omit<DukcapilOptions, 'breaker' | 'agent' | 'calls' | 'onFault'>>,
+    Pick<DukcapilOptions, 'calls' | 'onFault'> {
   agent?: Agent
   /** Until when the service is known to refuse this office; null while it answers. */
   refusedUntil: number | null
@@ -141,7 +141,7 @@ export function isFlat(kontrak: Line['kontrak']): kontrak is FlatContract {
 
 async function ask(line: Line, part: readonly PersonAsked[], urgency: Urgency): Promise<Found | 'berhenti'> {
   const { breaker, pace, timeoutMs, agent } = line
-  if ((await line.quota?.take(urgency)) === false || !breaker.take()) return 'berhenti'
+  if ((await line.calls?.take(urgency)) === false || !breaker.take()) return 'berhenti'
   const { address, body, read } = writeCall(line, part)
   const call = await callDukcapil(address, body, timeoutMs, agent)
   const found = call.hasil === 'jawaban' ? await read(call.teks) : NOBODY
@@ -183,7 +183,7 @@ function writeCall(line: Line, part: readonly PersonAsked[]): Call {
     const said = tryRead(() => readFlatAnswer(kontrak, text, body, orang.nik))
     if (!said) return NOBODY
     const left = said.fault === 'dukcapil.kuota' ? 0 : said.left
-    if (left !== null) await line.quota?.learn(left)
+    if (left !== null) await line.calls?.learn(left)
     if (said.fault) return refuse(line, said.fault)
     if (line.refusedUntil !== null) line.onFault?.(null, 0)
     line.refusedUntil = null
@@ -192,7 +192,7 @@ function writeCall(line: Line, part: readonly PersonAsked[]): Call {
   return { address, body, read }
 }
 
-/** A spent quota is kept by `quota`, until the next day. */
+/** A spent quota is kept by `calls`, until the next day. */
 function refuse(line: Line, fault: OfficeFault): 'berhenti' {
   const rest_ms = fault === 'dukcapil.kuota' ? 0 : REFUSED_MS
   line.refusedUntil = performance.now() + rest_ms

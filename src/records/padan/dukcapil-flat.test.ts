@@ -32,9 +32,11 @@ const SITI: PersonAsked = {
 // Not our simulator: it sends back the bodies that public clients of the service expect, word for word.
 let reply = ''
 const calls: unknown[] = []
-const service = createServer(async (request, response) => {
-  calls.push([request.url, request.headers.authorization, await json(request)])
-  response.setHeader('content-type', 'application/json').end(reply)
+const service = createServer((request, response) => {
+  void json(request).then((body) => {
+    calls.push([request.url, request.headers.authorization, body])
+    return response.setHeader('content-type', 'application/json').end(reply)
+  })
 })
 await new Promise<void>((done) => service.listen(0, '127.0.0.1', done))
 after(() => service.close())

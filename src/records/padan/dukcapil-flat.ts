@@ -61,8 +61,8 @@ function writeElements(orang: PersonAsked): object {
  * names another number, or is not understood, is an outage. Throws a SyntaxError for what is no answer of the service.
  */
 export function readFlatAnswer(contract: FlatContract, text: string, asked: object, nik: string): FlatAnswer {
-  const { rows, quotaLimiter } = readRows(text)
-  const left = /^-?\d{1,9}$/.test(quotaLimiter ?? '') ? Number(quotaLimiter) : null
+  const { rows, callsLeft } = readRows(text)
+  const left = /^-?\d{1,9}$/.test(callsLeft ?? '') ? Number(callsLeft) : null
   const remark = rows[0]?.RESPON ?? ''
   const fault = FAULTS.find(([pattern]) => pattern.test(remark))?.[1] ?? null
   const isForeign = rows.some(({ NIK }) => NIK && NIK !== nik && readFlag(NIK) === null)

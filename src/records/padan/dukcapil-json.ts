@@ -49,11 +49,11 @@ export function readMatches(text: string): Map<string, DukcapilAnswer> {
 }
 
 /** The rows of an answer with every value as text, and the calls that the service says are left. */
-export function readRows(text: string): { rows: Baris[]; quotaLimiter: string | null } {
+export function readRows(text: string): { rows: Baris[]; callsLeft: string | null } {
   const parsed = parseNumbersAsText(text)
   if (!isRecord(parsed) || !Array.isArray(parsed.content))
     throw new SyntaxError('not an answer of the civil registry')
-  return { rows: parsed.content.map(toBaris), quotaLimiter: toText(parsed.quotaLimiter ?? null) }
+  return { rows: parsed.content.map(toBaris), callsLeft: toText(parsed['quotaLimiter'] ?? null) }
 }
 
 function readContent(text: string, read: (baris: Baris) => DukcapilAnswer): Map<string, DukcapilAnswer> {

@@ -5,7 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { askDukcapil } from './ask-dukcapil.ts'
-import type { DailyQuota } from './daily-quota.ts'
+import type { DailyCalls } from './daily-calls.ts'
 import type { FindDukcapil } from './dukcapil-client.ts'
 import { type Comparison, nextStatus, type StatusPadan } from './pemadanan.ts'
 import { findCasesToMatch, type CaseToMatch } from './pemadanan-store.ts'
@@ -22,7 +22,7 @@ export interface PadanDeps {
   findDukcapil: FindDukcapil
   masa: PadanValidity
   /** Where the registry allows only so many calls a day. */
-  quota?: DailyQuota | undefined
+  calls?: DailyCalls | undefined
 }
 
 interface Answered extends Comparison {

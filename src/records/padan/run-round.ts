@@ -3,7 +3,7 @@ import { runAct } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { askDukcapil } from './ask-dukcapil.ts'
-import type { DailyQuota } from './daily-quota.ts'
+import type { DailyCalls } from './daily-calls.ts'
 import { closeIdle, type PadanResult } from './record-padan.ts'
 import { countPadan, addUp } from './report-store.ts'
 import { DUKCAPIL, type PadanDeps } from './match-usulan.ts'
@@ -61,7 +61,7 @@ export interface RoundEnd {
  */
 export async function runPutaran(deps: PadanDeps, sistem: Actor, input: PutaranInput): Promise<RoundEnd> {
   let putaran = await runAct(deps, sistem, (act) => startPutaran(act, input))
-  if (deps.quota && putaran.selesai_pada === null) return runRationed(deps, deps.quota, sistem, putaran)
+  if (deps.calls && putaran.selesai_pada === null) return runRationed(deps, deps.calls, sistem, putaran)
   let kursor: Cursor = putaran
   let diam = 0
   while (putaran.selesai_pada === null) {
@@ -90,10 +90,10 @@ export async function runPutaran(deps: PadanDeps, sistem: Actor, input: PutaranI
 const MOST_RATIONED = 200_000
 const RATIONED_PAGE = 100
 
-/** A round under a daily quota: the most urgent people first, as far as it reaches. Who was not asked gets no result. */
+/** A round under a daily calls: the most urgent people first, as far as it reaches. Who was not asked gets no result. */
 async function runRationed(
   deps: PadanDeps,
-  quota: DailyQuota,
+  calls: DailyCalls,
   sistem: Actor,
   begun: Putaran,
 ): Promise<RoundEnd> {
@@ -107,7 +107,7 @@ async function runRationed(
     const page = { kursor: putaran, people: asked.filter(isAnswered), hasil: all.filter(isAnswered) }
     putaran = await recordPage(deps, sistem, putaran, page)
     const isLeft = page.people.length < asked.length || at + RATIONED_PAGE < due.length
-    if (isLeft && (await quota.isSpent('round')))
+    if (isLeft && (await calls.isSpent('round')))
       return { putaran: await finish(deps, sistem, putaran), postponed: false, isCut: true }
     silent = isSilent(asked, all) ? silent + 1 : 0
     if (silent >= SILENT_PAGES) break

@@ -7,7 +7,7 @@ export type Urgency = 'now' | 'case' | 'round'
 const SHARE: Readonly<Record<Urgency, number>> = { now: 1, case: 0.9, round: 0.6 }
 
 /** The calls that the registry allows in a day, counted for all processes together. */
-export interface DailyQuota {
+export interface DailyCalls {
   /** Counts one call. False when none is left for this urgency. */
   take(urgency: Urgency): Promise<boolean>
   isSpent(urgency: Urgency): Promise<boolean>
@@ -20,7 +20,7 @@ const TODAY = `(jam() at time zone 'Asia/Jakarta')::date`
 const IS_SPENT = `coalesce(s.hari = ${TODAY} and s.dipakai >= least(nullif($1::int, 0), s.batas) * $2::numeric, false)`
 
 /** `agreed`: the calls a day by the office's agreement; 0 when only the service knows. */
-export function openDailyQuota(pekerja: pg.Pool, agreed: number): DailyQuota {
+export function openDailyCalls(pekerja: pg.Pool, agreed: number): DailyCalls {
   return {
     async take(urgency) {
       const { rowCount } = await pekerja.query(
