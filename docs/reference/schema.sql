@@ -5040,6 +5040,50 @@ create policy baca on sidik_tindakan for select using ((petugas_id = petugas_ses
 create policy buat on sidik_tindakan for insert with check (not (petugas_id is distinct from petugas_sesi()));
 grant insert, select on sidik_tindakan to setara_nasional, setara_pekerja, setara_petugas;
 
+create table log_checkpoint (
+  satu boolean default true not null,
+  vkey text not null,
+  ukuran bigint not null,
+  catatan text not null,
+  primary key (satu),
+  check (satu),
+  check (ukuran >= 0)
+);
+grant select on log_checkpoint to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert, update on log_checkpoint to setara_pekerja;
+
+create table log_tile (
+  tingkat smallint not null,
+  nomor bigint not null,
+  isi bytea not null,
+  primary key (tingkat, nomor),
+  check (nomor >= 0),
+  check (tingkat >= '-1')
+);
+grant select on log_tile to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
+grant insert, update on log_tile to setara_pekerja;
+
+create table log_leaf (
+  sidik uuid not null,
+  nomor bigint not null,
+  primary key (sidik)
+);
+grant select on log_leaf to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on log_leaf to setara_pekerja;
+
+create table log_sequencer (
+  satu boolean default true not null,
+  origin text not null,
+  kunci jsonb not null,
+  tempat text not null,
+  kursor bigint not null,
+  celah jsonb not null,
+  primary key (satu),
+  check (satu)
+);
+grant select on log_sequencer to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update on log_sequencer to setara_pekerja;
+
 create table hari_libur (
   peristiwa_id uuid not null,
   tanggal date not null,

@@ -913,6 +913,29 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  log_checkpoint: {
+    satu: 'boolean',
+    vkey: 'text',
+    ukuran: 'bigint',
+    catatan: 'text',
+  },
+  log_leaf: {
+    sidik: 'uuid',
+    nomor: 'bigint',
+  },
+  log_sequencer: {
+    satu: 'boolean',
+    origin: 'text',
+    kunci: 'jsonb',
+    tempat: 'text',
+    kursor: 'bigint',
+    celah: 'jsonb',
+  },
+  log_tile: {
+    tingkat: 'smallint',
+    nomor: 'bigint',
+    isi: 'bytea',
+  },
   medan_desa: {
     medan_id: 'uuid',
     kode_desa: 'text',

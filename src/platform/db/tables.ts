@@ -989,6 +989,33 @@ export interface LintasKeterangan {
   kode_kabkota: string
 }
 
+export interface LogCheckpoint {
+  satu: Generated<boolean>
+  vkey: string
+  ukuran: string
+  catatan: string
+}
+
+export interface LogLeaf {
+  sidik: string
+  nomor: string
+}
+
+export interface LogSequencer {
+  satu: Generated<boolean>
+  origin: string
+  kunci: Json
+  tempat: string
+  kursor: string
+  celah: Json
+}
+
+export interface LogTile {
+  tingkat: number
+  nomor: string
+  isi: Buffer
+}
+
 export interface MedanDesa {
   medan_id: string
   kode_desa: string
@@ -2596,6 +2623,10 @@ export interface DB {
   layanan: Layanan
   lembaga: Lembaga
   lintas_keterangan: LintasKeterangan
+  log_checkpoint: LogCheckpoint
+  log_leaf: LogLeaf
+  log_sequencer: LogSequencer
+  log_tile: LogTile
   medan_desa: MedanDesa
   migrasi: Migrasi
   mitra: Mitra

@@ -1,4 +1,4 @@
-import type { Urgency } from './daily-quota.ts'
+import type { Urgency } from './daily-calls.ts'
 import type { FindDukcapil } from './dukcapil-client.ts'
 import type { OrangRegister } from './pemadanan-store.ts'
 import { comparePadan, type Comparison, type PersonAsked } from './pemadanan.ts'
