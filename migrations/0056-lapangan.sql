@@ -64,7 +64,7 @@ create index kiriman_antrean on kiriman (kode_kabkota, tenggat) where tenggat is
 create table kiriman_foto (
   foto_id uuid not null,
   terima_id uuid not null,
-  label text not null,
+  keterangan text not null,              -- what it shows
   sidik text not null,                   -- of the bytes that the phone sent
   rusak boolean not null,                -- they were no picture
   isi_enc bytea,

@@ -4980,7 +4980,7 @@ grant insert, update (dari_berkas, tentang, isi_enc, balasan_enc, status, bagian
 create table kiriman_foto (
   foto_id uuid not null,
   terima_id uuid not null,
-  label text not null,
+  keterangan text not null,
   sidik text not null,
   rusak boolean not null,
   isi_enc bytea,

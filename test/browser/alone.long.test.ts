@@ -181,8 +181,9 @@ test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Sl
   await budi.go('Kunjungan hari ini')
   for (const _ of ['Maryam', 'Slamet', 'Yohana', 'Inah']) {
     await budi.go('Catat hasil')
-    await budi.tick(/^\s*Kunjungan/)
-    await budi.send({ hasil: 'ditemui', 'kriteria.lantai_tanah': 'Ya' })
+    const home = { tanpa_tempat_tinggal: 'false', lantai_tanah: 'true' }
+    await budi.send({ hasil: 'ditemui', setuju: 'true', ...home, rekomendasi: 'layak' })
+    await budi.go('Kunjungan hari ini')
   }
   await reads(site, slamet, 'Status sekarang Sudah dikunjungi', 'Dinas Sosial memeriksa hasil kunjungan.')
   const sri = await at(site, 'Sri', 'verifikator')

@@ -152,12 +152,14 @@ test('Dedi visits the four of them', async () => {
   await dedi.press('Kunjungan hari ini')
   for (const _ of ['Sariyem', 'Maryam', 'Yohana', 'Slamet']) {
     await dedi.press('Catat hasil')
-    await dedi.mark(/^Kunjungan/)
-    await dedi.type('Hasil', 'Ditemui')
-    await dedi.type('Tanggal', `${MONTH}-07`, 'Kunjungan 1')
-    await dedi.type('Caranya', 'Datang ke rumah', 'Kunjungan 1')
-    await dedi.type('Lantai tanah atau plesteran', 'Ya')
-    await dedi.press('Simpan, buka berikutnya')
+    await dedi.type('Tanggal', `${MONTH}-07`)
+    await dedi.type(/^Apakah keluarganya ditemui/, 'Ditemui')
+    await dedi.type(/^Keluarga bersedia ditanya/, 'Ya')
+    await dedi.type(/^Tidak punya tempat tinggal tetap/, 'Tidak')
+    await dedi.type(/^Lantai tanah atau plesteran/, 'Ya')
+    await dedi.type(/^Rekomendasi Anda/, 'Layak')
+    await dedi.press('Simpan')
+    await dedi.press('Kunjungan hari ini')
   }
   await office.at('Dedi')
   assert.match(await dedi.read(), /Tidak ada yang menunggu/)
@@ -279,9 +281,11 @@ test('Wahyu of the university asks the other three again', async () => {
   await wahyu.press('Kunjungan hari ini')
   for (let n = 0; n < 3; n++) {
     await wahyu.press('Catat hasil')
-    await wahyu.mark(/^Sesuai/)
-    await wahyu.type(/^Bukti/, 'Wawancara ulang di rumahnya.')
-    await wahyu.press('Simpan, buka berikutnya')
+    await wahyu.type(/^Keluarga bersedia ditanya/, 'Ya')
+    await wahyu.type(/^Tidak punya tempat tinggal tetap/, 'Tidak')
+    await wahyu.type(/^Kesimpulan wawancara/, 'Usulan diteruskan')
+    await wahyu.press('Simpan')
+    await wahyu.press('Kunjungan hari ini')
   }
 })
 

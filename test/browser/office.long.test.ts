@@ -17,6 +17,7 @@ import { ACTS, KINDS, OFFICE_SECTIONS } from '../../src/main/assembly/features.t
 import { countProgress } from '../../src/channels/office/progress/count-progress.ts'
 import { hasOwnPage, isUuid, kindsOf, officeActsOf } from '../../src/channels/office/frame/office.ts'
 import { signInRoutes } from '../../src/channels/office/sign-in/sign-in-routes.tsx'
+import { pageRoutes } from '../../src/channels/lapangan/page-routes.ts'
 import { panggilanPetugasRoutes } from '../../src/channels/pendamping/callback-page-routes.tsx'
 import type { OfficeAct } from '../../src/core/perkara/act.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
@@ -67,6 +68,7 @@ before(async () => {
   const asal = { origin: 'http://127.0.0.1', rpID: 'example.go.id' }
   app = createOfficeApp(
     doorsOf(regency),
+    pageRoutes(office),
     signInRoutes({ ...regency.setara, asal, sharedCounts: createSharedCountsForTest() }),
     inBench(office, [panggilanPetugasRoutes(deps), imporRoutes(importer.deps)]),
     latihanRoutes(practice, office),
@@ -100,8 +102,9 @@ async function signIn(page: Page, who: Who): Promise<void> {
 async function findStates(): Promise<State[]> {
   const { perkara_id, warga } = await createCase(regency, 'Bu Sariyem', 'terverifikasi_lapangan')
   await createCase(regency, 'Pak Slamet', 'terverifikasi_lapangan')
-  await createCase(regency, 'Bu Painem', 'daftar_akhir')
+  const due = await createCase(regency, 'Bu Painem', 'daftar_akhir')
   const month = { regency, periode: '2026-11', hari: '2026-11-10' }
+  const held = await OFFICE_INPUTS['settleKiriman']?.(month)
   const call = await OFFICE_INPUTS['recordPanggilan']?.(month)
   const letter = await OFFICE_INPUTS['recordPengesahan']?.(month)
   const kasus = `/petugas/kasus/${perkara_id}`
@@ -124,6 +127,9 @@ async function findStates(): Promise<State[]> {
     ['agus', `/petugas/petugas/createToken?petugas_id=${regency.petugas.budi}`, 'button.send'],
     ['asep', '/petugas/rute'],
     ['asep', '/petugas/rute?lembar=ya'],
+    ['asep', `/petugas/rute/${due.warga.keluarga_id}`, 'button.send'],
+    ['budi', `/petugas/kiriman/lihat/${String(held?.['terima_id'])}`],
+    ['budi', '/petugas/kiriman/berkas'],
     ['wayan', '/petugas/mutu'],
     ['budi', '/petugas/panggilan'],
     ['budi', panggilan],

@@ -34,8 +34,8 @@ export async function lookFotoKiriman(
   announced: number,
 ): Promise<Cell[][]> {
   const { rows } = await sql<{ foto_id: string; label: string; rusak: boolean; isAda: boolean }>`
-    select foto_id, label, rusak, isi_enc is not null as "isAda" from kiriman_foto
-    where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, label`.execute(tx)
+    select foto_id, keterangan as label, rusak, isi_enc is not null as "isAda" from kiriman_foto
+    where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, keterangan`.execute(tx)
   const pictures = rows.map(({ foto_id, label, rusak, isAda }): Cell[] => {
     const href = `/petugas/kiriman/foto/${foto_id}`
     if (isAda) return [label, { text: label, href, image: `${href}?kecil=ya` }]

@@ -14,7 +14,7 @@ export interface TitikRumah {
 type Said = readonly (readonly [question: string, answer: string])[]
 
 /** What a visit found. The answers are in words, so that they stay readable when the questions change. */
-export interface IsiTemuan {
+export interface TemuanContent {
   judul: string
   rekomendasi: string | null
   titik: TitikRumah | null
@@ -34,7 +34,7 @@ export interface NewTemuan {
   petugas_id: string
   tanggal: string
   kode_desa: string
-  isi: IsiTemuan
+  isi: TemuanContent
 }
 
 export type Temuan = NewTemuan & { oleh: string }
@@ -94,7 +94,7 @@ async function readTemuan(act: Act, where: ReturnType<typeof sql>, most: number 
   return rows.flatMap(({ isi_enc, ...row }) => {
     const key = keys.get(row.terima_id)
     if (!key) return []
-    const isi: IsiTemuan = JSON.parse(act.keystore.decryptField(key, cellOf(row.terima_id), isi_enc))
+    const isi: TemuanContent = JSON.parse(act.keystore.decryptField(key, cellOf(row.terima_id), isi_enc))
     return [{ ...row, isi }]
   })
 }

@@ -93,11 +93,11 @@ function addKirimanRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
     )
     return sendAnswer(reply, jsonAnswer(receipt))
   })
-  const photo = {
+  const foto = {
     schema: { params: Type.Object({ ...params.properties, sidik: Sidik }) },
     bodyLimit: LIMITS.fotoBytes,
   }
-  typed.post(`${PONSEL}/kiriman/:kiriman_id/foto/:sidik`, photo, async (request, reply) => {
+  typed.post(`${PONSEL}/kiriman/:kiriman_id/foto/:sidik`, foto, async (request, reply) => {
     const { ponsel_id, kiriman_id, sidik } = request.params
     const actor = requireActor(request)
     const bytes = bytesOf(request)

@@ -25,7 +25,7 @@ export async function applyCacah(act: Act, row: KirimanRow, { sasaran, jawaban }
 }
 
 /** One family of a disaster list, of any size. Its tickets go back to the phone. */
-export async function applyBencana(act: Act, row: KirimanRow, kiriman: Kiriman): Promise<Applied> {
+export async function applyKejadian(act: Act, row: KirimanRow, kiriman: Kiriman): Promise<Applied> {
   const { sasaran, jawaban, anggota } = kiriman
   if (sasaran.kejadian_id === undefined) return { bagian: holdAll('sasaran') }
   const peristiwa_id = row.terima_id

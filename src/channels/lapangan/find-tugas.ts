@@ -5,6 +5,7 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 import { closeOf, periodeTujuan } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
@@ -41,7 +42,7 @@ export async function downloadDaftar(
   await notePonsel(act, ponsel, { hasWork: all.length > 0 })
   const tempat = await findPlace(act.tx, ponsel.kode_kabkota)
   const close = closeOf('usulan', periodeTujuan('usulan', act.now, tempat), tempat)
-  const hari = dateOf(act.now)
+  const hari = todayOf(act)
   const berlaku_sampai = addDays(hari, VALID_DAYS)
   const tutup = close ? dateOf(lastOf(close)) : berlaku_sampai
   return {

@@ -13,9 +13,13 @@ import {
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { recordHunian262 } from '../../core/penduduk/record-hunian.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { eraseOldKiriman } from './erase-old.ts'
+import { storeKiriman } from './kiriman-store.ts'
+import { getOwnPonsel } from './ponsel-store.ts'
 import { API, type Kiriman } from './protocol.ts'
 
 // The server's half of the ways in which field apps lose data, in a regency on its own.
@@ -241,6 +245,36 @@ test('a visit to a withdrawn case is held beside the register, changes nothing, 
   for (const _ of [1, 2]) assert.equal((await settle('dilampirkan')).statusCode, 303)
   assert.equal((await settle('disisihkan', 'sri')).statusCode, 409)
   assert.match(await page(), /Ditahan, lalu dilampirkan[^]*Sudah dibaca[^]*Petani\/Pekebun/)
+})
+
+test('an older visit that arrives later replaces neither the newer job nor the newer dwelling', async () => {
+  const { make, keluarga_id, individu_id } = await begin('Bu Terlambat')
+  const anggota = [{ individu_id, keberadaan: 'tinggal', pekerjaan: 9 }]
+  const older = make({ jawaban: { ...MET, lantai_tanah: true, lantai: 8 }, anggota })
+  await setDay('2026-11-19')
+  const newer = { individu_id, menurut: 'warga', bukti: 'Ceritanya.', mulai: '2026-11-19', pekerjaan: 84 }
+  await ask('rina', 'POST', '/api/v1/individu/correctIndividu', { ...newer, peristiwa_id: randomUUID() })
+  const home = { keluarga_id, kode_kabkota: '3201', sumber: 'kunjungan', tanggal_sumber: '2026-11-19' }
+  await act(regency, 'dewi', (own) =>
+    recordHunian262(own, [{ ...tickedKriteria([]), ...home, lantai_tanah: false }]),
+  )
+  assert.equal((await phone.send(older)).status, 'ditahan')
+  assert.equal((await act(regency, 'budi', (own) => findFakta(own, individu_id))).pekerjaan, 84)
+  const current = 'select lantai_tanah, lantai from hunian where keluarga_id = $1 order by versi desc limit 1'
+  assert.deepEqual(await query(current, keluarga_id), [{ lantai_tanah: false, lantai: null }])
+  assert.match(await read('budi', (await heldOf(older)).url), /Petani\/Pekebun[^]*beda[^]*Pedagang/)
+})
+
+test('work that was stored and not judged, because the server stopped, is resumed and waits in the list meanwhile', async () => {
+  const { make, perkara_id } = await begin('Bu Terputus')
+  const sent = make()
+  await act(regency, 'asep', async (own) => {
+    const ponsel = await getOwnPonsel(own, phone.ponsel.ponsel_id)
+    await storeKiriman(own, { ...sent, bytes: Buffer.from(JSON.stringify(sent)), ponsel, dari_berkas: false })
+  })
+  assert.ok((await read('budi', '/petugas/kiriman')).includes((await heldOf(sent)).url))
+  await phone.report()
+  assert.equal(await statusOf(perkara_id), 'terverifikasi_lapangan')
 })
 
 test('a second officer’s visit is held, and when it is returned the phone learns why', async () => {

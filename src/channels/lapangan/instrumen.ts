@@ -64,7 +64,7 @@ const AT_HOME: Syarat = { keberadaan: ['tinggal', null] }
 const NAME = [2, 200] as const
 const WORDS = [1, 2000] as const
 
-const HASIL: Blok = {
+const RESULT: Blok = {
   nama: 'hasil',
   judul: 'Hasil dan persetujuan',
   untuk: ['kunjungan', 'wawancara'],
@@ -337,7 +337,7 @@ const ORANG: Blok = {
 /** What new visits ask. */
 export const INSTRUMEN: Instrumen = {
   versi: 1,
-  blok: [HASIL, ANGGOTA, KRITERIA, RUMAH, ASET, FOTO, LETAK, KESIMPULAN, CACAH, TEMPAT, ORANG],
+  blok: [RESULT, ANGGOTA, KRITERIA, RUMAH, ASET, FOTO, LETAK, KESIMPULAN, CACAH, TEMPAT, ORANG],
 }
 
 /** A released version is never changed or removed: phones still hold work that was answered by it. */

@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { applyBencana, applyCacah } from './apply-lists.ts'
+import { applyKejadian, applyCacah } from './apply-lists.ts'
 import { applyInterview, applyVisit } from './apply-visit.ts'
 import { holdAll, type Sebab } from './bagian.ts'
 import {
@@ -48,7 +49,7 @@ export function applyKiriman(act: Act, row: KirimanRow, read: Read): Promise<App
     case 'cacah':
       return applyCacah(act, row, read.kiriman)
     case 'bencana':
-      return applyBencana(act, row, read.kiriman)
+      return applyKejadian(act, row, read.kiriman)
   }
 }
 
@@ -69,22 +70,18 @@ async function findDoubt(act: Act, row: KirimanRow, { kiriman, faults }: Read): 
   if (row.kembar) return 'kembar'
   if (faults.length > 0) return 'jawaban'
   if (!hasTujuan(act, kiriman.sasaran.tujuan)) return 'peran'
-  if (!isPlausibleDay(row, kiriman)) return 'tanggal'
+  if (!isPlausibleDay(act, row, kiriman)) return 'tanggal'
   return (await replaceEarlier(act, row)) ? null : 'koreksi'
 }
 
-/** Papua's day begins two hours before Jakarta's. */
-const EAST_MS = 2 * 3_600_000
-
-/** The last day that has begun anywhere in the country. */
-export function latestDayOf(now: Date): string {
-  return dateOf(new Date(now.getTime() + EAST_MS))
-}
-
 /** A phone's clock can be anything. The plain page also takes the paper sheets of earlier days. */
-function isPlausibleDay({ waktu, ponsel_id }: KirimanRow, { tanggal, daftar_id }: Kiriman): boolean {
+function isPlausibleDay(
+  { actor }: Act,
+  { waktu, ponsel_id }: KirimanRow,
+  { tanggal, daftar_id }: Kiriman,
+): boolean {
   const downloaded_ms = Number.parseInt(daftar_id.replace('-', '').slice(0, 12), 16)
-  if (tanggal > latestDayOf(waktu)) return false
+  if (tanggal > todayOf({ now: waktu, actor })) return false
   return (
     ponsel_id === null || (downloaded_ms <= waktu.getTime() && tanggal >= dateOf(new Date(downloaded_ms)))
   )

@@ -61,7 +61,7 @@ export async function storeFoto(
     {
       foto_id,
       terima_id,
-      label: FOTO_SOAL.find(({ nama }) => nama === label)?.teks ?? 'Foto lain',
+      keterangan: FOTO_SOAL.find(({ nama }) => nama === label)?.teks ?? 'Foto lain',
       sidik,
       rusak: picture === null,
       isi_enc: sealed?.isi_enc ?? null,
@@ -148,7 +148,7 @@ interface StoredFoto {
 async function listFoto({ tx }: Act, { terima_id, kode_kabkota }: KirimanRow): Promise<StoredFoto[]> {
   const { rows } = await sql<StoredFoto>`
     select foto_id, isi_enc, kecil_enc from kiriman_foto
-    where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, label`.execute(tx)
+    where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, keterangan`.execute(tx)
   return rows
 }
 

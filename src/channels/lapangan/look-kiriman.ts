@@ -120,17 +120,23 @@ interface Phone {
   belum_terkirim: number
 }
 
-/** The phones in use, the longest silent first. One that is known to hold work stays until it has sent it. */
+/** The phones in use, the longest silent first. One whose rescue file has come is no longer waited for. */
 async function findPhones({ tx, now, actor }: Act) {
   const phones = await sql<Phone & { petugas_id: string }>`
     select p.ponsel_id, p.petugas_id, g.nama, p.terhubung_pada, p.diunduh_pada is not null as "hasWork", p.belum_terkirim
     from ponsel p join petugas g on g.petugas_id = p.petugas_id
     where p.kode_kabkota = any (${actor.kabkota.split(',')}::text[])
-      and (p.belum_terkirim > 0 or p.terhubung_pada > jam() - interval '90 days')`.execute(tx)
+      and p.terhubung_pada > jam() - interval '90 days'`.execute(tx)
   if (phones.rows.length === 0) return []
-  const sent = await sql<{ ponsel_id: string; waktu: Date | null; nomor: number; jumlah: number }>`
+  const sent = await sql<{
+    ponsel_id: string
+    waktu: Date | null
+    rescued: Date | null
+    nomor: number
+    jumlah: number
+  }>`
     select ponsel_id, max(waktu) filter (where not dari_berkas) as waktu, max(nomor) as nomor,
-      count(distinct kiriman_id)::int as jumlah
+      max(waktu) filter (where dari_berkas) as rescued, count(distinct kiriman_id)::int as jumlah
     from kiriman where petugas_id = any (${phones.rows.map((one) => one.petugas_id)}::uuid[]) and ponsel_id is not null
     group by ponsel_id`.execute(tx)
   const sentBy = new Map(sent.rows.map((row) => [row.ponsel_id, row]))
@@ -138,8 +144,11 @@ async function findPhones({ tx, now, actor }: Act) {
     .map((one) => {
       const last = sentBy.get(one.ponsel_id)
       const heard = last?.waktu && last.waktu > one.terhubung_pada ? last.waktu : one.terhubung_pada
-      const days = Math.floor((now.getTime() - heard.getTime()) / DAY_MS)
-      const isSilent = days >= SILENT_DAYS && (one.hasWork || one.belum_terkirim > 0)
+      // a phone that connects and still keeps its work has not sent either
+      const since = one.belum_terkirim > 0 ? (last?.waktu ?? heard) : heard
+      const days = Math.floor((now.getTime() - since.getTime()) / DAY_MS)
+      const isRescued = (last?.rescued ?? heard) > heard
+      const isSilent = days >= SILENT_DAYS && !isRescued && (one.hasWork || one.belum_terkirim > 0)
       return { ...one, ...last, heard, days, isSilent }
     })
     .toSorted(

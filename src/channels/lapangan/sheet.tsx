@@ -1,3 +1,4 @@
+import { kodeOf } from '../../platform/lib/uuid.ts'
 import { blocksFor } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
 import { type Blok, INSTRUMEN, type Pilihan, type Soal } from './instrumen.ts'
@@ -17,6 +18,7 @@ export const YES_NO: readonly Pilihan[] = [
 /** The instrument's questions for one task, with room for a pen, in the order of the page that they are typed into. */
 export function Sheet({ tugas }: { tugas: NewTugas }) {
   const { tujuan } = tugas.sasaran
+  const kode = kodeOf(tugas.tugas_id)
   const names = [
     ...tugas.anggota.map(({ nama }) => nama),
     ...Array.from({ length: NEW_PEOPLE[tujuan] }, () => ''),
@@ -25,9 +27,9 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
     <>
       <p>Tanggal: ____________ (pertanyaan versi {INSTRUMEN.versi})</p>
       {blocksFor(INSTRUMEN, tujuan).map((blok) => {
-        if (blok.tiap_anggota) return <Rows blok={blok} names={names} />
+        if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
         if (tujuan === 'cacah')
-          return <Rows blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
+          return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
         return <Questions blok={blok} />
       })}
     </>
@@ -74,10 +76,10 @@ function Box({ teks }: { teks: string }) {
 }
 
 /** One row for each person or dwelling. The options stand once, below the table. */
-function Rows({ blok, names }: { blok: Blok; names: readonly string[] }) {
+function Rows({ blok, names, kode }: { blok: Blok; names: readonly string[]; kode: string }) {
   const listed = blok.soal.filter(({ pilihan }) => pilihan && pilihan.length <= MOST_BOXES)
   return (
-    <div class="slide" tabIndex={0} role="group" aria-label={blok.judul}>
+    <div class="slide" tabIndex={0} role="region" aria-label={`${blok.judul} ${kode}`}>
       <table class="grid">
         <caption>{blok.judul}</caption>
         <thead>

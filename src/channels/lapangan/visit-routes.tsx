@@ -4,22 +4,22 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { addDays, isDate } from '../../platform/lib/date.ts'
+import { isDate } from '../../platform/lib/date.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { renderPage } from '../../platform/web/page.tsx'
-import { dateOf } from '../../core/periode/wib.ts'
+import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { atOf } from '../office/forms/form-page.tsx'
 import { readFrame } from '../office/frame/frame-store.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
+import { sayFault } from '../office/frame/words.ts'
 import { requireRole, senderOf } from './api-routes.ts'
-import { blocksFor, type Fault, findFaults, keepAsked } from './check-answers.ts'
+import { blocksFor, type Fault, findFaults, type Isian, keepAsked } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
 import { openTugas } from './find-tugas.ts'
-import { findInstrumen, INSTRUMEN } from './instrumen.ts'
-import { latestDayOf } from './judge-kiriman.ts'
+import { findInstrumen, INSTRUMEN, type Jawaban } from './instrumen.ts'
 import { INBOX } from './look-kiriman.ts'
 import type { Kiriman } from './protocol.ts'
 import { readForm, type Typed, typedTexts } from './read-form.ts'
@@ -30,8 +30,6 @@ import { VisitPage, type VisitPageProps } from './visit-page.tsx'
 
 const PATH = '/petugas/rute/:tugas_id'
 const schema = { params: Type.Object({ tugas_id: Uuid }) }
-/** A paper sheet is typed in within this many days. */
-const OLDEST_DAYS = 90
 
 /** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
 export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -74,14 +72,18 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
 const NEW_ROWS = { kunjungan: 3, bencana: 20, wawancara: 0, cacah: 0 }
 
 /** No answer of the register is filled in: it would count as seen today. */
-function startForm({ now }: Act, { sasaran, anggota }: NewTugas): Typed {
+function startForm(act: Act, { sasaran, anggota }: NewTugas): Typed {
   const known = sasaran.tujuan === 'kunjungan' ? anggota : []
   const rows = Array.from({ length: known.length + NEW_ROWS[sasaran.tujuan] }, (_, n) => [
     [`anggota.${n}.keberadaan`, 'tinggal'],
     ...(known[n] ? [[`anggota.${n}.individu_id`, known[n].individu_id]] : []),
   ])
-  const start = { kiriman_id: uuid7(now), versi: String(INSTRUMEN.versi), sasaran: JSON.stringify(sasaran) }
-  return { ...Object.fromEntries(rows.flat()), ...start, tanggal: dateOf(now) }
+  const start = {
+    kiriman_id: uuid7(act.now),
+    versi: String(INSTRUMEN.versi),
+    sasaran: JSON.stringify(sasaran),
+  }
+  return { ...Object.fromEntries(rows.flat()), ...start, tanggal: todayOf(act) }
 }
 
 /** The form carries its target and its version, so it can be sent after either has changed. */
@@ -99,10 +101,10 @@ function readVisit(body: Typed) {
   const blocks = blocksFor(instrumen, sasaran.tujuan)
   const { jawaban, anggota, rows } = readForm(blocks, body)
   const onPage = (tempat: string) => tempat.replace(/(?<=^anggota\.)\d+/, (n) => String(rows[Number(n)]))
-  const faults = findFaults(blocks, { jawaban, anggota }).map((one) => ({
-    ...one,
-    tempat: onPage(one.tempat),
-  }))
+  const missing = findFaults(blocks, { jawaban, anggota })
+  // a missing answer skips questions too, and is all that is wrong then
+  const found = missing.length > 0 ? missing : findSkipped(blocks, { jawaban, anggota })
+  const faults = found.map((one) => ({ ...one, tempat: onPage(one.tempat) }))
   const kiriman: Kiriman = {
     kiriman_id,
     nomor: 0,
@@ -114,23 +116,28 @@ function readVisit(body: Typed) {
     anggota,
     foto: [],
   }
-  return { kiriman, blocks, faults: [...faults, ...findSkipped(blocks, kiriman)] }
+  return { kiriman, blocks, faults }
 }
 
-function findDayFaults({ now }: Act, tanggal: string): Fault[] {
-  const isSound =
-    isDate(tanggal) && tanggal <= latestDayOf(now) && tanggal >= addDays(dateOf(now), -OLDEST_DAYS)
-  return isSound
-    ? []
-    : [{ tempat: 'tanggal', pesan: `Isi hari ini, atau paling lama ${OLDEST_DAYS} hari yang lalu.` }]
+function findDayFaults(act: Act, tanggal: string): Fault[] {
+  if (!isDate(tanggal)) return [{ tempat: 'tanggal', pesan: 'Isi tanggalnya.' }]
+  const fault = findVisitDayFault(act, tanggal)
+  return fault === null ? [] : [{ tempat: 'tanggal', pesan: sayFault(fault) }]
 }
 
 /** Without a script no question can hide itself. An answer that would be dropped is pointed out instead. */
-function findSkipped(blocks: VisitPageProps['blocks'], kiriman: Kiriman): Fault[] {
-  const kept = keepAsked(blocks, kiriman).jawaban
-  const dropped = Object.keys(kiriman.jawaban).filter((nama) => !(nama in kept))
-  return dropped.map((tempat) => ({
-    tempat,
-    pesan: 'Tidak ditanyakan menurut jawaban di atasnya. Kosongkan, atau ubah jawaban itu.',
-  }))
+function findSkipped(blocks: VisitPageProps['blocks'], sent: Isian): Fault[] {
+  const kept = keepAsked(blocks, sent)
+  const droppedOf = (typed: Jawaban, asked: Jawaban = {}) =>
+    Object.keys(typed).filter(
+      (nama) => !(nama in asked) && nama !== 'individu_id' && typed[nama] !== 'tinggal',
+    )
+  const dropped = [
+    ...droppedOf(sent.jawaban, kept.jawaban),
+    ...sent.anggota.flatMap((one, n) =>
+      droppedOf(one, kept.anggota[n]).map((nama) => `anggota.${n}.${nama}`),
+    ),
+  ]
+  const pesan = 'Tidak ditanyakan menurut jawaban di atasnya. Kosongkan, atau ubah jawaban itu.'
+  return dropped.map((tempat) => ({ tempat, pesan }))
 }

@@ -823,7 +823,7 @@ export const COLUMNS = {
   kiriman_foto: {
     foto_id: 'uuid',
     terima_id: 'uuid',
-    label: 'text',
+    keterangan: 'text',
     sidik: 'text',
     rusak: 'boolean',
     isi_enc: 'bytea',

@@ -891,7 +891,7 @@ export interface Kiriman {
 export interface KirimanFoto {
   foto_id: string
   terima_id: string
-  label: string
+  keterangan: string
   sidik: string
   rusak: boolean
   isi_enc: Buffer | null

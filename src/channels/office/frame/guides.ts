@@ -35,6 +35,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   peserta: 'pbi',
   persetujuan: 'pendamping',
   rute: 'kunjungan',
+  kiriman: 'kunjungan',
   tawaran: 'survei',
   tiket: 'sms-dan-kertas',
   usul_tindakan: 'pencatatan',
