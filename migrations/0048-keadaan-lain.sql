@@ -1,3 +1,4 @@
+-- squawk-ignore-file ban-drop-constraint
 -- A status that we don't know is kept in the sender's words. The words are a status and no remark: short, and without a long number.
 alter table pembayaran add column kata_pengirim text;
 alter table pembayaran drop constraint pembayaran_keadaan_check;

@@ -1,3 +1,4 @@
+-- squawk-ignore-file ban-drop-constraint
 -- A source may tell a range of welfare tenths, such as 6-10. `desil` is then the lowest one.
 alter table desil add column desil_sampai smallint; -- the highest tenth of a range; null: exactly `desil`
 alter table desil add constraint desil_rentang

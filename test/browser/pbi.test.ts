@@ -96,6 +96,8 @@ test('a hospital asks at night, one officer agrees, BPJS answers by file, and th
   )
   await shoot(head, 'jawaban-salah')
   await upload(`acuan,nik,status,keterangan\n${acuan},${PATIENT.nik},AKTIF,\n`)
+  assert.match(await head.locator('main').innerText(), /Periksa dulu/)
+  await send(head)
   assert.match(await head.locator('main').innerText(), /Jawaban yang dicatat\s*1/)
   await shoot(head, 'jawaban-dicatat')
   const { rows } = await testDb.owner.query("select berkas_id from bpjs_berkas where arah = 'jawaban'")

@@ -67,10 +67,10 @@ async function importRegister(tanggal: string): Promise<string> {
   await query('delete from graphile_worker._private_jobs')
   const rows = NAMES.map((nama) => {
     const pkh = RECEIVING.includes(nama) ? 'YA' : 'TIDAK'
-    return `320101010110${placeOf(nama)},${nikOf(nama)},${nama},1980-07-01,P,Ibu ${nama},kepala keluarga,${DESA},${pkh},${tanggal}`
+    return `320101010110${placeOf(nama)},${nikOf(nama)},${nama},1980-07-01,P,Ibu ${nama},kepala keluarga,${DESA},${pkh}`
   })
   const head =
-    'no_kk,nik,nama_lengkap,tanggal_lahir,jenis_kelamin,nama_ibu_kandung,hubungan_keluarga,kode_desa,pkh,catatan'
+    'no_kk,nik,nama_lengkap,tanggal_lahir,jenis_kelamin,nama_ibu_kandung,hubungan_keluarga,kode_desa,pkh'
   const file = fileForm('siks.csv', [head, ...rows, ''].join('\n'), {
     tujuan: 'register',
     asal: 'SIKS-NG',

@@ -22,7 +22,7 @@ export async function payFor(
   const decree = { program: 'PBI', kode_kabkota, periode, jumlah, dasar: 'Kepmensos 7/2026' }
   await sendOffice(regency, 'ratna', recordKuota, {
     ...decree,
-    peristiwa_id: uuidFrom('kuota', now.toISOString()),
+    peristiwa_id: uuidFrom('kuota', now.toISOString(), JSON.stringify(decree)),
   })
   await act(regency, 'sistem', (a) => fitPlaces(a, kode_kabkota))
 }

@@ -77,7 +77,11 @@ export function dissolve(regency: Regency, pengesahan_id: string) {
 /** Prints the letter of a batch and returns its bytes. */
 export async function print(regency: Regency, pengesahan_id: string, change: object = {}): Promise<Buffer> {
   await sendOffice(regency, 'hendra', printSurat, {
-    ...{ peristiwa_id: uuidFrom('surat', pengesahan_id), pengesahan_id, penandatangan_id: BUPATI },
+    ...{
+      peristiwa_id: uuidFrom('surat', pengesahan_id, JSON.stringify(change)),
+      pengesahan_id,
+      penandatangan_id: BUPATI,
+    },
     ...{ nomor_surat: `460/${pengesahan_id.slice(0, 4)}/XI/2026`, tanggal_surat: '2026-11-10', ...change },
   })
   return readSurat(regency, pengesahan_id)

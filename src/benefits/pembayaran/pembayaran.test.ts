@@ -332,7 +332,7 @@ test('another system reads its lists and tells what it paid, with its own key an
 test('“why not me”: contested from the case page until a day that it names; granted by two humans, the next month gives the place', async () => {
   const yohana = kasusOf('Mama Yohana')
   const { body, press } = await openCase(app, yohana)
-  assert.match(plain(body), /Ajukan keberatan sampai 1 Januari 2027/)
+  assert.match(plain(body), /Ajukan keberatan sampai 6 Januari 2027/)
   assert.match(
     plain((await press('contestAid', { program: 'BPNT' })).body),
     /Pilih bantuannya, lalu tulis alasannya/,

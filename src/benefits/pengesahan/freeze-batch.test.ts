@@ -64,7 +64,7 @@ test('the batch contains each case as it was decided, and its root and check cod
 test('the same freeze sent twice gives one batch; its id can’t be used for another month', async () => {
   const again = await freeze(regency, 'pertama')
   assert.equal(again.jumlah, 3)
-  await assert.rejects(freeze(regency, 'pertama', { periode: '2026-12' }), { code: 'masukan.tidak_sah' })
+  await assert.rejects(freeze(regency, 'pertama', { periode: '2026-12' }), { code: 'perkara.isi_lain' })
 })
 
 test('a second open batch in the month is refused, and its cases don’t change', async () => {

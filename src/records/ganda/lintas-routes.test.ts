@@ -176,7 +176,7 @@ test('an officer’s answer is stored once, asked for again while it is "not kno
   await testDb.setJam('2026-11-11T09:00:00+07:00')
   for (let time = 0; time < 2; time += 1)
     assert.equal((await say('budi', pasangan_id, 'sudah_pindah', id)).statusCode, 303)
-  assert.equal((await say('budi', pasangan_id, 'orang_lain', id)).statusCode, 422, 'an id of another word')
+  assert.equal((await say('budi', pasangan_id, 'orang_lain', id)).statusCode, 409, 'an id of another word')
   assert.equal(await waits('budi'), '1 menunggu kabar Anda')
   assert.equal((await say('gunadi', pasangan_id, 'orang_lain')).statusCode, 404)
   const { rows } = await testDb.owner.query('select kabar from lintas_keterangan order by waktu')

@@ -17,7 +17,7 @@ import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
 import type { TicketUse } from './ticket-use.ts'
-import type { Recorded } from './recorded-section.tsx'
+import type { Recorded } from './read-recorded.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {

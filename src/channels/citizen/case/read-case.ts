@@ -34,7 +34,7 @@ import {
 } from './own-case.ts'
 import { hasSurat } from './own-surat.ts'
 import { readOpenings } from './read-openings.ts'
-import { readRecorded } from './recorded-section.tsx'
+import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'

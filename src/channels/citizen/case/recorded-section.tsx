@@ -1,30 +1,8 @@
-import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { findFakta } from '../../../core/penduduk/open-individu.ts'
-import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
-
-/** What the register says about the reader. */
-export interface Recorded {
-  fakta: IndividuVersi
-  desa: string
-  /** Whoever else holds the ticket must not read where somebody hides. */
-  isSealed: boolean
-}
-
-export async function readRecorded(act: Act, { individu_id }: Perkara): Promise<Recorded | null> {
-  const { rows } = await sql<{ individu_id: string; desa: string; isSealed: boolean }>`
-    select i.individu_id, w.nama as desa, i.protection_level = 'tersegel' as "isSealed"
-    from individu i join wilayah w on w.kode = i.kode_desa where i.individu_id = ${individu_id}`.execute(
-    act.tx,
-  )
-  const [row] = rows
-  return row ? { ...row, fakta: await findFakta(act, row.individu_id) } : null
-}
+import type { Recorded } from './read-recorded.ts'
 
 /** The reader's own data (UU 27/2022 article 7), and where to have them corrected. */
 export function RecordedSection({ context, recorded }: { context: PageContext; recorded: Recorded }) {

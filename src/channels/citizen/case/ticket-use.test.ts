@@ -31,13 +31,13 @@ test('who got the PIN from the village is offered a new one until it is changed,
   await testDb.setJam('2026-11-12T19:30:00+07:00')
   const second = await openCase(app, receipt)
   assert.match(second.body, OFFER, 'the first to open it may have been the officer')
-  assert.match(second.body, /<ul[^>]*><li>10 November 2026, 09\.00 WIB<\/li><\/ul>/)
+  assert.match(second.body, /<ul[^>]*><li>10 November 2026 pukul 09\.00 WIB<\/li><\/ul>/)
   await second.press('changePin', { pin: '730518' })
   const third = (await openCase(app, { ...receipt, pin: '730518' })).body
   assert.doesNotMatch(third, OFFER)
   assert.match(
     third,
-    /<ul[^>]*><li>12 November 2026, 19\.30 WIB<\/li><li>10 November 2026, 09\.00 WIB<\/li><\/ul>/,
+    /<ul[^>]*><li>12 November 2026, 19\.30 WIB<\/li><li>10 November 2026 pukul 09\.00 WIB<\/li><\/ul>/,
   )
   const renewed = await handOut('tiket/givePin', { tiket: receipt.tiket })
   assert.match((await openCase(app, renewed)).body, OFFER)

@@ -208,7 +208,7 @@ test('the page has the aid of the other members, and the photos of the home, whi
   )
   const { body } = await open('budi', warga.individu_id)
   assert.match(body, /Program Indonesia Pintar \(PIP\) Ngatno/)
-  assert.match(body, /Foto kunjungan 1/)
+  assert.match(body, /Foto dari pengusul 1/)
   const neighbour = await createCitizen(regency, 'Bu Rodiah')
   const home = { individu_id: neighbour.individu_id, nomor_anggota: nomorSementara(individu_id) }
   const share = (serumah: string) =>
@@ -217,7 +217,7 @@ test('the page has the aid of the other members, and the photos of the home, whi
   assert.match((await open('budi', neighbour.individu_id)).body, /Indonesia Pintar \(PIP\) keluarga lain/)
   await share('tidak')
   assert.doesNotMatch((await open('budi', neighbour.individu_id)).body, /keluarga lain di rumahnya/)
-  assert.doesNotMatch((await open('rina', warga.individu_id)).body, /Foto kunjungan|Indonesia Pintar/)
+  assert.doesNotMatch((await open('rina', warga.individu_id)).body, /Foto (kunjungan|dari)|Indonesia Pintar/)
 })
 
 test('the village office does not read who has a disability or is pregnant, about the person or the family', async () => {

@@ -51,10 +51,6 @@ export function readMonthName(text: string): string {
     .replace(NAME_FIRST, (whole, name: string, day: string, year: string) => join(whole, day, name, year))
 }
 
-export function hasMonthName(text: string): boolean {
-  return readMonthName(text) !== text
-}
-
 export type DateOrder = 'hari' | 'bulan'
 
 /** Which comes first in the dates of one file. A number above 12 shows it; null when no cell has one, 'campur' when they disagree. */

@@ -11,11 +11,6 @@ export const general = {
     pesan: 'Berkas terlalu besar.',
     langkah: 'Bagi berkas menjadi beberapa bagian, lalu kirim satu per satu.',
   },
-  'masukan.lewat_batas': {
-    status: 413,
-    pesan: 'Kiriman ini melewati salah satu batas.',
-    langkah: 'Bagi menjadi beberapa bagian, lalu kirim satu per satu.',
-  },
   'masukan.ramai': {
     status: 503,
     pesan: 'Banyak berkas sedang masuk.',

@@ -1,6 +1,11 @@
 import type { ProblemEntry } from './entry.ts'
 
 export const impor = {
+  'masukan.lewat_batas': {
+    status: 413,
+    pesan: 'Kiriman ini melewati salah satu batas.',
+    langkah: 'Bagi menjadi beberapa bagian, lalu kirim satu per satu.',
+  },
   'impor.tidak_ada': {
     status: 404,
     pesan: 'Impor ini tidak ditemukan.',
