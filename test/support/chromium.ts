@@ -1,4 +1,4 @@
-import { type Browser, chromium } from 'playwright-core'
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from 'playwright-core'
 import { findChromium, HOW_TO_GET, THIS_MACHINE } from './find-chromium.ts'
 import { atLaneEnd, isLane } from './lane.ts'
 
@@ -29,8 +29,17 @@ export async function openChromium(): Promise<Browser> {
   return shared
 }
 
+/** A browser of its own that keeps its storage in this folder, for a test that kills it. */
+export function openChromiumWithProfile(folder: string, options: BrowserContextOptions): Promise<BrowserContext> {
+  return chromium.launchPersistentContext(folder, { ...options, executablePath: getPath(), args: PLAIN })
+}
+
 async function launch(): Promise<Browser> {
+  return chromium.launch({ executablePath: getPath(), args: PLAIN })
+}
+
+function getPath(): string {
   const executablePath = findChromium(THIS_MACHINE)
   if (executablePath === undefined) throw new Error(`The browser tests need a browser. ${HOW_TO_GET}`)
-  return chromium.launch({ executablePath, args: PLAIN })
+  return executablePath
 }

@@ -1,0 +1,104 @@
+import { blocksFor, type Isian, isAsked, isTitik, keepAsked } from '../check-answers.ts'
+import { type Blok, INSTRUMEN, type Jawaban, type Nilai } from '../instrumen.ts'
+import type { Kiriman, Tugas } from '../protocol.ts'
+import { guessToday, isWithin, type ListDays } from './days.ts'
+
+/** A form that is being filled. It has its own task and questions, so it outlives the list and an upgrade. */
+export interface Draft extends Isian {
+  kiriman_id: string
+  /** Its id in a rescue file: the finished form may still follow under its own. */
+  rescue_id: string
+  versi: number
+  blocks: readonly Blok[]
+  tugas: Tugas
+  daftar_id: string
+  days: ListDays
+  /** Empty when the phone's clock can't be believed. */
+  tanggal: string
+  /** The name of the open block; '' on the last screen. */
+  step: string
+  open_ms: number
+  /** Hashes by label. */
+  foto: Readonly<Record<string, string>>
+  mengganti?: string
+}
+
+export function createDraft(tugas: Tugas, list: { daftar_id: string; days: ListDays }, now: Date): Draft {
+  const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
+  const today = guessToday(list.days, now)
+  const known = tugas.anggota.map(({ individu_id }) => ({ individu_id }))
+  return {
+    kiriman_id: createId(),
+    rescue_id: createId(),
+    versi: INSTRUMEN.versi,
+    blocks,
+    tugas,
+    daftar_id: list.daftar_id,
+    days: list.days,
+    tanggal: isWithin(list.days, today) ? today : '',
+    step: blocks[0]?.nama ?? '',
+    open_ms: 0,
+    foto: {},
+    jawaban: {},
+    anggota: known.length > 0 ? known : [{}],
+  }
+}
+
+/** A UUID of version 4; older phones have no `randomUUID`. */
+export function createId(): string {
+  const digits = crypto.getRandomValues(new Uint8Array(36))
+  return 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (place, at: number) => {
+    const digit = (digits[at] ?? 0) % 16
+    return (place === 'x' ? digit : 8 + (digit % 4)).toString(16)
+  })
+}
+
+/** An area and a disaster take any number of forms. */
+export function isOpenEnded({ sasaran }: Tugas): boolean {
+  return sasaran.tujuan === 'cacah' || sasaran.tujuan === 'bencana'
+}
+
+export function askedBlocks(draft: Draft): Blok[] {
+  const { jawaban } = keepAsked(draft.blocks, draft)
+  return draft.blocks.filter((blok) => isAsked(blok, jawaban))
+}
+
+/** Undefined takes the answer away. */
+export function withAnswer(jawaban: Jawaban, nama: string, nilai: Nilai | undefined): Jawaban {
+  const others = Object.fromEntries(Object.entries(jawaban).filter(([one]) => one !== nama))
+  return nilai === undefined ? others : { ...others, [nama]: nilai }
+}
+
+export function titleOf({ tugas, jawaban, anggota }: Draft): string {
+  if (!isOpenEnded(tugas)) return tugas.judul
+  const words = [jawaban.nomor, jawaban.nama_kepala ?? jawaban.alamat ?? anggota[0]?.nama_lengkap]
+  return words.filter((one) => typeof one === 'string' || typeof one === 'number').join('. ') || tugas.judul
+}
+
+/** What is sent: only what was asked, and without consent a place of three decimals. */
+export function toKiriman(draft: Draft, nomor: number): Kiriman {
+  const { jawaban, anggota } = keepAsked(draft.blocks, draft)
+  const asked = askedBlocks(draft).flatMap(({ soal }) => soal.filter((one) => isAsked(one, jawaban)))
+  return {
+    kiriman_id: draft.kiriman_id,
+    nomor,
+    versi: draft.versi,
+    daftar_id: draft.daftar_id,
+    sasaran: draft.tugas.sasaran,
+    tanggal: draft.tanggal,
+    lama_detik: Math.round(draft.open_ms / 1000),
+    jawaban: roundTitik(jawaban),
+    anggota,
+    foto: Object.entries(draft.foto)
+      .filter(([label]) => asked.some(({ nama }) => nama === label))
+      .map(([label, sidik]) => ({ label, sidik })),
+    ...(draft.mengganti !== undefined && { mengganti: draft.mengganti }),
+  }
+}
+
+function roundTitik(jawaban: Jawaban): Jawaban {
+  const { titik } = jawaban
+  if (!isTitik(titik) || jawaban.setuju_titik === true) return jawaban
+  const round = (degrees: number) => Number(degrees.toFixed(3))
+  return { ...jawaban, titik: { ...titik, lintang: round(titik.lintang), bujur: round(titik.bujur) } }
+}

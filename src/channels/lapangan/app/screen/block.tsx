@@ -1,0 +1,98 @@
+import { useState } from 'preact/hooks'
+import { type Fault, isAsked, keepAsked, tellAnswer } from '../../check-answers.ts'
+import type { Blok, Jawaban, Soal } from '../../instrumen.ts'
+import { type Draft, withAnswer } from '../draft.ts'
+import { FotoQuestion } from './foto-question.tsx'
+import { Question } from './question.tsx'
+import type { Editor } from './use-draft.ts'
+
+export interface BlockProps {
+  blok: Blok
+  editor: Editor
+  faults: readonly Fault[]
+  onNext: (now?: Draft) => void
+}
+
+/** Never copied from an earlier visit: each house gets its own. */
+const ALWAYS_FRESH: readonly Soal['jenis'][] = ['titik', 'foto']
+
+/** A block about the family. What the register has is offered first, and becomes an answer only when it is confirmed. */
+export function Block({ blok, editor, faults, onNext }: BlockProps) {
+  const { draft, change } = editor
+  const known = pickAnswers(blok, draft.tugas.awal)
+  const hasAnswers = (jawaban: Jawaban) => Object.keys(jawaban).length > 0
+  const [isAsking, setAsking] = useState(!hasAnswers(known) || hasAnswers(pickAnswers(blok, draft.jawaban)))
+  const [busy, setBusy] = useState(0)
+  const copy = () => change(({ jawaban }) => ({ jawaban: { ...jawaban, ...known } }))
+  if (!isAsking) {
+    const choose = (then: () => unknown) => () => {
+      setAsking(true)
+      then()
+    }
+    return (
+      <>
+        <div class="card">
+          <h2>Catatan terakhir</h2>
+          <Answers blok={blok} jawaban={known} />
+        </div>
+        <button type="button" class="main" onClick={choose(() => onNext(copy()))}>
+          Masih sama
+        </button>
+        <button type="button" onClick={choose(copy)}>
+          Ada yang berubah
+        </button>
+        <button type="button" onClick={() => setAsking(true)}>
+          Isi dari kosong
+        </button>
+      </>
+    )
+  }
+  const asked = keepAsked(draft.blocks, draft).jawaban
+  const onBusy = (step: number) => setBusy((n) => n + step)
+  const questions = blok.soal.filter((soal) => isAsked(soal, asked))
+  return (
+    <>
+      {questions.map((soal) =>
+        soal.jenis === 'foto' ? (
+          <FotoQuestion key={soal.nama} soal={soal} editor={editor} onBusy={onBusy} />
+        ) : (
+          <Question
+            key={soal.nama}
+            id={soal.nama}
+            soal={soal.jenis === 'desa' ? { ...soal, pilihan: draft.tugas.desa } : soal}
+            nilai={draft.jawaban[soal.nama]}
+            faults={faults}
+            onAnswer={(nilai) =>
+              change(({ jawaban }) => ({ jawaban: withAnswer(jawaban, soal.nama, nilai) }))
+            }
+          />
+        ),
+      )}
+      <button type="button" class="main" disabled={busy > 0} onClick={() => onNext()}>
+        Lanjut
+      </button>
+    </>
+  )
+}
+
+export function Answers({ blok, jawaban }: { blok: Blok; jawaban: Jawaban }) {
+  const rows = blok.soal.flatMap((soal) => {
+    const nilai = jawaban[soal.nama]
+    return nilai === undefined ? [] : [[soal.teks, tellAnswer(soal, nilai)]]
+  })
+  return rows.length === 0 ? null : (
+    <dl>
+      {rows.map(([question, answer]) => (
+        <div>
+          <dt>{question}</dt>
+          <dd>{answer}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+function pickAnswers({ soal }: Blok, jawaban: Jawaban): Jawaban {
+  const names = soal.filter(({ jenis }) => !ALWAYS_FRESH.includes(jenis)).map(({ nama }) => nama)
+  return Object.fromEntries(Object.entries(jawaban).filter(([nama]) => names.includes(nama)))
+}

@@ -1,0 +1,136 @@
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { type Fault, findFaults } from '../../check-answers.ts'
+import type { Blok } from '../../instrumen.ts'
+import type { Tugas } from '../../protocol.ts'
+import { askedBlocks, type Draft, titleOf } from '../draft.ts'
+import type { Store } from '../store.ts'
+import { Block } from './block.tsx'
+import { Frame } from './frame.tsx'
+import { LastScreen } from './last-screen.tsx'
+import { Members } from './members.tsx'
+import { type Editor, type SaveState, useDraft } from './use-draft.ts'
+import { downloadRescueFile } from './use-work.ts'
+
+interface FormProps {
+  first: Draft
+  store: Store
+  counts: ComponentChildren
+  onLeave: () => void
+  onFinish: () => void
+}
+
+const STATES: Readonly<Record<SaveState, readonly [text: string, tone: string]>> = {
+  new: ['Belum diisi', ''],
+  saving: ['Menyimpan…', 'info'],
+  saved: ['Tersimpan', 'good'],
+  failed: ['Gagal disimpan', 'bad'],
+}
+
+/** One block of the instrument on each screen, whatever the purpose. */
+export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
+  const editor = useDraft(store, first)
+  const { draft, state, change } = editor
+  const [refusals, setRefusals] = useState(0)
+  useEffect(() => document.querySelector('main .fault')?.scrollIntoView({ block: 'center' }), [refusals])
+  const blocks = askedBlocks(draft)
+  const blok = blocks.find(({ nama }) => nama === draft.step)
+  const at = blok ? blocks.indexOf(blok) : blocks.length
+  const goTo = (step: string, isRefused = false) => {
+    setRefusals(isRefused ? refusals + 1 : 0)
+    change(() => ({ step }))
+  }
+  const next = (now: Draft = draft) => {
+    if (blok && faultsOf(now, blok).length > 0) setRefusals(refusals + 1)
+    else goTo(askedBlocks(now)[at + 1]?.nama ?? '')
+  }
+  const faults = blok && refusals > 0 ? faultsOf(draft, blok) : []
+  const [text, tone] = STATES[state]
+  const bar = (
+    <>
+      <span role="status" class={`tag ${tone}`}>
+        {text}
+      </span>
+      <button type="button" onClick={onLeave}>
+        Ke daftar
+      </button>
+    </>
+  )
+  const caption = `${titleOf(draft)} · ${blok ? `langkah ${at + 1}` : 'langkah terakhir'}`
+  return (
+    <Frame title={blok?.judul ?? 'Periksa dan selesaikan'} caption={caption} bar={bar} counts={counts}>
+      {state === 'failed' && <NotSaved editor={editor} />}
+      {at === 0 && <Directions tugas={draft.tugas} />}
+      {blok?.tiap_anggota && (
+        <Members key={blok.nama} blok={blok} editor={editor} faults={faults} onNext={next} />
+      )}
+      {blok && !blok.tiap_anggota && (
+        <Block key={blok.nama} blok={blok} editor={editor} faults={faults} onNext={next} />
+      )}
+      {!blok && <LastScreen editor={editor} onFault={(step) => goTo(step, true)} onFinish={onFinish} />}
+      {at > 0 && (
+        <button type="button" onClick={() => goTo(blocks[at - 1]?.nama ?? '')}>
+          Kembali
+        </button>
+      )}
+      {at === 0 && state !== 'new' && <Discard editor={editor} onLeave={onLeave} />}
+    </Frame>
+  )
+}
+
+function faultsOf(draft: Draft, { tiap_anggota, soal }: Blok): Fault[] {
+  return findFaults(draft.blocks, draft).filter(({ tempat }) =>
+    tiap_anggota ? tempat.startsWith('anggota') : soal.some(({ nama }) => nama === tempat),
+  )
+}
+
+function NotSaved({ editor: { store, change } }: { editor: Editor }) {
+  return (
+    <div class="note bad" role="alert">
+      <p>
+        Jawaban terakhir hilang bila aplikasi ditutup. Kosongkan ruang di telepon, tetapi jangan hapus data
+        peramban.
+      </p>
+      <button type="button" onClick={() => change(() => ({}))}>
+        Coba simpan lagi
+      </button>
+      <button type="button" onClick={() => void downloadRescueFile(store)}>
+        Unduh berkas penyelamat
+      </button>
+    </div>
+  )
+}
+
+function Directions({ tugas: { alamat, wilayah, telepon, titik, pesan } }: { tugas: Tugas }) {
+  return (
+    <div class="card">
+      <p>{[alamat, wilayah].filter(Boolean).join(', ')}</p>
+      {pesan.map((one) => (
+        <p class="dim">{one}</p>
+      ))}
+      <div class="pair">
+        {telepon && (
+          <a class="button" href={`tel:${telepon.replace(/[^\d+]/g, '')}`}>
+            Telepon
+          </a>
+        )}
+        {titik && (
+          <a class="button" href={`geo:${titik.lintang},${titik.bujur}`}>
+            Buka peta
+          </a>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function Discard({ editor: { store, draft }, onLeave }: { editor: Editor; onLeave: () => void }) {
+  const discard = () => {
+    if (confirm('Buang semua jawaban di formulir ini?')) void store.dropDraft(draft.kiriman_id).then(onLeave)
+  }
+  return (
+    <button type="button" class="plain" onClick={discard}>
+      Buang formulir ini
+    </button>
+  )
+}

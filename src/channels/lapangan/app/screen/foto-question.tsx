@@ -1,0 +1,74 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Soal } from '../../instrumen.ts'
+import { drawPreview, shrinkFoto } from './camera.ts'
+import type { Editor } from './use-draft.ts'
+
+interface FotoProps {
+  soal: Soal
+  editor: Editor
+  /** 1 when work on a photo begins, -1 when it ends. */
+  onBusy: (step: number) => void
+}
+
+export function FotoQuestion({ soal: { nama, teks }, editor, onBusy }: FotoProps) {
+  const { draft, store, change, addFoto } = editor
+  const [fault, setFault] = useState('')
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const sidik = draft.foto[nama]
+  useEffect(() => {
+    if (sidik === undefined) return
+    void store.readPart(draft.kiriman_id, sidik).then((bytes) => {
+      return bytes && canvas.current ? drawPreview(canvas.current, bytes) : undefined
+    })
+  }, [sidik, editor.state === 'saved'])
+  const take = async (input: HTMLInputElement) => {
+    const file = input.files?.[0]
+    if (!file) return
+    onBusy(1)
+    const bytes = await shrinkFoto(file).catch(() => null)
+    const isKept =
+      bytes !== null &&
+      (await addFoto(nama, bytes).then(
+        () => true,
+        () => false,
+      ))
+    const why = bytes
+      ? 'Foto gagal disimpan. Kosongkan ruang, lalu ulangi.'
+      : 'Berkas ini tidak terbaca sebagai foto.'
+    setFault(isKept ? '' : why)
+    input.value = ''
+    onBusy(-1)
+  }
+  const remove = () =>
+    change(({ foto }) => ({
+      foto: Object.fromEntries(Object.entries(foto).filter(([label]) => label !== nama)),
+    }))
+  return (
+    <fieldset>
+      <legend>{teks}</legend>
+      {fault !== '' && (
+        <p class="note bad" role="alert">
+          {fault}
+        </p>
+      )}
+      {sidik !== undefined && <canvas ref={canvas} role="img" aria-label={teks} />}
+      <div class="pair">
+        <label class="button file">
+          {sidik === undefined ? 'Ambil foto' : 'Ulangi'}
+          <input
+            id={nama}
+            type="file"
+            accept="image/*"
+            capture="environment"
+            onChange={(event) => void take(event.currentTarget)}
+          />
+        </label>
+        {sidik !== undefined && (
+          <button type="button" onClick={remove}>
+            Hapus
+          </button>
+        )}
+      </div>
+    </fieldset>
+  )
+}

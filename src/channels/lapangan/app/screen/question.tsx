@@ -1,0 +1,163 @@
+import { useState } from 'preact/hooks'
+import { type Fault, isTitik } from '../../check-answers.ts'
+import type { Nilai, Soal } from '../../instrumen.ts'
+
+interface InputProps {
+  /** The answer's place, as a fault names it. */
+  id: string
+  soal: Soal
+  nilai: Nilai | undefined
+  onAnswer: (nilai: Nilai | undefined) => void
+}
+
+/** More options than these stand in the phone's own list. */
+const FEW = 5
+const ONE_LINE = 200
+const GPS_MS = 60_000
+const YES_NO = [
+  [true, 'Ya'],
+  [false, 'Tidak'],
+] as const
+
+export function Question({ faults, ...props }: InputProps & { faults: readonly Fault[] }) {
+  const { id, soal } = props
+  const fault = faults.find(({ tempat }) => tempat === id)
+  const notes = (
+    <>
+      {soal.petunjuk && <p class="dim">{soal.petunjuk}</p>}
+      {fault && (
+        <p class="note bad fault" role="alert">
+          {fault.pesan}
+        </p>
+      )}
+    </>
+  )
+  const isTyped = soal.jenis === 'teks' || soal.jenis === 'angka'
+  if (isTyped || (soal.jenis !== 'banyak' && (soal.pilihan?.length ?? 0) > FEW))
+    return (
+      <div class="question">
+        <label for={id}>{soal.teks}</label>
+        {notes}
+        {isTyped ? <Typed {...props} /> : <Select {...props} />}
+      </div>
+    )
+  const Input = soal.jenis === 'titik' ? Place : soal.jenis === 'banyak' ? Many : One
+  return (
+    <fieldset id={id}>
+      <legend>{soal.teks}</legend>
+      {notes}
+      <Input {...props} />
+    </fieldset>
+  )
+}
+
+function One({ id, soal, nilai, onAnswer }: InputProps) {
+  const isShort = soal.jenis === 'ya_tidak'
+  return (
+    <div class={isShort ? 'choices short' : 'choices'}>
+      {(isShort ? YES_NO : (soal.pilihan ?? [])).map(([value, text]) => (
+        <label class={value === nilai ? 'chosen' : ''}>
+          <input type="radio" name={id} checked={value === nilai} onChange={() => onAnswer(value)} />
+          {text}
+        </label>
+      ))}
+      {soal.wajib !== true && (
+        <button
+          type="button"
+          aria-label={`Kosongkan: ${soal.teks}`}
+          disabled={nilai === undefined}
+          onClick={() => onAnswer(undefined)}
+        >
+          {isShort ? '×' : 'Kosongkan'}
+        </button>
+      )}
+    </div>
+  )
+}
+
+function Many({ soal, nilai, onAnswer }: InputProps) {
+  const chosen: readonly string[] = Array.isArray(nilai) ? nilai : []
+  const isNone = nilai !== undefined && chosen.length === 0
+  const toggle = (value: string) => {
+    const next = chosen.includes(value) ? chosen.filter((one) => one !== value) : [...chosen, value]
+    onAnswer(next.length > 0 ? next : undefined)
+  }
+  return (
+    <div class="choices">
+      <label class={isNone ? 'chosen' : ''}>
+        <input type="checkbox" checked={isNone} onChange={() => onAnswer(isNone ? undefined : [])} />
+        Tidak ada satu pun
+      </label>
+      {soal.pilihan?.map(([value, text]) => (
+        <label class={chosen.includes(String(value)) ? 'chosen' : ''}>
+          <input
+            type="checkbox"
+            checked={chosen.includes(String(value))}
+            onChange={() => toggle(String(value))}
+          />
+          {text}
+        </label>
+      ))}
+    </div>
+  )
+}
+
+function Select({ id, soal: { pilihan = [] }, nilai, onAnswer }: InputProps) {
+  return (
+    <select id={id} onChange={(event) => onAnswer(pilihan[event.currentTarget.selectedIndex - 1]?.[0])}>
+      <option selected={nilai === undefined}>Belum dijawab</option>
+      {pilihan.map(([value, text]) => (
+        <option selected={value === nilai}>{text}</option>
+      ))}
+    </select>
+  )
+}
+
+/** Saved at each letter. What is no whole number stays text, so that the check names it. */
+function Typed({ id, soal, nilai, onAnswer }: InputProps) {
+  const isNumber = soal.jenis === 'angka'
+  const shared = {
+    id,
+    autocomplete: 'off',
+    value: typeof nilai === 'string' || typeof nilai === 'number' ? String(nilai) : '',
+    onInput: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>
+      onAnswer(value === '' ? undefined : isNumber && /^\s*\d{1,9}\s*$/.test(value) ? Number(value) : value),
+  }
+  if (!isNumber && (soal.batas?.[1] ?? 0) > ONE_LINE) return <textarea rows={3} {...shared} />
+  return <input type="text" inputMode={isNumber ? 'numeric' : 'text'} {...shared} />
+}
+
+function Place({ nilai, onAnswer }: InputProps) {
+  const [state, setState] = useState<'idle' | 'seeking' | 'failed'>('idle')
+  const seek = () => {
+    setState('seeking')
+    const keep = ({ coords: { latitude, longitude, accuracy } }: GeolocationPosition) => {
+      const [lintang, bujur] = [Number(latitude.toFixed(6)), Number(longitude.toFixed(6))]
+      onAnswer({ lintang, bujur, akurasi_m: Math.round(accuracy) })
+      setState('idle')
+    }
+    // an age of 0, because the phone's last position is the last house
+    const how = { enableHighAccuracy: true, maximumAge: 0, timeout: GPS_MS }
+    navigator.geolocation.getCurrentPosition(keep, () => setState('failed'), how)
+  }
+  return (
+    <>
+      <div aria-live="polite">
+        {isTitik(nilai) && (
+          <p class="note good">{`${nilai.lintang}, ${nilai.bujur} (±${nilai.akurasi_m} m)`}</p>
+        )}
+        {state === 'failed' && (
+          <p class="note warn">Letak tidak didapat. Coba di luar rumah, atau lanjutkan tanpa letak.</p>
+        )}
+      </div>
+      <button type="button" disabled={state === 'seeking'} onClick={seek}>
+        {state === 'seeking' ? 'Mencari letak…' : 'Ambil letak di sini'}
+      </button>
+      {nilai !== undefined && (
+        <button type="button" class="plain" onClick={() => onAnswer(undefined)}>
+          Hapus letak
+        </button>
+      )}
+    </>
+  )
+}

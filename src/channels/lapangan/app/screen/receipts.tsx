@@ -1,0 +1,99 @@
+import type { StatusKiriman } from '../../protocol.ts'
+import { isDay, tellDay } from '../days.ts'
+import type { Note, Overview } from '../store.ts'
+
+type Told = readonly [text: string, tone: 'good' | 'warn' | 'bad' | 'info']
+
+const FATES: Readonly<Record<StatusKiriman, Told>> = {
+  diterima: ['Diterima kantor', 'good'],
+  diterapkan: ['Diterima dan dicatat', 'good'],
+  ditahan: ['Diterima, menunggu diperiksa', 'info'],
+  dilampirkan: ['Diterima, dijadikan bukti', 'good'],
+  dikembalikan: ['Dikembalikan kepada Anda', 'bad'],
+  disisihkan: ['Diterima, tidak dipakai', 'info'],
+  diganti: ['Diganti dengan pembetulan', 'info'],
+}
+
+/** Above every screen. A form counts as received when its last photo is. */
+export function Counts({ overview: { notes, unsent } }: { overview: Overview }) {
+  const tried = new Set(notes.filter(({ isSent }) => isSent).map(({ kiriman_id }) => kiriman_id))
+  const sent = unsent.filter(({ kiriman_id, hasAnswers }) => !hasAnswers || tried.has(kiriman_id)).length
+  const waiting = new Set(unsent.map(({ kiriman_id }) => kiriman_id))
+  const counts = [
+    [unsent.length - sent, 'siap kirim', 'warn'],
+    [sent, 'dikirim', 'info'],
+    [notes.filter(({ kiriman_id }) => !waiting.has(kiriman_id)).length, 'diterima', 'good'],
+  ] as const
+  return (
+    <ul class="counts" aria-label="Kiriman">
+      {counts.map(([jumlah, text, tone]) => (
+        <li class={jumlah > 0 ? tone : ''}>{`${jumlah} ${text}`}</li>
+      ))}
+    </ul>
+  )
+}
+
+export function Receipts({ overview, onCorrect }: { overview: Overview; onCorrect: (note: Note) => void }) {
+  const { notes, list } = overview
+  if (notes.length === 0) return <p>Belum ada formulir yang selesai.</p>
+  const mayCorrect = ({ kiriman_id, tugas_id }: Note) =>
+    list?.tugas.some((one) => one.tugas_id === tugas_id) && !notes.some((one) => one.mengganti === kiriman_id)
+  return (
+    <ul>
+      {notes.map((note) => (
+        <li class="card" key={note.kiriman_id}>
+          <Receipt note={note} overview={overview} />
+          {mayCorrect(note) && (
+            <button type="button" onClick={() => onCorrect(note)}>
+              Betulkan
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Where a finished form is now. */
+export function Receipt({ note, overview }: { note: Note; overview: Overview }) {
+  const { kiriman_id, judul, tanggal, foto, rusak = 0, receipt } = note
+  const unsent = overview.unsent.find((one) => one.kiriman_id === kiriman_id)
+  const [text, tone] = tellFate(note, unsent?.hasAnswers === true)
+  const arrived = foto - (unsent?.foto.length ?? 0) - rusak
+  const about = [
+    isDay(tanggal) && tellDay(tanggal),
+    note.isAttempt && 'belum ditemui',
+    note.mengganti && 'pembetulan',
+  ]
+  return (
+    <>
+      <p>
+        <strong class="block">{judul}</strong>
+        <span class="dim block">{about.filter(Boolean).join(', ')}</span>
+        <span class="dim block">{`Kode ${slipOf(kiriman_id)}`}</span>
+        <span class={`tag ${tone}`}>{text}</span>
+      </p>
+      {foto > 0 && (
+        <p>{`Foto diterima: ${arrived} dari ${foto}${rusak > 0 ? `; ${rusak} tidak terbaca` : ''}`}</p>
+      )}
+      {receipt?.pesan.map((pesan) => (
+        <p class="dim">{pesan}</p>
+      ))}
+      {receipt?.tiket.map(({ nama_lengkap, tiket, pin }) => (
+        <p>{`${nama_lengkap}: tiket ${tiket}${pin === null ? '' : `, PIN ${pin}`}`}</p>
+      ))}
+    </>
+  )
+}
+
+/** The code on the paper slip that a family gets before it has tickets. */
+export function slipOf(kiriman_id: string): string {
+  return kiriman_id.slice(-6).toUpperCase()
+}
+
+function tellFate({ isSent, receipt }: Note, isOnPhone: boolean): Told {
+  if (!isOnPhone) return FATES[receipt?.status ?? 'diterima'] ?? FATES.diterima
+  return isSent
+    ? ['Dikirim, belum ada tanda terima', 'info']
+    : ['Tersimpan di telepon, belum dikirim', 'warn']
+}

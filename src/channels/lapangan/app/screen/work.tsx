@@ -1,0 +1,93 @@
+import { useEffect, useState } from 'preact/hooks'
+import type { Kiriman, Tugas } from '../../protocol.ts'
+import { createDraft, type Draft } from '../draft.ts'
+import type { Line } from '../sender.ts'
+import type { Note, Overview, Store } from '../store.ts'
+import { decode } from '../vault.ts'
+import { Form } from './form.tsx'
+import { Frame } from './frame.tsx'
+import { Home } from './home.tsx'
+import type { Opened } from './lock.tsx'
+import { Counts, Receipts } from './receipts.tsx'
+import { useDesk, useIdleLock } from './use-work.ts'
+
+type View = 'home' | 'receipts' | Draft
+
+/** The unlocked app: the work list, a form, or what was sent. */
+export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLock: () => void }) {
+  const desk = useDesk(store, line)
+  const [view, setView] = useState<View>('home')
+  const [finished, setFinished] = useState('')
+  useIdleLock(store, onLock)
+  const goHome = () => void desk.refresh().then(() => setView('home'))
+  useEffect(() => {
+    addEventListener('popstate', goHome)
+    return () => removeEventListener('popstate', goHome)
+  }, [])
+  const { overview } = desk
+  if (overview === null) return null
+  const open = (next: View | null) => {
+    if (next === null) return
+    // the phone's own back button then leads to the list, not out of the app
+    if (history.state === null) history.pushState('inside', '')
+    setFinished('')
+    setView(next)
+  }
+  const counts = <Counts overview={overview} />
+  if (typeof view === 'object') {
+    const onFinish = () => {
+      setFinished(view.kiriman_id)
+      goHome()
+      desk.exchange()
+    }
+    return (
+      <Form
+        key={view.kiriman_id}
+        first={view}
+        store={store}
+        counts={counts}
+        onLeave={goHome}
+        onFinish={onFinish}
+      />
+    )
+  }
+  const isHome = view === 'home'
+  const bar = (
+    <>
+      <strong>{nama}</strong>
+      <button type="button" onClick={isHome ? onLock : goHome} disabled={isHome && store.unsaved.size > 0}>
+        {isHome ? 'Kunci' : 'Ke daftar'}
+      </button>
+    </>
+  )
+  const onCorrect = (note: Note) => void beginCorrection(store, overview, note).then(open)
+  const onTask = (tugas: Tugas) => open(overview.list && createDraft(tugas, overview.list, new Date()))
+  return (
+    <Frame title={isHome ? 'Daftar kerja' : 'Kiriman'} bar={bar} counts={counts}>
+      {isHome ? (
+        <Home
+          desk={desk}
+          overview={overview}
+          store={store}
+          finished={finished}
+          onTask={onTask}
+          onOpen={open}
+        />
+      ) : (
+        <Receipts overview={overview} onCorrect={onCorrect} />
+      )}
+    </Frame>
+  )
+}
+
+/** A new form that names the old one. It starts with the old answers while the phone still has them. */
+async function beginCorrection(store: Store, { list, drafts }: Overview, note: Note): Promise<Draft | null> {
+  const begun = drafts.find(({ mengganti }) => mengganti === note.kiriman_id)
+  const tugas = list?.tugas.find(({ tugas_id }) => tugas_id === note.tugas_id)
+  if (begun || !list || !tugas) return begun ?? null
+  const draft = { ...createDraft(tugas, list, new Date()), mengganti: note.kiriman_id }
+  const bytes = await store.readPart(note.kiriman_id)
+  if (bytes === null) return draft
+  const { jawaban, anggota, tanggal, daftar_id }: Kiriman = JSON.parse(decode(bytes))
+  return { ...draft, jawaban, anggota: anggota.length > 0 ? anggota : draft.anggota, tanggal, daftar_id }
+}
