@@ -7,7 +7,11 @@ import { openChromiumWithProfile } from '../support/chromium.ts'
 import { type FieldLine, openFieldLine } from '../support/field-line.ts'
 
 export const PIN = '246810'
-export const SCREEN = { viewport: { width: 320, height: 640 }, timezoneId: 'Asia/Jakarta', locale: 'id' } as const
+export const SCREEN = {
+  viewport: { width: 320, height: 640 },
+  timezoneId: 'Asia/Jakarta',
+  locale: 'id',
+} as const
 
 /** An officer's phone with the field app: its own storage, and its own line to the server. */
 export class Phone {
@@ -28,12 +32,17 @@ export class Phone {
   /** `killable`: a browser of its own, with its storage on the disk. */
   static async create(port: number, browser: Browser | 'killable'): Promise<Phone> {
     const profile = browser === 'killable' ? mkdtempSync(join(tmpdir(), 'setara-ponsel-')) : null
-    const context = browser === 'killable' ? await openChromiumWithProfile(profile ?? '', SCREEN) : await browser.newContext(SCREEN)
+    const context =
+      browser === 'killable'
+        ? await openChromiumWithProfile(profile ?? '', SCREEN)
+        : await browser.newContext(SCREEN)
     return new Phone(await openFieldLine(port), context, await context.newPage(), profile)
   }
 
   async signIn(session: string): Promise<void> {
-    await this.context.addCookies([{ name: 'petugas', value: session, url: this.line.base, sameSite: 'Strict' }])
+    await this.context.addCookies([
+      { name: 'petugas', value: session, url: this.line.base, sameSite: 'Strict' },
+    ])
   }
 
   /** The first morning: a PIN, the list, and the app kept for days without a signal. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance } from 'fastify'
@@ -8,6 +9,7 @@ import { type Demo, startDemo } from '../../src/main/demo/demo.ts'
 import type { DemoNotes } from '../../src/main/demo/demo-notes.ts'
 import { STORIES } from '../../src/demo/simulasi/month/stage.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../src/intake/usulan/alasan.ts'
+import { API, type Daftar, type Ponsel } from '../../src/channels/lapangan/protocol.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
@@ -236,6 +238,18 @@ test('who enters the demo as an officer finds something that waits for them', as
     if (!/<td><a href="\/petugas|<span class="tag warn">/.test(home.body)) idle.push(peran)
   }
   assert.deepEqual(idle, [])
+})
+
+test('the field officer has a day waiting in the app, which their home page links to', async () => {
+  assert.match((await open('petugas_lapangan')).body, /href="\/petugas\/lapangan\/"/)
+  const door = await app.inject(doorOf('petugas_lapangan'))
+  const session = { cookies: { petugas: door.cookies[0]?.value ?? '' }, headers: { 'sec-fetch-site': 'same-origin' } }
+  const post = (path: string, payload: object) => app.inject({ ...session, method: 'POST', url: API + path, payload })
+  const { ponsel_id } = (await post('/ponsel', { perangkat_id: randomUUID() })).json<Ponsel>()
+  const { tugas } = (await post(`/ponsel/${ponsel_id}/daftar`, {})).json<Daftar>()
+  const visits = tugas.filter(({ sasaran }) => sasaran.tujuan === 'kunjungan')
+  assert.ok(visits.length >= 6, `${visits.length} families`)
+  assert.ok(visits.some(({ anggota }) => anggota.length > 1))
 })
 
 test('a verifikator finds a normal day: many cases, most of them new and in time', async () => {

@@ -14,6 +14,7 @@ import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-s
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { addFoto, listFoto } from '../../src/intake/usulan/foto-store.ts'
 import { recordRencana } from '../../src/measures/rencana/record-rencana.ts'
+import { APP_PATH, SHELL } from '../../src/channels/lapangan/app/bundle.ts'
 import { WORKED } from '../support/board.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
@@ -82,6 +83,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/masuk/sandi': { open: ANYBODY },
   'POST /petugas/masuk/sandi': { open: ANYBODY },
   'GET /petugas/masuk/lagi': { open: ANYBODY },
+  // the field app's own files, which hold no data
+  ...Object.fromEntries([...SHELL, 'sw.js'].map((name) => [`GET ${APP_PATH}${name}`, { open: ANYBODY }])),
   // opens with the code of an invitation
   'GET /petugas/undangan/:kode': { open: [] },
   'POST /petugas/undangan/:kode/mulai': { open: ANYBODY },

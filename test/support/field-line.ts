@@ -29,18 +29,28 @@ export async function openFieldLine(port: number): Promise<FieldLine> {
     const mischief = line.mischief(path)
     const pass = (body: Buffer) => {
       if (mischief.isCut) return void reply.destroy()
-      if (mischief.instead) return void reply.writeHead(mischief.instead.status, mischief.instead.headers).end(mischief.instead.body)
+      if (mischief.instead)
+        return void reply
+          .writeHead(mischief.instead.status, mischief.instead.headers)
+          .end(mischief.instead.body)
       if (method === 'POST') line.passed.push({ path, body })
       const plain = { ...headers, 'accept-encoding': 'identity', connection: 'close' }
       ask({ host: '127.0.0.1', port, method, path, headers: plain }, (answer) => {
-        void answer.toArray().then((chunks) => relay(reply, mischief, answer.statusCode ?? 502, answer.headers, Buffer.concat(chunks)))
+        void answer
+          .toArray()
+          .then((chunks) =>
+            relay(reply, mischief, answer.statusCode ?? 502, answer.headers, Buffer.concat(chunks)),
+          )
       })
         .on('error', () => reply.destroy())
         .end(body)
     }
     // on a connection that was used before, Chromium repeats a cut request by itself
     reply.shouldKeepAlive = false
-    request.toArray().then((chunks) => pass(Buffer.concat(chunks)), () => reply.destroy())
+    request.toArray().then(
+      (chunks) => pass(Buffer.concat(chunks)),
+      () => reply.destroy(),
+    )
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const line: FieldLine = {
@@ -55,7 +65,13 @@ export async function openFieldLine(port: number): Promise<FieldLine> {
   return line
 }
 
-function relay(reply: ServerResponse, { isAnswerLost, rewrite }: Mischief, status: number, headers: Record<string, string | string[] | undefined>, body: Buffer): void {
+function relay(
+  reply: ServerResponse,
+  { isAnswerLost, rewrite }: Mischief,
+  status: number,
+  headers: Record<string, string | string[] | undefined>,
+  body: Buffer,
+): void {
   if (isAnswerLost) return void reply.destroy()
   const isText = !String(headers['content-type']).startsWith('image/')
   const changed = rewrite?.(isText ? body.toString() : '', headers)

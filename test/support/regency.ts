@@ -204,7 +204,7 @@ export async function createCitizen(regency: Regency, nama: string, kode_desa = 
   return warga
 }
 
-const NOTHING_KNOWN = {
+export const NOTHING_KNOWN = {
   nik: null,
   nama_ibu_kandung: null,
   tempat_lahir: null,

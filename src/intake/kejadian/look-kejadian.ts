@@ -10,6 +10,8 @@ import { findListedOnlyBy } from './review-jobs.ts'
 const MOST_EVENTS = 50
 /** Who opens the event itself; the ministry closes, prolongs and reopens it there. */
 const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
+/** Who may take an event's list into the field app. */
+const LISTERS: readonly string[] = ['operator_desa', 'petugas_lapangan', 'verifikator']
 
 const KINDS: Readonly<Record<Kejadian['jenis_kejadian'], string>> = {
   bencana: 'Bencana',
@@ -83,7 +85,9 @@ export async function lookPendataan(act: Act): Promise<Look> {
     ...[berlaku_sampai, dasar, String(jumlah)],
     terbuka ? { text: 'Cetak lembar', href: `/petugas/pendataan/${perkara_id}.pdf` } : '',
   ])
-  return { sections: [{ title: 'Kejadian', columns, rows: list }] }
+  const next = { href: '/petugas/lapangan/', text: 'Mendata tanpa sinyal dengan aplikasi lapangan' }
+  const mayList = LISTERS.includes(act.actor.peran) && rows.some(({ terbuka }) => terbuka)
+  return { sections: [{ title: 'Kejadian', columns, rows: list, ...(mayList && { next }) }] }
 }
 
 /** Events of the officer's region to which people can be added. */

@@ -57,14 +57,15 @@ async function checkOfficer(store: Store, line: Line): Promise<Trouble | null> {
   return ponsel.ponsel_id === store.ponsel_id ? null : 'other_officer'
 }
 
+/** A form that was corrected goes after its correction, so that the register never takes it. */
 async function listInOrder(store: Store): Promise<Unsent[]> {
-  const numbered = await Promise.all(
-    (await store.unsent()).map(async (one) => ({
-      one,
-      nomor: (await store.readNote(one.kiriman_id))?.nomor ?? 0,
-    })),
+  const all = await Promise.all(
+    (await store.unsent()).map(async (unsent) => ({ unsent, note: await store.readNote(unsent.kiriman_id) })),
   )
-  return numbered.sort((a, b) => a.nomor - b.nomor).map(({ one }) => one)
+  const corrected = new Set(all.map(({ note }) => note?.mengganti))
+  const sorted = all.sort((a, b) => (a.note?.nomor ?? 0) - (b.note?.nomor ?? 0)).map(({ unsent }) => unsent)
+  const isCorrected = ({ kiriman_id }: Unsent) => corrected.has(kiriman_id)
+  return [...sorted.filter((one) => !isCorrected(one)), ...sorted.filter(isCorrected).reverse()]
 }
 
 async function sendAnswers(
@@ -127,7 +128,7 @@ async function askFates(store: Store, post: Post): Promise<Trouble | null> {
 /** Work that comes back is shown even when its note went with an expired list. */
 function withFate(note: Note | null, receipt: TandaTerima): Note | null {
   // other bytes under the same id have a fate of their own
-  if (note) return note.receipt && note.receipt.sidik !== receipt.sidik ? note : { ...note, receipt }
+  if (note) return note.sidik === receipt.sidik ? { ...note, receipt } : note
   if (receipt.status !== 'dikembalikan') return null
   const { kiriman_id } = receipt
   const judul = 'Kiriman lama'
@@ -135,7 +136,7 @@ function withFate(note: Note | null, receipt: TandaTerima): Note | null {
     kiriman_id,
     nomor: 0,
     tugas_id: '',
-    daftar_id: '',
+    sidik: receipt.sidik,
     judul,
     tanggal: '',
     isAttempt: false,

@@ -18,14 +18,17 @@ export interface WorkList {
   days: ListDays
   tutup: string
   tugas: readonly Tugas[]
+  /** The submissions that the office had judged at the download. A task that it lists anyway needs another visit. */
+  judged: readonly string[]
 }
 
 /** What stays on the phone about a finished form. It has none of the answers. */
 export interface Note {
   kiriman_id: string
   nomor: number
+  /** The hash of the answers as they are sent. */
+  sidik: string
   tugas_id: string
-  daftar_id: string
   judul: string
   tanggal: string
   /** Nobody was met, so the task stays open. */
@@ -98,10 +101,13 @@ export class Store {
     const known = new Map([...before, ...daftar.tugas].map((one) => [one.tugas_id, one]))
     const days = { hari: daftar.hari, berlaku_sampai: daftar.berlaku_sampai, taken: dayOf(now) }
     const tugas = daftar.urutan.flatMap((id) => known.get(id) ?? [])
-    const list: WorkList = { daftar_id: daftar.daftar_id, days, tutup: daftar.tutup, tugas }
-    return this.#inTurn(async () =>
-      this.#write([await this.#put('daftar', list), ['batas', encode(JSON.stringify(days))]]),
-    )
+    return this.#inTurn(async () => {
+      const judged = (await this.#readAll<Note>('catatan/'))
+        .filter(({ receipt }) => !['diterima', 'ditahan'].includes(receipt?.status ?? 'diterima'))
+        .map(({ kiriman_id }) => kiriman_id)
+      const list: WorkList = { daftar_id: daftar.daftar_id, days, tutup: daftar.tutup, tugas, judged }
+      await this.#write([await this.#put('daftar', list), ['batas', encode(JSON.stringify(days))]])
+    })
   }
 
   /** `pictures`: new photos that the draft names. They are stored with it, or neither is. */
@@ -138,7 +144,7 @@ export class Store {
       await this.#write([
         ...[`draf/${id}`, ...spare].map((name): Change => [name, null]),
         await this.#put(`kiriman/${id}`, kiriman),
-        await this.#put(`catatan/${id}`, noteOf(draft, kiriman)),
+        await this.#put(`catatan/${id}`, await noteOf(draft, kiriman)),
         await this.#put('nomor', kiriman.nomor),
       ])
       this.unsaved.delete(id)
@@ -243,11 +249,12 @@ function partName(id: string, sidik: string | undefined): string {
   return sidik === undefined ? `kiriman/${id}` : `foto/${id}/${sidik}`
 }
 
-function noteOf(draft: Draft, { kiriman_id, nomor, daftar_id, tanggal, jawaban, foto }: Kiriman): Note {
+async function noteOf(draft: Draft, kiriman: Kiriman): Promise<Note> {
+  const { kiriman_id, nomor, tanggal, jawaban, foto } = kiriman
   return {
     kiriman_id,
     nomor,
-    daftar_id,
+    sidik: await hashOf(encode(JSON.stringify(kiriman))),
     tanggal,
     tugas_id: draft.tugas.tugas_id,
     judul: titleOf(draft),

@@ -32,6 +32,9 @@ interface HomePageProps {
   now: Date
 }
 
+/** Their work is at people's doors. */
+const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi', 'peneliti']
+
 /** The start page: the work that waits for an officer. */
 export function HomePage({ frame, work, first, sections, records, stuck, figures, now }: HomePageProps) {
   const usulLinks = [...records, ...findUsulLinks(frame, work)]
@@ -49,6 +52,14 @@ export function HomePage({ frame, work, first, sections, records, stuck, figures
           </a>
         )}
       </div>
+      {WALKERS.includes(frame.officer.peran) && (
+        <p>
+          <a class="button" href="/petugas/lapangan/">
+            {say('aplikasi_lapangan')}
+          </a>
+          <span class="hint">{say('aplikasi_lapangan.petunjuk')}</span>
+        </p>
+      )}
       <Sections sections={stuck} />
       {work.length > 0 && <Work work={work} now={now} />}
       {usulLinks.map(({ href, text, jumlah = 0 }) => (

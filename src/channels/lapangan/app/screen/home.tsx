@@ -152,7 +152,5 @@ function isOpen(tugas: Tugas, { list, drafts, notes }: Overview): boolean {
   if (drafts.some((draft) => draft.tugas.tugas_id === tugas.tugas_id)) return false
   const last = notes.find(({ tugas_id }) => tugas_id === tugas.tugas_id)
   if (!last || last.isAttempt) return true
-  const status = last.receipt?.status ?? 'diterima'
-  if (status === 'diterima' || status === 'ditahan') return false
-  return status === 'dikembalikan' || last.daftar_id !== list?.daftar_id
+  return last.receipt?.status === 'dikembalikan' || list?.judged.includes(last.kiriman_id) === true
 }

@@ -29,7 +29,12 @@ export function SafetyNote({ isKept }: Promises) {
 }
 
 /** What could still lose the work, and the way out. */
-export function Safety({ isKept, isInstalled, store, hasWork }: Promises & { store: Store; hasWork: boolean }) {
+export function Safety({
+  isKept,
+  isInstalled,
+  store,
+  hasWork,
+}: Promises & { store: Store; hasWork: boolean }) {
   return (
     <section id="telepon">
       <h2>Telepon ini</h2>

@@ -17,9 +17,10 @@ export interface Editor {
 }
 
 export function useDraft(store: Store, first: Draft): Editor {
+  const isSaved = first.open_ms > 0 || Object.keys(first.jawaban).length > 0
   const [draft, setDraft] = useState(first)
   const [state, setState] = useState<SaveState>(
-    store.unsaved.has(first.kiriman_id) ? 'failed' : first.open_ms > 0 ? 'saved' : 'new',
+    store.unsaved.has(first.kiriman_id) ? 'failed' : isSaved ? 'saved' : 'new',
   )
   const live = useRef({ draft: first, since: performance.now(), isOpen: true }).current
   useEffect(

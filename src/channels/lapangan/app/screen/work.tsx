@@ -80,7 +80,7 @@ export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLoc
   )
 }
 
-/** A new form that names the old one. It starts with the old answers while the phone still has them. */
+/** A new form that names the old one. It starts with the old answers and photos while the phone still has them. */
 async function beginCorrection(store: Store, { list, drafts }: Overview, note: Note): Promise<Draft | null> {
   const begun = drafts.find(({ mengganti }) => mengganti === note.kiriman_id)
   const tugas = list?.tugas.find(({ tugas_id }) => tugas_id === note.tugas_id)
@@ -88,6 +88,20 @@ async function beginCorrection(store: Store, { list, drafts }: Overview, note: N
   const draft = { ...createDraft(tugas, list, new Date()), mengganti: note.kiriman_id }
   const bytes = await store.readPart(note.kiriman_id)
   if (bytes === null) return draft
-  const { jawaban, anggota, tanggal, daftar_id }: Kiriman = JSON.parse(decode(bytes))
-  return { ...draft, jawaban, anggota: anggota.length > 0 ? anggota : draft.anggota, tanggal, daftar_id }
+  const { jawaban, anggota, tanggal, daftar_id, foto, lama_detik = 0 }: Kiriman = JSON.parse(decode(bytes))
+  const pictures = await Promise.all(foto.map(({ sidik }) => store.readPart(note.kiriman_id, sidik)))
+  const copy = {
+    ...draft,
+    jawaban,
+    anggota: anggota.length > 0 ? anggota : draft.anggota,
+    tanggal,
+    daftar_id,
+    open_ms: lama_detik * 1000,
+    foto: Object.fromEntries(foto.filter((_, n) => pictures[n]).map(({ label, sidik }) => [label, sidik])),
+  }
+  return store.saveDraft(copy, pictures.filter((one) => one !== null)).then(
+    () => copy,
+    // a full phone has no room for the photos twice
+    () => ({ ...copy, foto: {} }),
+  )
 }

@@ -1,0 +1,271 @@
+import assert from 'node:assert/strict'
+import type { AddressInfo } from 'node:net'
+import { after, afterEach, test } from 'node:test'
+import { gzipSync } from 'node:zlib'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { recordHunian262 } from '../../src/core/penduduk/record-hunian.ts'
+import { openKejadian } from '../../src/intake/kejadian/acts.ts'
+import { assertFit } from '../support/axe.ts'
+import { createCase, readCase, step } from '../support/cases.ts'
+import { openChromium } from '../support/chromium.ts'
+import { createFieldOffice, type Family } from '../support/field-office.ts'
+import { act, DESA, type OfficerName } from '../support/regency.ts'
+import { playSurvei } from '../support/survei.ts'
+import { Phone } from './field-phone.ts'
+
+const MOST_TAPS = 20
+const MOST_BYTES = 60_000
+
+const office = await createFieldOffice()
+const { regency } = office
+await office.app.listen({ port: 0, host: '127.0.0.1' })
+const { port } = office.app.server.address() as AddressInfo
+const browser = await openChromium()
+const phones: Phone[] = []
+afterEach(async () => {
+  for (const phone of phones.splice(0)) await phone.close()
+})
+after(async () => {
+  await browser.close()
+  await office.close()
+})
+
+async function createPhone(nama?: OfficerName): Promise<Phone> {
+  const phone = await Phone.create(port, browser)
+  phones.push(phone)
+  if (nama) await phone.install(await office.signIn(nama))
+  return phone
+}
+
+/** A family whose home was seen a year ago. */
+async function createKnownFamily(nama: string, size: number): Promise<Family> {
+  const family = await office.createFamily(nama, size)
+  const seen = {
+    keluarga_id: family.keluarga_id,
+    kode_kabkota: DESA.slice(0, 4),
+    sumber: 'petugas',
+    tanggal_sumber: '2025-11-10',
+    tanpa_tempat_tinggal: false,
+    kepala_tidak_bekerja: true,
+    khawatir_makan: true,
+    pangan_lebih_separuh: true,
+    tanpa_belanja_pakaian: false,
+    lantai_tanah: true,
+    dinding_bambu: true,
+    tanpa_jamban: true,
+    listrik_450: null,
+    lantai: 8,
+    dinding: 4,
+    aset: ['sepeda'],
+  } as const
+  await act(regency, 'sistem', (own) => recordHunian262(own, [seen]))
+  return family
+}
+
+async function finish(phone: Phone): Promise<void> {
+  await phone.tap(/^Selesai/)
+  await phone.see('Diterima dan dicatat')
+  await phone.rest()
+}
+
+test('from the home page a field officer reaches an installable app of at most 60 kB, which asks nothing of other hosts', async (t) => {
+  const phone = await createPhone()
+  const hosts = new Set<string>()
+  phone.context.on('request', (request) => hosts.add(new URL(request.url()).origin))
+  await phone.signIn(await office.signIn('asep'))
+  await phone.page.goto(`${phone.line.base}/petugas`)
+  await phone.page.locator('main').getByRole('link', { name: 'Aplikasi lapangan' }).click()
+  await phone.enterPin('Simpan PIN')
+  await phone.see('Aplikasi siap dibuka tanpa sinyal.')
+  const kept = await phone.page.evaluate<string[]>(
+    'caches.keys().then(([name]) => caches.open(name)).then((cache) => cache.keys()).then((all) => all.map(({ url }) => url))',
+  )
+  let bytes = 0
+  for (const url of [...kept, `${phone.line.base}/petugas/lapangan/sw.js`])
+    bytes += gzipSync((await office.app.inject(new URL(url).pathname)).rawPayload).length
+  t.diagnostic(`${bytes} bytes gzipped`)
+  assert.ok(bytes > 10_000 && bytes <= MOST_BYTES, `${bytes} bytes`)
+  const cdp = await phone.context.newCDPSession(phone.page)
+  const { errors, data = '' } = await cdp.send('Page.getAppManifest')
+  assert.deepEqual([errors, JSON.parse(data).display, [...hosts]], [[], 'standalone', [phone.line.base]])
+})
+
+test('an unchanged family of five takes at most 20 taps, with its place, and all five cases move on', async (t) => {
+  const family = await createKnownFamily('Wirawan', 5)
+  const phone = await createPhone('asep')
+  await phone.context.grantPermissions(['geolocation'])
+  await phone.context.setGeolocation({ latitude: -6.4823, longitude: 106.8311, accuracy: 10 })
+  phone.taps = 0
+  await phone.tap(/Wirawan/)
+  await phone.choose('hasil', 'Ditemui')
+  await phone.choose('setuju', 'Ya')
+  await phone.tap('Lanjut')
+  for (let n = 0; n < 5; n++, phone.taps++)
+    await phone
+      .button(/Masih sama$/)
+      .nth(n)
+      .click()
+  await phone.tap('Lanjut', 'Masih sama', 'Masih sama', 'Masih sama', 'Lanjut', 'Ambil letak di sini')
+  await phone.see('±10 m')
+  await phone.tap('Lanjut')
+  await phone.choose('rekomendasi', 'Layak')
+  await phone.tap('Lanjut')
+  await finish(phone)
+  t.diagnostic(`${phone.taps} taps`)
+  assert.ok(phone.taps <= MOST_TAPS, `${phone.taps} taps`)
+  assert.deepEqual(await office.countSteps(family), [1, 1, 1, 1, 1])
+  const current =
+    'select lantai, aset, lantai_tanah, listrik_450 from hunian where keluarga_id = $1 order by versi desc limit 1'
+  const { rows } = await office.testDb.owner.query(current, [family.keluarga_id])
+  assert.deepEqual(rows, [{ lantai: 8, aset: ['sepeda'], lantai_tanah: true, listrik_450: null }])
+})
+
+test('axe finds nothing on any screen at 320 px, and a wrong answer is named where it stands', async () => {
+  await createKnownFamily('Sariyem', 2)
+  const phone = await createPhone()
+  const look = async (text: string) => {
+    await phone.see(text)
+    await assertFit(phone.page, text)
+  }
+  await phone.open()
+  await look('Masuk dahulu')
+  await phone.signIn(await office.signIn('asep'))
+  await phone.tap('Coba lagi')
+  await look('PIN baru')
+  await phone.enterPin('Simpan PIN')
+  await look('Daftar berlaku sampai')
+  phone.setSignal(false)
+  await phone.tap(/Sariyem/, 'Lanjut')
+  await look('Belum dijawab.')
+  await phone.choose('hasil', 'Ditemui')
+  await phone.choose('setuju', 'Ya')
+  await phone.tap('Lanjut', 'Ubah', 'Masih sama', 'Tambah orang')
+  await phone.page.fill('[id="anggota.2.nama_lengkap"]', 'Bayi <b>Sariyem</b>')
+  await phone.page.fill('[id="anggota.2.umur"]', '1,5')
+  await phone.choose('anggota.2.keberadaan', 'Tinggal bersama')
+  await phone.tap('Lanjut')
+  await look('Isi bilangan 0 sampai 110.')
+  await phone.page.fill('[id="anggota.2.umur"]', '1')
+  await phone.tap('Lanjut')
+  await look('Catatan terakhir')
+  for (const text of ['Pernah khawatir', 'Luas lantai', 'Tidak ada satu pun']) {
+    await phone.tap('Ada yang berubah')
+    await look(text)
+    await phone.tap('Lanjut')
+  }
+  await phone.page.setInputFiles('#foto_depan', {
+    name: 'a.jpg',
+    mimeType: 'image/jpeg',
+    buffer: Buffer.from('no picture'),
+  })
+  await look('tidak terbaca sebagai foto')
+  await phone.tap('Lanjut')
+  await look('Ambil letak di sini')
+  await phone.tap('Lanjut')
+  await phone.choose('rekomendasi', 'Layak')
+  await look('Rekomendasi Anda')
+  await phone.tap('Lanjut')
+  await look('Tanggal kunjungan')
+  await phone.tap(/^Selesai/)
+  await look('Tidak ada sambungan')
+  await phone.tap('Kiriman')
+  await look('Betulkan')
+  await phone.page.goBack()
+  await phone.tap('Kunci')
+  await look('Terkunci')
+})
+
+test('a second interview shows no earlier answer, and a listing takes one dwelling after another', async () => {
+  const { perkara_id } = await createCase(regency, 'Halimah', 'layak')
+  const way = [
+    ['hendra', 'freezeBatch', 'menunggu_pengesahan'],
+    ['hendra', 'recordPengesahan', 'disahkan'],
+    ['sistem', 'sendBatch', 'dikirim'],
+    ['sistem', 'recordPemadanan', 'padan'],
+    ['sistem', 'drawSample', 'qa'],
+  ] as const
+  for (const [who, tindakan, ke] of way) await step(regency, perkara_id, who, tindakan, ke)
+  const university = await createPhone('wayan')
+  await university.tap(/Halimah/)
+  await university.choose('setuju', 'Ya')
+  await university.tap('Lanjut')
+  assert.equal(await university.page.locator('input:checked').count(), 0)
+  await university.choose('tanpa_tempat_tinggal', 'Tidak')
+  await university.tap('Lanjut', 'Lanjut')
+  await university.choose('kesimpulan', 'Usulan diteruskan')
+  await university.tap('Lanjut')
+  await finish(university)
+  assert.equal((await readCase(regency, perkara_id)).status, 'lolos')
+
+  await playSurvei({ regency, periode: '2026-10' }, 2)
+  const phone = await createPhone('ayu')
+  for (const [nomor, penghuni] of [
+    ['1', 'Dihuni'],
+    ['2', 'Kosong'],
+  ] as const) {
+    await phone.tap(/RT 1/)
+    await phone.page.fill('#nomor', nomor)
+    await phone.choose('penghuni', penghuni)
+    if (penghuni === 'Dihuni') await phone.page.fill('#nama_kepala', 'Mbah Karto')
+    await phone.page.fill('#alamat', 'Dekat sumur')
+    await phone.tap('Lanjut')
+    await finish(phone)
+  }
+  await phone.see('Terakhir: 2. Dekat sumur')
+  assert.deepEqual(await phone.counts(), [0, 0, 2])
+})
+
+test('a disaster list needs only names, gives a code for the paper slip at once, and the tickets later', async () => {
+  const perkara_id = uuidFrom('kejadian')
+  const event = {
+    perkara_id,
+    peristiwa_id: perkara_id,
+    ke: 'pendataan',
+    jenis_kejadian: 'bencana',
+    nama: 'Banjir Cibinong',
+    nomor_kejadian: '12',
+    dasar: 'SK 12/2026',
+    kode_kabkota: DESA.slice(0, 4),
+    berlaku_sampai: '2099-01-01',
+  } as const
+  await act(regency, 'ratna', (own) => openKejadian.take(own, [event]))
+  const phone = await createPhone('asep')
+  await phone.tap(/Banjir Cibinong/)
+  const village = await phone.page.locator('#kode_desa option', { hasText: 'Pondok Rajeg' }).innerText()
+  await phone.page.selectOption('#kode_desa', { label: village })
+  await phone.tap('Lanjut', 'Tambah orang')
+  await phone.page.fill('[id="anggota.0.nama_lengkap"]', 'Euis')
+  await phone.page.fill('[id="anggota.1.nama_lengkap"]', 'Dadang')
+  await phone.tap('Lanjut')
+  const [, kode] = /Tulis kode (\w{6})/.exec(await phone.read()) ?? []
+  await finish(phone)
+  assert.match(await phone.read(), new RegExp(`Kode ${kode}[^]*Euis: tiket \\S+[^]*Dadang: tiket \\S+`))
+})
+
+test('a form that is corrected before it is sent keeps its answers, and only the correction counts', async () => {
+  const family = await createKnownFamily('Tukiman', 1)
+  const phone = await createPhone('asep')
+  phone.setSignal(false)
+  await phone.tap(/Tukiman/)
+  await phone.choose('hasil', 'Ditemui')
+  await phone.choose('setuju', 'Ya')
+  await phone.tap('Lanjut', 'Masih sama', 'Lanjut', 'Masih sama', 'Masih sama', 'Masih sama', 'Lanjut', 'Lanjut')
+  await phone.choose('rekomendasi', 'Layak')
+  await phone.tap('Lanjut', /^Selesai/, 'Kiriman', 'Betulkan', 'Lanjut', 'Lanjut', 'Lanjut')
+  await phone.page.fill('#luas_lantai', '24')
+  await phone.tap('Lanjut', 'Lanjut', 'Lanjut', 'Lanjut', 'Lanjut', /^Selesai/)
+  await phone.rest()
+  phone.setSignal(true)
+  await phone.send()
+  await phone.tap('Kiriman')
+  assert.match(await phone.read(), /pembetulan[^]*Diterima dan dicatat[^]*Diganti dengan pembetulan/)
+  assert.deepEqual(await office.countSteps(family), [1])
+  assert.ok(await office.count('hunian where keluarga_id = $1 and luas_lantai = 24 and lantai = 8', family.keluarga_id))
+})
+
+test('a second window takes over, so that two never write the same draft', async () => {
+  const phone = await createPhone('asep')
+  const second = await phone.context.newPage()
+  await second.goto(phone.page.url())
+  await phone.see('terbuka di jendela lain')
+})
