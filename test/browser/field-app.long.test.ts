@@ -82,6 +82,8 @@ async function takeFoto(phone: Phone, label: string, background: string): Promis
 
 const saved = (phone: Phone) =>
   phone.page.getByRole('status').getByText('Tersimpan', { exact: true }).waitFor()
+/** Chromium's own name for the room that a site gets. */
+const SIZE = 'quotaSize'
 const isAnswers = (path: string) => /\/kiriman\/[^/]+$/.test(path)
 const sentBy = ({ line }: Phone) => line.passed.filter(({ path }) => isAnswers(path))
 const answersOf = (phone: Phone): Kiriman[] => sentBy(phone).map(({ body }) => JSON.parse(body.toString()))
@@ -171,7 +173,7 @@ test('2. storage fails: "saved" never appears, earlier work still sends, and the
   // a new browser, because Chromium remembers for a while that there was room
   await phone.kill()
   const cdp = await phone.context.newCDPSession(phone.page)
-  await cdp.send('Storage.overrideQuotaForOrigin', { origin: phone.line.base, quotaSize: 1 })
+  await cdp.send('Storage.overrideQuotaForOrigin', { origin: phone.line.base, [SIZE]: 1 })
   await phone.reopen()
   await phone.tap(/Tukiman/)
   await phone.page.evaluate(`self.said = []; new MutationObserver(() => said.push(document.querySelector('header [role=status]')?.textContent))

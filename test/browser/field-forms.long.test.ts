@@ -249,7 +249,16 @@ test('a form that is corrected before it is sent keeps its answers, and only the
   await phone.tap(/Tukiman/)
   await phone.choose('hasil', 'Ditemui')
   await phone.choose('setuju', 'Ya')
-  await phone.tap('Lanjut', 'Masih sama', 'Lanjut', 'Masih sama', 'Masih sama', 'Masih sama', 'Lanjut', 'Lanjut')
+  await phone.tap(
+    'Lanjut',
+    'Masih sama',
+    'Lanjut',
+    'Masih sama',
+    'Masih sama',
+    'Masih sama',
+    'Lanjut',
+    'Lanjut',
+  )
   await phone.choose('rekomendasi', 'Layak')
   await phone.tap('Lanjut', /^Selesai/, 'Kiriman', 'Betulkan', 'Lanjut', 'Lanjut', 'Lanjut')
   await phone.page.fill('#luas_lantai', '24')
@@ -260,7 +269,12 @@ test('a form that is corrected before it is sent keeps its answers, and only the
   await phone.tap('Kiriman')
   assert.match(await phone.read(), /pembetulan[^]*Diterima dan dicatat[^]*Diganti dengan pembetulan/)
   assert.deepEqual(await office.countSteps(family), [1])
-  assert.ok(await office.count('hunian where keluarga_id = $1 and luas_lantai = 24 and lantai = 8', family.keluarga_id))
+  assert.ok(
+    await office.count(
+      'hunian where keluarga_id = $1 and luas_lantai = 24 and lantai = 8',
+      family.keluarga_id,
+    ),
+  )
 })
 
 test('a second window takes over, so that two never write the same draft', async () => {

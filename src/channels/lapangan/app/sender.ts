@@ -63,9 +63,9 @@ async function listInOrder(store: Store): Promise<Unsent[]> {
     (await store.unsent()).map(async (unsent) => ({ unsent, note: await store.readNote(unsent.kiriman_id) })),
   )
   const corrected = new Set(all.map(({ note }) => note?.mengganti))
-  const sorted = all.sort((a, b) => (a.note?.nomor ?? 0) - (b.note?.nomor ?? 0)).map(({ unsent }) => unsent)
-  const isCorrected = ({ kiriman_id }: Unsent) => corrected.has(kiriman_id)
-  return [...sorted.filter((one) => !isCorrected(one)), ...sorted.filter(isCorrected).reverse()]
+  const placeOf = ({ unsent, note }: (typeof all)[number]) =>
+    corrected.has(unsent.kiriman_id) ? Number.MAX_SAFE_INTEGER - (note?.nomor ?? 0) : (note?.nomor ?? 0)
+  return all.sort((a, b) => placeOf(a) - placeOf(b)).map(({ unsent }) => unsent)
 }
 
 async function sendAnswers(

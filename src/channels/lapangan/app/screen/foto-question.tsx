@@ -11,16 +11,9 @@ interface FotoProps {
 }
 
 export function FotoQuestion({ soal: { nama, teks }, editor, onBusy }: FotoProps) {
-  const { draft, store, change, addFoto } = editor
+  const { draft, change, addFoto } = editor
   const [fault, setFault] = useState('')
-  const canvas = useRef<HTMLCanvasElement>(null)
   const sidik = draft.foto[nama]
-  useEffect(() => {
-    if (sidik === undefined) return
-    void store.readPart(draft.kiriman_id, sidik).then((bytes) => {
-      return bytes && canvas.current ? drawPreview(canvas.current, bytes) : undefined
-    })
-  }, [sidik, editor.state === 'saved'])
   const take = async (input: HTMLInputElement) => {
     const file = input.files?.[0]
     if (!file) return
@@ -51,7 +44,7 @@ export function FotoQuestion({ soal: { nama, teks }, editor, onBusy }: FotoProps
           {fault}
         </p>
       )}
-      {sidik !== undefined && <canvas ref={canvas} role="img" aria-label={teks} />}
+      {sidik !== undefined && <Preview editor={editor} sidik={sidik} teks={teks} />}
       <div class="pair">
         <label class="button file">
           {sidik === undefined ? 'Ambil foto' : 'Ulangi'}
@@ -71,4 +64,23 @@ export function FotoQuestion({ soal: { nama, teks }, editor, onBusy }: FotoProps
       </div>
     </fieldset>
   )
+}
+
+/** Drawn from the store, so it shows only what is saved. */
+function Preview({
+  editor: { store, draft, state },
+  sidik,
+  teks,
+}: {
+  editor: Editor
+  sidik: string
+  teks: string
+}) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  useEffect(() => {
+    void store
+      .readPart(draft.kiriman_id, sidik)
+      .then((bytes) => bytes && canvas.current && drawPreview(canvas.current, bytes))
+  }, [sidik, state === 'saved'])
+  return <canvas ref={canvas} role="img" aria-label={teks} />
 }

@@ -20,16 +20,12 @@ export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLoc
   const [finished, setFinished] = useState('')
   useIdleLock(store, onLock)
   const goHome = () => void desk.refresh().then(() => setView('home'))
-  useEffect(() => {
-    addEventListener('popstate', goHome)
-    return () => removeEventListener('popstate', goHome)
-  }, [])
+  const markInside = useBackButton(goHome)
   const { overview } = desk
   if (overview === null) return null
   const open = (next: View | null) => {
     if (next === null) return
-    // the phone's own back button then leads to the list, not out of the app
-    if (history.state === null) history.pushState('inside', '')
+    markInside()
     setFinished('')
     setView(next)
   }
@@ -40,16 +36,8 @@ export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLoc
       goHome()
       desk.exchange()
     }
-    return (
-      <Form
-        key={view.kiriman_id}
-        first={view}
-        store={store}
-        counts={counts}
-        onLeave={goHome}
-        onFinish={onFinish}
-      />
-    )
+    const ends = { onLeave: goHome, onFinish }
+    return <Form key={view.kiriman_id} first={view} store={store} counts={counts} {...ends} />
   }
   const isHome = view === 'home'
   const bar = (
@@ -80,6 +68,17 @@ export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLoc
   )
 }
 
+/** The phone's own back button leads to the list, not out of the app. Call the result on leaving the list. */
+function useBackButton(goHome: () => void): () => void {
+  useEffect(() => {
+    addEventListener('popstate', goHome)
+    return () => removeEventListener('popstate', goHome)
+  }, [])
+  return () => {
+    if (history.state === null) history.pushState('inside', '')
+  }
+}
+
 /** A new form that names the old one. It starts with the old answers and photos while the phone still has them. */
 async function beginCorrection(store: Store, { list, drafts }: Overview, note: Note): Promise<Draft | null> {
   const begun = drafts.find(({ mengganti }) => mengganti === note.kiriman_id)
@@ -99,9 +98,14 @@ async function beginCorrection(store: Store, { list, drafts }: Overview, note: N
     open_ms: lama_detik * 1000,
     foto: Object.fromEntries(foto.filter((_, n) => pictures[n]).map(({ label, sidik }) => [label, sidik])),
   }
-  return store.saveDraft(copy, pictures.filter((one) => one !== null)).then(
-    () => copy,
-    // a full phone has no room for the photos twice
-    () => ({ ...copy, foto: {} }),
-  )
+  return store
+    .saveDraft(
+      copy,
+      pictures.filter((one) => one !== null),
+    )
+    .then(
+      () => copy,
+      // a full phone has no room for the photos twice
+      () => ({ ...copy, foto: {} }),
+    )
 }
