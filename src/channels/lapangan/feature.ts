@@ -27,6 +27,7 @@ export const feature: Feature<unknown, { office: OfficeDeps }> = {
   routes: async () => {
     const { apiRoutes } = await import('./api-routes.ts')
     const { pageRoutes } = await import('./page-routes.ts')
-    return ({ office }) => [apiRoutes(office), pageRoutes(office)]
+    const { shellRoutes } = await import('./app/shell-routes.ts')
+    return ({ office }) => [apiRoutes(office), pageRoutes(office), shellRoutes]
   },
 }
