@@ -67,7 +67,7 @@ export class Phone {
   }
 
   async enterPin(button: string, pin = PIN): Promise<void> {
-    await this.button(button).waitFor()
+    await this.see(new RegExp(`^${button}$`))
     await this.page.fill('#pin', pin)
     await this.tap(button)
   }
