@@ -439,7 +439,7 @@ test('9. after three days signing in sends everything, another officer sees noth
   const file = await phone.saveRescueFile()
   assert.doesNotMatch(file.toString(), /Sobari|ditemui/)
   await uploadRescueFile('asep', file)
-  assert.match(await readInbox(last), /Sobari[^]*1 dari 1/)
+  assert.match(await readInbox(last), /ditahan[^]*1 dari 1[^]*berkas penyelamat[^]*Sobari/)
   assert.deepEqual(await office.countSteps(last), [0], 'it waits for a verifikator')
 })
 

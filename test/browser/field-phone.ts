@@ -36,7 +36,6 @@ export class Phone {
       browser === 'killable'
         ? await openChromiumWithProfile(profile ?? '', SCREEN)
         : await browser.newContext(SCREEN)
-    context.setDefaultTimeout(12000)
     return new Phone(await openFieldLine(port), context, await context.newPage(), profile)
   }
 

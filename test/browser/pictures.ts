@@ -67,6 +67,7 @@ else {
   await takeFigures(browser)
   for (const screen of SCREENS) await takePictures(browser, screen)
   await takeDuties(browser)
+  await takeFieldApp(browser)
 }
 await browser.close()
 
@@ -118,6 +119,17 @@ async function takeDuties(from: Browser): Promise<void> {
     }
     await page.close()
   }
+}
+
+async function takeFieldApp(from: Browser): Promise<void> {
+  const page = await from.newPage({ viewport: { width: 320, height: 640 } })
+  await page.goto(`${alamat}/coba/petugas_lapangan?ke=/petugas/lapangan/`)
+  await page.fill('#pin', '246810')
+  await page.click('button[type=submit]')
+  await page.locator('.entry').first().waitFor()
+  await page.locator('button:enabled', { hasText: 'Ambil daftar' }).waitFor()
+  await save(page, 'lapangan-320')
+  await page.close()
 }
 
 /** Follows these links, one on each page; an input is a choice to show, `field#text` is typed and sent. False when one is missing. */

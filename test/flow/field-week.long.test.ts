@@ -76,7 +76,8 @@ function startApp(): { store: Store; line: Line; isDead: () => boolean } {
     risk()
     const isAtRisk = !isCalm && path.includes('/kiriman/')
     if (isAtRisk && happens(0.15)) {
-      befallen.delays += Math.sign(delayed.push(() => direct(path, body)))
+      befallen.delays++
+      delayed.push(() => direct(path, body))
       throw new Error('timed out')
     }
     if (isAtRisk && happens(0.05)) {
@@ -198,6 +199,9 @@ test('200 families with random kills, lost receipts and reordering: none is lost
   for (const { kiriman_id, family, isAttempt, luas, foto } of forms) {
     const receipt = receipts.find((one) => one.kiriman_id === kiriman_id)
     assert.deepEqual(receipt?.foto.diterima, foto, family.nama)
+    assert.equal(receipt?.status, 'diterapkan', `${family.nama}: ${receipt?.pesan.join(' ')}`)
+    const findings = 'temuan t join kiriman k using (terima_id, kode_kabkota) where k.kiriman_id = $1'
+    assert.equal(await office.count(findings, kiriman_id), 1, family.nama)
     const once = family.cases.map(() => 1)
     if (isAttempt) {
       // an attempt that its own visit has overtaken is kept without a step
@@ -208,7 +212,6 @@ test('200 families with random kills, lost receipts and reordering: none is lost
       )
       continue
     }
-    assert.equal(receipt?.status, 'diterapkan', `${family.nama}: ${receipt?.pesan.join(' ')}`)
     assert.deepEqual(await office.countSteps(family), once, family.nama)
     assert.ok(
       await office.count('hunian where keluarga_id = $1 and luas_lantai = $2', family.keluarga_id, luas),

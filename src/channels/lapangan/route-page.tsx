@@ -31,6 +31,7 @@ export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isShee
       <div class="row">
         <h1>{say('rute')}</h1>
         {!isSheet && tasks.length > 0 && <a href={`/petugas/rute?${sheet}`}>{say('rute.lembar')}</a>}
+        {!isSheet && <a href="/petugas/lapangan/">{say('aplikasi_lapangan')}</a>}
         {!isSheet && <a href={INBOX}>{say('noun.kiriman')}</a>}
       </div>
       <p class="dim">{say(isSheet ? 'rute.cetak' : order)}</p>
