@@ -1,6 +1,7 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { appendSignature } from '../append-signature.ts'
 import { certificateOf, EXAMPLE_ROOT, type Party, signBytes } from '../example-signer.ts'
+import { MonthBroken } from './client.ts'
 import type { Stage } from './stage.ts'
 
 interface Frozen {
@@ -17,16 +18,29 @@ export type Kegiatan = 'usulan' | 'usulan_kemensos' | 'kelayakan' | 'pbi'
 /** Registers the regent with decree and certificate, freezes the month's list, and prints the letter. */
 export async function printLetter(stage: Stage, kegiatan: Kegiatan): Promise<void> {
   const { team, kode_kabkota, hari, periode } = stage
-  await team.admin.act('penandatangan', 'recordPenandatangan', kode_kabkota, {
-    ...{ kode_kabkota, nama: 'Rahmat Hidayat (contoh)', jabatan: 'kepala_daerah' },
-    ...{ dasar: 'Keputusan Pelantikan (contoh) 4/2021', mulai: '2021-02-26' },
-    sertifikat: await team.admin.upload(certificateOf(REGENT).raw),
-  })
+  await recordRegent(stage)
   const { pengesahan_id } = await freeze(stage, kegiatan)
   await team.kepala.act('pengesahan', 'printSurat', pengesahan_id, {
     ...{ pengesahan_id, nomor_surat: `460/${kegiatan}/Dinsos/${periode}`, tanggal_surat: hari },
     penandatangan_id: uuidFrom('month', 'recordPenandatangan', kode_kabkota),
   })
+}
+
+async function recordRegent({ team, kode_kabkota }: Stage): Promise<void> {
+  const regent = {
+    kode_kabkota,
+    nama: 'Rahmat Hidayat (contoh)',
+    jabatan: 'kepala_daerah',
+    dasar: 'Keputusan Pelantikan (contoh) 4/2021',
+    mulai: '2021-02-26',
+    sertifikat: await team.admin.upload(certificateOf(REGENT).raw),
+  }
+  await team.admin
+    .act('penandatangan', 'recordPenandatangan', kode_kabkota, regent)
+    .catch((error: unknown) => {
+      // ECDSA signs the certificate differently each time; the one recorded for an earlier letter has the same key
+      if (!(error instanceof MonthBroken && error.message.includes('perkara.isi_lain'))) throw error
+    })
 }
 
 /** The signed letter comes back: one officer uploads it and types its check code, another one endorses. */
