@@ -243,8 +243,12 @@ test('who enters the demo as an officer finds something that waits for them', as
 test('the field officer has a day waiting in the app, which their home page links to', async () => {
   assert.match((await open('petugas_lapangan')).body, /href="\/petugas\/lapangan\/"/)
   const door = await app.inject(doorOf('petugas_lapangan'))
-  const session = { cookies: { petugas: door.cookies[0]?.value ?? '' }, headers: { 'sec-fetch-site': 'same-origin' } }
-  const post = (path: string, payload: object) => app.inject({ ...session, method: 'POST', url: API + path, payload })
+  const session = {
+    cookies: { petugas: door.cookies[0]?.value ?? '' },
+    headers: { 'sec-fetch-site': 'same-origin' },
+  }
+  const post = (path: string, payload: object) =>
+    app.inject({ ...session, method: 'POST', url: API + path, payload })
   const { ponsel_id } = (await post('/ponsel', { perangkat_id: randomUUID() })).json<Ponsel>()
   const { tugas } = (await post(`/ponsel/${ponsel_id}/daftar`, {})).json<Daftar>()
   const visits = tugas.filter(({ sasaran }) => sasaran.tujuan === 'kunjungan')

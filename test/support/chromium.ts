@@ -30,7 +30,10 @@ export async function openChromium(): Promise<Browser> {
 }
 
 /** A browser of its own that keeps its storage in this folder, for a test that kills it. */
-export function openChromiumWithProfile(folder: string, options: BrowserContextOptions): Promise<BrowserContext> {
+export function openChromiumWithProfile(
+  folder: string,
+  options: BrowserContextOptions,
+): Promise<BrowserContext> {
   return chromium.launchPersistentContext(folder, { ...options, executablePath: getPath(), args: PLAIN })
 }
 
