@@ -116,10 +116,13 @@ function tellVisitor(
   const missed = new Set(
     tries.map(({ tanggal, cara }) => `${formatTanggal(tanggal)} (${say(`cara.${cara}`)})`),
   )
-  const missing = proposed.flatMap((fakta) => {
-    const isian = findMissing(fakta).map((name) => say(name))
-    const whose = proposed.length > 1 ? ` (${fakta.nama_lengkap})` : ''
-    return isian.length === 0 ? [] : [say('rute.tanyakan', { isian: isian.join(', ') }) + whose]
+  const askedOf = (fakta: IndividuVersi) =>
+    findMissing(fakta)
+      .map((name) => say(name))
+      .join(', ')
+  const missing = [...Map.groupBy(proposed, askedOf)].flatMap(([isian, people]) => {
+    const whose = proposed.length > 1 ? ` (${people.map((one) => one.nama_lengkap).join(', ')})` : ''
+    return isian === '' ? [] : [say('rute.tanyakan', { isian }) + whose]
   })
   return [
     ...(missed.size > 0 ? [say('rute.belum_ditemui', { kapan: [...missed].join(', ') })] : []),

@@ -159,7 +159,8 @@ test('without consent a place is kept to about 100 m, and on the special path no
   await phone.send(make({ jawaban: { ...MET, titik } }))
   assert.match(await page(), /geo:-6.482,106.831"/)
   assert.doesNotMatch(await page(), /6\.48231/)
-  const [{ perkara_id = '' } = {}] = (await createWaitingFamily(regency, ['Kak Khusus'], 'khusus')).members
+  const { members } = await createWaitingFamily(regency, ['Kak Khusus'], 'khusus')
+  const perkara_id = members[0]?.perkara_id ?? ''
   const special = await phone.begin(perkara_id)
   assert.equal(
     (await phone.send(special({ jawaban: { ...MET, titik, setuju_titik: true } }))).status,

@@ -69,9 +69,9 @@ function Boxes({ soal: { jenis, pilihan = [] } }: { soal: Soal }) {
 
 function Box({ teks }: { teks: string }) {
   return (
-    <>
-      <span class="box" /> {teks}{' '}
-    </>
+    <span class="option">
+      <span class="box" /> {teks}
+    </span>
   )
 }
 
