@@ -67,7 +67,7 @@ export async function mourn(saga: Saga): Promise<void> {
   await saga.team.operator.act('individu', 'tellKematian', dead.individu_id, {
     ...{ ...said, sumber: 'keluarga', bukti: 'Surat kematian dari desa, dibawa istrinya.' },
   })
-  await saga.team.lapangan.act('individu', 'tellKematian', dead.individu_id, {
+  await saga.team.lapangan.act('individu', 'tellKematian', `${dead.individu_id} kunjungan`, {
     ...{ ...said, sumber: 'kunjungan', bukti: 'Bertemu istrinya di rumah.' },
   })
   await settleCorrections(saga, 'Anda sekarang kepala keluarga.')
