@@ -15,6 +15,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   impor: () => import('./impor.ts'),
   register: () => import('./register.ts'),
   jawaban: () => import('./jawaban.ts'),
+  log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
   publik: () => import('./publik.ts'),
   'cek-waktu': () => import('./cek-waktu.ts'),
