@@ -3,14 +3,9 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { readSignedLetter } from './berkas-surat.ts'
 import { scan, sign } from '../../../test/support/pengesahan.ts'
-import { renderSurat } from './surat.ts'
+import { renderLetter } from '../../../test/support/revisions.ts'
 
-const original = await renderSurat({
-  ...{ kode_kabkota: '3201', nama_kabkota: 'Kabupaten Bogor', kegiatan: 'usulan', periode: '2026-11' },
-  ...{ jumlah: 3, akar: Buffer.alloc(32, 7), kode_cek: '6ZWRT7GZF', created_at: new Date('2026-11-10') },
-  ...{ nomor_surat: '460/1', tanggal_surat: '2026-11-10' },
-  penandatangan: { nama: 'Dra. Hj. Lilis Nurjanah', jabatan: 'kepala_daerah' },
-})
+const original = await renderLetter()
 const signed = sign(original)
 
 /** Returns only the fault: when an assertion fails on the parsed parts, printing them takes a minute. */
@@ -39,7 +34,7 @@ function withDecoy(): Buffer {
 test('accepted: the original with one complete signature appended, which covers everything except its own digits', () => {
   const parts = readSignedLetter(signed, original)
   assert.ok(typeof parts === 'object')
-  const { signature, content } = parts
+  const { signature, content } = parts.signatures[0] ?? assert.fail('no signature')
   assert.equal(content.length + 2 * signature.length + 2, signed.length)
   assert.ok(content.subarray(0, original.length).equals(original))
 })
@@ -61,11 +56,10 @@ test('one changed byte in the original makes it another letter', () => {
   )
 })
 
-test('exactly one ByteRange: none, two, or one that does not cover the whole file are refused', () => {
+test('a ByteRange that is missing, stray, or does not cover the whole file are refused', () => {
   const faults = {
     none: rewrite('/ByteRange', '/Byterange'),
     two: Buffer.concat([signed, Buffer.from('\n/ByteRange[0 1 2 3]')]),
-    'signed twice, one signature within the other': sign(signed),
     'a second range within what the first one covers': withDecoy(),
     'bytes behind the end': Buffer.concat([signed, Buffer.from('\n')]),
     'bytes missing': signed.subarray(0, -1),

@@ -34,3 +34,9 @@ export function readDerList(bytes: Buffer): Der[] {
     list.push(readDer(bytes.subarray(at)))
   return list
 }
+
+/** The content of a value with this tag. Throws RangeError for another one. */
+export function bodyOf(value: Der | undefined, tag: number): Buffer {
+  if (value?.tag !== tag) throw new RangeError('another value was expected')
+  return value.body
+}

@@ -4,7 +4,13 @@ import { sendOffice } from '../../../test/support/cases.ts'
 import type { ProblemCode } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { appendSignature } from '../../demo/simulasi/append-signature.ts'
-import { certificateOf, EXAMPLE_ROOT, type Party, signBytes } from '../../demo/simulasi/example-signer.ts'
+import {
+  certificateOf,
+  EXAMPLE_ROOT,
+  type Party,
+  revocationsOf,
+  signBytes,
+} from '../../demo/simulasi/example-signer.ts'
 import {
   createCases,
   createPengesahanTest,
@@ -14,6 +20,7 @@ import {
   sign,
   upload,
 } from '../../../test/support/pengesahan.ts'
+import { appendField, appendList } from '../../../test/support/revisions.ts'
 import { recordPenandatangan } from './record-penandatangan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
 
@@ -43,6 +50,20 @@ const assertRefused = (code: ProblemCode, sent: Promise<void>) => assert.rejects
 
 test('accepted: a letter signed by its signatory', async () => {
   await send(sign(await printFor('Lilis', LILIS)))
+})
+
+test('accepted with validation data and a seal; refused when they revoke the signatory or cover the text', async () => {
+  const signed = sign(await printFor('Lilis', LILIS))
+  const listed = (isRevoked: boolean) => appendList(signed, revocationsOf(LILIS.oleh ?? LILIS, isRevoked))
+  const seal = (rect: string, oleh = EXAMPLE_ROOT) =>
+    appendField(listed(false), (bytes) => signBytes({ nama: 'SETDA', oleh }, bytes), { rect })
+  await send(seal('80 100 200 180'))
+  await assertRefused('pengesahan.sertifikat_dicabut', send(listed(true)))
+  await assertRefused('pengesahan.tulisan_tertutup', send(seal('180 500 260 600')))
+  await assertRefused(
+    'pengesahan.tambahan_asing',
+    send(seal('80 100 200 180', { nama: 'Sendiri', oleh: null })),
+  )
 })
 
 test('refused: signed by somebody else with a valid certificate', async () => {

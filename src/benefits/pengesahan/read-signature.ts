@@ -1,5 +1,6 @@
 import { constants, createHash, verify, X509Certificate } from 'node:crypto'
-import { type Der, readDer, readDerList } from './der.ts'
+import { convertBer } from './ber.ts'
+import { bodyOf, type Der, readDer, readDerList } from './der.ts'
 
 /** A signature (CMS, RFC 5652), as it is in a file. */
 export interface Signature {
@@ -7,6 +8,8 @@ export interface Signature {
   own: Buffer | null
   certificates: readonly X509Certificate[]
   signer: Signer
+  /** The revocation lists and OCSP answers that it carries. */
+  evidence: Buffer[]
 }
 
 export interface Signer {
@@ -35,15 +38,18 @@ export const OCTETS = 0x04
 const TAGGED_0 = 0xa0
 const TAGGED_1 = 0xa1
 const TIME_STAMP = '2a864886f70d010910020e'
+/** Attributes with revocation data: Adobe's (ISO 32000-1, section 12.8.3.3.2) and that of CAdES (RFC 5126, 6.3.4). */
+const REVOCATION_DATA = ['2a864886f72f010108', '2a864886f70d0109100218']
 
 /**
- * Parses a signature with one signer and certificates, followed only by the zeros that fill the reserved space.
+ * Parses a signature in BER or DER with one signer and certificates, followed only by the zeros that fill the reserved space.
  * Otherwise null.
  */
 export function readSignature(bytes: Buffer): Signature | null {
   try {
-    const whole = readDer(bytes)
-    if (bytes.subarray(whole.bytes.length).some((byte) => byte !== 0)) return null
+    const { der, length } = convertBer(bytes)
+    const whole = readDer(der)
+    if (bytes.subarray(length).some((byte) => byte !== 0)) return null
     const [, wrapped] = readDerList(whole.body)
     const [, , content, certificates, ...rest] = readDerList(readDer(bodyOf(wrapped, TAGGED_0)).body)
     const [signer, ...others] = readDerList(bodyOf(rest.at(-1), SET))
@@ -51,11 +57,14 @@ export function readSignature(bytes: Buffer): Signature | null {
     if (others.length > 0) return null
     return {
       own: own ? bodyOf(readDer(bodyOf(own, TAGGED_0)), OCTETS) : null,
-      certificates: readDerList(bodyOf(certificates, TAGGED_0)).map(readCertificate),
+      certificates: readDerList(bodyOf(certificates, TAGGED_0))
+        .filter(({ tag }) => tag === SEQUENCE)
+        .map(readCertificate),
       signer: readSigner(bodyOf(signer, SEQUENCE)),
+      evidence: [...rest.slice(0, -1).flatMap(readLists), ...readArchived(bodyOf(signer, SEQUENCE))],
     }
   } catch {
-    return null // not DER, or another structure: not accepted as a signature
+    return null // not BER, or another structure: not accepted as a signature
   }
 }
 
@@ -64,6 +73,28 @@ function readCertificate({ bytes }: Der): X509Certificate {
   // the key is decoded only when it is used, and a damaged one throws then
   certificate.publicKey.export({ type: 'spki', format: 'der' })
   return certificate
+}
+
+/** The field `crls`: lists, and OCSP answers after the name of their format (RFC 5940). */
+function readLists({ body }: Der): Buffer[] {
+  return readDerList(body)
+    .flatMap((one) => (one.tag === SEQUENCE ? one : (readDerList(one.body)[1] ?? [])))
+    .map(({ bytes }) => bytes)
+}
+
+function readArchived(signer: Buffer): Buffer[] {
+  const inside = ({ body }: Der) => readDerList(body)
+  return readDerList(signer)
+    .filter(({ tag }) => tag === TAGGED_0 || tag === TAGGED_1)
+    .flatMap(inside)
+    .map(inside)
+    .filter(([name]) => REVOCATION_DATA.includes(name?.body.toString('hex') ?? ''))
+    .flatMap(([, values]) => readDerList(bodyOf(values, SET)))
+    .flatMap(inside)
+    .filter(({ tag }) => tag === TAGGED_0 || tag === TAGGED_1)
+    .flatMap(inside)
+    .flatMap(inside)
+    .map(({ bytes }) => bytes)
 }
 
 function readSigner(bytes: Buffer): Signer {
@@ -93,12 +124,6 @@ function findStamp(attributes: Buffer): Buffer | null {
     .map(({ body }) => readDerList(body))
     .filter(([name]) => name?.body.toString('hex') === TIME_STAMP)
   return stamps.length === 1 ? bodyOf(stamps[0]?.[1], SET) : null
-}
-
-/** The content of a value with this tag. Throws RangeError for another one. */
-export function bodyOf(value: Der | undefined, tag: number): Buffer {
-  if (value?.tag !== tag) throw new RangeError('another value was expected')
-  return value.body
 }
 
 /** Did this certificate's key sign these bytes? */

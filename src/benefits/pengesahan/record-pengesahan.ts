@@ -27,6 +27,7 @@ import { requireSigned } from './require-signed.ts'
  * pengesahan.belum_dicetak, pengesahan.penandatangan_salah, pengesahan.tanggal_salah, pengesahan.bukan_surat_asli,
  * pengesahan.pindaian_salah, pengesahan.kode_cek_salah, pengesahan.kosong, pengesahan.akar_belum_ada,
  * pengesahan.tanpa_sertifikat, pengesahan.tanda_tangan_rusak, pengesahan.penandatangan_lain,
+ * pengesahan.sertifikat_dicabut, pengesahan.tulisan_tertutup, pengesahan.tambahan_asing,
  * pengesahan.sertifikat_asing, pengesahan.sertifikat_kedaluwarsa, pengesahan.cap_waktu_salah,
  * pengesahan.nomor_dipakai (the file has endorsed another batch; from a database constraint), and those of the step.
  */

@@ -5,9 +5,7 @@ import { readSignedLetter } from './berkas-surat.ts'
 import { fitsKodeCek, isTanggalSurat, type Penandatangan } from './pengesahan.ts'
 import { type PengesahanRow, requireStatus } from './pengesahan-store.ts'
 import { getSurat, requirePenandatangan } from './print-surat.ts'
-import type { SignatureFault } from './signature-fault.ts'
-import { findStampTime } from './time-stamp.ts'
-import { verifySignature } from './verify-signature.ts'
+import { type VerifyFault, verifyLetter } from './verify-letter.ts'
 
 /** What was verified of a letter; both null for a scan. */
 export interface Verified {
@@ -24,11 +22,14 @@ export interface Signed {
   kode_cek: string
 }
 
-const FAULTS: Readonly<Record<SignatureFault, ProblemCode>> = {
+const FAULTS: Readonly<Record<VerifyFault, ProblemCode>> = {
   rusak: 'pengesahan.tanda_tangan_rusak',
   orang_lain: 'pengesahan.penandatangan_lain',
   tidak_dikenal: 'pengesahan.sertifikat_asing',
   kedaluwarsa: 'pengesahan.sertifikat_kedaluwarsa',
+  dicabut: 'pengesahan.sertifikat_dicabut',
+  menutupi: 'pengesahan.tulisan_tertutup',
+  tambahan_asing: 'pengesahan.tambahan_asing',
 }
 
 /**
@@ -82,12 +83,11 @@ async function requireSignature(
   const parts = readSignedLetter(bytes, await getSurat(act, pengesahan_id))
   if (typeof parts === 'string')
     throw new Problem('pengesahan.bukan_surat_asli', { isian: 'berkas', sebab: parts })
-  const cap_waktu = await findStampTime(parts.signature, roots)
+  const { fault, cap_waktu } = await verifyLetter(parts, { roots, sidik_kunci, at: act.now })
   const late_ms = cap_waktu
     ? Math.max(created_at.getTime() - cap_waktu.getTime(), cap_waktu.getTime() - act.now.getTime())
     : 0
   if (late_ms > CLOCK_SKEW_MS) throw new Problem('pengesahan.cap_waktu_salah', { isian: 'berkas' })
-  const fault = await verifySignature(parts, { roots, sidik_kunci, at: cap_waktu ?? act.now })
   if (fault) throw new Problem(FAULTS[fault], { isian: 'berkas' })
   return { sidik_kunci, cap_waktu }
 }

@@ -29,7 +29,7 @@ export type SignatureFault = 'orang_lain' | 'rusak' | 'tidak_dikenal' | 'kedaluw
 
 /**
  * Checks a signature; returns its fault or null. This is the first of two verifiers (docs/decisions/0015). It accepts
- * only strict DER in the one structure that a signed PDF needs, and uses Node's OpenSSL for the cryptography.
+ * only the one structure that a signed PDF needs, and uses Node's OpenSSL for the cryptography.
  */
 export function findSignatureFault(parts: SignedParts, trust: Trust): SignatureFault | null {
   const read = readSignature(parts.signature)

@@ -43,9 +43,9 @@ test('a stamp of another signature, or a damaged one, proves nothing', async () 
   const roots = [certificateOf(EXAMPLE_ROOT)]
   for (const part of ['signature', 'stamp'] as const) {
     const signed = signBytes(LILIS, content, undefined, { oleh: CLOCK, at })
-    // a view of the same bytes
     const bytes = readSignature(signed)?.signer[part] ?? assert.fail('no such part')
-    bytes.writeUInt8(bytes.readUInt8(bytes.length - 1) ^ 1, bytes.length - 1)
+    const last = signed.indexOf(bytes) + bytes.length - 1
+    signed.writeUInt8(signed.readUInt8(last) ^ 1, last)
     assert.equal(await findStampTime(signed, roots), null, part)
   }
   assert.equal(await findStampTime(Buffer.alloc(0), roots), null)

@@ -1,8 +1,8 @@
 import { createHash, type X509Certificate } from 'node:crypto'
 import { Certificate, ContentInfo, SignedData } from 'pkijs'
-import { readDer, readDerList } from './der.ts'
-import { bodyOf, HASHES, isSignedBy, OCTETS, readSignature, SEQUENCE } from './read-signature.ts'
-import { findChainFault } from './signature-fault.ts'
+import { bodyOf, readDer, readDerList } from './der.ts'
+import { HASHES, isSignedBy, OCTETS, readSignature, SEQUENCE } from './read-signature.ts'
+import { findChainFault, type SignedParts } from './signature-fault.ts'
 
 /** The only purpose for which the certificate of a time-stamping authority may be used (RFC 3161, section 2.3). */
 const TIME_STAMPING = '1.3.6.1.5.5.7.3.8'
@@ -17,10 +17,26 @@ export async function findStampTime(
   roots: readonly X509Certificate[],
 ): Promise<Date | null> {
   const signer = readSignature(signature)?.signer
-  if (!signer?.stamp) return null
-  const at = readStamp(signer.stamp, signer.signature, roots)
-  const other = at && (await askPkijs(signer.stamp, signer.signature, roots))
+  return signer?.stamp
+    ? findDocumentStampTime({ signature: signer.stamp, content: signer.signature }, roots)
+    : null
+}
+
+/** When these bytes existed, by a time stamp over them. Null unless both verifiers accept it. */
+export async function findDocumentStampTime(
+  { signature, content }: SignedParts,
+  roots: readonly X509Certificate[],
+): Promise<Date | null> {
+  const at = readStamp(signature, content, roots)
+  const other = at && (await askPkijs(signature, content, roots))
   return other && other.getTime() === at.getTime() ? at : null
+}
+
+/** True when this is a time stamp over these bytes, whoever made it. */
+export function isStampOf({ signature, content }: SignedParts): boolean {
+  const own = readSignature(signature)?.own
+  const said = own && readSaid(own)
+  return !!said && createHash(said.hash).update(content).digest().equals(said.digest)
 }
 
 /** The first verifier: the stamp is over this signature, and an authority that we trust signed it at that time. */

@@ -40,11 +40,6 @@ test('a signature with RSA-PSS is accepted; of other bytes, or damaged, it is re
   assert.equal(await check(own, trustIn(lilis)), 'rusak')
 })
 
-test('a revocation list in the signature counts: a revoked certificate is refused', async () => {
-  assert.equal(await verify(signBytes({ ...LILIS, dicabut: false }, content)), null)
-  assert.equal(await verify(signBytes({ ...LILIS, dicabut: true }, content)), 'rusak')
-})
-
 test('a signature of other bytes, or by somebody else, is refused', async () => {
   assert.equal(await check(signBytes(LILIS, Buffer.from('surat lain'))), 'rusak')
   const yayat: Party = { ...LILIS, nama: 'YAYAT RUHIYAT' }

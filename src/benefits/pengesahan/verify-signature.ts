@@ -20,6 +20,9 @@ export async function verifySignature(parts: SignedParts, trust: Trust): Promise
 export async function isTrueToPkijs({ signature, content }: SignedParts, trust: Trust): Promise<boolean> {
   try {
     const signed = new SignedData({ schema: ContentInfo.fromBER(new Uint8Array(signature)).content })
+    // revocation.ts reads them: PKI.js refuses a valid chain unless each of its certificates has a list of that day
+    delete signed.crls
+    delete signed.ocsps
     const { signatureVerified, signerCertificate } = await signed.verify({
       ...{ signer: 0, data: new Uint8Array(content).buffer, checkChain: true, checkDate: trust.at },
       ...{ trustedCerts: trust.roots.map(({ raw }) => Certificate.fromBER(new Uint8Array(raw))) },

@@ -8,7 +8,7 @@ import {
   sign,
   X509Certificate,
 } from 'node:crypto'
-import { writeDer } from './write-der.ts'
+import { writeDer } from '../../benefits/pengesahan/write-der.ts'
 
 /**
  * A signatory or certificate authority for demos and tests. Its key is derived from its name, so anybody can sign as
@@ -127,7 +127,7 @@ export function signBytes(party: Party, content: Buffer, flaw?: Flaw, stamp?: St
 }
 
 /** A time stamp over these bytes (RFC 3161). */
-function stampBytes({ oleh, at }: Stamp, stamped: Buffer): Buffer {
+export function stampBytes({ oleh, at }: Stamp, stamped: Buffer): Buffer {
   const time = at.toISOString().replaceAll(/[-:T]|\.\d+/g, '')
   const imprint = seq(SHA256, writeDer(OCTETS, createHash('sha256').update(stamped).digest()))
   const said = seq(integer(1), POLICY, imprint, SERIAL, writeDer(TIME, Buffer.from(time)))
@@ -166,7 +166,7 @@ function wrap(party: Party, content: Buffer, { type, hasOwn, flaw, stamp }: Wrap
 }
 
 /** The authority's revocation list (RFC 5280) of November 2026. */
-function revocationsOf(authority: Party, isRevoked: boolean): Buffer {
+export function revocationsOf(authority: Party, isRevoked: boolean): Buffer {
   const time = (text: string) => writeDer(TIME, Buffer.from(text))
   const revoked = isRevoked ? [seq(seq(SERIAL, time('20261101000000Z')))] : []
   const days = [time('20261101000000Z'), time('20261201000000Z')]

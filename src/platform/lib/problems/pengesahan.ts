@@ -58,6 +58,24 @@ export const pengesahan = {
     langkah:
       'Minta surat ini ditandatangani sekali lagi. Bila terulang, jam penyelenggara tanda tangannya keliru: sampaikan kepadanya, dan unggah pindaian yang ditandatangani basah.',
   },
+  'pengesahan.sertifikat_dicabut': {
+    status: 422,
+    pesan: 'Menurut data di dalam surat ini, sertifikat penandatangan atau penerbitnya sudah dicabut.',
+    langkah:
+      'Minta sertifikat baru, minta admin mencatatnya, lalu cetak dan tanda tangani lagi; atau unggah pindaian yang ditandatangani basah.',
+  },
+  'pengesahan.tulisan_tertutup': {
+    status: 422,
+    pesan: 'Gambar tanda tangan, paraf, atau segel menutupi tulisan surat atau tanda tangan lain.',
+    langkah: 'Unduh lagi suratnya. Saat menandatangani, letakkan gambarnya di bagian yang kosong.',
+  },
+  'pengesahan.tambahan_asing': {
+    status: 422,
+    pesan:
+      'Sesudah surat ditandatangani, ada gambar yang ditambahkan tanpa sertifikat yang diakui dan berlaku.',
+    langkah:
+      'Unggah berkas sebelum gambar itu ditambahkan, atau segel dengan sertifikat dari penyelenggara yang diakui.',
+  },
   'pengesahan.sertifikat_kedaluwarsa': {
     status: 422,
     pesan:
