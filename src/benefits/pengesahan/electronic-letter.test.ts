@@ -28,14 +28,18 @@ const { regency, testDb } = await createPengesahanTest()
 await createCases(regency, ['Bu Sariyem', 'Pak Karto'])
 const { pengesahan_id, kode_cek } = await freeze(regency, 'November')
 
+const recorded = new Set<string>()
+
 /** Records a signatory, with or without a certificate, and prints the letter for them. */
 async function printFor(nama: string, known: Party | null): Promise<Buffer> {
   const penandatangan_id = uuidFrom('penandatangan', nama)
-  await sendOffice(regency, 'agus', recordPenandatangan, {
-    ...{ peristiwa_id: penandatangan_id, kode_kabkota: '3201', nama, jabatan: 'wakil' },
-    ...{ dasar: 'Kepmendagri 2/2026', mulai: '2026-11-01' },
-    ...(known && { sertifikat: await upload(regency, certificateOf(known).raw) }),
-  })
+  if (!recorded.has(nama))
+    await sendOffice(regency, 'agus', recordPenandatangan, {
+      ...{ peristiwa_id: penandatangan_id, kode_kabkota: '3201', nama, jabatan: 'wakil' },
+      ...{ dasar: 'Kepmendagri 2/2026', mulai: '2026-11-01' },
+      ...(known && { sertifikat: await upload(regency, certificateOf(known).raw) }),
+    })
+  recorded.add(nama)
   return print(regency, pengesahan_id, { penandatangan_id, nomor_surat: `460/${nama}` })
 }
 

@@ -138,7 +138,9 @@ test('PDFBox and iText: validation data, time stamps, seals, streams and revocat
   assert.ok(read('b8.pdf').includes('/XRef'))
 })
 
-test('pyHanko: prepared fields, an initial, a seal, time stamps and object streams', { skip: NO_PYHANKO }, async () => {
+test('pyHanko: prepared fields, an initial, a seal, time stamps and object streams', {
+  skip: NO_PYHANKO,
+}, async () => {
   run('python3 sign.py')
   for (const file of ['h2.pdf', 'h3.pdf', 'h4.pdf']) assert.equal(await judge(file), 'stamped', file)
   assert.ok(read('good.pdf').includes('/ObjStm'))
