@@ -117,6 +117,9 @@ const CHANGEABLE = [
   'update kiriman_foto', // erased, by setara_pekerja
   'update kunjungan_keluarga', // its result, once
   'update lembaga', // its last day
+  'update log_checkpoint', // the newest one; each earlier one is a beginning of it
+  'update log_sequencer', // its cursor and keys
+  'update log_tile', // the last one of a level grows
   'update mitra', // the day it was stopped
   'update mitra_kunci', // its last day
   'update mitra_langganan', // until when it lasts, and what was told already

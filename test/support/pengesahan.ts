@@ -28,13 +28,16 @@ export async function createPengesahanTest(): Promise<{ testDb: TestDatabase; re
   return { testDb, regency }
 }
 
+/** Made once, because each signature of it differs. */
+const LILIS_CERTIFICATE = certificateOf(LILIS).raw
+
 /** Records the current signatory of Kabupaten Bogor, and the one until last month. */
 export async function appointPenandatangan(regency: Regency): Promise<void> {
   const bogor = { jabatan: 'kepala_daerah', kode_kabkota: '3201' }
   await sendOffice(regency, 'agus', recordPenandatangan, {
     ...{ ...bogor, peristiwa_id: BUPATI, nama: 'Dra. Hj. Lilis Nurjanah' },
     ...{ dasar: 'Kepmendagri 100.2.1.3-1/2026', mulai: '2026-11-01' },
-    sertifikat: await upload(regency, certificateOf(LILIS).raw),
+    sertifikat: await upload(regency, LILIS_CERTIFICATE),
   })
   await sendOffice(regency, 'agus', recordPenandatangan, {
     ...{ ...bogor, peristiwa_id: FORMER_BUPATI, nama: 'Ir. Yayat Ruhiyat' },
