@@ -46,7 +46,7 @@ create table sambungan (
   dipakai integer default 0 not null,
   batas integer,
   primary key (nama),
-  check ((nama = any (array['dukcapil', 'sms', 'surel'])))
+  check ((nama = any (array['dukcapil', 'sms', 'surel', 'whatsapp']))) not valid
 );
 grant select on sambungan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update on sambungan to setara_pekerja;
@@ -1287,6 +1287,7 @@ create table sms_tujuan (
   created_at timestamptz default jam() not null,
   berhenti timestamptz,
   kode_kabkota text not null,
+  whatsapp_bi bytea,
   primary key (individu_id, kode_kabkota),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
@@ -1303,12 +1304,18 @@ create table sms_kirim (
   pesan_id text,
   waktu timestamptz not null,
   kode_kabkota text not null,
+  lewat text,
+  hasil text,
   primary key (kabar_id, kode_kabkota),
   check (((acuan >= 0) and (acuan <= 65535))),
+  constraint sms_kirim_hasil check ((hasil = any (array['sampai', 'gagal', 'diam']))) not valid,
+  constraint sms_kirim_lewat check ((lewat = any (array['sms', 'whatsapp']))) not valid,
   foreign key (kabar_id, kode_kabkota) references kabar(kabar_id, kode_kabkota)
 );
+create index sms_kirim_menunggu on sms_kirim (lower(ltrim(pesan_id, '0'))) where ((lewat is not null)
+    and (hasil is null));
 create policy lingkup on sms_kirim using dalam_lingkup(kode_kabkota, null);
-grant insert, select, update (percobaan, diterima, pesan_id, waktu) on sms_kirim to setara_pekerja;
+grant insert, select, update (percobaan, diterima, pesan_id, waktu, lewat, hasil) on sms_kirim to setara_pekerja;
 
 create table usulan (
   perkara_id uuid not null,
@@ -5040,6 +5047,14 @@ create policy baca on sidik_tindakan for select using ((petugas_id = petugas_ses
 create policy buat on sidik_tindakan for insert with check (not (petugas_id is distinct from petugas_sesi()));
 grant insert, select on sidik_tindakan to setara_nasional, setara_pekerja, setara_petugas;
 
+create table pesan_dijawab (
+  pesan_bi bytea not null,
+  kedaluwarsa timestamptz not null,
+  primary key (pesan_bi)
+);
+create policy sistem on pesan_dijawab to setara_pekerja using (peran_sesi() = 'sistem');
+grant delete, insert, select on pesan_dijawab to setara_pekerja;
+
 create table log_checkpoint (
   satu boolean default true not null,
   vkey text not null,
@@ -5820,3 +5835,15 @@ create or replace function pembaca_kiriman() returns boolean language sql stable
     return (coalesce(current_setting('app.peran', true), '') = any (array['petugas_lapangan', 'verifikator', 'kepala_opd',
       'perguruan_tinggi', 'peneliti']));
 -- may call it: everybody
+
+create or replace function pilih_whatsapp(pengirim bytea, pilih boolean)
+    returns integer language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  jumlah integer;
+  pilihan bytea := case when pilih then pengirim end;
+begin
+  update public.sms_tujuan t set whatsapp_bi = pilihan where t.pengirim_bi = pengirim and t.berhenti is null;
+  get diagnostics jumlah = row_count;
+  return jumlah;
+end $$;
+-- may call it: setara_petugas

@@ -87,6 +87,7 @@ const CHANGEABLE = [
   'delete petugas_perangkat', // browsers of an officer who lost all keys
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
+  'delete pesan_dijawab', // ids of messages that can't come again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
   'delete tantangan', // used once

@@ -17,6 +17,10 @@ export interface Smsc {
    * earlier one.
    */
   terkirim: SentSms[]
+  /** Every request, as it came. */
+  requests: PDU[]
+  /** The ids of the next accepted messages. */
+  ids: string[]
   /** The kinds of sessions that were opened. */
   bound: string[]
   /**
@@ -24,7 +28,7 @@ export interface Smsc {
    * fast.
    */
   next: ('putus' | 'tolak' | 'cepat')[]
-  /** Delivers a message and resolves to the status of the answer, or 'putus' when the connection was lost first. */
+  /** `fields.command` may name another than deliver_sm. Delivers a message and resolves to the status of the answer, or 'putus' when the connection was lost first. */
   deliver(nomor: string, text: string, fields?: Readonly<Record<string, unknown>>): Promise<number | 'putus'>
   /** Closes all connections. */
   cut(): void
@@ -50,11 +54,16 @@ export async function createSmsc(): Promise<Smsc> {
       user: 'setara',
       sandi: 'rahasia',
       nomor: '1500',
+      pengirim: '1500',
+      system_type: '',
+      tujuan: '628',
       per_detik: 1_000,
       tunggu_ms: 2_000,
       denyut_ms: 60_000,
     },
     terkirim: [],
+    requests: [],
+    ids: [],
     bound: [],
     next: [],
     deliver: (nomor, text, fields) => deliver(receiverOf(sessions), nomor, text, fields),
@@ -71,6 +80,7 @@ export async function createSmsc(): Promise<Smsc> {
     },
   }
   function serve(session: Session, pdu: PDU): void {
+    smsc.requests.push(pdu)
     if (pdu.command.startsWith('bind_')) {
       const isKnown = pdu.system_id === 'setara' && pdu.password === 'rahasia'
       session.send(pdu.response({ command_status: isKnown ? 0 : 0x0e }))
@@ -101,7 +111,7 @@ function take(smsc: Smsc, session: Session, pdu: PDU): void {
   if (before < 0) smsc.terkirim.push(pesan)
   else smsc.terkirim[before] = pesan
   if (fault === 'putus') session.destroy()
-  else session.send(pdu.response({ message_id: `id${smsc.terkirim.length}` }))
+  else session.send(pdu.response({ message_id: smsc.ids.shift() ?? `id${smsc.terkirim.length}` }))
 }
 
 function receiverOf(sessions: ReadonlyMap<Session, string>): Session {
@@ -114,12 +124,12 @@ function deliver(
   session: Session,
   nomor: string,
   text: string,
-  fields: Readonly<Record<string, unknown>> = {},
+  { command, ...fields }: Readonly<Record<string, unknown>> = {},
 ) {
   return new Promise<number | 'putus'>((resolve) => {
     const cut = () => resolve('putus')
     session.on('close', cut)
-    const pdu = new smpp.PDU('deliver_sm', {
+    const pdu = new smpp.PDU(typeof command === 'string' ? command : 'deliver_sm', {
       source_addr: nomor,
       destination_addr: '1500',
       short_message: text,

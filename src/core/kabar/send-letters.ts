@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { SMS_ONLY } from './kabar.ts'
+import { type KabarKey, recordHasil } from './record-report.ts'
+import { CHOSE_WHATSAPP } from './sms-target.ts'
 
 export const LETTER_JOB = 'kabar.surat'
 
@@ -11,18 +13,41 @@ export const SMS_TRIES = 6
 const SMS_HOURS = 24
 /** The last try may still be under way for so long. */
 const ANSWER_MINUTES = 5
+/** A telephone may be off for a weekend. After that, no report counts as not delivered. */
+const REPORT_HOURS = 72
 const AT_ONCE = 5_000
+
+/** Which carriers are set up. */
+interface Carriers {
+  hasSms: boolean
+  hasWhatsapp: boolean
+}
 
 /**
  * Job kabar.surat: a notice that can't go by SMS becomes a letter. There is no operator, the number has said STOP,
- * or the operator has not taken it. Notices about payments never become letters.
+ * the operator has not taken it, or has never reported its delivery. Notices about payments never become letters.
  */
-export async function sendLetters(setara: ActDeps, sistem: Actor, hasOperator: boolean): Promise<void> {
+export async function sendLetters(setara: ActDeps, sistem: Actor, carriers: Carriers): Promise<void> {
   for (let turned = AT_ONCE; turned === AT_ONCE; )
-    turned = await runAct(setara, sistem, (act) => turnSome(act, hasOperator))
+    turned = await runAct(setara, sistem, (act) => turnSome(act, carriers))
+  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, turnUnreported)
 }
 
-async function turnSome({ tx, now }: Act, hasOperator: boolean): Promise<number> {
+async function turnUnreported(act: Act): Promise<number> {
+  const tooOld = new Date(act.now.getTime() - REPORT_HOURS * 3_600_000)
+  const { rows } = await sql<KabarKey>`select kabar_id, kode_kabkota from sms_kirim
+    where lewat is not null and hasil is null and waktu <= ${tooOld} limit ${AT_ONCE}`.execute(act.tx)
+  for (const [kode_kabkota, list] of Map.groupBy(rows, (row) => row.kode_kabkota))
+    await recordHasil(
+      act,
+      kode_kabkota,
+      list.map((row) => row.kabar_id),
+      'diam',
+    )
+  return rows.length
+}
+
+async function turnSome({ tx, now }: Act, { hasSms, hasWhatsapp }: Carriers): Promise<number> {
   const tooOld = new Date(now.getTime() - SMS_HOURS * 3_600_000)
   const answered = new Date(now.getTime() - ANSWER_MINUTES * 60_000)
   const { rows } = await sql<{ kabar_id: string }>`
@@ -31,7 +56,8 @@ async function turnSome({ tx, now }: Act, hasOperator: boolean): Promise<number>
     left join sms_kirim k on k.kabar_id = p.kabar_id and k.kode_kabkota = p.kode_kabkota
     where p.kanal = 'sms' and p.status = 'antre' and p.kode <> all (${SMS_ONLY}::text[])
       and (k.waktu is null or k.waktu <= ${answered})
-      and (${!hasOperator} or t.individu_id is null or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
+      and (not (${hasSms} or ${hasWhatsapp} and ${CHOSE_WHATSAPP})
+        or t.individu_id is null or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
     limit ${AT_ONCE}`.execute(tx)
   if (rows.length === 0) return 0
   await sql`update kabar set kanal = 'surat'

@@ -55,5 +55,16 @@ export async function stopOtherTarget(act: Act, individu_id: string, nomor: stri
 
 /** Stops all notices to this number. */
 export async function stopTarget(act: Act, pengirim_bi: Buffer): Promise<void> {
+  await chooseWhatsapp(act, pengirim_bi, false)
   await sql`select berhenti_sms(${pengirim_bi})`.execute(act.tx)
+}
+
+/** Did the number of target `t` choose WhatsApp? A new number has not. */
+export const CHOSE_WHATSAPP = sql`coalesce(t.whatsapp_bi = t.pengirim_bi, false)`
+
+/** Chooses WhatsApp for the notices that go to this number, or takes the choice back. Returns for how many people. */
+export async function chooseWhatsapp(act: Act, pengirim_bi: Buffer, isChosen: boolean): Promise<number> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select pilih_whatsapp(${pengirim_bi}, ${isChosen}) as jumlah`.execute(act.tx)
+  return rows[0]?.jumlah ?? 0
 }

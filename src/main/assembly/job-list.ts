@@ -9,16 +9,18 @@ import { CHECK_JOB, FILE_JOB, MATCH_JOB, PEMADANAN_PUTARAN } from '../../records
 import { runCheck, runMatch, runRounds } from '../../records/padan/pemadanan-jobs.ts'
 import { runUnmatched, UNMATCHED_JOB } from '../../benefits/penetapan/skip-checks.ts'
 import { readWitnesses } from '../../oversight/log/ask-witnesses.ts'
+import { deleteOldAnswered } from '../../channels/citizen/sms/answer-whatsapp.ts'
 import { KABAR_SMS, sendKabar } from '../../channels/citizen/sms/send-sms.ts'
 import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-store.ts'
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
+import { hasSms } from '../settings/carriers.ts'
 import { keyDir, planCadangan } from '../settings/config.ts'
 import { FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { joinJobs } from './join-features.ts'
 import { openModelIndividu } from './model-individu.ts'
 import { openServer, type Setara } from './setara.ts'
-import { createSendDeps } from './sms.ts'
+import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 
 /** The system itself, acting under the decree of this installation. */
@@ -110,13 +112,18 @@ function createSmsJobs(
     cron: '20 * * * *',
     run: async () => {
       await runAct(setara, sistem, deleteOldDialogs)
+      await runAct(setara, sistem, deleteOldAnswered)
     },
   }
   const deps = createSendDeps(setara)
   const surat: Job = {
     cron: '* * * * *',
     atStart: true,
-    run: () => sendLetters(setara, sistem, deps !== null),
+    run: () =>
+      sendLetters(setara, sistem, {
+        hasSms: hasSms(setara.config),
+        hasWhatsapp: setara.config.whatsapp !== '',
+      }),
   }
   if (!deps) return { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat }
   const kirim: Job = {

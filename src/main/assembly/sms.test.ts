@@ -13,7 +13,8 @@ import { readConfig } from '../settings/config.ts'
 import { createJobs } from './job-list.ts'
 import { createLog } from '../adapters/log.ts'
 import { createPublicParts } from './citizen.ts'
-import { createSendDeps, startSms } from './sms.ts'
+import { createSendDeps } from './send-deps.ts'
+import { startSms } from './sms.ts'
 
 let testDb: TestDatabase
 let regency: Regency

@@ -1,10 +1,13 @@
+import { checkGateway, openGateway } from '../../channels/citizen/sms/gateway.ts'
+import { checkWhatsapp, openWhatsapp } from '../../channels/citizen/sms/whatsapp.ts'
 import { SmppLink } from '../../channels/citizen/sms/smpp-link.ts'
 import type { Sambungan } from '../../platform/db/sambungan.ts'
+import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import { say } from '../../channels/office/frame/words.ts'
 import { openSurel } from '../../core/petugas/surel-link.ts'
 import type { Config } from '../settings/config.ts'
 import { tryDukcapil } from '../adapters/padan-deps.ts'
-import { smppOf } from './sms.ts'
+import { gatewayOf, smppOf, whatsappOf } from '../settings/carriers.ts'
 
 /**
  * Connects to a service and signs in; returns false when it is not set up. Only with `ke` a message is sent. Throws when
@@ -16,6 +19,7 @@ export async function trySambungan(
   { id, ke } = { id: '', ke: '' },
 ): Promise<boolean> {
   const text = { judul: say('surel.uji.judul'), teks: say('surel.uji') }
+  const message = { nomor: readPhoneNumber(ke) ?? ke, text: text.teks }
   if (sambungan === 'dukcapil') {
     if (config.dukcapil_url === '') return false
     await tryDukcapil(config)
@@ -23,12 +27,20 @@ export async function trySambungan(
     if (config.surel === '') return false
     const surel = openSurel({ alamat: config.surel, dari: config.surel_dari })
     await (ke === '' ? surel.check() : surel.send({ id, ke, ...text }))
+  } else if (sambungan === 'whatsapp') {
+    const whatsapp = whatsappOf(config)
+    if (!whatsapp) return false
+    await (ke === '' ? checkWhatsapp(whatsapp) : openWhatsapp(whatsapp).send(message))
+  } else if (config.gerbang !== '') {
+    const gateway = gatewayOf(config)
+    if (!gateway) return false
+    await (ke === '' ? checkGateway(gateway) : openGateway(gateway).send(message))
   } else {
     const smpp = smppOf(config)
     if (!smpp) return false
     const link = await SmppLink.open('transmitter', smpp)
     try {
-      if (ke !== '') await link.submit(ke, text.teks)
+      if (ke !== '') await link.send(message)
     } finally {
       await link.close()
     }

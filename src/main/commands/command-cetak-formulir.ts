@@ -2,6 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { CariDesa, type FoundVillage } from '../../core/wilayah/village-search.ts'
 import { renderFormulir } from '../../channels/citizen/paper/print-form.ts'
+import { isSenderName } from '../../channels/citizen/sms/smpp-address.ts'
+import { hasSms } from '../settings/carriers.ts'
 import { BAHASA } from '../../platform/web/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { CommandInput } from './command.ts'
@@ -17,7 +19,8 @@ export async function run({ config, options, switches }: CommandInput): Promise<
   const isLarge = switches.has('besar')
   const name = ['formulir', desa?.kode, bahasa, isLarge && 'besar'].filter(Boolean).join('-')
   const path = resolve(options['ke'] ?? join(config.data, 'cetak', `${name}.pdf`))
-  const pdf = await renderFormulir({ bahasa, desa, isLarge, jumlah, nomorSms: config.smpp_nomor })
+  const nomorSms = isSenderName(config.smpp_nomor) ? '' : config.smpp_nomor
+  const pdf = await renderFormulir({ bahasa, desa, isLarge, jumlah, nomorSms, hasSms: hasSms(config) })
   await mkdir(dirname(path), { recursive: true })
   await writeFile(path, pdf)
   console.log(`${jumlah} formulir ditulis ke ${path}. Tiap lembar punya nomor sendiri: jangan difotokopi.`)

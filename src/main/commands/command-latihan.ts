@@ -55,6 +55,8 @@ function besideReal(config: Config): Config {
       database_url: url?.href ?? '',
       latihan: '',
       smpp_alamat: '',
+      gerbang: '',
+      whatsapp: '',
     },
     ...{ alamat: config.latihan === '' ? `http://localhost:${port}` : config.latihan },
   }

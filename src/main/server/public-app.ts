@@ -28,11 +28,13 @@ import { openModelIndividu } from '../assembly/model-individu.ts'
 import { createOfficeDeps } from '../assembly/office.ts'
 import { readRoots } from '../assembly/read-roots.ts'
 import type { Setara } from '../assembly/setara.ts'
-import { createSmsDesk, findSmsNumber } from '../assembly/sms.ts'
+import { createSmsDesk } from '../assembly/sms.ts'
 import { demoDoorRoutes, type DemoState, TryAs } from '../demo/demo-door.tsx'
 import { DEMO_SMS, smsSimulatorRoutes } from '../demo/sms-simulator.tsx'
+import { findSmsNumber, hasSms } from '../settings/carriers.ts'
 import { readOrigin } from '../settings/origin.ts'
 import { createHealthCheck } from './health.ts'
+import { messageRoutes } from './message-routes.ts'
 import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
 
@@ -60,6 +62,10 @@ export function createSetaraApp(
     nomorSms,
     (err) => log.warn({ err }, 'kantor'),
   )
+  const carriers = {
+    hasSms: hasSms(config),
+    nomorWhatsapp: config.whatsapp && config.whatsapp_nomor.replace(/[^\d]/g, '').replace(/^62/, '0'),
+  }
   return createApp({
     logger: log,
     findActor: (text, peran) => findActor(setara, text, peran),
@@ -67,13 +73,14 @@ export function createSetaraApp(
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
     demoDay: demo.day,
-    service: service.now,
+    service: () => ({ ...service.now(), ...carriers }),
     // in a demo all requests come from this machine, so the rate limit must be high
     ...(setara.purpose !== 'nyata' && { perMinute: 1e6 }),
     proxies: PROXIES[config.proxy],
     routes: [
       metricsRoute(setara),
       service.addTo,
+      ...messageRoutes(setara, publik),
       ...frontRoutes(setara, publik, demo, practice),
       ...(setara.purpose === 'nyata' ? [] : [tokenRoutes(setara)]),
       ...featureRoutes(setara, publik, practice, demo.registry ?? (() => createPadanDeps(setara))),

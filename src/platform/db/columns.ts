@@ -1835,6 +1835,10 @@ export const COLUMNS = {
     hasil_enc: 'bytea',
     kode_kabkota: 'text',
   },
+  pesan_dijawab: {
+    pesan_bi: 'bytea',
+    kedaluwarsa: 'timestamp with time zone',
+  },
   petugas: {
     petugas_id: 'uuid',
     nama: 'text',
@@ -2057,6 +2061,8 @@ export const COLUMNS = {
     pesan_id: 'text',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    lewat: 'text',
+    hasil: 'text',
   },
   sms_tujuan: {
     individu_id: 'uuid',
@@ -2065,6 +2071,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     berhenti: 'timestamp with time zone',
     kode_kabkota: 'text',
+    whatsapp_bi: 'bytea',
   },
   surat_periksa: {
     surat_id: 'uuid',

@@ -2,7 +2,7 @@ import type pg from 'pg'
 import { describeError } from '../lib/describe-error.ts'
 
 /** The services outside that an installation may call. */
-export const SAMBUNGAN = ['dukcapil', 'sms', 'surel'] as const
+export const SAMBUNGAN = ['dukcapil', 'sms', 'surel', 'whatsapp'] as const
 export type Sambungan = (typeof SAMBUNGAN)[number]
 
 /**

@@ -1990,6 +1990,11 @@ export interface Perubahan {
   kode_kabkota: string
 }
 
+export interface PesanDijawab {
+  pesan_bi: Buffer
+  kedaluwarsa: Date
+}
+
 export interface Petugas {
   petugas_id: string
   nama: string
@@ -2232,6 +2237,8 @@ export interface SmsKirim {
   pesan_id: string | null
   waktu: Date
   kode_kabkota: string
+  lewat: string | null
+  hasil: string | null
 }
 
 export interface SmsTujuan {
@@ -2241,6 +2248,7 @@ export interface SmsTujuan {
   created_at: Generated<Date>
   berhenti: Date | null
   kode_kabkota: string
+  whatsapp_bi: Buffer | null
 }
 
 export interface SuratPeriksa {
@@ -2702,6 +2710,7 @@ export interface DB {
   perpanjangan: Perpanjangan
   persetujuan: Persetujuan
   perubahan: Perubahan
+  pesan_dijawab: PesanDijawab
   petugas: Petugas
   petugas_kunci: PetugasKunci
   petugas_perangkat: PetugasPerangkat

@@ -21,6 +21,10 @@ export interface Service {
   layanan?: readonly { kode_kabkota: string; nama: string }[]
   /** The number that answers SMS; '' when there is none. */
   nomorSms: string
+  /** Notices go by SMS, even if only from a name that nobody can write to. */
+  hasSms?: boolean
+  /** The WhatsApp number that the program answers; '' without one. */
+  nomorWhatsapp?: string
 }
 
 export interface ServiceOffice {

@@ -92,15 +92,22 @@ function OtherWays({ context }: { context: PageContext }) {
 
 /** Which word to send to which number. */
 export function SmsWay({ context }: { context: PageContext }) {
-  const { depan } = wordsIn(context.bahasa)
-  const nomor = context.service?.nomorSms ?? ''
-  if (nomor === '') return null
+  const { depan, whatsapp } = wordsIn(context.bahasa)
+  const { nomorSms = '', nomorWhatsapp = '' } = context.service ?? {}
+  const ways = [
+    { text: depan.sms, nomor: nomorSms, link: DIAL.sms },
+    { text: whatsapp.depan, nomor: nomorWhatsapp, link: DIAL.whatsapp },
+  ].filter(({ nomor }) => nomor !== '')
   return (
-    <p class="govuk-body">
-      {depan.sms}{' '}
-      <a class="govuk-link" href={DIAL.sms(nomor)}>
-        {nomor}
-      </a>
-    </p>
+    <>
+      {ways.map(({ text, nomor, link }) => (
+        <p class="govuk-body">
+          {text}{' '}
+          <a class="govuk-link" href={link(nomor)}>
+            {nomor}
+          </a>
+        </p>
+      ))}
+    </>
   )
 }

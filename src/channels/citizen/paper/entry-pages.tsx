@@ -167,7 +167,7 @@ function ConditionFields(props: EntryProps) {
       <Box
         {...props}
         name="telepon"
-        label={`10. ${props.context.service?.nomorSms ? formulir.telepon : formulir.teleponSaja}`}
+        label={`10. ${props.context.service?.nomorSms || props.context.service?.hasSms ? formulir.telepon : formulir.teleponSaja}`}
         kode="telepon"
         isDigits
       />

@@ -29,8 +29,8 @@ export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCo
         const only = typed === undefined ? null : desa.findOnly(typed)
         if (typed !== undefined && only === null) throw new Problem('masukan.tidak_sah', { isian: 'desa' })
         if (only && isOutside(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
-        const { nomorSms = '' } = pageContext(request).service ?? {}
-        const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms }
+        const { nomorSms = '', hasSms = false } = pageContext(request).service ?? {}
+        const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms, hasSms }
         const pdf = await renderFormulir(form)
         return sendDownload(reply, {
           name: 'formulir-usulan.pdf',

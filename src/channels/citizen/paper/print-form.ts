@@ -20,6 +20,8 @@ export interface PrintForm {
   jumlah: number
   /** The number that answers SMS; '' when there is none. */
   nomorSms: string
+  /** Notices go by SMS, also without a number to write to. */
+  hasSms?: boolean
 }
 
 const TEMPLATE = readFileSync(new URL('form.typ', import.meta.url), 'utf8')
@@ -30,7 +32,7 @@ export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
   const { formulir: kata, depan } = wordsIn(bahasa)
   const lembar = await Promise.all(Array.from({ length: cetak.jumlah }, () => createSheet(bahasa)))
   const shared = {
-    telepon: nomorSms === '' ? kata.teleponSaja : kata.telepon,
+    telepon: nomorSms === '' && !cetak.hasSms ? kata.teleponSaja : kata.telepon,
     kesulitanKata: Object.values(optionsOf(bahasa, 'kesulitan', RANAH)),
     keliruKata: Object.values(optionsOf(bahasa, 'keliru', KOLOM_PERUBAHAN)),
   }

@@ -25,6 +25,7 @@ import type { TicketLock } from '../case/ticket-lock.ts'
 import { converseRating } from './penilaian-sms.ts'
 import { converse, sayAnswer, sayStatus, SMS_START, type SmsStep, type SmsTask } from './sms.ts'
 import { findDialog, saveDialog, type SmsRecord } from './sms-store.ts'
+import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
 
 export interface SmsDeps extends ActDeps {
   desa: CariDesa
@@ -43,6 +44,7 @@ export interface IncomingSms {
   nomor: string
   text: string
   pesan_id: string | null
+  isWhatsapp?: true
 }
 
 const USUL_PER_DAY = 3
@@ -118,13 +120,16 @@ export class SmsDesk {
     const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
     const dialog = catatan?.dialog ?? SMS_START
     const { penilaian: _ended, ...others } = dialog
-    const langkah =
-      (await converseRating(this.#deps, dialog, masuk.text, asal)) ?? converse(others, masuk.text, tahu)
+    const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
+    const langkah: SmsStep = wish
+      ? { dialog, jawab: '' }
+      : ((await converseRating(this.#deps, dialog, masuk.text, asal)) ?? converse(others, masuk.text, tahu))
     const ready = await this.#prepare(langkah, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
-      const jawab = ready.usul
-        ? await this.#propose(act, ready.usul, masuk, langkah.dialog.bahasa)
-        : ready.jawab
+      const { bahasa } = langkah.dialog
+      let jawab = ready.usul ? await this.#propose(act, ready.usul, masuk, bahasa) : ready.jawab
+      if (wish) jawab = await grantWish(act, wish, pengirim_bi, bahasa)
+      else if (masuk.isWhatsapp) jawab = sayOnWhatsapp(jawab, bahasa, ready.usul !== null)
       if (ready.isStop) await stopTarget(act, pengirim_bi)
       const answered = [...(catatan?.answered ?? []), { pesan, waktu: act.now.toISOString(), jawab }].slice(
         -KEPT,

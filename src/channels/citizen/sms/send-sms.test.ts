@@ -34,7 +34,10 @@ beforeEach(async () => {
 })
 
 const send = () =>
-  sendKabar({ ...regency.setara, open: () => SmppLink.open('transmitter', smsc.options) }, actor('sistem'))
+  sendKabar(
+    { ...regency.setara, open: { sms: () => SmppLink.open('transmitter', smsc.options) } },
+    actor('sistem'),
+  )
 
 /** Creates a notice for a person, who asked for SMS or did not. */
 async function tell(nama: string, nomor: string | null, kode: KodeKabar = 'usulan.disahkan') {

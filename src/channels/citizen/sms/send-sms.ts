@@ -1,21 +1,22 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { toGsm7 } from './gsm7.ts'
-import { uuidBytes } from '../../../platform/lib/uuid.ts'
 import { KABAR } from '../../../core/kabar/kabar.ts'
 import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
-import { targetCell } from '../../../core/kabar/sms-target.ts'
-import { type SmppLink, SmppRefused } from './smpp-link.ts'
+import { CHOSE_WHATSAPP, targetCell } from '../../../core/kabar/sms-target.ts'
+import { type Carrier, Refused } from './carrier.ts'
+import { referenceOf } from './smpp-link.ts'
 
 export const KABAR_SMS = 'kabar.sms'
 
+type Lewat = 'sms' | 'whatsapp'
+
 export interface SendDeps extends ActDeps {
-  /** Opens a send-only connection to the operator. */
-  open(): Promise<SmppLink>
+  /** Opens a carrier, for each way that is set up. */
+  open: Partial<Record<Lewat, () => Promise<Carrier>>>
 }
 
 const AT_ONCE = 100
@@ -34,19 +35,33 @@ interface Outgoing {
 }
 
 /**
- * Sends waiting notices to people who asked for SMS. Each try is recorded before it is sent, and a message that the
+ * Sends waiting notices to people who asked for them. Each try is recorded before it is sent, and a message that the
  * operator has accepted is never sent again. When the operator's answer was lost, the next try has the same reference
  * and asks to replace the earlier message. Returns how many messages the operator accepted.
  */
 export async function sendKabar(deps: SendDeps, sistem: Actor): Promise<number> {
-  const regencies = await runAct(deps, sistem, findRegencies)
+  // one carrier's failure does not hold up the other
+  const rounds = await Promise.allSettled([sendBy(deps, sistem, 'sms'), sendBy(deps, sistem, 'whatsapp')])
+  let sent = 0
+  for (const round of rounds) {
+    if (round.status === 'rejected') throw round.reason
+    sent += round.value
+  }
+  return sent
+}
+
+async function sendBy(deps: SendDeps, sistem: Actor, lewat: Lewat): Promise<number> {
+  const open = deps.open[lewat]
+  if (!open) return 0
+  const due = sql`${DUE} and (${deps.open.whatsapp !== undefined} and ${CHOSE_WHATSAPP}) = ${lewat === 'whatsapp'}`
+  const regencies = await runAct(deps, sistem, (act) => findRegencies(act, due))
   if (regencies.length === 0) return 0
-  const link = await deps.open()
+  const link = await open()
   let sent = 0
   try {
     for (const kode_kabkota of regencies)
       for (;;) {
-        const list = await runAct(deps, sistem, (act) => claim(act, kode_kabkota))
+        const list = await runAct(deps, sistem, (act) => claim(act, due, kode_kabkota, lewat))
         if (list.length === 0) break
         for (const { message, nomor } of list)
           if (await sendOne(deps, sistem, link, message, nomor)) sent += 1
@@ -61,33 +76,44 @@ const DUE = sql`
   from kabar p
   join sms_tujuan t using (individu_id, kode_kabkota)
   left join sms_kirim k using (kabar_id, kode_kabkota)
-  where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null
+  where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null and k.hasil is null
     and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
 
 /** Regencies with notices to send. */
-async function findRegencies(act: Act): Promise<string[]> {
-  const { rows } = await sql<{ kode_kabkota: string }>`select distinct kode_kabkota ${DUE}`.execute(act.tx)
+async function findRegencies(act: Act, due: RawBuilder<unknown>): Promise<string[]> {
+  const { rows } = await sql<{ kode_kabkota: string }>`select distinct kode_kabkota ${due}`.execute(act.tx)
   return rows.map((row) => row.kode_kabkota)
 }
 
 /** Records the next try of the notices to send in a regency, so that no other process sends them at the same time. */
-async function claim(act: Act, kode_kabkota: string): Promise<{ message: Outgoing; nomor: string }[]> {
+async function claim(
+  act: Act,
+  due: RawBuilder<unknown>,
+  kode_kabkota: string,
+  lewat: Lewat,
+): Promise<{ message: Outgoing; nomor: string }[]> {
   const { rows } = await sql<Outgoing>`
     select kabar_id, individu_id, p.perkara_id, p.kode, kode_kabkota, t.nomor_enc,
       coalesce(k.percobaan, 0) + 1 as percobaan,
       exists (select from kabar p2 join sms_kirim k2 using (kabar_id, kode_kabkota)
         where p2.individu_id = p.individu_id and p2.kode_kabkota = ${kode_kabkota}
           and p2.kabar_id <> p.kabar_id and k2.diterima > jam() - interval '3 days') as ada_lain
-    ${DUE} and kode_kabkota = ${kode_kabkota}
+    ${due} and kode_kabkota = ${kode_kabkota}
     order by p.created_at limit ${AT_ONCE} for update of p skip locked`.execute(act.tx)
   await insertRows(
     act.tx,
     'sms_kirim',
     rows.map(({ kabar_id, percobaan }) => ({
-      ...{ kabar_id, kode_kabkota, percobaan, acuan: referenceOf(kabar_id), waktu: act.now },
+      kabar_id,
+      kode_kabkota,
+      percobaan,
+      lewat,
+      acuan: referenceOf(kabar_id),
+      waktu: act.now,
     })),
-    sql`(kabar_id, kode_kabkota) do update set percobaan = excluded.percobaan, waktu = excluded.waktu`,
+    sql`(kabar_id, kode_kabkota) do update set percobaan = excluded.percobaan, waktu = excluded.waktu,
+      lewat = excluded.lewat`,
   )
   const keys = await openSubjectKeys(
     act,
@@ -101,16 +127,11 @@ async function claim(act: Act, kode_kabkota: string): Promise<{ message: Outgoin
   })
 }
 
-/** The reference of a notice, the same for each try. SMPP has only 16 bits for it. */
-function referenceOf(kabar_id: string): number {
-  return uuidBytes(kabar_id).readUInt16BE(14)
-}
-
-/** Sends one message. After a refusal it is retried later; a broken connection ends the round (SmppBroken). */
+/** Sends one message. After a refusal it is retried later; a broken connection ends the round. */
 async function sendOne(
   deps: SendDeps,
   sistem: Actor,
-  link: SmppLink,
+  link: Carrier,
   message: Outgoing,
   nomor: string,
 ): Promise<boolean> {
@@ -118,32 +139,29 @@ async function sendOne(
   if (text === null) return false
   // replace only when no other notice is in delivery: then the earlier try is the only message that can be replaced
   const isReplacing = message.percobaan > 1 && !message.ada_lain
-  const fields = {
-    user_message_reference: referenceOf(message.kabar_id),
-    replace_if_present_flag: isReplacing ? 1 : 0,
-  }
   try {
-    const pesan_id = await link.submit(nomor, text, fields)
+    const pesan_id = await link.send({ nomor, text, kabar: message, isReplacing })
     await runAct(deps, sistem, (act) => recordTaken(act, message, pesan_id))
     return true
   } catch (error) {
-    if (error instanceof SmppRefused) return false
+    if (error instanceof Refused) return false
     throw error
   }
 }
 
 function sayKabar(kode: string): string | null {
   const texts: Readonly<Record<string, string>> = KABAR
-  const text = texts[kode]
-  return text === undefined ? null : toGsm7(text)
+  return texts[kode] ?? null
 }
 
 async function recordTaken(act: Act, message: Outgoing, pesan_id: string): Promise<void> {
   const { kabar_id, kode_kabkota, individu_id: subject_id, perkara_id, kode } = message
-  await sql`update sms_kirim set diterima = jam(), pesan_id = ${pesan_id.slice(0, 64)}
+  await sql`update sms_kirim set diterima = jam(), pesan_id = ${pesan_id.slice(0, 256) || null}
     where kabar_id = ${kabar_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await sql`update kabar set status = 'terkirim'
-    where kabar_id = ${kabar_id} and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(act.tx)
+    where kabar_id = ${kabar_id} and kode_kabkota = ${kode_kabkota} and status = 'antre' and kanal = 'sms'`.execute(
+    act.tx,
+  )
   const isi = { kanal: 'sms', kode, kabar_id, percobaan: message.percobaan }
   await recordAudit(act, { jenis: 'kabar.kirim', kode_kabkota, subject_id, perkara_id, isi })
 }

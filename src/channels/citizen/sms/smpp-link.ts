@@ -1,4 +1,8 @@
 import smpp, { type PDU, type Session } from 'smpp'
+import { uuidBytes } from '../../../platform/lib/uuid.ts'
+import { type Carrier, type Message, Refused } from './carrier.ts'
+import { toGsm7 } from './gsm7.ts'
+import { destinationOf, type NumberForm, sourceOf } from './smpp-address.ts'
 
 /** How to connect to the operator. */
 export interface SmppOptions {
@@ -8,6 +12,10 @@ export interface SmppOptions {
   sandi: string
   /** The number that people send their SMS to. */
   nomor: string
+  /** The number or name that notices come from. Answers come from `nomor`, so that people can reply. */
+  pengirim: string
+  system_type: string
+  tujuan: NumberForm
   per_detik: number
   /** Timeout for an answer, and interval of the keep-alive messages. */
   tunggu_ms: number
@@ -22,20 +30,27 @@ export class SmppBroken extends Error {
 }
 
 /** The operator refused the request. */
-export class SmppRefused extends Error {
-  readonly code: string
+export class SmppRefused extends Refused {
   readonly status: number
   constructor(status: number) {
-    super('the operator said no')
+    super(`smpp.${status}`)
     this.status = status
-    this.code = `smpp.${status}`
   }
 }
 
 const OK = 0
+/** ESME_RX_T_APPN: temporary error, deliver it again. */
+export const LATER = 0x64
+/** A receipt when the message has arrived or has failed for good. */
+const FINAL_RECEIPT = 1
+
+/** The reference of a notice, the same for each try. SMPP has only 16 bits for it. */
+export function referenceOf(kabar_id: string): number {
+  return uuidBytes(kabar_id).readUInt16BE(14)
+}
 
 /** One bound SMPP session. It ends when the connection breaks; the caller then opens a new one. */
-export class SmppLink {
+export class SmppLink implements Carrier {
   readonly #session: Session
   readonly #options: SmppOptions
   readonly #waiting = new Set<(error: Error) => void>()
@@ -76,12 +91,14 @@ export class SmppLink {
     const session = smpp.connect({ url: options.alamat })
     const link = new SmppLink(session, options, on.close ?? (() => {}))
     const { deliver } = on
-    if (deliver) session.on('deliver_sm', (pdu) => deliver(pdu, link))
+    for (const command of ['deliver_sm', 'data_sm'])
+      session.on(command, (pdu) => (deliver ? deliver(pdu, link) : link.acknowledge(pdu, LATER)))
     await link.#connected(options.alamat.startsWith('ssmpp:') ? 'secureConnect' : 'connect')
     try {
       await link.#ask(`bind_${jenis}`, {
         system_id: options.user,
         password: options.sandi,
+        system_type: options.system_type,
         interface_version: 0x34,
       })
     } catch (error) {
@@ -95,15 +112,21 @@ export class SmppLink {
     return this.#isOpen
   }
 
+  send({ nomor, text, kabar, isReplacing }: Message): Promise<string> {
+    const notice = kabar && {
+      registered_delivery: FINAL_RECEIPT,
+      user_message_reference: referenceOf(kabar.kabar_id),
+      replace_if_present_flag: isReplacing ? 1 : 0,
+    }
+    return this.submit(nomor, toGsm7(text), { ...sourceOf(this.#options.pengirim), ...notice })
+  }
+
   /** Sends one message in the SMS alphabet, at most at the agreed rate. Resolves to the operator's id for it. */
   async submit(nomor: string, text: string, fields: Readonly<Record<string, unknown>> = {}): Promise<string> {
     await this.#turn()
     const answer = await this.#ask('submit_sm', {
-      source_addr: this.#options.nomor,
-      source_addr_ton: 0,
-      dest_addr_ton: 1,
-      dest_addr_npi: 1,
-      destination_addr: nomor,
+      ...sourceOf(this.#options.nomor || this.#options.pengirim),
+      ...destinationOf(nomor, this.#options.tujuan),
       data_coding: 0,
       short_message: text,
       ...fields,

@@ -13,7 +13,11 @@ declare module 'smpp' {
     command_status: number
     sequence_number: number
     source_addr?: string
+    source_addr_ton?: number
     destination_addr?: string
+    dest_addr_ton?: number
+    registered_delivery?: number
+    message_state?: number
     esm_class?: number
     data_coding?: number
     replace_if_present_flag?: number
@@ -26,6 +30,7 @@ declare module 'smpp' {
     sar_total_segments?: number
     sar_segment_seqnum?: number
     system_id?: string
+    system_type?: string
     password?: string
     isResponse(): boolean
     response(fields?: Readonly<Record<string, unknown>>): PDU

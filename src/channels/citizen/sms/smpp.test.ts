@@ -43,6 +43,7 @@ before(async () => {
       masuk.push(pesan)
       return meja.answer(pesan)
     },
+    report: async () => true,
     onEvent: () => {},
   })
   await smsc.ready()

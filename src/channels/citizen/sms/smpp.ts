@@ -1,10 +1,14 @@
 import type { PDU } from 'smpp'
+import type { Report } from '../../../core/kabar/record-report.ts'
 import type { IncomingSms } from './answer-sms.ts'
 import { SmsParts } from './sms-parts.ts'
-import { SmppLink, type SmppOptions, SmppRefused } from './smpp-link.ts'
+import { LATER, SmppLink, type SmppOptions, SmppRefused } from './smpp-link.ts'
+import { readReceipt } from './smpp-receipt.ts'
 
 export interface SmppDeps {
   answer(masuk: IncomingSms): Promise<string | null>
+  /** Records a delivery receipt; false when no notice is known by its id. */
+  report(report: Report): Promise<boolean>
   onEvent(event: 'sms.siap' | 'sms.putus', error?: unknown): void
 }
 
@@ -13,8 +17,8 @@ export interface SmsDoor {
   stop(): Promise<void>
 }
 
-/** ESME_RX_T_APPN: temporary error, deliver it again. */
-const LATER = 0x64
+/** A receipt can come before the worker has stored the id of its message. */
+const EARLY_MS = [100, 500, 1_500]
 /** ESME_RMSGQFUL and ESME_RTHROTTLED: we send too fast for the operator. */
 const SLOWER = new Set([0x14, 0x58])
 const SLOWER_MS = 1_000
@@ -87,10 +91,25 @@ class Transceiver implements SmsDoor {
   #take(pdu: PDU, link: SmppLink): void {
     if (this.#isStopped) return link.acknowledge(pdu, LATER)
     const masuk = isReceipt(pdu) ? null : this.#parts.read(pdu)
-    // a delivery receipt, an incomplete message, a picture or an advertisement: acknowledged without an answer
-    if (!masuk) return link.acknowledge(pdu)
-    const work = this.#answer(pdu, link, masuk).finally(() => this.#busy.delete(work))
+    const report = isReceipt(pdu) ? readReceipt(pdu) : null
+    const task = masuk ? this.#answer(pdu, link, masuk) : report && this.#report(pdu, link, report)
+    // a receipt without a result, an incomplete message, a picture or an advertisement: acknowledged without an answer
+    if (!task) return link.acknowledge(pdu)
+    const work = task.finally(() => this.#busy.delete(work))
     this.#busy.add(work)
+  }
+
+  async #report(pdu: PDU, link: SmppLink, report: Report): Promise<void> {
+    try {
+      for (const wait_ms of [0, ...EARLY_MS]) {
+        await new Promise((resolve) => setTimeout(resolve, wait_ms))
+        if (await this.#deps.report(report)) break
+      }
+      link.acknowledge(pdu)
+    } catch (error) {
+      this.#deps.onEvent('sms.putus', error)
+      link.acknowledge(pdu, LATER)
+    }
   }
 
   async #answer(pdu: PDU, link: SmppLink, masuk: IncomingSms): Promise<void> {

@@ -1,6 +1,6 @@
 import type { PDU, ShortMessage } from 'smpp'
 import type { IncomingSms } from './answer-sms.ts'
-import { readSenderNumber } from '../../../platform/lib/phone-number.ts'
+import { readAddress } from './smpp-address.ts'
 
 const KEPT_MS = 10 * 60_000
 const MOST_PARTS = 8
@@ -22,7 +22,7 @@ export class SmsParts {
 
   /** The message, once all its parts have arrived; null until then, and when it is not a text message from a person. */
   read(pdu: PDU): IncomingSms | null {
-    const nomor = readSenderNumber(pdu.source_addr ?? '')
+    const nomor = readAddress(pdu.source_addr, pdu.source_addr_ton)
     const body = hasText(pdu.short_message) ? pdu.short_message : pdu.message_payload
     const text = body?.message
     if (nomor === null || typeof text !== 'string') return null

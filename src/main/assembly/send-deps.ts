@@ -1,0 +1,27 @@
+import type { Carrier } from '../../channels/citizen/sms/carrier.ts'
+import { openGateway } from '../../channels/citizen/sms/gateway.ts'
+import type { SendDeps } from '../../channels/citizen/sms/send-sms.ts'
+import { SmppLink } from '../../channels/citizen/sms/smpp-link.ts'
+import { openWhatsapp } from '../../channels/citizen/sms/whatsapp.ts'
+import { callNoted, type Sambungan } from '../../platform/db/sambungan.ts'
+import { gatewayOf, smppOf, whatsappOf } from '../settings/carriers.ts'
+import type { Setara } from './setara.ts'
+
+/** The dependencies of the job that sends notices; null without a carrier. */
+export function createSendDeps({
+  db,
+  keystore,
+  config,
+}: Pick<Setara, 'db' | 'keystore' | 'config'>): SendDeps | null {
+  const [smpp, gateway, whatsapp] = [smppOf(config), gatewayOf(config), whatsappOf(config)]
+  // over HTTP there is no connection to open, so each message shows how the service is
+  const noted = (nama: Sambungan, carrier: Carrier) => async (): Promise<Carrier> => ({
+    send: (message) => callNoted(db.pools.pekerja, nama, () => carrier.send(message)),
+    close: () => carrier.close(),
+  })
+  const open: SendDeps['open'] = {}
+  if (smpp) open.sms = () => callNoted(db.pools.pekerja, 'sms', () => SmppLink.open('transmitter', smpp))
+  if (gateway) open.sms = noted('sms', openGateway(gateway))
+  if (whatsapp) open.whatsapp = noted('whatsapp', openWhatsapp(whatsapp))
+  return open.sms || open.whatsapp ? { db, keystore, open } : null
+}

@@ -1,0 +1,38 @@
+import { runAct } from '../../platform/audit/act.ts'
+import { callNoted } from '../../platform/db/sambungan.ts'
+import type { AppDeps } from '../../platform/http/app.ts'
+import { recordReport, type Report } from '../../core/kabar/record-report.ts'
+import type { IncomingSms } from '../../channels/citizen/sms/answer-sms.ts'
+import { createWhatsappDesk } from '../../channels/citizen/sms/answer-whatsapp.ts'
+import { gatewayRoutes } from '../../channels/citizen/sms/gateway-routes.ts'
+import { replyWhatsapp } from '../../channels/citizen/sms/whatsapp.ts'
+import { whatsappRoutes } from '../../channels/citizen/sms/whatsapp-routes.ts'
+import type { PublicParts } from '../assembly/citizen.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { sistemOf } from '../assembly/job-list.ts'
+import { createSmsDesk } from '../assembly/sms.ts'
+import { gatewayOf, whatsappOf } from '../settings/carriers.ts'
+
+/** What a gateway and WhatsApp call. A carrier that is not set up has no routes. */
+export function messageRoutes(setara: Setara, publik: PublicParts): AppDeps['routes'] {
+  const { db, keystore, config, log } = setara
+  const [gateway, whatsapp] = [gatewayOf(config), whatsappOf(config)]
+  if (!gateway && !whatsapp) return []
+  const sistem = sistemOf(config)
+  const meja = createSmsDesk(setara, publik)
+  const answer = (masuk: IncomingSms) => meja.answer(masuk)
+  const report = (one: Report) => runAct(setara, sistem, (act) => recordReport(act, one))
+  const routes = gateway ? [gatewayRoutes(gateway, { answer, report })] : []
+  if (!whatsapp) return routes
+  const reply = (nomor: string, text: string) =>
+    callNoted(db.pools.pekerja, 'whatsapp', () => replyWhatsapp(whatsapp, nomor, text))
+  return [
+    ...routes,
+    whatsappRoutes(whatsapp, {
+      answer: createWhatsappDesk({ db, keystore, sistem, answer, reply }),
+      report,
+      onError: (err) => log.error({ err }, 'whatsapp.gagal'),
+      onUnread: (jumlah) => log.warn({ jumlah }, 'whatsapp.tidak_terbaca'),
+    }),
+  ]
+}

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import fastify from 'fastify'
+import { wordsIn } from '../../src/platform/web/words/words.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createNotices } from '../support/notices.ts'
+import { createRegency } from '../support/regency.ts'
+import { createWholeApp } from '../support/whole-app.ts'
+
+// The guards of the gateway's routes. kannel.long.test.ts has the real gateway.
+const reportUrls: string[] = []
+const gateway = fastify()
+gateway.get<{ Querystring: { 'dlr-url': string } }>('/sendsms', async ({ query }, reply) => {
+  reportUrls.push(query['dlr-url'])
+  return reply.code(202).send('0: Accepted for delivery')
+})
+const KUNCI = 'kuda-lumping-makan-pelan'
+const SETTINGS = {
+  SETARA_GERBANG: `${await gateway.listen({ host: '127.0.0.1', port: 0 })}/sendsms`,
+  SETARA_GERBANG_KUNCI: KUNCI,
+}
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { app } = createWholeApp(regency, 'nyata', SETTINGS)
+const notices = createNotices(regency, SETTINGS)
+after(async () => {
+  await Promise.all([app.close(), gateway.close(), notices.close()])
+  await testDb.close()
+})
+
+test('a message is answered only with the key', async () => {
+  const write = (kunci: string, query = 'dari=08140000001') =>
+    app.inject({
+      method: 'POST',
+      url: `/pesan/sms?${query}`,
+      headers: { authorization: `Basic ${btoa(`kannel:${kunci}`)}`, 'content-type': 'text/plain' },
+      payload: 'INFO',
+    })
+  assert.equal((await write(KUNCI)).body, wordsIn('id').sms.bantuan)
+  assert.equal((await write('')).statusCode, 401)
+  assert.equal((await write(`${KUNCI}x`)).statusCode, 401)
+  assert.equal((await write(KUNCI, 'dari=PROMO')).body, '')
+  assert.match((await write(KUNCI, '')).body, /dari=%p/)
+})
+
+test("a report's address is good for its own notice only", async () => {
+  const made = await notices.person('Pak Made', '628140000002')
+  const luh = await notices.person('Ni Luh', '628140000003')
+  for (const one of [made, luh]) {
+    await notices.tell(one)
+    await notices.send()
+  }
+  const [first, second] = reportUrls.map((url) => new URL(url.replace('%d', '2')))
+  assert.ok(first && second)
+  second.searchParams.set('tanda', first.searchParams.get('tanda') ?? '')
+  assert.equal((await app.inject(second.pathname + second.search)).statusCode, 401)
+  assert.equal((await app.inject(first.pathname + first.search)).statusCode, 200)
+  assert.deepEqual(await notices.states(made), ['surat antre gagal'])
+  assert.deepEqual(await notices.states(luh), ['sms terkirim'])
+})
+
+test('a short key, or two ways for SMS, stop the start', () => {
+  const start = (more: Record<string, string>) => () =>
+    createWholeApp(regency, 'nyata', { ...SETTINGS, ...more })
+  assert.throws(start({ SETARA_GERBANG_KUNCI: 'pendek' }), /SETARA_GERBANG_KUNCI/)
+  assert.throws(start({ SETARA_SMPP_ALAMAT: 'smpp://127.0.0.1:1' }), /sama-sama diisi/)
+})

@@ -1,0 +1,195 @@
+import assert from 'node:assert/strict'
+import { createHmac } from 'node:crypto'
+import { after, beforeEach, test } from 'node:test'
+import fastify from 'fastify'
+import { KABAR } from '../../src/core/kabar/kabar.ts'
+import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
+import { wordsIn } from '../../src/platform/web/words/words.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createNotices } from '../support/notices.ts'
+import { createRegency, DESA, WINDOW_OPEN } from '../support/regency.ts'
+import { createSmsc } from '../support/smsc.ts'
+import { createWholeApp } from '../support/whole-app.ts'
+
+interface Sent {
+  to: string
+  type: string
+  text?: { body: string }
+  biz_opaque_callback_data?: string
+}
+
+// A stand-in for Meta, written from its documentation.
+const sent: Sent[] = []
+const refusals: number[] = []
+const meta = fastify()
+meta.addHook('onRequest', async ({ headers }, reply) => {
+  if (headers.authorization !== 'Bearer token') await reply.code(401).send({ error: { code: 190 } })
+})
+meta.get('/v23.0/1065', async () => ({ id: '1065' }))
+meta.post<{ Body: Sent }>('/v23.0/1065/messages', async ({ body }, reply) => {
+  const code = refusals.shift()
+  if (code) return reply.code(400).send({ error: { code } })
+  return { messaging_product: 'whatsapp', messages: [{ id: `wamid.to${body.to}-${sent.push(body)}` }] }
+})
+const SETTINGS = {
+  SETARA_WHATSAPP: `${await meta.listen({ host: '127.0.0.1', port: 0 })}/v23.0/1065`,
+  SETARA_WHATSAPP_TOKEN: 'token',
+  SETARA_WHATSAPP_RAHASIA: 'rahasia',
+  SETARA_WHATSAPP_KUNCI: 'kunci',
+  SETARA_WHATSAPP_NOMOR: '+62 811-0000-1500',
+}
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { app, whole } = createWholeApp(regency, 'nyata', SETTINGS)
+const notices = createNotices(regency, SETTINGS)
+after(async () => {
+  await Promise.all([app.close(), meta.close(), notices.close()])
+  await testDb.close()
+})
+beforeEach(() => {
+  sent.length = 0
+})
+
+const { whatsapp } = wordsIn('id')
+const NOW_S = Date.parse(WINDOW_OPEN) / 1000
+let count = 0
+
+async function call(value: object, { secret = 'rahasia', phone_number_id = '1065' } = {}): Promise<number> {
+  const changes = [{ field: 'messages', value: { metadata: { phone_number_id }, ...value } }]
+  // spaced, so that a signature over JSON that was parsed and written again would not fit
+  const payload = JSON.stringify({ object: 'whatsapp_business_account', entry: [{ changes }] }, null, 1)
+  const signature = `sha256=${createHmac('sha256', secret).update(payload).digest('hex')}`
+  const headers = { 'content-type': 'application/json', 'x-hub-signature-256': signature }
+  return (await app.inject({ method: 'POST', url: '/pesan/whatsapp', headers, payload })).statusCode
+}
+
+function message(from: string, body: string, more: object = {}) {
+  count += 1
+  const head = { from, id: `wamid.${count}`, timestamp: String(NOW_S) }
+  return { messages: [{ ...head, type: 'text', text: { body }, ...more }] }
+}
+
+async function write(from: string, body: string): Promise<string> {
+  assert.equal(await call(message(from, body)), 200)
+  return sent.at(-1)?.text?.body ?? ''
+}
+
+async function chooser(nama: string, nomor: string): Promise<string> {
+  const individu_id = await notices.person(nama, nomor)
+  assert.equal(await write(nomor, 'Kabar'), whatsapp.pilih)
+  sent.length = 0
+  return individu_id
+}
+
+test('the handshake gives the challenge back for the right token only', async () => {
+  const shake = (token: string) =>
+    app.inject(`/pesan/whatsapp?hub.mode=subscribe&hub.challenge=1158201444&hub.verify_token=${token}`)
+  assert.equal((await shake('kunci')).body, '1158201444')
+  assert.equal((await shake('lain')).statusCode, 403)
+})
+
+test('a call without the right signature, or for another number, does nothing', async () => {
+  assert.equal(await call(message('628130000001', 'INFO'), { secret: 'lain' }), 401)
+  assert.equal((await app.inject({ method: 'POST', url: '/pesan/whatsapp', payload: {} })).statusCode, 401)
+  assert.equal(await call(message('628130000001', 'INFO'), { phone_number_id: '77' }), 200)
+  assert.equal(await call({ messages: [null, { id: 1 }], statuses: [{}] }), 200)
+  assert.deepEqual(sent, [])
+})
+
+test('a proposal by WhatsApp is one case with one answer, however often and late it is delivered', async () => {
+  const nomor = '628130000002'
+  const messages = [message(nomor, `usul ${DESA}#Sariyem#7-3-1961`), message(nomor, '602914')] as const
+  await call(messages[0])
+  await Promise.all([call(messages[1]), call(messages[1])])
+  assert.match(sent[1]?.text?.body ?? '', /Tiket: \w{12}[^]*Hapus pesan yang berisi PIN[^]*Ketik KABAR/)
+  await testDb.setJam('2026-11-16T09:00:00+07:00')
+  for (const again of messages) assert.equal(await call(again), 200)
+  await testDb.setJam(WINDOW_OPEN)
+  assert.equal(sent.length, 2)
+  assert.equal((await testDb.owner.query('select from usulan')).rowCount, 1)
+})
+
+test('when WhatsApp refuses the answer, the repeat gets it', async () => {
+  const help = message('628130000003', 'INFO')
+  refusals.push(130_429)
+  assert.deepEqual([await call(help), await call(help), sent.length], [503, 200, 1])
+})
+
+test('a voice note is told that only text is read; a reaction gets nothing', async () => {
+  await call(message('628130000004', '', { type: 'reaction', text: undefined }))
+  await call(message('628130000004', '', { type: 'audio', text: undefined }))
+  assert.deepEqual(
+    sent.map(({ text }) => text?.body),
+    [whatsapp.bukanTeks],
+  )
+})
+
+test('writing is not choosing: without KABAR the notice is a letter', async () => {
+  const asih = await notices.person('Bu Asih', '628130000005')
+  await write('628130000005', 'kabar?')
+  await notices.tell(asih)
+  await notices.send()
+  assert.equal(sent.length, 1)
+  assert.match(await notices.letters(), /Bu Asih/)
+  assert.equal(await write('628130000099', 'KABAR'), whatsapp.kosong)
+})
+
+test('a notice is a template; failed becomes a letter, read does not', async () => {
+  const [made, luh] = [await chooser('Pak Made', '628130000006'), await chooser('Ni Luh', '628130000007')]
+  await notices.tell(made)
+  assert.doesNotMatch(await notices.letters(), /Pak Made/)
+  await notices.send()
+  const { biz_opaque_callback_data, ...body } = sent[0] ?? assert.fail()
+  const parameters = [{ type: 'text', text: KABAR['individu.berubah'] }]
+  assert.deepEqual(body, {
+    messaging_product: 'whatsapp',
+    recipient_type: 'individual',
+    to: '+628130000006',
+    type: 'template',
+    template: { name: 'setara_kabar', language: { code: 'id' }, components: [{ type: 'body', parameters }] },
+  })
+  await notices.tell(luh)
+  await notices.send()
+  const failed = { id: 'x', status: 'failed', biz_opaque_callback_data, errors: [{ code: 131_026 }] }
+  const statuses = ['sent', 'read', 'failed'].map((status) => ({ id: 'wamid.to+628130000007-2', status }))
+  await call({ statuses: [failed, failed, ...statuses] })
+  assert.deepEqual(await notices.states(made), ['surat antre gagal'])
+  assert.deepEqual(await notices.states(luh), ['sms terkirim sampai'])
+  assert.match(await notices.letters(), /Pak Made/)
+})
+
+test('SMS goes back to SMS, and a new number has not chosen', async (t) => {
+  const smsc = await createSmsc()
+  t.after(() => smsc.close())
+  const back = await chooser('Pak Karto', '628130000008')
+  const moved = await chooser('Melati', '628130000009')
+  const stays = await chooser('Mawar', '628130000011')
+  assert.equal(await write('628130000008', 'sms'), whatsapp.lepas)
+  await notices.givePhone(moved, '628130000010')
+  for (const one of [back, moved, stays]) await notices.tell(one)
+  await notices.send({ SETARA_SMPP_ALAMAT: smsc.options.alamat, SETARA_SMPP_SANDI: 'rahasia' })
+  assert.deepEqual(smsc.terkirim.map(({ nomor }) => nomor).toSorted(), ['628130000008', '628130000010'])
+  assert.deepEqual(
+    sent.slice(1).map(({ to }) => to),
+    ['+628130000011'],
+  )
+})
+
+test('STOP counts even when it comes after 24 hours, but gets no free text then', async () => {
+  const yohana = await chooser('Mama Yohana', '628130000012')
+  await call(message('628130000012', 'STOP', { timestamp: String(NOW_S - 25 * 3600) }))
+  await notices.tell(yohana)
+  await notices.send()
+  assert.deepEqual(sent, [])
+  assert.match(await notices.letters(), /Mama Yohana/)
+  assert.equal(await write('628130000012', 'KABAR'), whatsapp.kosong, 'the telephone may have a new owner')
+})
+
+test('the front page names the number; a wrong token and a missing secret are said', async () => {
+  assert.match((await app.inject('/')).body, /Kirim KABAR[^]*wa\.me\/6281100001500/)
+  assert.equal(await trySambungan(whole.config, 'whatsapp'), true)
+  const wrong = { ...whole.config, whatsapp_token: 'lain' }
+  await assert.rejects(trySambungan(wrong, 'whatsapp'), { code: 'whatsapp.190' })
+  const open = { ...SETTINGS, SETARA_WHATSAPP_RAHASIA: '' }
+  assert.throws(() => createWholeApp(regency, 'nyata', open), /SETARA_WHATSAPP_RAHASIA/)
+})
