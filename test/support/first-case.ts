@@ -18,7 +18,7 @@ import { askAgain, createAddition, createByNik, createInsured, proposeEnd, reach
 import { actOn, createCase, holderOf, type Jalur, meeting, sendOffice } from './cases.ts'
 import type { Samples } from './forms.ts'
 import { objectTo } from './sanggahan.ts'
-import { act, createCitizen, DESA, type Regency } from './regency.ts'
+import { act, actor, createCitizen, DESA, type Regency } from './regency.ts'
 
 /** Creates a case of a kind, on the branch of the wanted step. Its id is derived from the name. */
 export async function beginCase(regency: Regency, kind: Kind, goal: Step, nama: string): Promise<string> {
@@ -156,6 +156,8 @@ export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: 
     const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting(nama))
     return { ...samples, musyawarah_id }
   }
+  if (tindakan === 'movePerubahan') return { ...samples, mulai: '2026-11-02', kode_kabkota_tujuan: '3471' }
+  if (tindakan === 'visitPerubahan') return { ...samples, pengunjung_id: actor('asep').petugas_id }
   if (tindakan === 'submitUsulan' || tindakan === 'openRujukan')
     return { ...samples, ...(await createCitizen(regency, `Orang ${nama}`)) }
   if (tindakan === 'submitKeberatan')

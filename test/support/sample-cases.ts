@@ -35,6 +35,7 @@ export function madeUpCases(sharedCounts: SharedCounts): Omit<CaseDeps, 'now'> {
     addFoto: async () => 'ada',
     readFoto: async () => Buffer.alloc(0),
     giveSurat: async () => SURAT,
+    report: async () => null,
     rate: async () => true,
     revoke: async () => null,
   }

@@ -3,6 +3,8 @@ import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
+import { FOLLOW_JOB } from '../../records/perubahan/follow-perubahan.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
 import { findVisitDayFault } from '../../core/periode/local-day.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -54,6 +56,7 @@ export const recordKunjungan = defineOfficeAct('kunjungan', 'recordKunjungan', {
       await recordHunian262(act, [{ ...seen, sumber: 'kunjungan', tanggal_sumber: mulai }])
     const isi = { kunjungan_id, hasil, mulai, ...(keraguan !== undefined && { keraguan }) }
     await recordAudit(act, { jenis: 'kunjungan.record', kode_kabkota, subject_id: keluarga_id, isi })
+    await enqueue(act.tx, { nama: FOLLOW_JOB, isi: {}, key: 'kunjungan' })
     if (keraguan !== undefined) await referFamily(act, visit, { peristiwa_id, bukti: keraguan })
   },
 })

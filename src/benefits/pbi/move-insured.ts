@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { carryOutPindah, endWithdrawn, type Moved } from '../../records/individu/carry-out-pindah.ts'
+import { followMove } from '../../records/perubahan/follow-perubahan.ts'
 import { insureBeside, type Insured, releasePlaces, takePlaces } from './tempat.ts'
 
 const Withdrawn = Type.Object({ ditarik: Type.String() })
@@ -11,7 +12,10 @@ const Withdrawn = Type.Object({ ditarik: Type.String() })
 /** Job individu.pindah: moves people between regencies, and their health insurance with them; or ends a move that was taken back. */
 export async function runPindah(setara: ActDeps, sistem: Actor, isi: unknown = {}): Promise<void> {
   if (Value.Check(Withdrawn, isi)) await runAct(setara, sistem, (act) => endWithdrawn(act, isi.ditarik))
-  await carryOutPindah(setara, sistem, moveInsured)
+  await carryOutPindah(setara, sistem, async (act, moved) => {
+    await moveInsured(act, moved)
+    await followMove(act, moved)
+  })
 }
 
 /**

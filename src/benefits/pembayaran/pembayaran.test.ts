@@ -145,7 +145,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
   )
   assert.match(
     (await openCase(app, kasusOf(pakMade))).body,
-    /Tidak setuju\? Beri tahu kami\. Gratis\. <a class="govuk-link" href="\/aduan">/,
+    /Tidak setuju\? Beri tahu kami\. Gratis\. <a class="govuk-link" href="#lapor-kolom">/,
     'the list gave the place, so there is no appeal against it',
   )
   const { rows } = await testDb.owner.query(
@@ -176,7 +176,7 @@ test('a status that we don’t know is kept in the sender’s words, ends no aid
   for (const path of ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus'])
     assert.match(
       (await openCase(app, kasusOf('Pak Made'), path)).body,
-      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="[^"]*\/aduan"/s,
+      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="#lapor-kolom"/s,
     )
   const page = await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
   assert.match(page.body, /EXCLUDE JUDOL/)

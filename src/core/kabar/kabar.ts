@@ -39,6 +39,8 @@ export const KABAR = {
     'Data Anda sudah diperbaiki. Lihat dengan tiket dan PIN, atau tanya di kantor desa. Bukan Anda yang meminta? Beri tahu kantor desa.',
   'perubahan.menunggu_dukcapil':
     'Data Anda perlu dibetulkan dulu di Dukcapil. Lihat caranya dengan tiket dan PIN, atau tanya di kantor desa.',
+  'perubahan.kabar':
+    'Ada kabar baru atas permintaan Anda. Lihat dengan tiket dan PIN, atau tanya di Dinas Sosial. Bukan Anda yang meminta? Beri tahu Dinas Sosial.',
   'perubahan.ditolak':
     'Ada jawaban atas permintaan perbaikan data Anda. Lihat alasannya dengan tiket dan PIN. Anda boleh mengajukan keberatan.',
   'individu.berubah':

@@ -37,6 +37,9 @@ test('forgives spaces, short forms, and the order of village and district', () =
     ['jonggol sukamaju', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
     ['sukamaju jongol', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
     ['Kp Sukamaju Jonggol', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
+    ['kp babakan sukamaju jongol', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
+    ['Kp. Pasir Angin RT 02/05 Ds. Sukamaju Kec. Jonggol', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
+    ['dusun 2 rt 3 rw 1, sukamaju, jonggol, bogor', 'Sukamaju, Jonggol, Kabupaten Bogor, Jawa Barat'],
     ['Sei Rampah Serdang', 'Sei Rampah, Sei Rampah, Kabupaten Serdang Bedagai, Sumatera Utara'],
   ] as const) {
     assert.deepEqual(names(typed), [found], typed)

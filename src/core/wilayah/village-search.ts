@@ -28,6 +28,26 @@ interface Match {
 const MAX_SHOWN = 20
 /** No place is described with more words. */
 const MOST_WORDS = 8
+/** "RT 02/RW 05", "rt.2/5": no part of a village's name. */
+const NEIGHBOURHOOD = /\br[tw](?:\s*\/\s*rw)?[\s.:]*\d+(?:\s*\/\s*\d+)?/gi
+/** Words before the name of a village's part, or of a street. */
+const PARTS = new Set([
+  'kampung',
+  'dusun',
+  'dsn',
+  'dukuh',
+  'dk',
+  'blok',
+  'banjar',
+  'lingkungan',
+  'jalan',
+  'jl',
+  'jln',
+  'gang',
+  'gg',
+])
+/** Such a name has at most so many words. */
+const PART_WORDS = 3
 const PROVINCE_DIGITS = 2
 /** A region's name of this length may have one wrong letter. */
 const SURE_LETTERS = 5
@@ -48,7 +68,7 @@ export class CariDesa {
   find(typed: string, near = ''): VillageSearch {
     const kode = readKode(typed)
     if (kode !== null) return this.#findKode(kode)
-    const words = placeWords(typed).slice(0, MOST_WORDS)
+    const words = wordsOf(typed)
     if (words.length === 0) return { hasil: 'desa', desa: [], jumlah: 0 }
     const named = this.#findNamed(words)
     const isNear = ({ wilayah }: Match) => wilayah.kode.startsWith(near)
@@ -66,6 +86,11 @@ export class CariDesa {
   findOnly(typed: string): FoundVillage | null {
     const { hasil, desa } = this.find(typed)
     return hasil !== 'mirip' && desa.length === 1 ? (desa[0] ?? null) : null
+  }
+
+  /** Is this village among those with the typed name, and not only spelled alike? */
+  isNamed(typed: string, kode: string): boolean {
+    return this.#findNamed(wordsOf(typed)).some(({ wilayah }) => wilayah.kode === kode)
   }
 
   /** Codes of the villages in a regency whose own name, or whose district's name, begins with the typed text. */
@@ -135,6 +160,10 @@ export class CariDesa {
   }
 }
 
+function wordsOf(typed: string): string[] {
+  return placeWords(typed.replace(NEIGHBOURHOOD, ' ')).slice(0, MOST_WORDS)
+}
+
 interface Split {
   name: readonly string[]
   around: readonly string[]
@@ -146,9 +175,18 @@ function splitWords(words: readonly string[]): Split[] {
   return [
     ...lengths.map((n) => ({ name: words.slice(0, n), around: words.slice(n) })),
     ...lengths.slice(1).map((n) => ({ name: words.slice(-n), around: words.slice(0, -n) })),
-    // A kampung is often the part of a village that has the village's name.
-    ...(words[0] === 'kampung' ? splitWords(words.slice(1)) : []),
+    ...splitAfterPart(words),
   ].filter(({ around }) => !around.includes('kampung'))
+}
+
+/**
+ * A kampung often has the name of its village. Otherwise its own name comes first, and the village follows with a region
+ * around it: one word alone may be the district.
+ */
+function splitAfterPart([first = '', ...rest]: readonly string[]): Split[] {
+  if (!PARTS.has(first)) return []
+  const after = rest.slice(0, PART_WORDS).flatMap((_, n) => splitWords(rest.slice(n + 1)))
+  return [...splitWords(rest), ...after.filter(({ around }) => around.length > 0)]
 }
 
 /** 0 in the known region, 1 in its province, 2 elsewhere: as far away as so many wrong letters. */

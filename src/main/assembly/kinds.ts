@@ -18,6 +18,8 @@ import { acceptWithoutNik } from '../../records/padan/accept-without-nik.ts'
 import { finishRujukan, recordNik } from '../../records/padan/record-nik.ts'
 import { recordPemadanan } from '../../records/padan/record-pemadanan.ts'
 import { repairUsulan } from '../../records/padan/repair-usulan.ts'
+import { PERUBAHAN } from '../../records/perubahan/feature.ts'
+import { perubahan } from '../../records/perubahan/steps.ts'
 import { decideMusyawarah } from '../../benefits/verifikasi/decide-musyawarah.ts'
 import { missVisit } from '../../benefits/verifikasi/miss-visit.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
@@ -69,6 +71,7 @@ import { drawSample, recordQa } from '../../benefits/penetapan/draw-sample.ts'
 import { skipPemadanan, skipSample } from '../../benefits/penetapan/skip-checks.ts'
 import { reopenKelayakan, reopenPbi, reopenUsulan } from '../../benefits/jawaban/reopen-cases.ts'
 import { grantKeberatan } from '../../oversight/keberatan/grant-keberatan.ts'
+import { lookPerubahanPage } from './look-perubahan-page.ts'
 import { lookUsulanPage } from './look-usulan-page.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
@@ -157,6 +160,7 @@ export const feature: Feature = {
   kinds: [
     { ...withActs(usulan, USULAN, lookUsulanPage), rank: 10 },
     { ...withActs(rujukan, RUJUKAN, lookRujukan), rank: 30 },
+    { ...withActs(perubahan, PERUBAHAN, lookPerubahanPage), rank: 40 },
     { ...withActs(kelayakan, KELAYAKAN, lookKelayakan), rank: 50 },
     { ...withActs(pbi, PBI, lookPbi), rank: 100 },
   ],

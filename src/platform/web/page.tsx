@@ -161,7 +161,7 @@ function Header({ context }: { context: PageContext }) {
   )
 }
 
-/** Whom to call, on every page: one line, also on a small telephone. */
+/** Whom to call, on every page. */
 function Contact({ context }: { context: PageContext }) {
   const { umum, bantuan } = wordsIn(context.bahasa)
   const { kantor = null, nomorSms = '' } = context.service ?? {}

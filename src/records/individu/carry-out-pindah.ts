@@ -74,7 +74,7 @@ interface Movers {
 
 /**
  * A move waits while one of its people has an open case, which is decided in the regency where it began. Help to get a
- * NIK may take months, so nobody waits for that.
+ * NIK may take months, so nobody waits for that; nor for the request that waits for this move.
  */
 async function carryOut(
   act: Act,
@@ -157,9 +157,8 @@ async function findMovers(act: Act, { individu_id, sekeluarga }: Pindah): Promis
 
 async function hasOpenCase({ tx }: Act, records: readonly string[]): Promise<boolean> {
   const { rows } = await sql`
-    select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis <> 'rujukan' limit 1`.execute(
-    tx,
-  )
+    select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis <> 'rujukan'
+      and status <> 'menunggu_pindah' limit 1`.execute(tx)
   return rows.length > 0
 }
 

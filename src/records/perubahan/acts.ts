@@ -1,6 +1,17 @@
 import { defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { perubahan } from './steps.ts'
+import { admitChosen, WHO } from './subject.ts'
+
+/** The Dinas Sosial tells whom it has asked, or answers without a change in the register. An answer can be appealed. */
+export const tracePerubahan = defineAct(perubahan, 'tracePerubahan', {
+  ke: { ditelusuri: { kata: Kata }, dijawab: { kata: Kata } },
+  fields: WHO,
+  admit: admitChosen,
+})
+
+/** What the case waits for will not come: it is examined again. */
+export const resumePerubahan = defineAct(perubahan, 'resumePerubahan', { ke: { diperiksa: { kata: Kata } } })
 
 /** What the civil registry has answered or corrected; the Dinas Sosial goes on with it. */
 export const answerPerubahan = defineAct(perubahan, 'answerPerubahan', {

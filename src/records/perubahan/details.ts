@@ -1,6 +1,9 @@
 import { sql } from 'kysely'
+import { type Static, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { getSubjectKey, openedSubjectKey } from '../../platform/keys/keys-store.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { KodeDesa } from '../../core/perkara/fields.ts'
 import type { KolomPerubahan } from './kolom.ts'
 
 /** Fields that only a correction has. */
@@ -18,8 +21,28 @@ export async function readPerubahan(
   return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
 }
 
+/** Who has moved; `tidak`: nobody, only the street is wrong. */
+export const WHO_MOVED = ['tidak', 'sekeluarga', 'sendiri', 'sebagian'] as const
+const Line = Type.Optional(Type.String({ maxLength: 200 }))
+
+/** What only some requests say. */
+export const MATTER = Type.Object({
+  /** The village in which they live now, and the one that they left. */
+  tujuan: Type.Optional(KodeDesa),
+  asal: Type.Optional(KodeDesa),
+  /** One of the two as it was typed, when no single village has that name. */
+  desa_lain: Line,
+  ikut: Type.Optional(Type.Enum([...WHO_MOVED])),
+  siapa: Line,
+  /** The criteria that they say are true of their family. */
+  keadaan: Type.Optional(Type.Array(Type.Enum([...KRITERIA_262]))),
+  nik: Line,
+  telepon: Line,
+})
+export type Matter = Static<typeof MATTER>
+
 /** What somebody asks to be corrected, in their own words. */
-export interface Wish {
+export interface Wish extends Matter {
   /** The person, as they write themselves. */
   nama_lengkap: string
   tanggal_lahir: string | null
@@ -33,22 +56,27 @@ export interface Wish {
 
 /** Encrypts the words with the key of the case, which must be open. */
 export function sealWish(act: Act, perkara_id: string, said: Wish): Buffer {
-  const { nama_lengkap, tanggal_lahir, salah, benar, bukti } = said
-  const text = JSON.stringify({ nama_lengkap, tanggal_lahir, salah, benar, bukti })
+  const text = JSON.stringify(said)
   return act.keystore.encryptField(openedSubjectKey(act, perkara_id), cell(perkara_id, 'isi_enc'), text)
 }
 
+export interface OpenedWish extends Wish {
+  hasil: string | null
+  /** `hasil` was read from the register. In older cases that are about no single fact, an officer typed it. */
+  isReadBack: boolean
+}
+
 /** The words of the request, and what stands in the register since it was settled. */
-export async function openWish(act: Act, perkara_id: string): Promise<Wish & { hasil: string | null }> {
-  const { rows } = await sql<{ isi_enc: Buffer; hasil_enc: Buffer | null }>`
-    select isi_enc, hasil_enc from perubahan where perkara_id = ${perkara_id}`.execute(act.tx)
+export async function openWish(act: Act, perkara_id: string): Promise<OpenedWish> {
+  const { rows } = await sql<{ isi_enc: Buffer; hasil_enc: Buffer | null; dibaca_kembali: boolean }>`
+    select isi_enc, hasil_enc, dibaca_kembali from perubahan where perkara_id = ${perkara_id}`.execute(act.tx)
   const [row] = rows
   if (!row) throw new Error('a correction without its words')
   const key = await getSubjectKey(act, perkara_id)
   const open = (name: 'isi_enc' | 'hasil_enc', value: Buffer) =>
     act.keystore.decryptField(key, cell(perkara_id, name), value)
   const said: Wish = JSON.parse(open('isi_enc', row.isi_enc))
-  return { ...said, hasil: row.hasil_enc && open('hasil_enc', row.hasil_enc) }
+  return { ...said, hasil: row.hasil_enc && open('hasil_enc', row.hasil_enc), isReadBack: row.dibaca_kembali }
 }
 
 /** Stores what the register says now, for the person's page. */
@@ -59,7 +87,7 @@ export async function saveResult(
 ): Promise<void> {
   const key = await getSubjectKey(act, perkara_id)
   const hasil_enc = act.keystore.encryptField(key, cell(perkara_id, 'hasil_enc'), hasil)
-  await sql`update perubahan set hasil_enc = ${hasil_enc}
+  await sql`update perubahan set hasil_enc = ${hasil_enc}, dibaca_kembali = true
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
 }
 

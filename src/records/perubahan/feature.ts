@@ -1,15 +1,29 @@
-import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
-import { answerPerubahan, confirmPerubahan, withdrawPerubahan } from './acts.ts'
-import { lookPerubahan } from './look-perubahan.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import {
+  answerPerubahan,
+  confirmPerubahan,
+  resumePerubahan,
+  tracePerubahan,
+  withdrawPerubahan,
+} from './acts.ts'
+import { FOLLOW_JOB, followPerubahan, followWaiting } from './follow-perubahan.ts'
+import { lookUnranked } from './look-matter.ts'
+import { movePerubahan } from './move-perubahan.ts'
+import { rankPerubahan, visitPerubahan } from './rank-perubahan.ts'
 import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-perubahan.ts'
-import { perubahan } from './steps.ts'
 import { startPerubahan, submitPerubahan } from './submit-perubahan.ts'
 
 /** The acts on a correction of somebody's data. */
-const PERUBAHAN = {
+export const PERUBAHAN = {
   submitPerubahan,
   settlePerubahan,
+  movePerubahan,
+  visitPerubahan,
+  rankPerubahan,
   checkPerubahan,
+  tracePerubahan,
+  resumePerubahan,
+  followPerubahan,
   answerPerubahan,
   confirmPerubahan,
   withdrawPerubahan,
@@ -17,6 +31,10 @@ const PERUBAHAN = {
 }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(perubahan, PERUBAHAN, lookPerubahan), rank: 40 }],
   acts: [{ rank: 20, list: [startPerubahan] }],
+  nouns: { desil: lookUnranked },
+  jobs: (deps, sistem) => ({
+    // also started by each visit
+    [FOLLOW_JOB]: { rank: 185, cron: '*/10 * * * *', run: () => followWaiting(deps, sistem) },
+  }),
 }

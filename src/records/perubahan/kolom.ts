@@ -13,17 +13,29 @@ import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 
-/** What a person can say is wrong: a fact of the register, or something that an officer changes in another way. */
-export const KOLOM_PERUBAHAN = [
+/** The facts of the register that a person can have corrected. */
+const KOLOM_FAKTA = [
   ...['nama_lengkap', 'tanggal_lahir', 'jenis_kelamin', 'nik', 'nama_ibu_kandung', 'alamat', 'telepon'],
-  ...['status_kawin', 'pendidikan', 'pekerjaan', 'keluarga', 'lainnya'],
-] as const satisfies readonly (keyof IndividuFakta | 'keluarga' | 'lainnya')[]
-export type KolomPerubahan = (typeof KOLOM_PERUBAHAN)[number]
-/** The ones that are a fact of the register. */
-export type KolomFakta = Exclude<KolomPerubahan, 'keluarga' | 'lainnya'>
+  ...['status_kawin', 'pendidikan', 'pekerjaan'],
+] as const satisfies readonly (keyof IndividuFakta)[]
+/** What is no single fact. `ditandai`: flagged as dead, as well off, or for a transaction. */
+const KOLOM_LAPORAN = [
+  'keluarga',
+  'pindah',
+  'desil',
+  'pembayaran',
+  'nik_dipakai',
+  'ditandai',
+  'lainnya',
+] as const
+/** What a person can say is wrong. */
+export const KOLOM_PERUBAHAN = [...KOLOM_FAKTA, ...KOLOM_LAPORAN] as const
+export type KolomFakta = (typeof KOLOM_FAKTA)[number]
+export type KolomLaporan = (typeof KOLOM_LAPORAN)[number]
+export type KolomPerubahan = KolomFakta | KolomLaporan
 
 export function isFakta(kolom: KolomPerubahan): kolom is KolomFakta {
-  return kolom !== 'keluarga' && kolom !== 'lainnya'
+  return KOLOM_FAKTA.some((one) => one === kolom)
 }
 
 const SMALL: readonly KolomPerubahan[] = ['alamat', 'telepon', 'pendidikan', 'pekerjaan']

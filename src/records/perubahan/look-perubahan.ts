@@ -1,22 +1,39 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { NEIGHBOURS } from '../individu/case-team.ts'
+import { KRITERIA_WORDS } from '../individu/look-hunian.ts'
 import { lookUnknown } from '../individu/look-unknown.ts'
-import { findPerson } from '../individu/open-person.ts'
+import { findPerson, findRecord } from '../individu/open-person.ts'
 import { FACTS, tellFact, tellSource } from '../individu/tell-facts.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
-import type { Cell, LookCase, Section } from '../../core/perkara/look.ts'
+import type { Cell, Look, LookCase, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { openWish, type Wish, type Perubahan } from './details.ts'
-import { isFakta, type KolomPerubahan, wordsOfKolom } from './kolom.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { type OpenedWish, openWish, type Perubahan, type Wish } from './details.ts'
+import { isFakta, type KolomLaporan, type KolomPerubahan, wordsOfKolom } from './kolom.ts'
+import { findHolder, lookMatter, suggestMove } from './look-matter.ts'
 import { findTwins } from './settle-perubahan.ts'
 import { perubahan } from './steps.ts'
 
 const PURPOSE: Keperluan = 'perubahan'
-const OTHERS = { keluarga: 'Anggota keluarga', lainnya: 'Hal lain' } as const
+const OTHERS: Readonly<Record<KolomLaporan, string>> = {
+  pindah: 'Pindah rumah',
+  keluarga: 'Anggota keluarga',
+  desil: 'Desil',
+  pembayaran: 'Uang bantuan tidak sampai',
+  nik_dipakai: 'NIK dipakai orang lain',
+  ditandai: 'Keliru ditandai',
+  lainnya: 'Hal lain',
+}
+const ALONG: Readonly<Record<NonNullable<Wish['ikut']>, string>> = {
+  tidak: 'tidak ada yang pindah',
+  sendiri: 'orangnya saja',
+  sekeluarga: 'seluruh keluarga',
+  sebagian: 'sebagian keluarga',
+}
 
 function nameOf(kolom: KolomPerubahan): string {
   return isFakta(kolom) ? FACTS[kolom] : OTHERS[kolom]
@@ -25,18 +42,44 @@ function nameOf(kolom: KolomPerubahan): string {
 /** What is wrong, what is right and what shows it, beside what the register says and since when. */
 export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
   const { kolom } = perkara.rinci as Perubahan
-  const { individu_id, perkara_id } = perkara
-  const said = await openWish(act, perkara_id)
-  const words = wordsOfKolom(kolom)
-  const nilai = words?.map((text) => ({ value: text, text }))
-  const asked = await lookAsked(act, perkara, kolom, said)
-  if (individu_id === null) {
-    const { section, choices } = await lookUnknown(act, perkara, said, PURPOSE)
-    return {
-      ...{ title: said.nama_lengkap, sections: [asked, section] },
-      choices: { ...choices, ...(nilai && { nilai }) },
-    }
+  const said = await openWish(act, perkara.perkara_id)
+  const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text }))
+  const holder = perkara.jalur.endsWith('_khusus') ? await findHolder(act, perkara, said.nik) : null
+  const asked = await lookAsked(act, perkara, said, [
+    ...tellMatter(said, wilayah),
+    ...tellHolder(said, holder),
+  ])
+  const found =
+    perkara.individu_id === null
+      ? await lookStranger(act, perkara, said, holder)
+      : await lookKnown(act, perkara, perkara.individu_id, wilayah)
+  // what is no single fact is read from the register, so nobody types its value
+  const typed = isFakta(kolom) ? nilai : []
+  return {
+    ...found,
+    sections: [asked, ...found.sections],
+    choices: { ...found.choices, ...(typed && { nilai: typed }) },
+    values: perkara.jalur === 'pindah_khusus' ? suggestMove(act, perkara, said) : {},
   }
+}
+
+type Holder = Awaited<ReturnType<typeof findHolder>>
+
+async function lookStranger(act: Act, perkara: Perkara, said: Wish, holder: Holder): Promise<Look> {
+  const kode_desa = said.asal?.startsWith(perkara.kode_kabkota) ? said.asal : perkara.kode_desa
+  const { section, choices } = await lookUnknown(act, { ...perkara, kode_desa }, said, PURPOSE)
+  const byNik = holder === null || holder === 'elsewhere' ? [] : [holder]
+  const others = choices.individu_id.filter(({ value }) => value !== byNik[0]?.value)
+  return { title: said.nama_lengkap, sections: [section], choices: { individu_id: [...others, ...byNik] } }
+}
+
+async function lookKnown(
+  act: Act,
+  perkara: Perkara,
+  individu_id: string,
+  wilayah: WilayahList,
+): Promise<Look> {
+  const { kolom } = perkara.rinci as Perubahan
   // a protected person is sealed from the village office too, whatever it had written down before
   if (NEIGHBOURS.includes(act.actor.peran)) await findPerson(act, individu_id)
   const fakta = await openIndividu(act, individu_id, PURPOSE, perkara.perkara_id)
@@ -49,30 +92,60 @@ export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
     .filter((name) => name !== kolom)
     .map((name) => [FACTS[name], tell(name)])
   const source = [['Menurut', `${tellSource(fakta.sumber)}, ${formatTanggal(fakta.tanggal_sumber)}`]]
-  return {
-    title: fakta.nama_lengkap,
-    sections: [asked, { title: 'Yang tercatat', rows: [...now, ...who, ...source] }],
-    ...(nilai && { choices: { nilai } }),
-  }
+  const next = { text: 'Buka halaman orangnya', href: `/petugas/individu/${individu_id}` }
+  const recorded = { title: 'Yang tercatat', rows: [...now, ...who, ...source] }
+  if (['desa', 'langsung', 'khusus'].includes(perkara.jalur))
+    return { title: fakta.nama_lengkap, sections: [recorded] }
+  const matter = await lookMatter(act, perkara, await findRecord(act, individu_id))
+  return { ...matter, title: fakta.nama_lengkap, sections: [{ ...recorded, next }, ...matter.sections] }
+}
+
+/** What was said beside the right value. */
+function tellMatter(said: Wish, wilayah: WilayahList): Cell[][] {
+  const { tujuan, asal, desa_lain, ikut, siapa, keadaan, telepon } = said
+  const nameVillage = (kode: string | undefined) => kode && wilayah.path(kode).toReversed().join(', ')
+  const rows = [
+    ['Tinggal sekarang di', nameVillage(tujuan) ?? desa_lain],
+    ['Sebelumnya di', nameVillage(asal) ?? (tujuan && desa_lain)],
+    ['Yang pindah', ikut && [ALONG[ikut], siapa].filter(Boolean).join(': ')],
+    ['Keadaannya, menurut orangnya', keadaan?.map((kode) => KRITERIA_WORDS[kode]).join('\n')],
+    ['Telepon, menurut orangnya', telepon],
+  ] as const
+  return rows.flatMap(([name, value]) => (value ? [[name, value]] : []))
+}
+
+function tellHolder({ nik }: Wish, holder: Holder): Cell[][] {
+  if (!nik || holder === null) return []
+  const cell: Cell =
+    holder === 'elsewhere'
+      ? { text: 'orang di kabupaten atau kota lain', href: '/petugas/individu' }
+      : { text: holder.text, href: `/petugas/individu/${holder.value}` }
+  return [[`NIK ${nik} tercatat pada`, cell]]
 }
 
 async function lookAsked(
   act: Act,
   perkara: Perkara,
-  kolom: KolomPerubahan,
-  said: Wish & { hasil: string | null },
+  said: OpenedWish,
+  more: readonly Cell[][],
 ): Promise<Section> {
+  const { kolom } = perkara.rinci as Perubahan
   const twins = await findTwins(act, perkara)
   const notes = await findCatatan(act, perubahan, perkara)
+  const right = isFakta(kolom)
+    ? ['Yang benar', said.benar || 'dikosongkan: data ini seharusnya tidak ada']
+    : [kolom === 'pindah' ? 'Alamat baru' : 'Kata orangnya', said.benar || 'tidak disebut']
+  const isTold = !isFakta(kolom) && !said.isReadBack
   return {
     title: 'Yang diminta',
     rows: [
       ['Yang keliru', nameOf(kolom)],
-      ['Yang benar', said.benar || 'dikosongkan: data ini seharusnya tidak ada'],
+      right,
+      ...more,
       ['Yang tertulis, menurut orangnya', said.salah || 'tidak disebut'],
       ['Buktinya', said.bukti || 'belum ada'],
       ...notes.map(({ isi }) => ['Keterangan tambahan', isi]),
-      ...(said.hasil === null ? [] : [['Sesudah diperbaiki', said.hasil]]),
+      ...(said.hasil === null ? [] : [[isTold ? 'Jawaban petugas' : 'Sesudah diperbaiki', said.hasil]]),
       ...twins.map((id): Cell[] => [
         'Permintaan lain yang sama dan masih terbuka',
         { text: kodeOf(id), href: `/petugas/kasus/${id}` },

@@ -11,6 +11,7 @@ import {
   type OfficerName,
 } from '../../../test/support/regency.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { joinKeluarga } from '../individu/change-keluarga.ts'
 import { correctIndividu } from '../individu/correct-individu.ts'
 import { sealIndividu } from '../individu/seal-individu.ts'
 import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
@@ -18,11 +19,11 @@ import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
 import { followPhone, PHONE_JOB } from '../../core/kabar/follow-phone.ts'
 import { saveTarget, senderIndex } from '../../core/kabar/sms-target.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { NOT_ASKED } from '../../core/penduduk/individu.ts'
+import { NOT_ASKED, nomorSementara } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
-import { confirmPerubahan } from './acts.ts'
+import { confirmPerubahan, tracePerubahan } from './acts.ts'
 import { openWish } from './details.ts'
 import { lookPerubahan } from './look-perubahan.ts'
 import { checkPerubahan, settlePerubahan } from './settle-perubahan.ts'
@@ -215,4 +216,45 @@ test('the village office writes down what somebody says at the counter; sent twi
   const id = uuidFrom('perkara', said.peristiwa_id)
   await act(regency, 'rina', (a) => settlePerubahan.take(a, [{ ...step(id, 'ubah'), ke: 'diubah', ...SURE }]))
   assert.equal((await faktaOf(individu_id)).alamat, 'RT 2 RW 5')
+})
+
+test('a family is corrected only once the register has changed, and the person reads the register, not the officer', async () => {
+  const { individu_id } = await createCitizen(regency, 'Bu Lasmi')
+  const id = await ask('Bu Lasmi', { kolom: 'keluarga', benar: 'Anak saya belum tercatat.' })
+  const words = { nilai: 'Sudah beres.' }
+  const phone = { peristiwa_id: uuidFrom('lasmi'), individu_id, mulai: '2026-11-10', telepon: '081200001111' }
+  await sendOffice(regency, 'budi', correctIndividu, { ...phone, ...SURE })
+  await assert.rejects(check('budi', id, words), { code: 'perubahan.belum_berubah' })
+  const child = await createCitizen(regency, 'Dodi')
+  await sendOffice(regency, 'budi', joinKeluarga, {
+    peristiwa_id: uuidFrom('dodi'),
+    individu_id: child.individu_id,
+    nomor_anggota: nomorSementara(individu_id),
+    hubungan_keluarga: 4,
+    mulai: '2026-11-10',
+    bukti: 'KK',
+  })
+  await check('budi', id, words)
+  const { hasil } = await act(regency, 'budi', (a) => openWish(a, id))
+  assert.equal(hasil, 'Anggota keluarga: Bu Lasmi (kepala keluarga), Dodi (anak)')
+})
+
+test('an appeal against an answer that changed nothing has the matter examined again', async () => {
+  await createCitizen(regency, 'Pak Sukri')
+  const id = await ask('Pak Sukri', { kolom: 'pembayaran', benar: 'Belum cair.' })
+  await act(regency, 'budi', (a) =>
+    tracePerubahan.take(a, [{ ...step(id, 'jawab'), ke: 'dijawab', kata: WORDS }]),
+  )
+  const keberatan_id = uuidFrom(id, 'keberatan')
+  const said = { ke: 'diajukan', akar_id: id, kanal: 'web', isi: 'Tetap belum.' } as const
+  await act(regency, { ...actor('warga'), perkara: [id] }, (a) =>
+    submitKeberatan.take(a, [{ ...step(keberatan_id, 'kirim'), ...said }]),
+  )
+  await act(regency, 'sri', (a) =>
+    reviewKeberatan.take(a, [{ ...step(keberatan_id, 'telaah'), ke: 'ditelaah', alasan: 'kabul' }]),
+  )
+  await act(regency, actor('yanto', 'kepala_opd'), (a) =>
+    decideKeberatan.take(a, [{ ...step(keberatan_id, 'putus'), ke: 'dikabulkan', kata: WORDS }]),
+  )
+  assert.equal((await readCase(regency, id)).status, 'diperiksa')
 })

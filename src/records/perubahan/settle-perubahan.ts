@@ -1,20 +1,20 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { findPerson } from '../individu/open-person.ts'
 import { tellFact } from '../individu/tell-facts.ts'
 import { tellPhone } from '../../core/kabar/follow-phone.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
-import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
-import { Kata, Uuid } from '../../core/perkara/fields.ts'
+import { Kata } from '../../core/perkara/fields.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { openWish, type Perubahan, saveResult } from './details.ts'
 import { isFakta, isSmall, readNilai } from './kolom.ts'
+import { readAddress, readChanges } from './read-back.ts'
 import { perubahan } from './steps.ts'
+import { admitChosen, getSubject, WHO } from './subject.ts'
 
 /** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
 const CHANGE = {
@@ -22,8 +22,6 @@ const CHANGE = {
   menurut: Type.Enum(['warga', 'dokumen', 'kunjungan']),
   bukti: Kata,
 }
-/** Chosen from a list when the request did not find the person. */
-const WHO = { individu_id: Type.Optional(Uuid) }
 
 interface Settled {
   perkara: Perkara<Perubahan>
@@ -44,7 +42,7 @@ export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
   async check(act, one) {
     if (one.input.ke === 'diperiksa') return
     const { kolom } = one.perkara.rinci
-    const known = await findFakta(act, await requireSubject(act, one))
+    const known = await findFakta(act, (await getSubject(act, one.perkara)).individu_id)
     const { nilai = (await openWish(act, one.perkara.perkara_id)).benar } = one.input
     if (!isSmall(kolom, known.nama_lengkap, nilai)) throw new Problem('perubahan.bukan_kecil')
     await requireReadable(act, one)
@@ -54,14 +52,12 @@ export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
 
 /**
  * The Dinas Sosial corrects the fact; or lets the civil registry correct its own first; or proposes to refuse, which a second human
- * confirms before the person hears of it.
+ * confirms before the person hears of it. What is no single fact is changed by its own act first: problem perubahan.belum_berubah.
  */
 export const checkPerubahan = defineAct(perubahan, 'checkPerubahan', {
   ke: { diubah: CHANGE, menunggu_dukcapil: { kata: Kata }, usul_ditolak: { kata: Kata } },
   fields: WHO,
-  async admit(act, { individu_id }) {
-    if (individu_id !== undefined) await findPerson(act, individu_id)
-  },
+  admit: admitChosen,
   async check(act, one) {
     if (one.input.ke === 'diubah') await requireReadable(act, one)
   },
@@ -72,55 +68,54 @@ async function changeAll(act: Act, cases: readonly (Settled & { input: { ke: str
   for (const one of cases) if (one.input.ke === 'diubah') await change(act, one)
 }
 
-async function requireSubject(act: Act, { perkara }: Settled): Promise<string> {
-  if (perkara.individu_id === null)
-    throw new Problem('masukan.tidak_sah', {}, undefined, { individu_id: 'galat.required' })
-  const root = (await findAkarBulk(act, [perkara.individu_id])).get(perkara.individu_id)
-  return root ?? perkara.individu_id
-}
-
 async function requireReadable(act: Act, one: Settled): Promise<void> {
-  await requireSubject(act, one)
+  const person = await getSubject(act, one.perkara)
   const { kolom } = one.perkara.rinci
-  const { nilai } = one.input
   if (!isFakta(kolom)) {
-    if (nilai === undefined)
-      throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.yang_diubah' })
+    if ((await readChanges(act, kolom, person, one.perkara.created_at)).length === 0)
+      throw new Problem('perubahan.belum_berubah')
     return
   }
-  const { benar } = await openWish(act, one.perkara.perkara_id)
-  if (readNilai(kolom, nilai ?? benar, dateOf(act.now)) === null)
+  const { benar, tujuan = person.kode_desa } = await openWish(act, one.perkara.perkara_id)
+  if (kolom === 'alamat' && tujuan !== person.kode_desa) throw new Problem('perubahan.desa_lain')
+  if (readNilai(kolom, one.input.nilai ?? benar, dateOf(act.now)) === null)
     throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.pattern' })
 }
 
-/** Writes the new value as a new version of the person's facts, and what the person reads about it. */
+/** Writes the new value as a new version of the person's facts. What the person then reads comes from the register. */
 async function change(act: Act, one: Settled): Promise<void> {
   const { perkara, input } = one
   const { kolom } = perkara.rinci
+  const person = await getSubject(act, perkara)
+  if (!isFakta(kolom))
+    return saveResult(act, perkara, (await readChanges(act, kolom, person, perkara.created_at)).join('; '))
   const { benar, bukti } = await openWish(act, perkara.perkara_id)
   const { nilai = benar, menurut = 'warga' } = input
-  if (!isFakta(kolom)) return saveResult(act, perkara, nilai)
   const fakta = readNilai(kolom, nilai, dateOf(act.now))
   if (fakta === null) throw new Problem('masukan.tidak_sah', {}, undefined, { nilai: 'galat.pattern' })
-  const individu_id = await requireSubject(act, one)
+  const { individu_id } = person
   await changeIndividu(act, {
     ...{ individu_id, fakta, sumber: menurut, tanggal_sumber: dateOf(act.now) },
     bukti: input.bukti ?? (bukti || 'Keberatannya dikabulkan.'),
   })
   await tellPhone(act, individu_id, fakta)
-  const now = await findFakta(act, individu_id)
-  await saveResult(
-    act,
-    perkara,
-    tellFact(kolom, now, (kode) => kode),
-  )
+  const hasil =
+    kolom === 'alamat'
+      ? await readAddress(act, individu_id)
+      : tellFact(kolom, await findFakta(act, individu_id), String)
+  await saveResult(act, perkara, hasil)
 }
 
-/** Two humans who had no part in the refusal find that the person is right: the fact becomes what they asked for. */
+/**
+ * Two humans who had no part in the refusal find that the person is right: the fact becomes what they asked for. What is no
+ * single fact is worked on again.
+ */
 export const grantPerubahan = defineAct(perubahan, 'grantKeberatan', {
-  ke: { diubah: {} },
+  ke: { diubah: {}, diperiksa: {} },
   through: 'keberatan/decideKeberatan',
-  check: requireReadable,
+  async check(act, one) {
+    if (one.input.ke === 'diubah') await requireReadable(act, one)
+  },
   write: (act, cases) => changeAll(act, cases),
 })
 

@@ -1,33 +1,67 @@
 import { defineKind } from '../../core/perkara/steps.ts'
+import { BRANCHES, FACT_BRANCHES, REPORT_BRANCHES } from './branch.ts'
 import { readPerubahan } from './details.ts'
 
 const MAKER = { pembuat: 'pengisi', operator_desa: 'pengisi' } as const
 const CHECKER = { verifikator: 'pemeriksa' } as const
 const CHECKED = { diubah: '', menunggu_dukcapil: 'kata', usul_ditolak: 'kata' } as const
+const SYSTEM = { sistem: 'sistem' } as const
+const OWN_WAY = ['pindah_khusus', 'desil_khusus'] as const
+const CHECKABLE = [...FACT_BRANCHES, ...REPORT_BRANCHES] as const
+const MATTERS = [...REPORT_BRANCHES, ...OWN_WAY] as const
+const EXAMINED = ['diajukan', 'diperiksa', 'ditelusuri'] as const
 
 /**
  * Somebody says that their data are wrong (docs/panduan/perubahan.md). The village settles small differences, on
  * the branch `desa`, and passes on what it doubts. Who is protected, or not found yet, goes to the Dinas Sosial at once.
+ * A move, a rank and a report have branches of their own. `diubah` is reached only with a value from the register.
  */
 export const perubahan = defineKind('perubahan', {
-  jalur: ['desa', 'langsung', 'khusus'],
+  jalur: BRANCHES,
   subject: 'perkara',
   details: readPerubahan,
-  tempo: { diajukan: 3, diperiksa: 3, menunggu_dukcapil: 14, usul_ditolak: 3 },
+  tempo: {
+    diajukan: 3,
+    diperiksa: 3,
+    menunggu_dukcapil: 14,
+    usul_ditolak: 3,
+    ditelusuri: 14,
+    menunggu_pindah: 30,
+    menunggu_kunjungan: 14,
+    dikunjungi: 7,
+    menunggu_peringkat: 90,
+  },
   kabar: {
     diubah: 'perubahan.diubah',
     menunggu_dukcapil: 'perubahan.menunggu_dukcapil',
     ditolak: 'perubahan.ditolak',
+    dijawab: 'perubahan.kabar',
+    menunggu_pindah: 'perubahan.kabar',
+    menunggu_peringkat: 'perubahan.kabar',
+    diperingkat: 'perubahan.kabar',
   },
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'submitPerubahan', oleh: MAKER, ke: { diajukan: '' } },
     { dari: ['diajukan'], tindakan: 'settlePerubahan', oleh: { operator_desa: 'pengisi' }, ke: { diubah: '', diperiksa: '' }, jalur: ['desa'] },
     { dari: ['diajukan'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: ['langsung', 'khusus'] },
-    { dari: ['diperiksa'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED },
-    { dari: ['menunggu_dukcapil'], tindakan: 'answerPerubahan', oleh: { dukcapil: 'dukcapil', ...CHECKER }, ke: { diperiksa: 'kata' } },
+    { dari: ['diperiksa'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: FACT_BRANCHES },
+    { dari: EXAMINED, tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: REPORT_BRANCHES },
+    { dari: EXAMINED, tindakan: 'movePerubahan', oleh: CHECKER, ke: { diubah: '', menunggu_pindah: 'kata' }, jalur: ['pindah_khusus'] },
+    { dari: EXAMINED, tindakan: 'visitPerubahan', oleh: CHECKER, ke: { menunggu_kunjungan: '' }, jalur: ['desil_khusus'] },
+    { dari: ['dikunjungi'], tindakan: 'rankPerubahan', oleh: CHECKER, ke: { menunggu_peringkat: 'kata' }, jalur: ['desil_khusus'] },
+    { dari: EXAMINED, tindakan: 'tracePerubahan', oleh: CHECKER, ke: { ditelusuri: 'kata', dijawab: 'kata' }, jalur: MATTERS },
+    { dari: EXAMINED, tindakan: 'checkPerubahan', oleh: CHECKER, ke: { usul_ditolak: 'kata' }, jalur: OWN_WAY },
+    { dari: ['menunggu_pindah'], tindakan: 'resumePerubahan', oleh: CHECKER, ke: { diperiksa: 'kata' }, jalur: ['pindah_khusus'] },
+    { dari: ['menunggu_kunjungan', 'menunggu_peringkat'], tindakan: 'resumePerubahan', oleh: CHECKER, ke: { diperiksa: 'kata' }, jalur: ['desil_khusus'] },
+    { dari: ['menunggu_pindah'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diubah: '', diperiksa: '' }, jalur: ['pindah_khusus'] },
+    { dari: ['menunggu_kunjungan'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { dikunjungi: '', diperiksa: '' }, jalur: ['desil_khusus'] },
+    { dari: ['menunggu_peringkat'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diperingkat: '' }, jalur: ['desil_khusus'] },
+    { dari: ['menunggu_dukcapil'], tindakan: 'answerPerubahan', oleh: { dukcapil: 'dukcapil', ...CHECKER }, ke: { diperiksa: 'kata' }, jalur: CHECKABLE },
     { dari: ['usul_ditolak'], tindakan: 'confirmPerubahan', oleh: { kepala_opd: 'penegas' }, ke: { ditolak: 'kata', diperiksa: '' } },
     { dari: ['diajukan', 'diperiksa', 'menunggu_dukcapil'], tindakan: 'withdrawPerubahan', oleh: MAKER, ke: { ditarik: '' } },
-    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diubah: '' }, kedua: { verifikator: 'penelaah' } },
+    { dari: ['ditelusuri'], tindakan: 'withdrawPerubahan', oleh: MAKER, ke: { ditarik: '' }, jalur: MATTERS },
+    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diubah: '' }, kedua: { verifikator: 'penelaah' }, jalur: FACT_BRANCHES },
+    { dari: ['ditolak', 'dijawab'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diperiksa: '' }, kedua: { verifikator: 'penelaah' }, jalur: MATTERS },
   ],
 })

@@ -11,8 +11,9 @@ import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
-import { sealWish } from './details.ts'
-import { isFakta, isSmall, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolom.ts'
+import { BRANCHES, branchOf } from './branch.ts'
+import { MATTER, type Matter, sealWish } from './details.ts'
+import { isFakta, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolom.ts'
 import { perubahan } from './steps.ts'
 
 const Text = Type.String({ maxLength: 2000 })
@@ -28,12 +29,13 @@ const FIELDS = {
   kanal: Type.Enum(['web', 'kertas', 'sms', 'loket', 'suara', 'pendamping']),
   /** Without it, the person was not found in the register; an officer looks for them. */
   individu_id: Type.Optional(Uuid),
-  jalur: Type.Enum(['desa', 'langsung', 'khusus']),
+  jalur: Type.Enum([...BRANCHES]),
   kode_desa: KodeDesa,
   nama_lengkap: Type.String({ minLength: 1, maxLength: 200 }),
   tanggal_lahir: Type.Union([Tanggal, Type.Null()]),
   pengusul: Type.Optional(Type.Enum(['diri', 'keluarga', 'lain'])),
   ...WISH,
+  rincian: Type.Optional(MATTER),
 }
 type Sent = Static<Type.TObject<typeof FIELDS>>
 
@@ -48,10 +50,10 @@ export const submitPerubahan = defineAct(perubahan, 'submitPerubahan', {
   }),
   async write(act, cases) {
     const rows = cases.map(({ perkara: { perkara_id, kode_kabkota }, input }) => {
-      const { salah = '', benar = '', bukti = '', kolom, ...who } = input
+      const { salah = '', benar = '', bukti = '', kolom, nama_lengkap, tanggal_lahir, rincian } = input
       return {
         ...{ perkara_id, kolom, kode_kabkota },
-        isi_enc: sealWish(act, perkara_id, { ...who, salah, benar, bukti }),
+        isi_enc: sealWish(act, perkara_id, { ...rincian, nama_lengkap, tanggal_lahir, salah, benar, bukti }),
       }
     })
     await insertRows(act.tx, 'perubahan', rows)
@@ -77,7 +79,7 @@ function tiketOf({
 }
 
 /** A correction as somebody asks for it who is not an officer. */
-export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul'> {
+export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian'> {
   /** Chosen by the caller: a request sent twice with one id is one case. */
   perkara_id: string
   /** The person, as the maker describes them. */
@@ -96,62 +98,73 @@ export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul'> {
  */
 export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Promise<Receipt[]> {
   const inputs = []
-  for (const { fakta, perkara_id, individu_id, ...wish } of list) {
-    const { nama_lengkap, tanggal_lahir, kode_desa } = fakta
-    const subject = individu_id ?? (await findSubject(act, fakta, wish))
-    const found = subject === null ? null : await describeSubject(act, subject, kode_desa, wish)
-    const said = { ...wish, nama_lengkap, tanggal_lahir, ...(found ?? NOBODY), ke: 'diajukan' as const }
-    const peristiwa_id = uuidFrom(perkara_id, 'submitPerubahan')
-    inputs.push({ ...said, perkara_id, peristiwa_id, kode_desa: found?.kode_desa ?? kode_desa })
+  for (const one of list) {
+    const { fakta, perkara_id, individu_id, ...wish } = one
+    const { nama_lengkap, tanggal_lahir } = fakta
+    const person = await describeSubject(act, individu_id ?? (await findSubject(act, one)), one)
+    const hasMoved = person ? person.kode_desa !== fakta.kode_desa : wish.rincian?.ikut === undefined
+    const jalur = branchOf(
+      { ...wish, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
+      person,
+    )
+    inputs.push({
+      ...wish,
+      ...(person && { individu_id: person.individu_id }),
+      perkara_id,
+      peristiwa_id: uuidFrom(perkara_id, 'submitPerubahan'),
+      ke: 'diajukan' as const,
+      jalur,
+      kode_desa: (person ?? fakta).kode_desa,
+      nama_lengkap,
+      tanggal_lahir,
+      rincian: matterOf(one),
+    })
   }
   const verdicts = await submitPerubahan.take(act, inputs)
   return verdicts.flatMap(({ perkara_id, hasil }) => (hasil ? [{ perkara_id, ...hasil }] : []))
 }
 
-const NOBODY = { jalur: 'khusus' } as const
+/** A street belongs to the village that was named with it. For a matter, the officer must find and call the person. */
+function matterOf({ kolom, fakta: { kode_desa, nik, telepon }, rincian }: Koreksi): Matter {
+  if (isFakta(kolom) && kolom !== 'alamat') return {}
+  return {
+    ...(kolom === 'alamat' && { tujuan: kode_desa }),
+    ...(nik && { nik }),
+    ...(telepon && { telepon }),
+    ...rincian,
+  }
+}
 
 /**
  * The person by the facts that are right, or by what stands there instead of them. A name that only one person of the village has is
- * enough, because an officer makes sure who asks before anything changes.
+ * enough, because an officer makes sure who asks before anything changes. Who has moved is looked for where they lived.
  */
 async function findSubject(
   act: Act,
-  fakta: IndividuFakta,
-  wish: Pick<Koreksi, 'kolom' | 'salah'>,
+  { fakta: told, kolom, salah, rincian }: Koreksi,
 ): Promise<string | null> {
-  const before = isFakta(wish.kolom) ? readNilai(wish.kolom, wish.salah, dateOf(act.now)) : null
-  const known = { ...fakta, ...(wish.salah.trim() !== '' && before) }
+  const fakta = { ...told, kode_desa: rincian?.asal ?? told.kode_desa }
+  const before = isFakta(kolom) ? readNilai(kolom, salah, dateOf(act.now)) : null
+  const known = { ...fakta, ...(salah.trim() !== '' && before) }
   const [same] = (await findSameBulk(act, [fakta, known])).filter((one) => one !== null)
   const { kode_desa, nama_lengkap } = known
   const found = same ?? (await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir: null }))
   return found?.individu_id ?? null
 }
 
-/** The person's village, and who settles the correction; null for nobody who lives in this regency. */
-async function describeSubject(
-  act: Act,
-  subject: string,
-  kode_desa: string,
-  wish: Pick<Koreksi, 'kolom' | 'benar'>,
-) {
-  const { rows } = await sql<{ individu_id: string; kode_desa: string; isSealed: boolean }>`
-    select individu_id, kode_desa, protection_level = 'tersegel' as "isSealed" from individu
-    where individu_id = ${subject} and kode_kabkota = ${kode_desa.slice(0, 4)}
-      and status_hidup = 'hidup'`.execute(act.tx)
-  const [person] = rows
-  if (!person) return null
-  const { individu_id } = person
-  return { individu_id, kode_desa: person.kode_desa, jalur: await branchOf(act, person, wish) }
-}
-
-async function branchOf(
-  act: Act,
-  { individu_id, isSealed }: { individu_id: string; isSealed: boolean },
-  { kolom, benar }: Pick<Koreksi, 'kolom' | 'benar'>,
-): Promise<Sent['jalur']> {
-  if (isSealed) return 'khusus'
-  const known = kolom === 'nama_lengkap' ? (await findFakta(act, individu_id)).nama_lengkap : null
-  return isSmall(kolom, known, benar) ? 'desa' : 'langsung'
+/** Null for nobody who lives in this regency. Who is recorded as dead may say that this is wrong. */
+async function describeSubject(act: Act, subject: string | null, { kolom, fakta }: Koreksi) {
+  const states = kolom === 'ditandai' || kolom === 'pembayaran' ? ['hidup', 'meninggal'] : ['hidup']
+  const { rows } = await sql<{
+    individu_id: string
+    kode_desa: string
+    isSealed: boolean
+    nama_lengkap: string | null
+  }>`
+    select individu_id, kode_desa, nama_lengkap, protection_level = 'tersegel' as "isSealed" from individu
+    where individu_id = ${subject}::uuid and kode_kabkota = ${fakta.kode_desa.slice(0, 4)}
+      and status_hidup = any (${states}::text[])`.execute(act.tx)
+  return rows[0] ?? null
 }
 
 /** At the counter or from paper: the village office writes down what a person wants to have corrected, and hands over the ticket. */
@@ -162,7 +175,10 @@ export const startPerubahan = defineOfficeAct('individu', 'startPerubahan', {
   async run(act, { peristiwa_id, individu_id, kanal, ...wish }) {
     const person = await findPerson(act, individu_id)
     const { nama_lengkap, tanggal_lahir } = await findFakta(act, person.individu_id)
-    const jalur = await branchOf(act, person, { kolom: wish.kolom, benar: wish.benar ?? '' })
+    const jalur = branchOf(
+      { kolom: wish.kolom, benar: wish.benar ?? '', hasMoved: false },
+      { ...person, nama_lengkap },
+    )
     const who = { individu_id: person.individu_id, kode_desa: person.kode_desa, nama_lengkap, tanggal_lahir }
     const ids = { perkara_id: uuidFrom('perkara', peristiwa_id), peristiwa_id }
     const [made] = await submitPerubahan.take(act, [

@@ -10,6 +10,7 @@ import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/web/wor
 import type { AidPart } from './own-case.ts'
 import { CONTEST, CORRECT, PaymentPart } from './payment-part.tsx'
 import { sayProgram } from './program-name.ts'
+import { REPORT } from './report-section.tsx'
 import { sayAlasan } from './reason-words.ts'
 
 /** Which aid the person and their family get, how much, why or why not, and what they can do about it. */
@@ -48,11 +49,12 @@ export function AidSection(props: { context: PageContext; aid: AidPart; canConte
         {[
           [CORRECT, depan.keliru.data],
           ['/usul', umum.usulKaki],
+          [REPORT, kasus.pembayaran.gugat.pengaduan],
           ['/aduan', umum.aduanKaki],
         ].map(([path = '', text], n) => (
           <li>
             {kata.cara[n]}{' '}
-            <a class="govuk-link" href={addressOf(bahasa, path)}>
+            <a class="govuk-link" href={path === REPORT ? path : addressOf(bahasa, path)}>
               {text}
             </a>
           </li>

@@ -18,6 +18,7 @@ import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
 import { rateAid } from './rate-aid.ts'
 import { readOwnCase } from './read-case.ts'
+import { readReportPart, reportMatter, type TypedReport } from './report-matter.ts'
 import { readTicketUse } from './ticket-use.ts'
 
 /**
@@ -37,6 +38,8 @@ export interface CaseDesk {
   giveSurat(holder: Holder, isNew: boolean): Promise<Surat>
   /** Stores what a recipient says about their aid. False: they don't receive that programme, or may not answer for it. */
   rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
+  /** Begins a correction about the holder's own money, NIK, flag or rank. Null: what was typed is not enough. */
+  report(holder: Holder, typed: TypedReport): Promise<Receipt | null>
   /** Withdraws the consent given to the companion and returns a new PIN. Null when the case has no companion. */
   revoke(holder: Holder): Promise<Receipt | null>
 }
@@ -54,7 +57,11 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
           await recordDiberitahu(act, [perkara.perkara_id])
         }
         const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
-        return { ...own, ticket: await readTicketUse(act, holder, isOpening) }
+        return {
+          ...own,
+          ...(await readReportPart(act, perkara, holder, own)),
+          ticket: await readTicketUse(act, holder, isOpening),
+        }
       }),
     act: (holder, sent) => run(holder, (act) => actOnCase(act, holder, acts, sent)),
     addFoto: (holder, foto) =>
@@ -67,6 +74,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
     readFoto: (holder, foto_id) => run(holder, (act) => readFoto(act, holder.akar_id, foto_id)),
     giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
     rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),
+    report: (holder, typed) => reportMatter(deps, holder, typed, (act) => readOwnCase(act, holder, acts)),
     revoke: (holder) =>
       run(holder, (act) => revokePersetujuan(act, { perkara_id: holder.akar_id, lewat: 'tiket' })).catch(
         (error: unknown) => {

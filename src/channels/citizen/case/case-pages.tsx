@@ -24,6 +24,7 @@ import { FotoSection } from './photo-section.tsx'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
 import { RecordedSection } from './recorded-section.tsx'
+import { ReportBanner, type ReportOutcome, ReportSection } from './report-section.tsx'
 import { RujukanSection } from './referral-sheet.tsx'
 import { RelatedSection, StatusSection } from './status-section.tsx'
 import { titleOf, wordsOfStatus } from './status-words.ts'
@@ -123,12 +124,14 @@ interface CaseProps {
 /** The result of a form of this page. */
 export interface Outcome {
   form?: FormOutcome
+  report?: ReportOutcome
   foto?: FotoGalat | 'ada'
   penilaian?: PenilaianOutcome
 }
 
 /** The form has errors to correct. */
-export function isWrong({ form, foto, penilaian }: Outcome): boolean {
+export function isWrong({ form, foto, penilaian, report }: Outcome): boolean {
+  if (report?.receipt === null) return true
   return form?.isDone === false || penilaian?.isDone === false || (foto !== undefined && foto !== 'ada')
 }
 
@@ -144,6 +147,7 @@ export function CasePage({ context, own, session, newId, outcome = {} }: CasePro
   return (
     <Page context={{ ...context, path: '/kasus' }} judul={title} hasError={isWrong(outcome)} isSave>
       {form && <FormBanner context={context} form={form} own={own} />}
+      {outcome.report && <ReportBanner context={context} outcome={outcome.report} />}
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       <h1 class="govuk-heading-l">{title}</h1>
@@ -153,6 +157,7 @@ export function CasePage({ context, own, session, newId, outcome = {} }: CasePro
       {own.hasSurat && <SuratSection {...shared} />}
       {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
       <PenilaianSection {...shared} own={own} outcome={penilaian} />
+      <ReportSection {...shared} own={own} newId={newId} outcome={outcome.report} />
       {own.related && <RelatedSection context={context} related={own.related} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}

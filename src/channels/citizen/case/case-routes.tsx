@@ -29,6 +29,7 @@ import { PenilaianBody, readAnswers } from './penilaian-section.tsx'
 import { addFotoRoute, type FotoForm } from './photo-route.ts'
 import { readFoto } from '../../../intake/usulan/read-foto.ts'
 import { hasSheet, RujukanPage } from './referral-sheet.tsx'
+import { ReportBody } from './report-matter.ts'
 import { SuratPage } from './surat-pages.tsx'
 import type { TicketLock } from './ticket-lock.ts'
 
@@ -55,7 +56,7 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
       pages.open(request, reply, request.body),
     )
     // a GET for the page of a sent form, for example after a reload
-    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'nilai'])
+    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'lapor', 'nilai'])
       routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
     routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
       pages.act(request, reply, request.body),
@@ -70,6 +71,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     routes.get(`${path}/cabut`, async (request, reply) => sendRevokeForm(request, reply))
     routes.post(`${path}/cabut`, { schema: { body: TicketBody } }, (request, reply) =>
       pages.revokeByTicket(request, reply, request.body),
+    )
+    routes.post(`${path}/lapor`, { schema: { body: ReportBody } }, (request, reply) =>
+      pages.report(request, reply, request.body),
     )
     routes.post(`${path}/surat`, { schema: { body: SuratBody } }, (request, reply) =>
       pages.showSurat(request, reply, request.body),
@@ -153,6 +157,13 @@ class CasePages {
     if (receipt === null) return sendRevokeForm(request, reply, body.tiket)
     const page = <RevokedPage context={pageContext(request)} receipt={receipt} />
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  }
+
+  async report(request: FastifyRequest, reply: FastifyReply, { sesi, ...typed }: Static<typeof ReportBody>) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const receipt = await this.#deps.desk.report(opened.holder, typed)
+    return this.#show(request, reply, opened, { report: { receipt, typed } })
   }
 
   /** What a recipient says about their aid. */

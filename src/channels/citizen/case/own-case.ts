@@ -8,6 +8,7 @@ import { REAKTIVASI, SUMBER_USULAN } from '../../../benefits/pbi/details.ts'
 import type { JenisCatatan } from '../../../core/perkara/catatan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { Aid, FamilyAid } from '../../../benefits/penetapan/find-aid.ts'
+import type { FamilyRank } from '../../../records/perubahan/family-rank.ts'
 import type { KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
@@ -63,6 +64,9 @@ export interface OwnCase {
   openings: readonly Opening[] | 'nanti' | null
   /** On a ticket that an officer gave to somebody for their own data. */
   recorded?: Recorded | null
+  /** The holder is known to be the person or their family, and may report in their name. */
+  mayReport?: boolean
+  peringkat?: FamilyRank | null
   /** What a correction asks for, and what the register says since it was settled. */
   perubahan: CorrectionPart | null
   /** The case is open in a region that is not served: its name, and what the office has answered. */
@@ -94,6 +98,8 @@ export interface CorrectionPart {
   benar: string
   /** Null until it is settled, and for somebody who asked for another person. */
   hasil: string | null
+  /** The village that they wrote for a move. */
+  tujuan?: string | undefined
 }
 
 /** The aid, with what each programme said about the money, newest first. */

@@ -4,6 +4,7 @@ import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { anchorOfForm } from './action-pages.tsx'
+import { REPORT } from './report-section.tsx'
 
 const MOST_EARLIER = 6
 
@@ -12,7 +13,7 @@ export function PaymentPart(props: {
   bahasa: Bahasa
   payments: readonly Payment[]
   isMoney: boolean
-  /** The page has the form for an appeal about this aid. Without it, who disagrees can complain. */
+  /** The page has the form for an appeal about this aid. Without it, who disagrees can report it. */
   canContest: boolean
 }) {
   const { bahasa, payments, isMoney, canContest } = props
@@ -30,7 +31,7 @@ export function PaymentPart(props: {
       <p class="govuk-body">
         {next && kata.giliran[next]} {words.langkah}{' '}
         {contest && (
-          <a class="govuk-link" href={contest === 'keberatan' ? CONTEST : addressOf(bahasa, PAGES[contest])}>
+          <a class="govuk-link" href={contest === 'perubahan' ? addressOf(bahasa, CORRECT) : FORMS[contest]}>
             {kata.gugat[contest]}
           </a>
         )}
@@ -57,7 +58,7 @@ export const CONTEST = `#${anchorOfForm({ tindakan: 'contestAid', fields: { prog
 /** The form for a correction. */
 export const CORRECT = '/usul?untuk=diri&minta=perubahan'
 
-const PAGES = { perubahan: CORRECT, pengaduan: '/aduan' } as const
+const FORMS = { keberatan: CONTEST, pengaduan: REPORT } as const
 
 function sayStatus(bahasa: Bahasa, { keadaan, kata_pengirim }: Payment): string {
   return fill(wordsIn(bahasa).kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })

@@ -11,6 +11,7 @@ import { addressOf, type Bahasa, wordsIn } from '../../../platform/web/words/wor
 import { type Answers, QUESTIONS } from '../../../measures/indikator/penilaian.ts'
 import { SessionBody } from './case-fields.ts'
 import type { OwnCase } from './own-case.ts'
+import { REPORT } from './report-section.tsx'
 import { sayProgram } from './program-name.ts'
 import { findRatable } from './rate-aid.ts'
 
@@ -112,7 +113,10 @@ export function PenilaianBanner({ context, own, outcome }: Props & { outcome: Pe
       <BannerHeading>{kasus.nilai.jadi}</BannerHeading>
       {QUESTIONS.some((one) => typed[one] === 'tidak') && (
         <p class="govuk-body">
-          <a class="govuk-link" href={addressOf(context.bahasa, '/aduan')}>
+          <a
+            class="govuk-link"
+            href={typed.sampai === 'tidak' ? REPORT : addressOf(context.bahasa, '/aduan')}
+          >
             {kasus.nilai.adukan}
           </a>
         </p>

@@ -12,6 +12,8 @@ import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { dateOf, lastOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
 import { openWish, type Perubahan } from '../../../records/perubahan/details.ts'
+import { isFakta } from '../../../records/perubahan/kolom.ts'
+import { namePlace } from '../../../records/perubahan/read-back.ts'
 import { findLastDay } from '../../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
 import { isForwarded } from '../../../oversight/keberatan/steps.ts'
@@ -24,14 +26,7 @@ import { latestEndOf } from '../../../oversight/sanggahan/latest-end.ts'
 import type { Usulan } from '../../../intake/usulan/details.ts'
 import { type Audience, audienceOf, isPerson } from './audience.ts'
 import type { Holder } from './holder.ts'
-import {
-  BEFORE_LETTER,
-  contestForm,
-  type CorrectionPart,
-  formsOf,
-  type OwnCase,
-  type Related,
-} from './own-case.ts'
+import { BEFORE_LETTER, contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
 import { hasSurat } from './own-surat.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './read-recorded.ts'
@@ -141,7 +136,7 @@ async function readDetails(
 ): Promise<Pick<OwnCase, 'perubahan' | 'kelayakan' | 'sanggahan'>> {
   const { jenis, rinci } = perkara
   return {
-    perubahan: jenis === 'perubahan' ? await readCorrection(act, perkara, isBrief) : null,
+    ...(jenis === 'perubahan' ? await readCorrection(act, perkara, isBrief) : { perubahan: null }),
     kelayakan: jenis === 'kelayakan' ? (rinci as Kelayakan) : null,
     sanggahan: jenis === 'sanggahan' && sebagai === 'subjek' ? (rinci as Sanggahan) : null,
   }
@@ -176,10 +171,19 @@ async function findKantor({ tx }: Act, ...place: Parameters<typeof currentKantor
   return (await currentKantor(...place).execute(tx)).rows[0] ?? null
 }
 
-async function readCorrection(act: Act, perkara: Perkara, isBrief: boolean): Promise<CorrectionPart> {
+async function readCorrection(
+  act: Act,
+  perkara: Perkara,
+  isBrief: boolean,
+): Promise<Pick<OwnCase, 'perubahan'> & Partial<Pick<OwnCase, 'status' | 'words'>>> {
   const { kolom } = perkara.rinci as Perubahan
-  const { benar, hasil } = await openWish(act, perkara.perkara_id)
-  return { kolom, benar, hasil: isBrief ? null : hasil }
+  const { benar, hasil, isReadBack, tujuan, desa_lain } = await openWish(act, perkara.perkara_id)
+  const place = tujuan ? await namePlace(act, tujuan) : desa_lain
+  const perubahan = { kolom, benar, hasil: isBrief ? null : hasil, tujuan: place }
+  // an officer typed this result: it is an answer, and says nothing about the register
+  if (perubahan.hasil !== null && !isFakta(kolom) && !isReadBack)
+    return { perubahan: { ...perubahan, hasil: null }, status: 'dijawab', words: hasil }
+  return { perubahan }
 }
 
 function actsOf({ jenis }: Pick<Perkara, 'jenis'>, acts: readonly CaseAct[]): CaseAct[] {

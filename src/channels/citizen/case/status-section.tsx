@@ -4,6 +4,7 @@ import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggalOf, formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
 import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { isFakta } from '../../../records/perubahan/kolom.ts'
 import { sayProgram } from './program-name.ts'
 import { BEFORE_LETTER, type CorrectionPart, type OwnCase, type Related } from './own-case.ts'
 import { titleOf, toneOf, wordsOfStatus } from './status-words.ts'
@@ -81,13 +82,15 @@ function sayTarget(bahasa: Bahasa, { program, komponen }: NonNullable<OwnCase['k
 }
 
 /** What was asked to be corrected, and what is on record now. */
-function tellCorrection(bahasa: Bahasa, { kolom, benar, hasil }: CorrectionPart) {
+function tellCorrection(bahasa: Bahasa, { kolom, benar, hasil, tujuan }: CorrectionPart) {
   const { kasus, usul } = wordsIn(bahasa)
   const { perkara: kata } = kasus
   const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
+  const said = [right, tujuan].filter(Boolean).join(', ') || (isFakta(kolom) ? kata.perubahanKosong : '')
   return [
     { key: kata.perubahanKeliru, value: usul.pertanyaan.keliru.pilihan[kolom].teks },
-    { key: kata.perubahanBenar, value: right || kata.perubahanKosong },
+    ...(said === '' ? [] : [{ key: kata.perubahanBenar, value: said }]),
+    ...(isFakta(kolom) ? [] : [{ key: kata.perubahanOleh, value: kata.perubahanDinas }]),
     ...(hasil === null ? [] : [{ key: kata.perubahanHasil, value: <strong lang="id">{hasil}</strong> }]),
   ]
 }

@@ -86,9 +86,17 @@ export class FormPages {
     const draft = 'galat' in read && Object.keys(typed).length > 0 ? await form.find(kode) : null
     if (draft && 'galat' in read && asked[0])
       return this.#sendTanya(request, reply, { pertanyaan: asked[0], draft, typed, galat: read.galat })
-    const answers = 'jawaban' in read ? await form.answer(kode, read.jawaban) : {}
+    const answers = 'jawaban' in read ? await form.answer(kode, this.#withChosen(read.jawaban, typed)) : {}
     const { berikut } = walkQuestions(form.spec.questions, answers ?? {})
     return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
+  }
+
+  /** A link to the form may have answered the question after the start page too. */
+  #withChosen(answers: Answers, typed: GivenAnswer): Answers {
+    const { berikut } = walkQuestions(this.#deps.form.spec.questions, answers)
+    if (!berikut || !(berikut.nama in typed)) return answers
+    const read = berikut.read(typed, dateOf(this.#deps.now()))
+    return 'jawaban' in read ? { ...answers, [berikut.nama]: read.jawaban } : answers
   }
 
   #firstPage(): readonly Question[] {

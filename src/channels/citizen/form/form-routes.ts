@@ -23,6 +23,7 @@ const PlaceQuery = Type.Object({
 const Chosen = Type.Object({
   untuk: Type.Optional(Type.String({ maxLength: 20 })),
   minta: Type.Optional(Type.String({ maxLength: 20 })),
+  keliru: Type.Optional(Type.String({ maxLength: 20 })),
 })
 const CodeBody = Type.Object({ kode: Type.String({ maxLength: 40, default: '' }) })
 

@@ -70,7 +70,7 @@ export class PlaceQuestion {
 
 function placeAskerOf({ context, kata, dasar }: FormContext, kembali: string): PlaceAsker {
   const { judul, petunjuk: pembuka = '' } = wordsOfQuestion(kata, 'tempat')
-  const petunjuk = wordsIn(context.bahasa).cek.tinggalSekarang
+  const petunjuk = kata.isFormerPlace ? pembuka : wordsIn(context.bahasa).cek.tinggalSekarang
   const path = `${dasar}/tempat`
   return { path, judul, pembuka, petunjuk, kembali, mulai: `${path}?ganti=ya` }
 }

@@ -36,11 +36,12 @@ export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }
   const { usul, umum } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, dasar + path)
   const wish = asked.map(({ nama }) => wordsOfQuestion(kata, nama).pilihan?.[typed[nama] ?? '']).at(-1)
-  const judul = wish?.teks ?? kata.judul
+  const wrong = kata.pertanyaan['keliru']?.pilihan?.[typed['keliru'] ?? '']
+  const judul = wrong?.teks ?? wish?.teks ?? kata.judul
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{judul}</h1>
-      <p class="govuk-body-l">{wish?.petunjuk ?? kata.pembuka}</p>
+      <p class="govuk-body-l">{wrong?.petunjuk ?? wish?.petunjuk ?? kata.pembuka}</p>
       <ServedNote context={context} />
       <h2 class="govuk-heading-m">{usul.perlu}</h2>
       <ul class="govuk-list govuk-list--bullet">
@@ -56,6 +57,7 @@ export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }
         {asked.map((pertanyaan) => (
           <Fields {...{ context, kata, pertanyaan, typed }} galat={{}} />
         ))}
+        {wrong?.teks && <input type="hidden" name="keliru" value={typed['keliru']} />}
         <Button isStartButton>{usul.mulai}</Button>
       </form>
       <p class="govuk-body">

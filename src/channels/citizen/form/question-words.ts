@@ -20,6 +20,8 @@ export interface FormWords {
   terimaLangkah: readonly string[]
   terimaLihat: string
   galat: Readonly<Record<string, string>>
+  /** The question about the place asks where somebody lived before. */
+  isFormerPlace?: true
   pertanyaan: Readonly<Record<string, QuestionWords>>
 }
 

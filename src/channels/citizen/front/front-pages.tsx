@@ -11,15 +11,23 @@ const CHOICES = [
   ['kunjungi', 'M6 19L20 7l14 12M10 16v18h20V16M20 20v9M15.5 24.5h9'],
   ['usul', 'M14 7a6 6 0 100 12 6 6 0 000-12M4 33c0-8 4-12 10-12s10 4 10 12M31 12v12M25 18h12'],
 ] as const
+const MATTERS = ['pindah', 'desil', 'pembayaran', 'nik_dipakai', 'ditandai'] as const
 const WRONG = 'M6 7h28v20H18l-8 7v-7H6zM20 12v7M20 22.5v.2'
 
 /** The front page: what the service is, that it is free, and the things that people can do here. */
 export function FrontPage({ context, more }: { context: PageContext; more: VNode | null }) {
-  const { depan, umum } = wordsIn(context.bahasa)
+  const { depan, umum, usul } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, path)
   const wrong = [
     ['/sanggah', depan.sanggah.judul],
     ['/usul?untuk=diri&minta=perubahan', depan.keliru.data],
+    ...MATTERS.map(
+      (kolom) =>
+        [
+          `/usul?untuk=diri&minta=perubahan&keliru=${kolom}`,
+          usul.pertanyaan.keliru.pilihan[kolom].teks,
+        ] as const,
+    ),
     ['/aduan', depan.keliru.pungutan],
   ] as const
   return (

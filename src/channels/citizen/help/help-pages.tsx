@@ -43,7 +43,7 @@ interface TopicProps {
 
 /** One topic, with sections and short lines. */
 export function TopicPage({ context, topik }: TopicProps) {
-  const { bantuan } = wordsIn(context.bahasa)
+  const { bantuan, aduan } = wordsIn(context.bahasa)
   const { judul, bagian } = bantuan.topik[topik]
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
@@ -63,7 +63,13 @@ export function TopicPage({ context, topik }: TopicProps) {
         </section>
       ))}
       <p class="govuk-body">{bantuan.tanya}</p>
-      <LinkList context={context} links={[['/bantuan/kantor', bantuan.kantor.judul]]} />
+      <LinkList
+        context={context}
+        links={[
+          ...(topik === 'hak' ? [['/aduan', aduan.judul] as const] : []),
+          ['/bantuan/kantor', bantuan.kantor.judul],
+        ]}
+      />
     </Page>
   )
 }

@@ -36,5 +36,16 @@ export function listSentences(bahasa: AudioLanguage): string[] {
     ...readOutCheck(bahasa),
   ]
   const own = [...readOutTicket(bahasa), ...readOutActs(bahasa, Object.keys(kasus.tindakan.aksi))]
-  return [...new Set([...asked, ...titles, usul.koreksi.benar, ...readOutVisit(bahasa), ...check, ...own])]
+  return [
+    ...new Set([
+      ...asked,
+      ...titles,
+      usul.koreksi.benar,
+      usul.laporan.judul,
+      usul.laporan.petunjuk,
+      ...readOutVisit(bahasa),
+      ...check,
+      ...own,
+    ]),
+  ]
 }

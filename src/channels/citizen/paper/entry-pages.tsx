@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
+import type { FoundVillage } from '../../../core/wilayah/village-search.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { DateInput } from '../../../platform/web/components/date-input/date-input.tsx'
 import { ErrorMessage } from '../../../platform/web/components/error-message/error-message.tsx'
@@ -26,6 +27,8 @@ interface EntryProps {
   dibaca?: string
   /** The regency of the typed village, when it is not served. */
   outside?: string | undefined
+  /** The villages that the typed name can mean. */
+  desa?: readonly FoundVillage[]
 }
 
 /** The anchor that each error links to. */
@@ -100,14 +103,7 @@ function OrangFields(props: EntryProps) {
         }))}
         error={errorOf(props, 'untuk')}
       />
-      <Box
-        {...props}
-        name="kode_desa"
-        label={`2. ${formulir.desa}`}
-        hint={formulir.desaPetunjuk}
-        kode="desa"
-        isDigits
-      />
+      <VillageField {...props} />
       <Box {...props} name="alamat" label={formulir.alamat} />
       <Box {...props} name="nama_lengkap" label={`3. ${formulir.nama}`} kode="nama" />
       <LahirFields {...props} />
@@ -115,6 +111,21 @@ function OrangFields(props: EntryProps) {
       <Checkbox {...props} list={[['tanpa_nik', formulir.tanpaNik]]} />
       <Box {...props} name="nama_ibu_kandung" label={`6. ${formulir.ibu}`} />
     </>
+  )
+}
+
+function VillageField(props: EntryProps) {
+  const { formulir, kunjungi, umum } = wordsIn(props.context.bahasa)
+  const label = `2. ${formulir.desa}`
+  if (!props.desa)
+    return <Box {...props} name="kode_desa" label={label} hint={formulir.desaPetunjuk} kode="desa" />
+  return (
+    <Radios
+      name="kode_desa"
+      fieldset={{ legend: { text: label, classes: LEGEND } }}
+      items={props.desa.map(({ kode, nama, tempat }) => ({ value: kode, text: `${nama}, ${tempat}` }))}
+      error={{ text: kunjungi.desaPilih, prefix: umum.galat }}
+    />
   )
 }
 

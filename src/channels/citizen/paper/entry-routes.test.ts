@@ -259,6 +259,25 @@ test('only an operator of that village may use it: not the public, not a verifik
   assert.equal((await post(paper({ kode_desa: '3273011001' }))).statusCode, 422)
 })
 
+test('the village is typed by its name, as the paper has it; one that is only spelled alike is asked about', async () => {
+  const nama = loadWilayah().nama(DESA)
+  const alike = await post(paper({ kode_desa: `${nama}x` }))
+  assert.equal(alike.statusCode, 422)
+  assert.match(alike.body, new RegExp(`type="radio" value="${DESA}"`))
+  assert.equal((await post(paper({ kode_desa: 'Sukamaju, Jonggol' }))).statusCode, 422, 'of another officer')
+  const sheet = paper({
+    kode_desa: `Kel. ${nama}`,
+    nama_lengkap: 'Zulaikha Munawaroh',
+    nik: '',
+    tanpa_nik: 'ya',
+  })
+  await post({ ...sheet, sama: 'lain' })
+  const { rows } = await testDb.owner.query(
+    `select kode_desa from individu where nama_lengkap = 'Zulaikha Munawaroh'`,
+  )
+  assert.deepEqual(rows, [{ kode_desa: DESA }])
+})
+
 test('a paper that asks to correct a birth date becomes a correction, and no second proposal', async () => {
   const { individu_id } = await createCitizen(regency, 'Bu Rumiyati')
   const born = { hari: '2', bulan: '3', tahun: '1958' }

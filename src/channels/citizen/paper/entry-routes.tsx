@@ -21,6 +21,7 @@ import { takeHanded } from '../../../core/perkara/act.ts'
 import { type Koreksi, requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
+import { CariDesa, type FoundVillage } from '../../../core/wilayah/village-search.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { showBirthBack } from '../../../platform/web/words/say-birth.ts'
@@ -102,10 +103,18 @@ async function keyIn(
   deps: EntryDeps,
   actor: Actor,
   request: FastifyRequest,
-  isian: TypedSheet,
+  typed: TypedSheet,
   sama: string | null,
 ) {
-  if (isScanned(isian)) return formAnswer(request, isian)
+  if (isScanned(typed)) return formAnswer(request, typed)
+  const named = findVillage(deps.wilayah, actor, typed.kode_desa)
+  if (Array.isArray(named)) {
+    const page = (
+      <EntryPage context={pageContext(request)} isian={typed} galat={{ desa: true }} desa={named} />
+    )
+    return htmlAnswer(renderPage(page), 422)
+  }
+  const isian = { ...typed, kode_desa: named }
   const kode_desa = readDigits(isian.kode_desa.trim())
   if (deps.wilayah.isDesa(kode_desa) && isOutside(pageContext(request), kode_desa))
     return formAnswer(request, isian, { desa: true }, deps.wilayah.nama(kode_desa.slice(0, 4)))
@@ -137,6 +146,19 @@ async function keyIn(
   if ('pin' in done) return receiptAnswer(deps, request, done)
   const nomor = writeNomorFormulir(readNomorFormulir(isian.nomor) ?? '')
   return htmlAnswer(renderPage(<KnownSheetPage context={pageContext(request)} nomor={nomor} {...done} />))
+}
+
+/** The paper has the village's name, and a code only if it was printed for one. Returns the code, or the officer's villages that may be meant. */
+function findVillage(wilayah: WilayahList, actor: Actor, typed: string): string | FoundVillage[] {
+  if (!/\p{L}/u.test(typed)) return typed
+  const isInScope = scopeOf(actor)
+  const search = new CariDesa(wilayah)
+  const found = actor.tugas.map((near) => search.find(typed, near))
+  const all = new Map(found.flatMap(({ desa }) => desa).map((one) => [one.kode, one]))
+  const own = [...all.values()].filter(({ kode }) => isInScope(kode))
+  const [only, other] = own
+  if (!only) return search.findOnly(typed)?.kode ?? typed
+  return other || !search.isNamed(typed, only.kode) ? own : only.kode
 }
 
 async function requestOne(act: Act, koreksi: Koreksi): Promise<Receipt> {

@@ -112,8 +112,12 @@ function koreksiOf(
   const { nik, nama_ibu_kandung, alamat, telepon } = known
   const own: Partial<Record<KolomPerubahan, string | null>> = {
     ...{ nama_lengkap, tanggal_lahir, nik, nama_ibu_kandung, alamat, telepon },
+    pindah: alamat,
   }
+  const keadaan = KRITERIA_262.filter((kode) => isian[kode] === YA)
   return {
+    // the sheet names the village in which they live now
+    rincian: kolom === 'pindah' ? { tujuan: kode_desa } : kolom === 'desil' ? { keadaan } : {},
     ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti: '' },
     benar: isian.benar.trim() || (own[kolom] ?? ''),
     fakta: {

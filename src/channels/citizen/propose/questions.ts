@@ -19,6 +19,7 @@ import {
 } from '../form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
+import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
 
@@ -52,6 +53,9 @@ const isWrong = (kolom: KolomPerubahan) => (jawaban: Answers) =>
 const ASKED_APART: readonly KolomPerubahan[] = [
   ...(['status_kawin', 'pendidikan', 'pekerjaan', 'keluarga', 'lainnya'] as const),
 ]
+const TOLD: readonly KolomPerubahan[] = ['desil', 'pembayaran', 'nik_dipakai', 'ditandai']
+/** Nothing stands wrong in one place: the person tells what has happened. */
+export const isReport = (jawaban: Answers) => TOLD.some((kolom) => isWrong(kolom)(jawaban))
 
 /**
  * The proposal. Short questions stand on a page together: at most ten pages from the first to the last. The form does
@@ -150,7 +154,7 @@ const DETAILS: readonly Question[] = [
       { kendali: 'centang', isian: 'keadaan', pilihan: KRITERIA_262 },
       { kendali: 'panjang', isian: 'anggota', explain: sayAnggota },
     ],
-    isAsked: isUsulan,
+    isAsked: (jawaban) => isUsulan(jawaban) || isWrong('desil')(jawaban),
     read: (typed, today) =>
       together({ jawaban: readTicks(typed, 'keadaan', KRITERIA_262) }, readFamily(typed, today)),
   },
@@ -175,13 +179,20 @@ const DETAILS: readonly Question[] = [
     isAsked: (jawaban) => ASKED_APART.some((kolom) => isWrong(kolom)(jawaban)),
     read: (typed) => readTyped(typed, 'benar', MAX_STORY),
   },
+  ...MOVE_QUESTIONS,
+  {
+    nama: 'kisah',
+    kendali: [{ kendali: 'panjang', isian: 'kisah' }],
+    isAsked: isReport,
+    read: (typed) => readTyped(typed, 'kisah', MAX_STORY),
+  },
   {
     nama: 'tunjuk',
     kendali: [
       { kendali: 'teks', isian: 'salah' },
       { kendali: 'teks', isian: 'tunjuk' },
     ],
-    isAsked: isCorrection,
+    isAsked: (jawaban) => isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban),
     read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
   },
   {

@@ -1,6 +1,6 @@
 import { NOT_ASKED } from '../../../core/penduduk/individu.ts'
 import { pregnantInMonth } from '../../../core/penduduk/kehamilan.ts'
-import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import { BUKTI } from '../../../intake/rujukan/bukti.ts'
 import type { Identity } from '../../../core/perkara/look.ts'
 import type { UsulIndividu } from '../../../intake/usulan/propose-individu.ts'
@@ -13,7 +13,8 @@ import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import type { AskedReaktivasi } from '../../../benefits/pbi/request-reaktivasi.ts'
 import { wordsIn } from '../../../platform/web/words/words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
-import { FOR_WHOM, NAMED_PROGRAMS } from './questions.ts'
+import { moveOf } from './move-questions.ts'
+import { FOR_WHOM, isReport, NAMED_PROGRAMS } from './questions.ts'
 import { readAnggota } from './read-anggota.ts'
 
 /** The version of the questions, stored with the answers so that they can be shown with the right questions. */
@@ -81,6 +82,7 @@ const RIGHT: Partial<Record<KolomPerubahan, readonly [question: string, field?: 
   nama_ibu_kandung: ['ibu', 'nama_ibu_kandung'],
   alamat: ['tempat', 'alamat'],
   telepon: ['kabar', 'telepon'],
+  pindah: ['tujuan', 'alamat_baru'],
 }
 
 /** The question whose answer is the right value of the wrong fact. */
@@ -97,8 +99,13 @@ export function koreksiOf(perkara_id: string, jawaban: Answers, today: string): 
   const fakta = faktaOf(said, today)
   const { tanggal_lahir, presisi_tanggal } = fakta
   const lahir = presisi_tanggal === 'hari' ? tanggal_lahir : tanggal_lahir?.slice(0, 4)
-  const benar = kolom === 'tanggal_lahir' ? lahir : said(...(RIGHT[kolom] ?? ['benar']))
+  const right = kolom === 'tanggal_lahir' ? lahir : said(...(RIGHT[kolom] ?? ['benar']))
+  const benar = isReport(jawaban)
+    ? [said('kisah'), said('keadaan', 'anggota')].filter(Boolean).join('\n')
+    : right
+  const keadaan = KRITERIA_262.filter((kode) => said('keadaan')?.split(',').includes(kode))
   return {
+    rincian: kolom === 'desil' ? { keadaan } : moveOf(jawaban),
     ...{ perkara_id, kanal: 'web', pengusul: pick(FOR_WHOM, said('untuk')), fakta, kolom },
     ...{ benar: benar ?? '', salah: said('tunjuk', 'salah') ?? '', bukti: said('tunjuk') ?? '' },
   }

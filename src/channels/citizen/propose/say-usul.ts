@@ -2,9 +2,10 @@ import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/web/words/words.ts'
 import { sayProgram } from '../case/program-name.ts'
 import type { Answers } from '../form/journey.ts'
-import type { FormWords } from '../form/question-words.ts'
+import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
-import { FOR_WHOM, isCorrection, isInsurance, NAMED_PROGRAMS } from './questions.ts'
+import { isMove } from './move-questions.ts'
+import { FOR_WHOM, isCorrection, isInsurance, isReport, NAMED_PROGRAMS } from './questions.ts'
 import { questionOf } from './read-answers.ts'
 
 type UsulWords = Omit<Words['usul'], 'pertanyaan'> & Pick<FormWords, 'pertanyaan'>
@@ -75,6 +76,12 @@ function titledFor(usul: UsulWords, untuk: (typeof FOR_WHOM)[number]): UsulWords
 function correctionWords(usul: UsulWords, answers: Answers): FormWords {
   const { koreksi, pertanyaan } = usul
   const { benar, ...own } = koreksi
+  if (isReport(answers)) return { ...usul, ...own, terimaLangkah: usul.laporan.terimaLangkah }
+  if (isMove(answers)) {
+    const { terimaLangkah, judul, petunjuk } = usul.laporan
+    const tempat = { ...wordsOfQuestion(usul, 'tempat'), judul, singkat: usul.laporan.singkat, petunjuk }
+    return { ...usul, ...own, terimaLangkah, isFormerPlace: true, pertanyaan: { ...pertanyaan, tempat } }
+  }
   const asked = Object.entries(pertanyaan).find(([nama]) => nama === questionOf(answers))
   if (!asked) return { ...usul, ...own }
   const [nama, words] = asked

@@ -24,12 +24,11 @@ export async function askCorrection(saga: Saga): Promise<void> {
   saga.stories.perubahan = { nama: nama_lengkap, halaman: personPage(individu_id), ...receipt }
 }
 
-/** The Dinas Sosial does what people have asked for. Without `nilai`, it is the value that they gave. */
-export async function settleCorrections({ team }: Stage, nilai?: string): Promise<void> {
+/** The Dinas Sosial does what people have asked for. */
+export async function settleCorrections({ team }: Stage): Promise<void> {
   for (const { perkara_id } of await team.verifikator.list('perubahan', 'diajukan'))
     await team.verifikator.take(perkara_id, 'checkPerubahan', {
       ...{ ke: 'diubah', menurut: 'dokumen', bukti: 'Aslinya dilihat di kantor.' },
-      ...(nilai !== undefined && { nilai }),
     })
 }
 
@@ -44,7 +43,7 @@ export function tellOffice(
 }
 
 async function tellChange(saga: Saga, story: StoryName, who: Known, benar: string): Promise<void> {
-  const receipt = await tellOffice(saga, who, { kolom: 'keluarga', benar })
+  const receipt = await tellOffice(saga, who, { kolom: story === 'pindah' ? 'pindah' : 'keluarga', benar })
   saga.stories[story] = { nama: who.nama_lengkap, halaman: personPage(who.individu_id), ...receipt }
 }
 
@@ -56,7 +55,7 @@ export async function bear(saga: Saga): Promise<void> {
     ...{ individu_id: mother.individu_id, mulai: saga.hari, bukti: 'Surat keterangan lahir dari bidan.' },
     ...{ nama_lengkap: 'Putri Lestari', jenis_kelamin: 'P' },
   })
-  await settleCorrections(saga, 'Putri Lestari tercatat di keluarga Anda sejak lahir.')
+  await settleCorrections(saga)
 }
 
 /** A husband dies. His wife is the head of the family from that day. */
@@ -70,7 +69,7 @@ export async function mourn(saga: Saga): Promise<void> {
   await saga.team.lapangan.act('individu', 'tellKematian', `${dead.individu_id} kunjungan`, {
     ...{ ...said, sumber: 'kunjungan', bukti: 'Bertemu istrinya di rumah.' },
   })
-  await settleCorrections(saga, 'Anda sekarang kepala keluarga.')
+  await settleCorrections(saga)
 }
 
 export async function marry(saga: Saga): Promise<void> {
@@ -80,7 +79,7 @@ export async function marry(saga: Saga): Promise<void> {
     ...{ individu_id: groom.individu_id, nomor_pasangan: bride.nik, tinggal: 'keluarga_baru' },
     ...{ mulai: saga.hari, bukti: 'Buku nikah.' },
   })
-  await settleCorrections(saga, 'Anda dan suami sekarang satu keluarga di register.')
+  await settleCorrections(saga)
 }
 
 /** A couple divorces: she has a family of her own. */
@@ -90,7 +89,7 @@ export async function divorce(saga: Saga): Promise<void> {
   await saga.team.operator.act('individu', 'recordPerceraian', divorced.individu_id, {
     ...{ individu_id: divorced.individu_id, mulai: saga.hari, bukti: 'Akta cerai dari pengadilan agama.' },
   })
-  await settleCorrections(saga, 'Anda sekarang kepala keluarga Anda sendiri.')
+  await settleCorrections(saga)
 }
 
 /** A husband works abroad for two years. He stays in the family, and his wife is its head. */
@@ -101,7 +100,7 @@ export async function leaveForWork(saga: Saga): Promise<void> {
     ...{ individu_id: away.individu_id, kepergian: 'pekerja_migran', mulai: saga.hari },
     ...{ kembali_pada: addDays(saga.hari, 730), bukti: 'Perjanjian kerja, dibawa istrinya.' },
   })
-  await settleCorrections(saga, 'Anda kepala keluarga selama suami Anda pergi.')
+  await settleCorrections(saga)
 }
 
 /** A family moves to another regency. Both regencies agree, and it is carried out in the next night. */
@@ -109,7 +108,7 @@ export async function moveAway(saga: Saga): Promise<void> {
   const { team, cast, hari: mulai, kode_kabkota } = saga
   const { individu_id } = cast.mover
   const there = neighbourOf(kode_kabkota)
-  await tellChange(saga, 'pindah', cast.mover, 'Kami sekeluarga pindah karena pekerjaan.')
+  await tellChange(saga, 'pindah', cast.mover, 'Rumah kontrakan dekat pasar')
   await team.verifikator.act('individu', 'sendPindah', individu_id, {
     ...{ individu_id, kode_kabkota_tujuan: there.kode, sekeluarga: true, mulai },
     bukti: 'Surat keterangan pindah.',
@@ -118,5 +117,13 @@ export async function moveAway(saga: Saga): Promise<void> {
     ...{ pindah_id: uuidFrom('month', 'sendPindah', individu_id), setuju: true, kode_desa: there.kode_desa },
     bukti: 'Sudah tinggal di rumah kontrakan di desa ini.',
   })
-  await settleCorrections(saga, 'Anda sekeluarga tercatat di tempat yang baru.')
+  for (const { perkara_id } of await team.verifikator.list('perubahan', 'diajukan'))
+    await team.verifikator.take(perkara_id, 'movePerubahan', {
+      ke: 'menunggu_pindah',
+      kode_kabkota_tujuan: there.kode,
+      sekeluarga: true,
+      mulai,
+      bukti: 'Surat keterangan pindah.',
+      kata: 'Daerah tujuan sudah setuju.',
+    })
 }

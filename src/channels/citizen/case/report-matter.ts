@@ -1,0 +1,86 @@
+import { type Static, Type } from 'typebox'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { findRecord } from '../../../records/individu/open-person.ts'
+import { type FamilyRank, findFamilyRank } from '../../../records/perubahan/family-rank.ts'
+import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
+import { type Holder, holderActor } from './holder.ts'
+import type { OwnCase } from './own-case.ts'
+import { isAskerKnown } from './own-surat.ts'
+
+/** What a case page reports with one form. The rank has a form of its own. */
+export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
+export const MAX_REPORT = 2_000
+
+const Kriteria = Type.Enum([...KRITERIA_262])
+export const ReportBody = Type.Object({
+  sesi: Type.String({ maxLength: 400 }),
+  id: Uuid,
+  kolom: Type.Optional(Type.Enum([...REPORTS, 'desil'])),
+  isi: Type.String({ maxLength: 12_000, default: '' }),
+  keadaan: Type.Optional(Type.Union([Kriteria, Type.Array(Kriteria, { maxItems: KRITERIA_262.length })])),
+})
+export type TypedReport = Omit<Static<typeof ReportBody>, 'sesi'>
+
+/** Whether the holder may report in the person's name, and the rank that they may read. */
+export async function readReportPart(
+  act: Act,
+  perkara: PerkaraRow,
+  holder: Holder,
+  own: Pick<OwnCase, 'bantuan' | 'recorded' | 'steps' | 'isBrief'>,
+): Promise<{ mayReport: boolean; peringkat: FamilyRank | null }> {
+  // before sending a visit, the officer made sure who asks
+  const isVisited = !own.isBrief && own.steps.some(({ tindakan }) => tindakan === 'visitPerubahan')
+  const mayRead = Boolean(own.bantuan ?? own.recorded) || isVisited
+  const mayReport = mayRead || (await isAskerKnown(act, perkara, holder))
+  if (perkara.individu_id === null || !mayReport) return { mayReport: false, peringkat: null }
+  const person = await findRecord(act, perkara.individu_id)
+  // the record of who has moved away belongs to another office
+  if (person.status_hidup === 'pindah') return { mayReport: false, peringkat: null }
+  return { mayReport, peringkat: mayRead ? await findFamilyRank(act, person) : null }
+}
+
+/**
+ * Begins a correction about the person of the holder's case. It has a ticket of its own, so that it can be appealed
+ * by itself. Null when what was typed is not enough. Problem perkara.langkah_salah: this holder may not report.
+ */
+export async function reportMatter(
+  deps: ActDeps,
+  holder: Holder,
+  { id, kolom, isi, keadaan = [] }: TypedReport,
+  readOwn: (act: Act) => Promise<OwnCase>,
+): Promise<Receipt | null> {
+  const benar = isi.trim()
+  const ticked = [keadaan].flat()
+  if (kolom === undefined || benar.length > MAX_REPORT || (benar === '' && kolom !== 'desil')) return null
+  // the same form sent twice is one case; with other words it is another
+  const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, ticked.join())
+  const actor = { ...holderActor(holder), peran: 'pembuat' as const, perkara: [perkara_id] }
+  const fakta = await runAct(deps, holderActor(holder), async (act) => {
+    const perkara = await getRow(act, holder.akar_id)
+    const { individu_id } = perkara
+    const { mayReport } = await readReportPart(act, perkara, holder, await readOwn(act))
+    if (individu_id === null || !mayReport) throw new Problem('perkara.langkah_salah')
+    return findFakta(act, (await findRecord(act, individu_id)).individu_id)
+  })
+  const wish = {
+    perkara_id,
+    individu_id: fakta.individu_id,
+    fakta,
+    kanal: 'web' as const,
+    pengusul: holder.pengusul ?? 'diri',
+    kolom,
+    benar,
+    salah: '',
+    bukti: 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.',
+    ...(kolom === 'desil' && { rincian: { keadaan: ticked } }),
+  }
+  const [receipt = null] = await runAct(deps, actor, (act) => requestPerubahan(act, [wish]))
+  return receipt
+}

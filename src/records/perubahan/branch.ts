@@ -1,0 +1,31 @@
+import { isFakta, isSmall, type KolomPerubahan } from './kolom.ts'
+
+/** One fact of a person: settled in the village, by the Dinas Sosial, or unseen by the village. */
+export const FACT_BRANCHES = ['desa', 'langsung', 'khusus'] as const
+/** A matter that is put right elsewhere in the register. */
+export const REPORT_BRANCHES = ['laporan', 'laporan_khusus'] as const
+/** The village office does not see a branch whose name ends in `khusus`. */
+export const BRANCHES = [...FACT_BRANCHES, ...REPORT_BRANCHES, 'pindah_khusus', 'desil_khusus'] as const
+export type Branch = (typeof BRANCHES)[number]
+
+interface Asked {
+  kolom: KolomPerubahan
+  benar: string
+  /** The address may lie in another village than the register has. */
+  hasMoved: boolean
+}
+
+/** Who works on a request. `person` is null for somebody who was not found. */
+export function branchOf(
+  { kolom, benar, hasMoved }: Asked,
+  person: { isSealed: boolean; nama_lengkap: string | null } | null,
+): Branch {
+  if (kolom === 'pindah' || (kolom === 'alamat' && hasMoved)) return 'pindah_khusus'
+  if (kolom === 'desil') return 'desil_khusus'
+  const isHidden = person === null || person.isSealed
+  // neighbours read nothing about somebody's money, or what they were flagged for
+  if (!isFakta(kolom))
+    return !isHidden && (kolom === 'keluarga' || kolom === 'lainnya') ? 'laporan' : 'laporan_khusus'
+  if (isHidden) return 'khusus'
+  return isSmall(kolom, person.nama_lengkap, benar) ? 'desa' : 'langsung'
+}

@@ -1,0 +1,120 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import type { Moved } from '../individu/carry-out-pindah.ts'
+import { openWish, saveResult } from './details.ts'
+import { findFamilyRank, versionOf } from './family-rank.ts'
+import { namePlace, readAddress } from './read-back.ts'
+import { perubahan } from './steps.ts'
+import { getSubject } from './subject.ts'
+
+/** Job: corrections go on when the visit, the rank or the answer that they wait for is in the register. */
+export const FOLLOW_JOB = 'perubahan.ikuti'
+
+/** Says what has happened in the register, and decides nothing. */
+export const followPerubahan = defineAct(perubahan, 'followPerubahan', {
+  ke: { dikunjungi: {}, diperingkat: {}, diubah: {}, diperiksa: {} },
+})
+
+type Next = 'dikunjungi' | 'diperingkat' | 'diubah' | 'diperiksa'
+
+interface Waiting {
+  perkara_id: string
+  individu_id: string
+  kode_kabkota: string
+  status: string
+  urutan: number
+  /** When it began to wait. */
+  waktu: Date
+  peringkat_semula: string | null
+  kunjungan: 'ditemui' | 'tidak_ditemukan' | null
+  dikunjungi_pada: string | null
+}
+
+export async function followWaiting(deps: ActDeps, sistem: Actor): Promise<void> {
+  const statuses = ['menunggu_kunjungan', 'menunggu_peringkat', 'menunggu_pindah']
+  for (const one of await runAct(deps, sistem, (act) => findWaiting(act, statuses))) {
+    try {
+      await runAct(deps, sistem, async (act) => {
+        const ke = await findNext(act, one)
+        if (ke) await follow(act, one, ke)
+      })
+    } catch (error) {
+      // an officer was faster, or the person was erased: the other cases must go on
+      if (!(error instanceof Problem)) throw error
+    }
+  }
+}
+
+/** In the transaction of a move between regencies: the request that waited for it ends with the new address. */
+export async function followMove(act: Act, { people, to, isOutside }: Moved): Promise<void> {
+  const records = people.flatMap((one) => one.records)
+  for (const one of await findWaiting(act, ['menunggu_pindah'], records)) {
+    const arrived = isOutside ? undefined : people.find((person) => person.records.includes(one.individu_id))
+    if (arrived) await bringStreet(act, one, people, arrived.individu_id)
+    const hasil = arrived
+      ? await readAddress(act, arrived.individu_id)
+      : `Pindah ke ${await namePlace(act, to)}; tidak lagi tercatat di sini`
+    await saveResult(act, one, hasil)
+    await follow(act, one, 'diubah')
+  }
+}
+
+/** The street that the person wrote belongs only into the village that they named. */
+async function bringStreet(act: Act, one: Waiting, people: Moved['people'], arrived: string): Promise<void> {
+  const { benar: alamat, tujuan } = await openWish(act, one.perkara_id)
+  if (alamat === '' || (await findFakta(act, arrived)).kode_desa !== tujuan) return
+  for (const { individu_id } of people)
+    await changeIndividu(act, {
+      individu_id,
+      fakta: { alamat },
+      sumber: 'warga',
+      tanggal_sumber: dateOf(act.now),
+    })
+}
+
+async function findWaiting(
+  { tx }: Act,
+  statuses: readonly string[],
+  people?: readonly string[],
+): Promise<Waiting[]> {
+  const { rows } = await sql<Waiting>`
+    select p.perkara_id, p.individu_id, p.kode_kabkota, p.status, p.urutan, e.waktu, u.peringkat_semula,
+      k.hasil as kunjungan, k.dikunjungi_pada
+    from perkara p join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
+    left join kunjungan_keluarga k on k.kunjungan_id = u.kunjungan_id and k.kode_kabkota = u.kode_kabkota
+    where p.jenis = 'perubahan' and p.tenggat is not null and p.status = any (${statuses}::text[])
+      ${people ? sql`and p.individu_id = any (${people}::uuid[])` : sql``}`.execute(tx)
+  return rows
+}
+
+async function findNext(act: Act, one: Waiting): Promise<Next | null> {
+  if (one.status === 'menunggu_kunjungan')
+    return one.kunjungan && (one.kunjungan === 'ditemui' ? 'dikunjungi' : 'diperiksa')
+  if (one.status === 'menunggu_pindah') return (await isMoveOff(act, one)) ? 'diperiksa' : null
+  const now = await findFamilyRank(act, await getSubject(act, one))
+  // a rank from before the visit can't have used it
+  const isNew = now.rank?.desil && now.rank.tanggal >= (one.dikunjungi_pada ?? '')
+  return isNew && versionOf(now) !== one.peringkat_semula ? 'diperingkat' : null
+}
+
+/** The other regency has refused, or this one has taken the move back. */
+async function isMoveOff(act: Act, one: Waiting): Promise<boolean> {
+  const { records } = await getSubject(act, one)
+  const { rows } = await sql`
+    select from pindah where individu_id = any (${records}::uuid[]) and kode_kabkota_asal = ${one.kode_kabkota}
+      and (not setuju and waktu >= ${one.waktu} or selesai_pada >= ${one.waktu}) limit 1`.execute(act.tx)
+  return rows.length > 0
+}
+
+async function follow(act: Act, { perkara_id, urutan }: Waiting, ke: Next): Promise<void> {
+  const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
+  await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])
+}

@@ -1,0 +1,112 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { tellDesil } from '../../core/penduduk/desil.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Look, LookNoun, Section } from '../../core/perkara/look.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { findKeluarga } from '../individu/enter-keluarga.ts'
+import { KRITERIA_WORDS, lookHunian } from '../individu/look-hunian.ts'
+import { findOpenPindah } from '../individu/move-regency.ts'
+import { findRecord, mayOpen, type Person } from '../individu/open-person.ts'
+import { chooseFamily } from '../individu/split-keluarga.ts'
+import { tellSource } from '../individu/tell-facts.ts'
+import type { Wish } from './details.ts'
+import { findFamilyRank } from './family-rank.ts'
+
+/** What an officer needs for a move, a rank or a report, beside the person's facts. */
+export async function lookMatter(act: Act, perkara: Perkara, person: Person): Promise<Look> {
+  if (!(await mayOpen(act, person))) return { sections: [] }
+  if (perkara.jalur === 'desil_khusus') return { sections: await lookRank(act, person) }
+  if (perkara.jalur !== 'pindah_khusus') return { sections: [] }
+  const anggota_ikut = await chooseFamily(act, undefined, { individu_id: person.individu_id })
+  const rows = anggota_ikut.map(({ text }) => [text])
+  const family = rows.length > 0 ? [{ title: 'Anggota keluarganya', rows }] : []
+  const waiting = perkara.status === 'menunggu_pindah' ? [await lookWaiting(act, person)] : []
+  return { sections: [...waiting, ...family], choices: { anggota_ikut } }
+}
+
+/** The form of a move begins with what the person wrote. */
+export function suggestMove(act: Act, { kode_kabkota }: Perkara, said: Wish): Record<string, string> {
+  const { tujuan, ikut, benar: alamat } = said
+  const isNear = tujuan?.startsWith(kode_kabkota)
+  return {
+    alamat,
+    mulai: dateOf(act.now),
+    ...(ikut && { sekeluarga: String(ikut === 'sekeluarga') }),
+    ...(tujuan && (isNear ? { kode_desa: tujuan } : { kode_kabkota_tujuan: tujuan.slice(0, 4) })),
+  }
+}
+
+async function lookWaiting(act: Act, { individu_id, records }: Person): Promise<Section> {
+  const isStarted = (await findOpenPindah(act)).flat().some((one) => records.includes(one.individu_id))
+  const href = `/petugas/individu/recordPindahKeluar?individu_id=${individu_id}`
+  const next: Cell = isStarted
+    ? 'Menunggu jawaban daerah tujuan, atau selesainya kasus lain orang ini.'
+    : { text: 'Catat surat pindahnya', href }
+  return { title: 'Pindah ke daerah lain', rows: [['Selanjutnya', next]] }
+}
+
+/** All that whoever ranks needs to find the family. */
+async function lookRank(act: Act, person: Person): Promise<Section[]> {
+  const { rank } = await findFamilyRank(act, person)
+  const [no_kk = 'belum ada'] = (await findNoKkBulk(act, person.records)).values()
+  const told = rank?.desil
+    ? `${tellDesil(rank)}, menurut ${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)}`
+    : 'belum ada'
+  const home = { keluarga_id: await findKeluarga(act, person), kode_kabkota: person.kode_kabkota }
+  const rows = [
+    ['Desil', told],
+    ['No. KK', no_kk],
+  ]
+  return [{ title: 'Peringkat keluarganya', rows }, ...(await lookHunian(act, home))]
+}
+
+/** Whose record holds a NIK, if this officer may open it. That person can read that they were named. */
+export async function findHolder(
+  act: Act,
+  { perkara_id, kode_kabkota }: Perkara,
+  nik: string | null | undefined,
+): Promise<{ value: string; text: string } | 'elsewhere' | null> {
+  const found = nik ? await findIndividuByNik(act, nik) : null
+  if (!found) return null
+  if (found.kode_kabkota !== kode_kabkota) return 'elsewhere'
+  const person = await findRecord(act, found.individu_id)
+  if (!(await mayOpen(act, person))) return null
+  const { individu_id: value } = person
+  const isi = { keperluan: 'perubahan' }
+  await recordAuditBulk(act, [{ jenis: 'individu.open', kode_kabkota, perkara_id, subject_id: value, isi }])
+  const { nama_lengkap, tanggal_lahir } = await findFakta(act, value)
+  return { value, text: `${nama_lengkap}, lahir ${tanggal_lahir ?? 'tidak diketahui'}` }
+}
+
+const MOST_WAITING = 200
+
+/** Beside the upload of ranks: the families that were visited and wait for a new one. Only the ministry reads who they are. */
+export const lookUnranked: LookNoun = async (act) => {
+  if (act.actor.peran !== 'pusdatin') return { sections: [] }
+  const { rows: cases } = await sql<{ individu_id: string; perkara_id: string; semua: number }>`
+    select individu_id, perkara_id, count(*) over ()::int as semua from perkara
+    where jenis = 'perubahan' and status = 'menunggu_peringkat' and tenggat is not null
+    order by tenggat limit ${MOST_WAITING}`.execute(act.tx)
+  const rows: Cell[][] = []
+  for (const { individu_id, perkara_id } of cases) {
+    const person = await findRecord(act, individu_id)
+    const { rank, hunian } = await findFamilyRank(act, person)
+    const [no_kk = 'belum ada'] = (await findNoKkBulk(act, person.records)).values()
+    const seen = KRITERIA_262.filter((kode) => hunian?.[kode]).map((kode) => KRITERIA_WORDS[kode])
+    const { kode_kabkota, kode_desa } = person
+    const isi = { keperluan: 'perubahan' }
+    await recordAuditBulk(act, [
+      { jenis: 'individu.open', kode_kabkota, perkara_id, subject_id: individu_id, isi },
+    ])
+    rows.push([no_kk, kode_desa, rank ? tellDesil(rank) : '', hunian?.tanggal_sumber ?? '', seen.join('\n')])
+  }
+  const title = `Sudah dikunjungi, menunggu peringkat baru: ${cases[0]?.semua ?? 0} keluarga`
+  return { sections: [{ title, columns: ['No. KK', 'Desa', 'Desil', 'Dilihat', 'Keadaan'], rows }] }
+}
