@@ -10,10 +10,10 @@ export interface KabarKey {
 }
 
 /** What became of a message: it reached the telephone, it never will, or no report came in time. */
-export type Hasil = 'sampai' | 'gagal' | 'diam'
+export type Outcome = 'sampai' | 'gagal' | 'diam'
 
 /** A carrier's report. It names our notice, or else the carrier's own id for the message. */
-export type Report = { hasil: Exclude<Hasil, 'diam'> } & ({ kabar: KabarKey } | CarrierId)
+export type Report = { hasil: Exclude<Outcome, 'diam'> } & ({ kabar: KabarKey } | CarrierId)
 
 interface CarrierId {
   /** The spellings that the id may have had when the message was taken, the likeliest first. */
@@ -25,7 +25,7 @@ interface CarrierId {
 /** Records a report. False when no notice is known by its id. */
 export async function recordReport(act: Act, report: Report): Promise<boolean> {
   const kabar = 'kabar' in report ? report.kabar : await findAwaited(act, report)
-  if (kabar) await recordHasil(act, kabar.kode_kabkota, [kabar.kabar_id], report.hasil)
+  if (kabar) await recordOutcome(act, kabar.kode_kabkota, [kabar.kabar_id], report.hasil)
   return kabar !== undefined
 }
 
@@ -49,11 +49,11 @@ async function findAwaited(act: Act, { ids, numbers }: CarrierId): Promise<Kabar
  * since, or it was called wrong since. One that arrived stays `terkirim`: telephones are shared and the message has no
  * reasons, so it starts no time limit.
  */
-export async function recordHasil(
+export async function recordOutcome(
   act: Act,
   kode_kabkota: string,
   ids: readonly string[],
-  hasil: Hasil,
+  hasil: Outcome,
 ): Promise<void> {
   const { rows: first } = await sql<{ kabar_id: string }>`
     update sms_kirim set hasil = ${hasil}

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { SMS_ONLY } from './kabar.ts'
-import { type KabarKey, recordHasil } from './record-report.ts'
+import { type KabarKey, recordOutcome } from './record-report.ts'
 import { CHOSE_WHATSAPP } from './sms-target.ts'
 
 export const LETTER_JOB = 'kabar.surat'
@@ -38,7 +38,7 @@ async function turnUnreported(act: Act): Promise<number> {
   const { rows } = await sql<KabarKey>`select kabar_id, kode_kabkota from sms_kirim
     where lewat is not null and hasil is null and waktu <= ${tooOld} limit ${AT_ONCE}`.execute(act.tx)
   for (const [kode_kabkota, list] of Map.groupBy(rows, (row) => row.kode_kabkota))
-    await recordHasil(
+    await recordOutcome(
       act,
       kode_kabkota,
       list.map((row) => row.kabar_id),

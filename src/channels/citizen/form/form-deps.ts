@@ -39,6 +39,6 @@ export const LIMITS: FormLimits = { startsAnHour: 120, triesAnHour: 60 }
 
 /** Whether a page may promise notices by SMS. */
 export function hasSms({ server }: FastifyRequest): boolean {
-  const { nomorSms, hasSms = false } = server.service()
-  return hasSms || nomorSms !== ''
+  const service = server.service()
+  return service.hasSms === true || service.nomorSms !== ''
 }
