@@ -22,7 +22,7 @@ groups:
         annotations:
           summary: Ada pekerjaan latar yang gagal. Administrator melihatnya di Pengelolaan kantor.
       - alert: SetaraServiceDown
-        expr: setara_dukcapil_up == 0 or setara_sms_up == 0 or setara_surel_up == 0
+        expr: setara_dukcapil_up == 0 or setara_sms_up == 0 or setara_surel_up == 0 or setara_whatsapp_up == 0
         for: 1h
         annotations:
           summary: Dukcapil, SMS, atau surel tidak menjawab. Tidak ada warga yang dirugikan; administrator melihatnya di Pengelolaan kantor.

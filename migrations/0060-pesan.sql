@@ -38,5 +38,6 @@ alter table pesan_dijawab enable row level security;
 create policy sistem on pesan_dijawab to setara_pekerja using (peran_sesi() = 'sistem');
 grant select, insert, delete on pesan_dijawab to setara_pekerja;
 
+-- squawk-ignore ban-drop-constraint
 alter table sambungan drop constraint sambungan_nama_check;
 alter table sambungan add constraint sambungan_nama_check check (nama in ('dukcapil', 'sms', 'surel', 'whatsapp')) not valid;

@@ -102,7 +102,11 @@ test('a program on this machine reads the numbers for alerts; nobody who comes t
   assert.deepEqual(
     [...new Set(rules)].filter((name) => !names.has(name)),
     [
-      ...['setara_dukcapil_up', 'setara_sms_up', 'setara_surel_up', 'setara_backup_age_seconds'],
+      'setara_dukcapil_up',
+      'setara_sms_up',
+      'setara_surel_up',
+      'setara_whatsapp_up',
+      'setara_backup_age_seconds',
       'setara_certificate_seconds',
     ],
   )
