@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { assertDescribed, schemaAt } from '../../../test/support/described.ts'
 import { playMonth, send } from '../../../test/support/ministry.ts'
 import { createMitra, createMitraApp, IZIN, keyIn, messageOf, searchOf } from '../../../test/support/mitra.ts'
 import { drainQueue } from '../../../test/support/queue.ts'
@@ -24,6 +25,8 @@ import { noteInsured } from '../pbi/note-insured.ts'
 import { insureBeside } from '../pbi/tempat.ts'
 import { isAllowed, isOuter, readAddress } from './alamat-balik.ts'
 import { ANSWER_JOB, NOTIFY_JOB, runAnswer, runNotify } from './dci/dci-jobs.ts'
+import { describeDci } from './dci/describe-dci.ts'
+import { ANSWERED_LATER } from './dci/paths.ts'
 import { postAnswer } from './dci/post-answer.ts'
 import { lookMitra } from './look-mitra.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from './record-mitra.ts'
@@ -117,8 +120,17 @@ interface Answer {
   pagination?: { total_count: number }
 }
 
+/** Every answer must be as the OpenAPI document says. */
 async function post(path: string, payload: object, as = kunci) {
-  return app.inject({ method: 'POST', url: path, headers: { authorization: `Bearer ${as}` }, payload })
+  const answer = await app.inject({
+    method: 'POST',
+    url: path,
+    headers: { authorization: `Bearer ${as}` },
+    payload,
+  })
+  const status = answer.statusCode < 400 ? String(answer.statusCode) : 'default'
+  assertDescribed(schemaAt(describeDci(), path, 'post', 'responses', status), answer.json())
+  return answer
 }
 
 async function search(search_criteria: object, as = kunci, header: object = {}): Promise<Answer> {
@@ -649,6 +661,26 @@ test('a partner asks, gets its answer later at its own address, and is told who 
     subscribe_request: [about('UPDATE', where({ program: 'DTKS' }).query)],
   })
   assert.match(more.at?.text ?? '', /you have 1000 subscriptions/)
+})
+
+test('the answers that came later are as the OpenAPI document says', async () => {
+  const as = await createMitra(regency, { ...signing, kode_mitra: 'bank-status' })
+  const txnstatus_request = {
+    reference_id: '1',
+    txn_type: 'search',
+    attribute_type: 'transaction_id',
+    attribute_value: 'lain',
+  }
+  for (const path of ['/registry/sync/txn/status', '/registry/txn/status'])
+    await post(path, messageOf('txn-status', { txnstatus_request }, { sender_id: 'bank-status' }), as)
+  await drain()
+  for (const [path, , back] of ANSWERED_LATER) {
+    const place = ['callbacks', 'answer', '{$request.body#/header/sender_uri}', 'post', 'requestBody']
+    const answers = partner.got.filter((one) => one.path === `/dci/${back}`)
+    assert.ok(answers.length > 0, back)
+    for (const { text } of answers)
+      assertDescribed(schemaAt(describeDci(), path, 'post', ...place), JSON.parse(text))
+  }
 })
 
 test('a place follows its family: the mother dies, the family gets another id, a record is merged', async () => {

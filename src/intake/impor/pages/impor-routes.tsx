@@ -39,6 +39,7 @@ import { addSusunanPage } from './susunan-routes.tsx'
 import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
+import { ImporQuery } from '../describe-impor.ts'
 import { resultXlsx } from '../write-result.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
@@ -47,14 +48,6 @@ const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream']
 const SAFE_NAME = /[^\p{L}\p{N} ._()-]/gu
 const LISTED = 20
 
-const ImporQuery = Type.Object({
-  nama_berkas: Type.Optional(Type.String({ maxLength: 200 })),
-  tanggal: Type.Optional(Tanggal),
-  kamus: Type.Optional(Type.Union([Type.Literal('siak'), Type.Literal('dtks')])),
-  tujuan: Type.Optional(Type.Enum(['register', 'desil'])),
-  asal: Type.Optional(Type.String()),
-  terdaftar_sejak: Type.Optional(Type.String()),
-})
 const Params = Type.Object({ impor_id: Uuid })
 /** A new file can't be in these stages yet: the officer has sent it before. */
 const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
