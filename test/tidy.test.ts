@@ -27,13 +27,13 @@ const GROUPS: Readonly<Record<string, string>> = {
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
   oversight: 'pengaduan sanggahan keberatan log',
   measures: 'survei indikator rencana',
-  channels: 'pendamping office lapangan citizen open',
+  channels: 'pendamping office lapangan citizen open released',
   demo: 'simulasi latihan',
   main: 'main',
 }
 const ORDER = Object.values(GROUPS).flatMap((folders) => folders.split(' '))
 // Folders that are all HTTP and HTML.
-const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'latihan', 'main']
+const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'released', 'latihan', 'main']
 const DECLARATION =
   /^(?:export )?(?:default )?(?:async )?(?:function\*?|class|interface|type|const|let) +([A-Za-z_$][\w$]*)/gm
 const MAX_FUNCTION = 60

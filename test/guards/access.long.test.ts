@@ -43,6 +43,8 @@ const ALL: readonly Role[] = PERAN_PETUGAS
 const ANYBODY: readonly Role[] = [...ALL, PUBLIC]
 const WORKERS: readonly Role[] = ['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin']
 const SEARCHERS: readonly Role[] = ['operator_desa', ...WORKERS]
+const EXAMINERS: readonly Role[] = ['petugas_lapangan', 'verifikator']
+const REVIEWERS: readonly Role[] = ['verifikator', 'kepala_opd', 'pusdatin']
 const PAIRS: readonly Role[] = ['verifikator', 'pusdatin']
 const MENDERS: readonly Role[] = ['operator_desa', 'verifikator', 'dukcapil']
 /** Who answers for a place. */
@@ -70,7 +72,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
@@ -210,6 +212,33 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/penyerahan/:penyerahan_id/berkas/:nama': { open: ALL },
   'GET /petugas/penyerahan/:penyerahan_id/keluarga/:nomor': { open: [] },
   'POST /petugas/penyerahan/:penyerahan_id/keluarga/:nomor': { open: ALL },
+  // the addresses of version 0.1.0; released.test.ts opens an objection, an appeal and a batch there
+  'GET /sanggahan': { open: EXAMINERS },
+  'GET /sanggahan/:nomor': { open: [] },
+  'POST /sanggahan/:nomor/langkah': { open: EXAMINERS },
+  'GET /keberatan': { open: REVIEWERS },
+  'POST /keberatan': { open: ['operator_desa'] },
+  'GET /keberatan/:nomor': { open: [] },
+  'POST /keberatan/:nomor/langkah': { open: REVIEWERS },
+  'GET /panggilan': { open: ['verifikator'] },
+  'POST /panggilan/:usulan_id': { open: ['verifikator'] },
+  'POST /persetujuan/:usulan_id/cabut': { open: ['operator_desa', 'verifikator'] },
+  'POST /pengesahan/:kode_kabkota/bekukan': { open: ['kepala_opd'] },
+  'POST /pengesahan/:pengesahan_id/bubarkan': { open: ['kepala_opd'] },
+  'POST /pengesahan/:pengesahan_id/surat': { open: ['kepala_opd'] },
+  'POST /pengesahan/:pengesahan_id/bandingkan': { open: ['verifikator'] },
+  'POST /pengesahan/:pengesahan_id/unggah': { open: ['kepala_opd'] },
+  'GET /pengesahan/:pengesahan_id': { open: [] },
+  'GET /pengesahan/:pengesahan_id/surat.pdf': { open: [] },
+  'POST /petugas/masuk': { open: [] },
+  'GET /petugas/usulan/:perkara_id/foto': { open: WORKERS },
+  'POST /petugas/sanggahan/:perkara_id': { open: EXAMINERS },
+  'POST /petugas/sanggahan/keberatan/:perkara_id': { open: REVIEWERS },
+  // these only redirect
+  'GET /petugas/usulan/:perkara_id': { open: [] },
+  'GET /petugas/sanggahan/:perkara_id': { open: [] },
+  'GET /petugas/sanggahan/keberatan': { open: [] },
+  'GET /petugas/sanggahan/keberatan/:perkara_id': { open: [] },
   'POST /dukcapil/perubahan': { open: ['dukcapil'] },
   'POST /impor/usulan': { open: ALL },
   'POST /petugas/impor': { open: ALL },

@@ -51,7 +51,7 @@ export function pengesahanRoutes(deps: ActDeps): (app: FastifyInstance) => void 
 }
 
 /** Reads a letter and writes down who took it. */
-async function download(
+export async function download(
   act: Act,
   pengesahan_id: string,
   read: (act: Act, pengesahan_id: string) => Promise<Buffer>,

@@ -9,7 +9,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
 import type { Section } from './look.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
-import { readOffice } from './read-input.ts'
+import { readOffice, renameFields } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
@@ -148,6 +148,8 @@ export function defineAct<
 export interface OfficeAct extends AnyAct, Takers, Parties {
   /** Started from a link beside the thing that it is about, so the page has no button for it. */
   readonly isFromRow?: true
+  /** Today's name of each field that had another one in a released version. Both are taken, also in a waiting proposal. */
+  readonly formerly?: Readonly<Record<string, string>>
 }
 
 interface Takers {
@@ -200,6 +202,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     isFromRow?: true
     fileBytes?: number
     fields: F
+    formerly?: Readonly<Record<string, string>>
     hands?: R
     /**
      * The act reaches far, so officers sign it with their passkey. Returns what they see but don't send, for example
@@ -232,7 +235,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (proposed) requireAsProposed(sent, proposed.isi)
     if (kedua && !proposed) {
       if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
-      const input = readOffice(spec.fields, sent)
+      const input = readSent(spec, sent)
       await spec.check?.(act, input)
       await requireSigned(act, input)
       await proposeAct(act, { noun, tindakan, input })
@@ -243,7 +246,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
       throw new Problem('perkara.orang_sama')
     }
     if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
-    const input = readOffice(spec.fields, proposed?.isi ?? sent)
+    const input = readSent(spec, proposed?.isi ?? sent)
     await requireSigned(act, input)
     if (!proposed) await claimAnswers(act, { tindakan, input, kode_kabkota: ownKabkota(act) })
     const hasil = await spec.run(act, input, proposed)
@@ -254,9 +257,16 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   const { preview, ...more } = spec
   const shown = preview && {
     preview: async (act: Act, sent: Sent) =>
-      preview(act, readOffice(spec.fields, (await findProposed(act, tindakan, sent))?.isi ?? sent)),
+      preview(act, readSent(spec, (await findProposed(act, tindakan, sent))?.isi ?? sent)),
   }
   return { ...more, ...shown, noun, tindakan, isSigned: spec.tanda !== undefined, ke: {}, call: traced }
+}
+
+function readSent<F extends TProperties>(
+  { fields, formerly }: { fields: F } & Pick<OfficeAct, 'formerly'>,
+  sent: Sent,
+): OfficeInput<F> {
+  return readOffice(fields, formerly ? renameFields(sent, formerly) : sent)
 }
 
 /** Takes an act of one officer for a page of its own, and returns what the act hands over. */

@@ -32,6 +32,7 @@ import { feature as office } from '../../channels/office/feature.ts'
 import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
 import { feature as open } from '../../channels/open/feature.ts'
+import { feature as released } from '../../channels/released/feature.ts'
 import { joinFeatures } from './join-features.ts'
 import { feature as sharedKinds } from './kinds.ts'
 
@@ -68,6 +69,7 @@ export const FEATURES = [
   lapangan,
   citizen,
   open,
+  released,
   sharedKinds,
 ] as const
 

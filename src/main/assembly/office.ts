@@ -1,6 +1,9 @@
 import type { ActDeps } from '../../platform/audit/act.ts'
 import type { Practice } from '../../demo/latihan/practice.ts'
 import { describeDci } from '../../benefits/mitra/dci/describe-dci.ts'
+import { describeIzin } from '../../benefits/mitra/describe-izin.ts'
+import { describeImpor } from '../../intake/impor/describe-impor.ts'
+import { withFormerAnswer } from '../../channels/released/former-answers.ts'
 import type { RegistryDoor } from '../../records/padan/registry-door.ts'
 import type { OfficeDeps } from '../../channels/office/frame/office.ts'
 import { describeMitraLists } from '../../benefits/pembayaran/describe-mitra-lists.ts'
@@ -40,7 +43,8 @@ export function createOfficeDeps(
     },
     nouns: NOUN_LOOKS,
     choices: CHOICES,
-    others: { ...describeDci(), ...describeMitraLists() },
+    others: { ...describeImpor(), ...describeIzin(), ...describeDci(), ...describeMitraLists() },
+    adapt: withFormerAnswer,
     sections: latihan === '' ? OFFICE_SECTIONS : [...OFFICE_SECTIONS, { ...PRACTICE_LINK, path: latihan }],
     wilayah,
     ...(practice && { findCoach: (actor) => practice.findCoach(actor) }),

@@ -266,6 +266,16 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-pendamping-tangguhkan.ts'),
   },
   {
+    nama: 'daftar',
+    ringkas: 'Periksa apakah daftar penerima sudah terbuka atau tertutup; dua petugas yang mengubahnya.',
+    opsi: {
+      kabkota: { nilai: 'KODE', wajib: true, arti: 'Kode kabupaten atau kota, 4 angka' },
+      keadaan: { nilai: 'KEADAAN', wajib: true, arti: 'buka atau tutup' },
+      dasar: { nilai: 'DASAR', wajib: true, arti: 'Dasar hukum untuk membuka atau menutupnya' },
+    },
+    load: () => import('./command-daftar.ts'),
+  },
+  {
     nama: 'survei hitung',
     ringkas: 'Taksir galat eksklusi dan inklusi, dengan selangnya, dari berkas sampel (CSV).',
     argumen: ['BERKAS'],

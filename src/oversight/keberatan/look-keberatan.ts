@@ -26,7 +26,10 @@ const PURPOSE: Keperluan = 'keberatan'
  * Roles that review and decide. The village office types in appeals that come on paper, but can't read them
  * afterwards.
  */
-const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
+export const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
+
+/** The section with the person's own words. */
+export const SAID_TITLE = 'Yang disampaikan orangnya'
 
 /**
  * What a reviewer sees: the person's own words, the decision with the reason and the text that the person got, and the
@@ -48,11 +51,7 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: nama_lengkap,
-    sections: [
-      { title: 'Yang disampaikan orangnya', rows: said },
-      ...advice,
-      ...(await readDecision(act, perkara)),
-    ],
+    sections: [{ title: SAID_TITLE, rows: said }, ...advice, ...(await readDecision(act, perkara))],
   }
 }
 

@@ -14,6 +14,7 @@ import { pengesahan } from './problems/pengesahan.ts'
 import { penyerahan } from './problems/penyerahan.ts'
 import { perubahan } from './problems/perubahan.ts'
 import { petugas } from './problems/petugas.ts'
+import { released } from './problems/released.ts'
 import { rencana } from './problems/rencana.ts'
 import { sanggahan } from './problems/sanggahan.ts'
 import { survei } from './problems/survei.ts'
@@ -44,6 +45,7 @@ export const PROBLEMS = {
   ...lapangan,
   ...kelompok,
   ...pengaduan,
+  ...released,
   ...rencana,
   ...perubahan,
   ...pbi,

@@ -30,7 +30,8 @@ export function addFotoRoute(
 /** Null when the form is invalid. */
 async function readFotoForm(request: FastifyRequest): Promise<FotoForm | null> {
   try {
-    const { sesi, foto } = await readForm(request)
+    // `kunci` was its name in version 0.1.0
+    const { kunci, sesi = kunci, foto } = await readForm(request)
     return typeof sesi === 'string' ? { sesi, foto: Buffer.isBuffer(foto) ? foto : new Uint8Array() } : null
   } catch (error) {
     if (error instanceof Problem && error.code === 'masukan.tidak_sah') return null

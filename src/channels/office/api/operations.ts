@@ -5,7 +5,7 @@ import { Problem, PROBLEMS } from '../../../platform/lib/problem.ts'
 import type { AnyAct, CaseAct, Sent } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
-import { outcomeFields, strict } from '../../../core/perkara/read-input.ts'
+import { outcomeFields, renameFields, strict } from '../../../core/perkara/read-input.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import { recordedSteps } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
@@ -60,7 +60,7 @@ export function operationsOf(deps: OfficeDeps): Operation[] {
     ...officeActsOf(deps.acts).map(officeOperation),
     fileOperation(deps),
     indikatorOperation(deps),
-  ]
+  ].map(deps.adapt)
 }
 
 const CASE = '/api/v1/perkara/{perkara_id}'
@@ -192,11 +192,16 @@ function manyOperation(declared: CaseAct): Operation {
 const MOST_CASES = 1000
 
 function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Operation {
-  const { noun, tindakan, fields } = declared
+  const { noun, tindakan, fields, formerly } = declared
+  const today = { peristiwa_id: Uuid, ...fields }
+  const former = Object.entries(formerly ?? {}).map(([was, is]) => [is, was])
   return {
     ...{ method: 'POST', path: `/api/v1/${noun}/${tindakan}`, tag: noun, summary: say(tindakan) },
     roles: [...new Set(rolesOf(declared))],
-    body: strict({ peristiwa_id: Uuid, ...fields }),
+    body: anyOf([
+      strict(today),
+      ...(formerly ? [strict(renameFields(today, Object.fromEntries(former)))] : []),
+    ]),
     answer: verdictOf(declared),
     async run(act, { body }) {
       const [verdict] = await declared.call(act, readObject(body))

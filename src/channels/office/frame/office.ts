@@ -17,6 +17,7 @@ import { isOn, type Kind, PIHAK_OF, RECORDERS, type Step } from '../../../core/p
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
+import type { Operation } from '../api/operations.ts'
 
 /** Everything that the officers' pages and API are derived from, put together by src/main. */
 export interface OfficeDeps extends ActDeps {
@@ -33,6 +34,8 @@ export interface OfficeDeps extends ActDeps {
   registry?: RegistryDoor
   /** Routes for other systems, as paths of the OpenAPI document. */
   others?: Readonly<Record<string, object>>
+  /** Keeps an operation of the API as released versions had it. */
+  adapt: (operation: Operation) => Operation
   /** Only in a practice register: the exercise that this officer is doing. */
   findCoach?: (actor: Actor) => Promise<Coach | null>
 }
