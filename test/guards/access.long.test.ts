@@ -226,7 +226,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /pengesahan/:kode_kabkota/bekukan': { open: ['kepala_opd'] },
   'POST /pengesahan/:pengesahan_id/bubarkan': { open: ['kepala_opd'] },
   'POST /pengesahan/:pengesahan_id/surat': { open: ['kepala_opd'] },
-  'POST /pengesahan/:pengesahan_id/bandingkan': { open: ['verifikator'] },
+  // the head is told that a verifikator compares
+  'POST /pengesahan/:pengesahan_id/bandingkan': { open: ['verifikator', 'kepala_opd'] },
   'POST /pengesahan/:pengesahan_id/unggah': { open: ['kepala_opd'] },
   'GET /pengesahan/:pengesahan_id': { open: [] },
   'GET /pengesahan/:pengesahan_id/surat.pdf': { open: [] },

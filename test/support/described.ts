@@ -8,7 +8,7 @@ export function schemaAt(paths: object, ...place: readonly string[]): TSchema {
   for (const name of [...place, 'content', 'application/json', 'schema'])
     at = (at as Record<string, unknown> | undefined)?.[name]
   assert.ok(at, `nothing is described at ${place.join(' ')}`)
-  return at as TSchema
+  return at
 }
 
 /** Asserts that a real answer fits its description, and has no field that the description does not name. */

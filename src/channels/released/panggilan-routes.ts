@@ -20,11 +20,12 @@ const Receipt = Type.Object({ tiket: Text, pin: Text })
 export function addPanggilanRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   const calling = onlyFor([PERAN_PANGGILAN])
-  routes.get('/panggilan', { ...calling, schema: { response: { 200: Calls } } }, async (request) => {
+  routes.get('/panggilan', { ...calling, schema: { response: { 200: Calls } } }, async (request, reply) => {
     const calls = await runAdapted(deps, request, USULAN_CODES, listPanggilan)
-    return calls.map(({ perkara_id: usulan_id, tiket, kode_desa, sebab, created_at }) => {
+    const told = calls.map(({ perkara_id: usulan_id, tiket, kode_desa, sebab, created_at }) => {
       return { usulan_id, tiket, kode_desa, sebab, created_at: created_at.toISOString() }
     })
+    return reply.send(told)
   })
   const Said = Type.Object({ cara: recordPanggilan.fields.cara, hasil: recordPanggilan.fields.hasil })
   routes.post(

@@ -132,7 +132,7 @@ function addUploadRoutes(app: FastifyInstance, deps: OfficeDeps): void {
       response: { 200: Type.Object({ pindaian_hash: Text }) },
     },
   }
-  routes.post('/pengesahan/:pengesahan_id/bandingkan', comparing, async (request) => {
+  routes.post('/pengesahan/:pengesahan_id/bandingkan', comparing, async (request, reply) => {
     await runAdapted(deps, request, CODES, async (act) => {
       const row = await getPengesahan(act, idOf(request.params))
       const signed = await receive(act, row, request.query, request.body)
@@ -141,7 +141,7 @@ function addUploadRoutes(app: FastifyInstance, deps: OfficeDeps): void {
       const { pengesahan_id } = row
       await takeHanded(act, recordPengesahan, { ...signed, peristiwa_id: uuid7(act.now), pengesahan_id })
     })
-    return { pindaian_hash: createHash('sha256').update(bytesOf(request.body)).digest('hex') }
+    return reply.send({ pindaian_hash: createHash('sha256').update(bytesOf(request.body)).digest('hex') })
   })
   const endorsing = {
     ...forHead,

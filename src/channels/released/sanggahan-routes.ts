@@ -132,8 +132,8 @@ export async function stepSanggahan(
   }
   const { hari = ANSWER_DAYS } = sent
   const verdict = await takeStep(act, askAnswer, { ...ids, jawab_hari: hari })
-  if (perkara.status !== 'disaring') return null
-  const { tiket, pin } = verdict?.hasil as AnswerReceipt
+  if (perkara.status !== 'disaring' || !verdict) return null
+  const { tiket, pin } = verdict.hasil as AnswerReceipt
   return { tiket, pin, jawab_sampai: dateOf(new Date(act.now.getTime() + hari * DAY_MS)) }
 }
 

@@ -13,7 +13,12 @@ export async function run({ config, options }: CommandInput): Promise<void> {
   const kode_kabkota = readKabkota(options, 'kabkota')
   const isOpening = readChoice(options, 'keadaan', ['buka', 'tutup']) === 'buka'
   const setara = await openSetara(config)
-  const dasar = await findDasar(setara.db.publik, kode_kabkota).finally(() => setara.close())
+  let dasar: string | null
+  try {
+    dasar = await findDasar(setara.db.publik, kode_kabkota)
+  } finally {
+    await setara.close()
+  }
   const lists = `Daftar penerima di desa-desa ${loadWilayah().nama(kode_kabkota)}`
   const state = dasar === null ? 'tertutup' : `terbuka untuk umum, menurut ${dasar}`
   if (isOpening === (dasar !== null)) return console.log(`${lists} kini ${state}.`)
