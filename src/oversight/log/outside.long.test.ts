@@ -76,7 +76,7 @@ test('Go’s sumdb accepts the checkpoints, the proofs and the tiles', {
       const place = { level, index, width: widthAt(newer.size, level, index) }
       tiles[pathOf(place).replace('tile/', 'tile/8/')] = (await log.remote.readTile(place)).toString('base64')
     }
-  const records = []
+  const records: object[] = []
   for (const index of [0, 255, 256, 65_535, 65_536, newer.size - 1]) {
     const place = { level: ENTRIES, index: Math.floor(index / WIDTH), width: (index % WIDTH) + 1 }
     const entry = readBundle(await log.remote.readTile(place))
