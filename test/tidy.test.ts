@@ -26,7 +26,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   records: 'linkage padan ganda individu kelompok perubahan',
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
   oversight: 'pengaduan sanggahan keberatan log',
-  measures: 'survei indikator rencana',
+  measures: 'survei indikator rencana peta',
   channels: 'pendamping office lapangan citizen open released',
   demo: 'simulasi latihan',
   main: 'main',

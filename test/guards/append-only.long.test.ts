@@ -94,6 +94,7 @@ const CHANGEABLE = [
   'update anggota_kelompok', // the day on which a person left; another group on the same day
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected
+  'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
   'update bukaan', // the number of people whom an officer opened within the hour
   'update daftar_daerah', // the programme's last month, when its file gets one

@@ -10,6 +10,8 @@ import { useLink } from './accounts.ts'
 import { createOfficeApp } from './office-client.ts'
 import { act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
+import { geojsonOf } from './batas.ts'
+import { getFileStore } from '../../src/platform/audit/act.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -83,6 +85,9 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   removeHoliday: () => ({ tanggal: '2027-03-09', dasar: 'SKB 2/2026' }),
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),
   recordPenduduk: () => ({ ...BOGOR, tahun: 2025, tabel_penduduk: 'kode_wilayah,jumlah\n32.01.01,380.000' }),
+  loadBatas: async ({ regency }) => ({
+    berkas_batas: await getFileStore(regency.setara).put(geojsonOf([DESA])),
+  }),
   recordKantor: () => ({ ...BOGOR, nomor_telepon: '(021) 875-0000', whatsapp: '+62 812 0000 0000' }),
   askKuota: ({ periode }) => ({ ...BOGOR, periode }),
   askPerpanjangan: ({ periode, hari }) => ({

@@ -17,6 +17,9 @@ export const Kata = Type.String({ minLength: 1, maxLength: 8000, pattern: '\\S' 
 export const Catatan = Type.String({ maxLength: 8000 })
 /** What a browser offers for a table. Its format follows from its content. */
 export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
+/** The type of a field for boundaries, and what a browser offers for it. Their format, too, follows from the content. */
+export const SHAPE_TYPE = 'application/geo+json'
+export const SHAPE_FILES = '.geojson,.json,.topojson,.zip'
 /** A table as the text of a CSV, or as the name of a stored file in any format; `openSentTable` gives its bytes. */
 export const TableField = Type.String({
   minLength: 1,

@@ -27,6 +27,7 @@ import { feature as log } from '../../oversight/log/feature.ts'
 import { feature as survei } from '../../measures/survei/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
+import { feature as peta } from '../../measures/peta/feature.ts'
 import { feature as pendamping } from '../../channels/pendamping/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as lapangan } from '../../channels/lapangan/feature.ts'
@@ -64,6 +65,7 @@ export const FEATURES = [
   survei,
   indikator,
   rencana,
+  peta,
   pendamping,
   office,
   lapangan,

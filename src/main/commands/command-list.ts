@@ -220,6 +220,17 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-petugas-token.ts'),
   },
   {
+    nama: 'batas muat',
+    ringkas: 'Muat batas wilayah untuk peta: GeoJSON, TopoJSON, atau shapefile dalam ZIP.',
+    argumen: ['BERKAS'],
+    opsi: {
+      sumber: { nilai: 'NAMA', wajib: true, arti: 'Asal batasnya; tertulis di bawah setiap peta' },
+      kolom: { nilai: 'NAMA', arti: 'Kolom yang memuat kode Kemendagri; tanpa ini, dicari sendiri' },
+      uji: { arti: 'Periksa saja, jangan simpan' },
+    },
+    load: () => import('./command-batas-muat.ts'),
+  },
+  {
     nama: 'lembaga tambah',
     ringkas: 'Catat lembaga terakreditasi yang orangnya mendampingi warga.',
     argumen: ['NAMA'],

@@ -36,6 +36,8 @@ import { createPadanDeps } from '../adapters/padan-deps.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { startWorker, type Worker } from '../worker/worker.ts'
+import { insertBatas } from '../../measures/peta/batas-store.ts'
+import { GENERATED, generateBatas } from '../../demo/simulasi/generate-batas.ts'
 
 export interface DemoPlan {
   kode_kabkota: string
@@ -147,6 +149,7 @@ async function playOn(
       habits: HOME_HABITS,
       families: contoh.terdaftar,
     }
+    if (!begun.notes) await drawRegions(setara, [kode_kabkota, ...others.map((one) => one.kode_kabkota)])
     const keep = (done: number) => writeNotes(dir, { ...notes, done, fates: [...stage.fates] })
     const progress = { done: notes.done, onDay, onDone: keep }
     if (notes.today === undefined) await playScenes(stage, scenesOfMonth(periode), clock, progress)
@@ -175,6 +178,10 @@ async function playOn(
   } finally {
     await clock.stop()
   }
+}
+
+function drawRegions(setara: Setara, regencies: readonly string[]): Promise<void> {
+  return runAct(setara, { ...SISTEM, kabkota: '*' }, (act) => insertBatas(act, generateBatas(regencies), GENERATED))
 }
 
 /** Fills the other regencies and appoints their officers, when visitors can already come in as those of the first one. */

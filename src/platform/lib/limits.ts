@@ -23,6 +23,8 @@ export const LIMITS = {
   /** Unpacked size by packed size. Deflate can reach 1032; sheets with real rows stay far below this. */
   packRatio: 300,
   workbookParts: 2_000,
+  /** Corners of all boundaries in one file. They are held in memory. */
+  shapePoints: 5_000_000,
   /** All different texts of a workbook together. They are held in memory. */
   workbookCharacters: 60_000_000,
   /** In .ods, .xls and HTML, which are held in memory. */
@@ -74,6 +76,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   workbookBytes: ['Ukuran berkas lembar kerja', 'bita', AS_CSV],
   unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
   workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
+  shapePoints: ['Jumlah titik batas wilayah', 'titik', 'Sederhanakan bentuknya, atau bagi menjadi beberapa berkas.'],
   workbookCharacters: ['Jumlah tulisan dalam berkas lembar kerja', 'huruf', AS_CSV],
   packRatio: ['Isi berkas setelah dibuka', 'kali ukuran berkasnya', SAVE_AGAIN],
   workbookCells: ['Jumlah sel dalam berkas', 'sel', AS_CSV],

@@ -16,6 +16,7 @@ import { perubahan } from './problems/perubahan.ts'
 import { petugas } from './problems/petugas.ts'
 import { released } from './problems/released.ts'
 import { rencana } from './problems/rencana.ts'
+import { peta } from './problems/peta.ts'
 import { sanggahan } from './problems/sanggahan.ts'
 import { survei } from './problems/survei.ts'
 import { telaah } from './problems/telaah.ts'
@@ -47,6 +48,7 @@ export const PROBLEMS = {
   ...pengaduan,
   ...released,
   ...rencana,
+  ...peta,
   ...perubahan,
   ...pbi,
   ...kelayakan,

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
-import { TABLE_FILES } from '../../../core/perkara/fields.ts'
+import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { isUuid } from '../frame/office.ts'
@@ -213,6 +213,8 @@ const ONE_LINE = 200
 /** What is longer is a list, with a line for each. */
 const ONE_TEXT = 10_000
 
+const OFFERED: Readonly<Record<string, string>> = { 'text/csv': TABLE_FILES, [SHAPE_TYPE]: SHAPE_FILES }
+
 function Control({ schema, name, field, form, hint }: FieldProps & { hint: string | undefined }) {
   const choices = choicesOf(field, schema, form)
   const only = choices.length === 1 && !Type.IsOptional(schema) ? choices[0]?.value : undefined
@@ -240,7 +242,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
         ))}
       </select>
     )
-  const accept = contentMediaType === 'text/csv' ? TABLE_FILES : contentMediaType
+  const accept = OFFERED[contentMediaType ?? ''] ?? contentMediaType
   if (accept) return <FileControl same={same} accept={accept} typed={isWrong ? undefined : typed} />
   if (format === 'date') return <input {...same} type="date" value={typed} />
   if (maxLength > ONE_LINE)

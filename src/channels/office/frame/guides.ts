@@ -14,6 +14,7 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
 const OF_PAGE: Readonly<Record<string, string>> = {
   admin: 'kantor',
   anomali: 'perbaiki',
+  batas_wilayah: 'peta',
   benih: 'penetapan',
   desil: 'penetapan',
   formulir: 'sms-dan-kertas',

@@ -14,6 +14,7 @@ import { above, type AngkaProps, NATION, pathOf, sayHal } from './angka-words.ts
 import { TrendSection } from './chart-sections.tsx'
 import { AllIndicators, hrefOfNilai, IndikatorFiles, Methods } from './indikator-pages.tsx'
 import { CompareSection, MonthsSection, ReasonSection } from './tables.tsx'
+import { PetaLink } from './peta-page.tsx'
 
 /** Digits of a code. Proposals are counted by regency. */
 const [KABKOTA, DESA] = [4, 10]
@@ -61,6 +62,7 @@ export function AngkaPage(props: AngkaProps) {
           </p>
           <PendudukLine {...props} />
           {kode.length === DESA && <VillageLinks context={context} kode={kode} />}
+          <PetaLink {...props} />
           <CompareSection {...props} />
           <SearchForm context={context} periode={periode} />
           <MonthsSection {...props} />

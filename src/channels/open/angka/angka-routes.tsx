@@ -16,6 +16,7 @@ import { findInside, findMonths, findPenduduk } from './angka-store.ts'
 import { COMPARE_BY, NATION, pathOf } from './angka-words.ts'
 import { IndikatorPage } from './indikator-pages.tsx'
 import { type AngkaDeps, findBusy, namesIn, readPlace } from './read-place.ts'
+import { addPetaRoutes } from './peta-routes.tsx'
 
 const KEEP_S = 300
 const MOST_FOUND = 20
@@ -32,6 +33,7 @@ const Search = Type.Object({ periode: Periode, nama: Type.Optional(Type.String({
 
 /** /angka in each language: finished months by place, a search for places, files, and how the numbers are made. */
 export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
+  addPetaRoutes(app, deps)
   for (const bahasa of BAHASA) {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const path = addressOf(bahasa, '/angka')

@@ -33,6 +33,8 @@ export interface AngkaProps {
   all: readonly Nilai[]
   around: readonly Nilai[]
   names: Names
+  /** Places inside it have boundaries. */
+  hasPeta: boolean
   /** By what the places are compared. */
   compareBy: CompareBy
 }
@@ -48,6 +50,11 @@ export const NATION = 'indonesia'
 /** The address of one indicator of a place. */
 export function pathOfIndikator(periode: string, kode: string, indikator: string): string {
   return `/angka/${periode}/${kode || NATION}/indikator/${indikator}`
+}
+
+/** The address of the map of a place. */
+export function pathOfPeta(periode: string, kode: string): string {
+  return `/angka/${periode}/${kode || NATION}/peta`
 }
 
 /** The code of the place that this one lies in; that of a province is the nation. */
@@ -112,6 +119,19 @@ function findShare(hal: string): Share | undefined {
 /** Marks the figures of a month in which the regency had no list: who was registered or received is then unknown, not nobody. */
 export const UNLISTED = 'tanpa_daftar'
 const FROM_LIST = /^(terdaftar|penerima|menunggu)\b/
+
+/** One number of a place; null where its cell has none, or only a bound. */
+export function valueOfHal(figures: Figures, hal: string): number | null {
+  const share = findShare(hal)
+  if (share === undefined) return hal === 'median_hari' ? (figures[hal] ?? null) : figures[hal] || null
+  const found = shareOf(figures, share)
+  return found === null || found.isBelow ? null : found.nilai
+}
+
+/** Is this number a percentage? */
+export function isPercent(hal: string): boolean {
+  return findShare(hal)?.per === 100
+}
 
 /** One number of a place, as its cell says it. */
 export function sayHal(bahasa: Bahasa, figures: Figures, hal: string): string {

@@ -18,6 +18,10 @@ import { placesOf } from '../../office/figures/regions.tsx'
 import { percentOf, sayChange, sayCounts, sayNilai, sayTriwulan } from '../../office/figures/say-nilai.ts'
 import { UPDATED_MAY_2021 } from './angka.ts'
 import { type AngkaProps, NATION, pathOf, pathOfIndikator } from './angka-words.ts'
+import { keyOfIndikator } from './peta-measures.ts'
+import { PetaLink } from './peta-page.tsx'
+
+const KABKOTA = 4
 
 type PlaceProps = Omit<AngkaProps, 'compareBy'>
 type IndikatorProps = PlaceProps & { indikator: Indikator }
@@ -96,6 +100,7 @@ export function IndikatorPage(props: IndikatorProps) {
             <Headline bahasa={bahasa} nilai={nilai} />
             <p class="redup">{nilai.keadaan === 'tidak_diketahui' ? t.bukanNol : sayCounts(bahasa, nilai)}</p>
             {indikator.kala === 'bulan' && <Months {...props} />}
+            {kode.length < KABKOTA && <PetaLink {...props} angka={keyOfIndikator(indikator.kode)} />}
             <Parts {...props} />
           </section>
         )}

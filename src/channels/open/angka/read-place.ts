@@ -8,6 +8,8 @@ import { COMPARED, nameCounted } from '../../office/figures/regions.tsx'
 import { type Figures, pendudukOf } from './angka.ts'
 import { findInside, findMonths, findPenduduk } from './angka-store.ts'
 import { type Names, UNLISTED } from './angka-words.ts'
+import { LEVELS } from './read-peta.ts'
+import { findDrawn } from '../../../measures/peta/batas-store.ts'
 
 export interface AngkaDeps {
   publik: pg.Pool
@@ -45,6 +47,7 @@ export async function readPlace(
     periode,
     kode,
     names: await namesIn(deps, bahasa, periode),
+    hasPeta: (await findDrawn(deps.publik, kode, LEVELS[kode.length] ?? [])).length > 0,
     penduduk: pendudukOf(kode, people, regencies),
     all: kode.length > KABKOTA ? [] : await findNilai(deps.publik, kode),
     around: kode.length >= KABKOTA ? [] : await findNilaiInside(deps.publik, periode, kode, compared),

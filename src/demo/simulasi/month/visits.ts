@@ -4,6 +4,7 @@ import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usula
 import { forEachCase, type Officer, type WaitingCase } from './client.ts'
 import type { Fate } from './fate.ts'
 import { fateOf, type Stage } from './stage.ts'
+import { generateTitik } from '../generate-batas.ts'
 
 /** Visits to everybody on the final lists and to those who proposed themselves; some visits are late. */
 export async function visitPeople(stage: Stage): Promise<void> {
@@ -45,7 +46,7 @@ export async function visit(
         kunjungan: [{ ...once, tanggal: addDays(tanggal, -1) }, once, { tanggal, cara: 'tetangga' }],
         bukti: 'Rumah kosong pada dua kunjungan; tetangga tidak tahu.',
       }
-    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingIn(kode_desa) }
+    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingIn(kode_desa), titik: generateTitik(kode_desa, perkara_id) }
   await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
 }
 

@@ -1,0 +1,86 @@
+import type { VNode } from 'preact'
+import { type Bentuk, boxOf, thinOut } from '../../../measures/peta/bentuk.ts'
+
+/** A region on a map. `value` is a published number; null where it is too small to show. */
+export interface Area {
+  nama: string
+  text: string
+  value: number | null
+  /** Null for a region that was not counted. */
+  href: string | null
+  bentuk: Bentuk | null
+}
+
+/** The areas whose values lie between two published ones. */
+export interface Shade {
+  least: number
+  most: number
+  fill: string
+}
+
+/** Light to dark. The map has its own ground, so it reads the same on dark pages and as a picture. */
+const FILLS = ['#d3e5f5', '#97bfe4', '#5a98cf', '#1f69ad', '#0a3561']
+export const HIDDEN_FILL = 'url(#arsir)'
+export const UNCOUNTED_FILL = '#fff'
+const [WIDTH, MOST_HEIGHT, MARGIN] = [1000, 760, 12]
+/** In units of the drawing, which are at most about a pixel. */
+const TOLERANCE = 0.6
+
+/** Up to five shades, each for about as many different values. */
+export function shadesOf(areas: readonly Area[]): Shade[] {
+  const values = [...new Set(areas.flatMap(({ value }) => value ?? []))].toSorted((a, b) => a - b)
+  const count = Math.min(FILLS.length, values.length)
+  const groups = Map.groupBy(values, (_, n) => Math.floor((n * count) / values.length))
+  return [...groups].map(([n, own]) => ({
+    least: Math.min(...own),
+    most: Math.max(...own),
+    fill: FILLS[count === 1 ? 2 : Math.round((n * (FILLS.length - 1)) / (count - 1))] ?? HIDDEN_FILL,
+  }))
+}
+
+/**
+ * Shaded regions. Their links are for the pointer: the table beside the map has the same for keyboards and screen
+ * readers. `picture`: a file of its own, without links and names, and with a note in it.
+ */
+export function drawPeta(areas: readonly Area[], picture?: { note: string }): VNode {
+  const box = boxOf(areas.flatMap(({ bentuk }) => bentuk ?? []))
+  const [wide, high] = [box.east - box.west, box.north - box.south]
+  const scale = Math.min((WIDTH - 2 * MARGIN) / wide, (MOST_HEIGHT - 2 * MARGIN) / high)
+  const [left, height] = [(WIDTH - wide * scale) / 2, Math.round(high * scale + 2 * MARGIN)]
+  const place = ([x, y]: readonly [number, number]) =>
+    [Math.round(left + (x - box.west) * scale), Math.round(MARGIN + (box.north - y) * scale)] as const
+  const shades = shadesOf(areas)
+  const drawn = areas.map(({ nama, text, value, href, bentuk }) => {
+    if (bentuk === null) return null
+    const shade = shades.find(({ most }) => value !== null && value <= most)
+    const thin = thinOut(bentuk, TOLERANCE / scale)
+    const d = (thin.length > 0 ? thin : bentuk).flat().map((ring) => pathOfRing(ring.map(place)))
+    const fill = shade?.fill ?? (href === null ? UNCOUNTED_FILL : HIDDEN_FILL)
+    const path = <path d={d.join('')} fill={fill}>{!picture && <title>{`${nama}: ${text}`}</title>}</path>
+    return href === null || picture ? path : <a href={href} tabindex={-1}>{path}</a>
+  })
+  return (
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox={`0 0 ${WIDTH} ${height}`} aria-hidden="true">
+      <pattern id="arsir" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <path d="M0 0h6v6H0z" fill="#e4e4e1" />
+        <path d="M0 0h1.5v6H0z" fill="#9a9a96" />
+      </pattern>
+      <rect width="100%" height="100%" rx="10" fill="#f6f7f9" />
+      <g stroke="#39424e" stroke-width="0.6" stroke-linejoin="round" fill-rule="evenodd">
+        {drawn}
+      </g>
+      {picture?.note && (
+        <text x={MARGIN} y={height - MARGIN} font-family="sans-serif" font-size="28" stroke="#fff" stroke-width="6" paint-order="stroke">
+          {picture.note}
+        </text>
+      )}
+    </svg>
+  )
+}
+
+/** Steps from point to point, which are short and pack well. */
+function pathOfRing(points: readonly (readonly [number, number])[]): string {
+  const steps = points.slice(1, -1).map(([x, y], n) => `${x - (points[n]?.[0] ?? 0)} ${y - (points[n]?.[1] ?? 0)}`)
+  const moves = steps.filter((step) => step !== '0 0').join(' ')
+  return moves === '' ? '' : `M${points[0]?.join(' ')}l${moves.replaceAll(' -', '-')}z`
+}

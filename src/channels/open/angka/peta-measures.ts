@@ -1,0 +1,55 @@
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { pickNilai } from '../../../measures/indikator/find-indikator.ts'
+import type { KodeIndikator } from '../../../measures/indikator/indikator.ts'
+import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { percentOf, sayNilai } from '../../office/figures/say-nilai.ts'
+import { isPercent, listHal, type Names, nameHal, sayHal, valueOfHal } from './angka-words.ts'
+import { MAPPED, type Peta, type Region } from './read-peta.ts'
+
+/** What a map can be shaded by. `key` names it in addresses and files. */
+export interface Measure {
+  key: string
+  nama: string
+  isPercent: boolean
+  read(region: Region): { value: number | null; text: string }
+}
+
+const PREFIX = 'indikator.'
+const KABKOTA = 4
+
+export function keyOfIndikator(kode: KodeIndikator): string {
+  return PREFIX + kode
+}
+
+/** The indicators among these keys. */
+export function indikatorIn(keys: readonly (string | undefined)[]): KodeIndikator[] {
+  return MAPPED.filter((kode) => keys.includes(keyOfIndikator(kode)))
+}
+
+/** The numbers that these regions have; from the regency up also the five T, and then the other indicators. */
+export function listMeasures(bahasa: Bahasa, periode: string, peta: Peta, names: Names): Measure[] {
+  const uncounted = { value: null, text: wordsIn(bahasa).peta.tidakDihitung }
+  const counts = listHal([{ terdaftar: 0 }, ...peta.regions.map(({ figures }) => figures ?? {})]).map(
+    (hal): Measure => ({
+      key: hal,
+      nama: nameHal(bahasa, hal, names),
+      isPercent: isPercent(hal),
+      read: ({ figures }) =>
+        figures ? { value: valueOfHal(figures, hal), text: sayHal(bahasa, figures, hal) } : uncounted,
+    }),
+  )
+  const tepatOf = new Map(peta.five.map(({ tepat, nilai }) => [nilai.kode, `${sayLabel(bahasa, tepat)}: `]))
+  const codes = peta.digits > KABKOTA ? [] : [...new Set([...tepatOf.keys(), ...MAPPED])]
+  const shares = codes.map(
+    (kode): Measure => ({
+      key: keyOfIndikator(kode),
+      nama: (tepatOf.get(kode) ?? '') + sayIndikator(bahasa, kode).nama,
+      isPercent: true,
+      read(region) {
+        const nilai = pickNilai(region.nilai, { kode, periode })
+        return region.figures ? { value: percentOf(nilai), text: sayNilai(bahasa, nilai) } : uncounted
+      },
+    }),
+  )
+  return [...counts.slice(0, 1), ...shares.slice(0, tepatOf.size), ...counts.slice(1), ...shares.slice(tepatOf.size)]
+}

@@ -1,0 +1,137 @@
+import { Button } from '../../../platform/web/components/button/button.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { FigureTable } from '../../office/figures/charts.tsx'
+import { Figures } from '../../office/figures/lima-t.tsx'
+import { type AngkaProps, type Names, pathOf, pathOfPeta } from './angka-words.ts'
+import { type Area, drawPeta, HIDDEN_FILL, shadesOf, UNCOUNTED_FILL } from './draw-peta.tsx'
+import type { Measure } from './peta-measures.ts'
+import type { Peta } from './read-peta.ts'
+
+export interface PetaProps {
+  context: PageContext
+  periode: string
+  kode: string
+  names: Names
+  peta: Peta
+  measures: readonly Measure[]
+  measure: Measure
+  areas: readonly Area[]
+}
+
+const LEVEL_KEYS = { 2: 'provinsi', 4: 'kabkota', 6: 'kecamatan', 10: 'desa' } as const
+
+/** One number of the regions inside a place, as a map and as a table. Without shapes the table stands alone. */
+export function PetaPage(props: PetaProps) {
+  const { context, periode, kode, names, peta, measure, areas } = props
+  const { bahasa } = context
+  const { peta: kata, angka } = wordsIn(bahasa)
+  const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
+  const counted = areas.filter(({ href }) => href !== null)
+  const rows = counted
+    .toSorted((a, b) => (b.value ?? -1) - (a.value ?? -1) || a.nama.localeCompare(b.nama, 'id'))
+    .map(({ nama, text, href }) => [<a href={href ?? ''}>{nama}</a>, text])
+  return (
+    <Page context={context} judul={`${kata.judul}: ${place}`} kembali={addressOf(bahasa, pathOf(periode, kode))}>
+      <Figures>
+        <h1>
+          <span class="redup">{place}</span> {measure.nama}
+        </h1>
+        <Choose {...props} />
+        {areas.some(({ bentuk }) => bentuk) ? <Shaded {...props} /> : <p>{kata.tanpaBatas}</p>}
+        <p>{angka.puluhan}</p>
+        <FigureTable caption={measure.nama} head={[angka.wilayah, angka.t.nilai]} rows={rows} />
+        <p>
+          <a class="govuk-link tautan-besar" href={`${pathOfPeta(periode, kode)}.geojson?tingkat=${peta.digits}`}>
+            {kata.unduh}
+          </a>
+        </p>
+      </Figures>
+    </Page>
+  )
+}
+
+function Choose({ context, peta, measures, measure }: PetaProps) {
+  const { peta: kata } = wordsIn(context.bahasa)
+  const levels = Object.entries(LEVEL_KEYS).filter(([digits]) => [peta.digits, ...peta.drawn].includes(Number(digits)))
+  return (
+    <form class="peta__pilih">
+      <label>
+        {kata.angka}
+        <select class="govuk-select" name="angka">
+          {measures.map(({ key, nama }) => (
+            <option value={key} selected={key === measure.key}>
+              {nama}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label>
+        {kata.menurut}
+        <select class="govuk-select" name="tingkat">
+          {levels.map(([digits, key]) => (
+            <option value={digits} selected={Number(digits) === peta.digits}>
+              {kata.tingkat[key]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <Button classes="tombol-kedua">{kata.tampilkan}</Button>
+    </form>
+  )
+}
+
+function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
+  const { peta: kata } = wordsIn(bahasa)
+  const say = (value: number) => formatAngka(bahasa, value) + (measure.isPercent ? '%' : '')
+  const drawn = areas.filter(({ bentuk }) => bentuk !== null)
+  const keys = [
+    ...shadesOf(areas).map(({ least, most, fill: colour }) => [colour, [...new Set([least, most])].map(say).join(' - ')]),
+    ...(drawn.some(({ value, href }) => value === null && href) ? [[HIDDEN_FILL, kata.tertutup]] : []),
+    ...(drawn.some(({ href }) => href === null) ? [[UNCOUNTED_FILL, kata.tidakDihitung]] : []),
+  ]
+  const shapes = peta.regions.flatMap(({ batas }) => batas ?? [])
+  const sumber = [...new Set(shapes.flatMap((one) => (one.buatan ? [] : one.sumber)))].join('; ')
+  const lacking = areas.filter(({ bentuk, href }) => bentuk === null && href !== null).length
+  return (
+    <figure class="peta">
+      <div role="img" aria-label={`${kata.judul}: ${measure.nama}. ${kata.lihatTabel}`}>
+        {drawPeta(areas)}
+      </div>
+      <figcaption>
+        <ul class="peta__kunci">
+          {keys.map(([colour, text]) => (
+            <li>
+              <svg width="24" height="16" aria-hidden="true">
+                <rect width="24" height="16" fill={colour} stroke="#39424e" />
+              </svg>
+              {text}
+            </li>
+          ))}
+        </ul>
+        {shapes.some(({ buatan }) => buatan) && <p><strong>{kata.buatan}</strong></p>}
+        {sumber !== '' && <p class="redup">{fill(kata.sumber, { sumber })}</p>}
+        {lacking > 0 && <p>{fill(kata.tanpaBentuk, { jumlah: formatAngka(bahasa, lacking) })}</p>}
+      </figcaption>
+    </figure>
+  )
+}
+
+/** A picture of the map that leads to it. It is a file of its own, so that the page stays light. */
+export function PetaLink({ context: { bahasa }, periode, kode, hasPeta, angka }: PetaLinkProps) {
+  if (!hasPeta) return null
+  const path = addressOf(bahasa, pathOfPeta(periode, kode))
+  const query = angka === undefined ? '' : `?angka=${angka}`
+  return (
+    <p class="peta__tautan">
+      <a href={path + query}>
+        <img src={`${path}.svg${query}`} alt="" loading="lazy" width="560" height="300" />
+        {wordsIn(bahasa).peta.buka}
+      </a>
+    </p>
+  )
+}
+
+/** `angka`: what the map is shaded by, if not the registered people. */
+type PetaLinkProps = Pick<AngkaProps, 'context' | 'periode' | 'kode' | 'hasPeta'> & { angka?: string }

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { act, createRegency } from '../../../../test/support/regency.ts'
+import { GENERATED, generateBatas } from '../../../demo/simulasi/generate-batas.ts'
+import { insertIndikator } from '../../../measures/indikator/indikator-store.ts'
+import { addUp } from '../../../measures/indikator/publish.ts'
+import { insertBatas } from '../../../measures/peta/batas-store.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const app = createSampleApp({ publik: testDb.db.publik })
+await testDb.owner.query(
+  `insert into angka (periode, hal, kode_wilayah, jumlah, kode_kabkota)
+   values ('2026-10', 'terdaftar', '3201', 1000, '3201'), ('2026-10', 'terdaftar', '320101', 450, '3201'),
+     ('2026-10', 'terdaftar', '320102', 120, '3201'), ('2026-10', 'terdaftar', '3201011003', 90, '3201'),
+     ('2026-10', 'terdaftar', '3204', 500, '3204'), ('2026-10', 'terdaftar', '32', 1500, '0000'),
+     ('2026-10', 'terdaftar', '', 1500, '0000')`,
+)
+const read = async (path: string) => (await app.inject(`/angka/2026-10/${path}`)).body
+const fillOf = (page: string, title: string) => new RegExp(`fill="([^"]+)"><title>${title}</title>`).exec(page)?.[1]
+
+test('without boundaries the table stands alone, and no page offers a map', async () => {
+  const page = await read('3201/peta')
+  assert.match(page, /Batas wilayahnya belum ada[^]*Cibinong<\/a><\/th><td>450</)
+  assert.doesNotMatch(await read('3201'), /\/peta/)
+  assert.equal((await app.inject('/angka/2026-10/3201/peta.svg')).statusCode, 404)
+})
+
+test('regions are shaded by their published number and lead to their pages; small ones are hatched', async () => {
+  const shapes = generateBatas(['3201']).filter(({ kode }) => kode !== '320140')
+  await act(regency, 'sistem', (a) => insertBatas(a, shapes, GENERATED))
+  assert.match(await read('3201'), /<img src="\/angka\/2026-10\/3201\/peta.svg"/)
+  assert.match(await read('3201/peta.svg'), /^<svg[^]*Bentuk buatan/)
+  const page = await read('3201/peta')
+  assert.deepEqual(
+    ['Cibinong: 450', 'Gunung Putri: 120', 'Citeureup: di bawah 10'].map((title) => fillOf(page, title)),
+    ['#0a3561', '#d3e5f5', 'url(#arsir)'],
+  )
+  assert.match(page, /<a href="\/angka\/2026-10\/320101" tabindex="-1"><path/)
+  assert.match(page, /Bentuk buatan, bukan batas[^]*hanya ada di tabel: 1\./)
+  assert.ok(fillOf(await read('3201/peta?tingkat=10'), 'Harapanjaya, Cibinong: 90'))
+})
+
+test('the five T are mapped down to the regency, and one that was not counted is not called small', async () => {
+  const row = { periode: '2026-10', kode: 'tanpa_putusan', program: '', kelompok: '' } as const
+  const rows = [
+    { ...row, kode_wilayah: '3201', bagian: 50, dari: 200 },
+    { ...row, kode_wilayah: '3204', bagian: 20, dari: 60 },
+  ]
+  await act(regency, 'sistem', (a) => insertIndikator(a, '2026-10', addUp(rows)))
+  const page = await read('32/peta?angka=indikator.tanpa_putusan')
+  assert.match(page, /<h1>.*Tepat waktu: /)
+  assert.deepEqual(
+    ['Kabupaten Bogor: 25%', 'Kabupaten Bandung: 20 dari 60', 'Kota Bogor: tidak dihitung di sini'].map((title) => fillOf(page, title)),
+    ['#5a98cf', 'url(#arsir)', '#fff'],
+  )
+  assert.doesNotMatch(await read('3201/peta?angka=indikator.tanpa_putusan'), /indikator\./)
+})
+
+test('the GeoJSON has polygons with the published numbers, and null where one is hidden', async () => {
+  interface Collection {
+    features: { properties: Record<string, unknown>; geometry: { type: string } | null }[]
+  }
+  const { features }: Collection = JSON.parse(await read('3201/peta.geojson'))
+  const told = features.map(({ properties, geometry }) => [properties['kode_wilayah'], properties['terdaftar'], geometry?.type])
+  assert.deepEqual(
+    [told[0], told[2], told[39]],
+    [['320101', 450, 'MultiPolygon'], ['320103', null, 'MultiPolygon'], ['320140', null, undefined]],
+  )
+  const nation: Collection = JSON.parse(await read('indonesia/peta.geojson?tingkat=4'))
+  assert.deepEqual(nation.features.map(({ properties }) => properties['indikator_tanpa_putusan']), [25, null])
+})
+
+test('a village, another level and a month without figures have no map', async () => {
+  for (const path of ['2026-10/3201011003/peta', '2026-10/32/peta?tingkat=10', '2026-09/3201/peta', '2026-10/99/peta'])
+    assert.equal((await app.inject(`/angka/${path}`)).statusCode, 404, path)
+})
