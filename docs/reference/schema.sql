@@ -3658,12 +3658,16 @@ create table perubahan (
   isi_enc bytea not null,
   hasil_enc bytea,
   kode_kabkota text not null,
+  kunjungan_id uuid,
+  peringkat_semula text,
+  dibaca_kembali boolean default false not null,
   primary key (perkara_id, kode_kabkota),
   constraint perubahan_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (hasil_enc) on perubahan to setara_pekerja, setara_petugas;
+grant insert, update (hasil_enc, kunjungan_id, peringkat_semula, dibaca_kembali) on perubahan to setara_pekerja,
+    setara_petugas;
 
 create table program_nilai (
   program_nilai_id uuid not null,
@@ -5046,6 +5050,27 @@ create policy baca on sidik_tindakan for select using ((petugas_id = petugas_ses
     or dalam_lingkup(kode_kabkota, null));
 create policy buat on sidik_tindakan for insert with check (not (petugas_id is distinct from petugas_sesi()));
 grant insert, select on sidik_tindakan to setara_nasional, setara_pekerja, setara_petugas;
+
+create table batas_wilayah (
+  kode text not null,
+  bentuk jsonb not null,
+  bentuk_kasar jsonb not null,
+  sumber text not null,
+  buatan boolean not null,
+  waktu timestamptz default jam() not null,
+  primary key (kode),
+  check ((kode ~ '^([0-9]{2}|[0-9]{4}|[0-9]{6}|[0-9]{10})$')),
+  check (sumber ~ '\S')
+);
+create index batas_wilayah_tingkat on batas_wilayah (length(kode), kode collate "C");
+create policy baca on batas_wilayah for select using true;
+create policy buat on batas_wilayah for insert with check (dalam_lingkup(left(kode, 4), null)
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem'])));
+create policy ubah on batas_wilayah for update using (dalam_lingkup(left(kode, 4), null)
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem'])));
+grant insert, update (bentuk, bentuk_kasar, sumber, buatan, waktu) on batas_wilayah to setara_nasional, setara_pekerja,
+    setara_petugas;
+grant select on batas_wilayah to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
 
 create table pesan_dijawab (
   pesan_bi bytea not null,

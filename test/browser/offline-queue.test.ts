@@ -17,6 +17,8 @@ after(async () => {
   await testDb.close()
 })
 
+const BYTES_ALLOWED = 'quotaSize'
+
 async function openInstalled(): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
   await page.goto(base)
@@ -44,7 +46,7 @@ async function sendBukti(page: Page, isi: string): Promise<string> {
 test('when the storage is full, the page does not say that the form is kept', async () => {
   const page = await openInstalled()
   const devtools = await page.context().newCDPSession(page)
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin: base, quotaSize: 1 })
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: base, [BYTES_ALLOWED]: 1 })
   await page.context().setOffline(true)
   assert.equal(
     await sendBukti(page, randomBytes(50_000).toString('hex')),

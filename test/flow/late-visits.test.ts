@@ -31,7 +31,7 @@ function correct(individu_id: string, mulai: string, more: object) {
   return ask('asep', 'POST', '/api/v1/individu/correctIndividu', { ...said, mulai, ...more })
 }
 
-async function photoForm(fields: Record<string, string>, background: string): Promise<FormData> {
+async function fotoForm(fields: Record<string, string>, background: string): Promise<FormData> {
   const jpeg = await sharp({ create: { width: 40, height: 30, channels: 3, background } })
     .jpeg()
     .toBuffer()
@@ -130,7 +130,7 @@ test('"Simpan foto" keeps what was typed, also when the citizen has sent three p
     'asep',
     'POST',
     `/petugas/kasus/${perkara_id}`,
-    await photoForm(typed, '#963'),
+    await fotoForm(typed, '#963'),
   )
   assert.equal(statusCode, 200)
   for (const part of [

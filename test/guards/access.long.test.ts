@@ -72,7 +72,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
@@ -165,6 +165,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/pemadanan/:daftar_id/daftar.:bentuk': { open: [] },
   'GET /petugas/kematian': { open: ['operator_desa', 'petugas_lapangan', 'verifikator'] },
   'GET /petugas/rute': { open: ['petugas_lapangan', 'perguruan_tinggi', 'peneliti'] },
+  'GET /petugas/peta/:kode_desa': { open: ['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin'] },
+  'GET /petugas/peta/ubin.json': { open: ALL },
   // no such task, submission or photo exists
   'GET /petugas/rute/:tugas_id': { open: [] },
   'POST /petugas/rute/:tugas_id': { open: SENDERS },
@@ -395,6 +397,7 @@ async function tellAbout(
     impor_id,
     individu_id: warga.individu_id,
     program: 'PKH',
+    kode_desa: DESA,
     indikator: 'mutakhir',
   }
 }

@@ -8,11 +8,14 @@ const INBOX_READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'ke
 
 /** The villages with their assigned field officer and the number of waiting visits. */
 export async function lookKunjungan(act: Act): Promise<Look> {
-  const rows = (await findVisitVillages(act)).map(({ nama, kecamatan, jumlah, pengunjung }): Cell[] => [
-    `${nama}, ${kecamatan}`,
-    jumlah.toLocaleString('id'),
-    pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
-  ])
+  const hasMap = INBOX_READERS.includes(act.actor.peran)
+  const rows = (await findVisitVillages(act)).map(
+    ({ kode_desa, nama, kecamatan, jumlah, pengunjung }): Cell[] => [
+      { text: `${nama}, ${kecamatan}`, ...(hasMap && { href: `/petugas/peta/${kode_desa}` }) },
+      jumlah.toLocaleString('id'),
+      pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
+    ],
+  )
   const section = { title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }
   const next = { href: '/petugas/kiriman', text: 'Kiriman dari lapangan: yang ditahan, dan ponsel petugas' }
   return { sections: [INBOX_READERS.includes(act.actor.peran) ? { ...section, next } : section] }

@@ -14,7 +14,7 @@ export interface VisitVillage {
 }
 
 /** Statuses in which a visit is the next step: `<status> <branch>`. */
-const WAITING = [
+export const WAITING = [
   ...new Set(
     usulan.steps
       .filter(({ tindakan }) => tindakan === 'recordVerifikasiLapangan')

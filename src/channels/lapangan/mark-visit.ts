@@ -4,10 +4,11 @@ import { isTitik } from './check-answers.ts'
 import type { About } from './find-about.ts'
 import type { Titik } from './instrumen.ts'
 import type { Kiriman } from './protocol.ts'
+import { findBatas, findMetresOutside } from '../../measures/peta/batas-store.ts'
 
 /** A hint for the supervisor, with its seconds or metres. It holds no work and decides nothing. */
 export interface Tanda {
-  jenis: 'singkat' | 'jauh_dari_rumah' | 'jauh_dari_desa' | 'titik_sama'
+  jenis: 'singkat' | 'jauh_dari_rumah' | 'jauh_dari_desa' | 'luar_desa' | 'titik_sama'
   nilai: number
 }
 
@@ -38,6 +39,8 @@ export function tellTanda({ jenis, nilai }: Tanda): string {
       return `${distance} dari letak rumahnya pada kunjungan sebelumnya.`
     case 'jauh_dari_desa':
       return `${distance} dari kunjungan lain di desa itu.`
+    case 'luar_desa':
+      return `${distance} di luar batas desanya menurut peta.`
     case 'titik_sama':
       return 'Letaknya persis sama dengan rumah keluarga lain.'
   }
@@ -49,6 +52,8 @@ async function markPlace(act: Act, titik: Titik, { keluarga_id, kode_desa }: Abo
     const nilai = Math.round(distanceOf(titik, from))
     if (nilai > most_m + (titik.akurasi_m ?? 0) + (from.akurasi_m ?? 0)) marks.push({ jenis, nilai })
   }
+  const outside = findMetresOutside(await findBatas(act, kode_desa), titik)
+  if (outside !== null) marks.push({ jenis: 'luar_desa', nilai: outside })
   const [before] = (await findTitikBulk(act, [keluarga_id ?? []].flat())).values()
   if (before) markBeyond('jauh_dari_rumah', before, SAME_HOUSE_M)
   const others = (await findPlaced(act, kode_desa, NEIGHBOURS.most)).flatMap((one) =>

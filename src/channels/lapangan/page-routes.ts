@@ -6,6 +6,7 @@ import { addKirimanPage } from './kiriman-routes.tsx'
 import { addRescuePage } from './rescue-routes.tsx'
 import { addRoutePage } from './route-routes.tsx'
 import { addVisitPage } from './visit-routes.tsx'
+import { addPetaPage } from './peta-routes.tsx'
 
 /** Field work without a script: the route, one visit, and the inbox's own pages. */
 export function pageRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
@@ -14,6 +15,7 @@ export function pageRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       acceptForms(scope)
       addGate(scope)
       addRoutePage(scope, deps)
+      addPetaPage(scope, deps)
       addVisitPage(scope, deps)
       addKirimanPage(scope, deps)
       addRescuePage(scope, deps)

@@ -41,6 +41,7 @@ export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isShee
         </p>
       )}
       {!isSheet && own.length > 1 && <Villages own={own} desa={desa} />}
+      {!isSheet && !isInterview && <Maps tasks={tasks} />}
       {tasks.length + sealed.length === 0 && <p>{say('antrean_kosong')}</p>}
       {tasks.map((tugas) => (
         <section class={isSheet ? 'card sheet' : 'card visit'}>
@@ -89,6 +90,20 @@ export function Whereabouts({ tugas }: { tugas: NewTugas }) {
         <p class="dim">{text}</p>
       ))}
     </>
+  )
+}
+
+/** The maps of the villages in which these families live. */
+function Maps({ tasks }: Pick<RoutePageProps, 'tasks'>) {
+  const families = tasks.filter(({ anggota }) => anggota.length > 0)
+  const villages = new Map(families.map(({ sasaran, wilayah }) => [sasaran.kode_wilayah, wilayah]))
+  if (villages.size === 0) return null
+  return (
+    <p class="row">
+      {[...villages].map(([kode, desa]) => (
+        <a href={`/petugas/peta/${kode}`}>{say('peta.desa', { desa })}</a>
+      ))}
+    </p>
   )
 }
 

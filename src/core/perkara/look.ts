@@ -16,6 +16,14 @@ export interface Section {
    * `atOnce`: a script loads these by itself.
    */
   next?: { href: string; text: string; atOnce?: boolean }
+  /** A map above the rows. It says nothing that they do not. */
+  peta?: PetaView
+}
+
+export interface PetaView {
+  /** The outline of the village, as the coordinates of a GeoJSON MultiPolygon. */
+  batas: readonly unknown[] | null
+  titik: readonly { lintang: number; bujur: number; text: string; href: string; isDue: boolean }[]
 }
 
 /** `tag` is a short highlighted word; `tone` gives its colour and adds no information to the word. */

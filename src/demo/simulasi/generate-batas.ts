@@ -43,7 +43,11 @@ function cellOf(kode: string): Box {
   const induk = kodeInduk(kode)
   if (induk !== null) {
     const siblings = loadWilayah().children(induk)
-    return shareOut(cellOf(induk), siblings.length, siblings.findIndex((one) => one.kode === kode))
+    return shareOut(
+      cellOf(induk),
+      siblings.length,
+      siblings.findIndex((one) => one.kode === kode),
+    )
   }
   const [column = 0, row = 0] = MAP[kode] ?? []
   const [west, north] = [GRID.west + column * GRID.wide, GRID.north - row * GRID.high]
@@ -54,7 +58,8 @@ function cellOf(kode: string): Box {
 function shareOut(box: Box, count: number, at: number): Box {
   if (count <= 1) return box
   const first = Math.floor(count / 2)
-  const [from, to] = box.east - box.west > box.north - box.south ? (['west', 'east'] as const) : (['south', 'north'] as const)
+  const [from, to] =
+    box.east - box.west > box.north - box.south ? (['west', 'east'] as const) : (['south', 'north'] as const)
   const cut = box[from] + ((box[to] - box[from]) * first) / count
   if (at < first) return shareOut({ ...box, [to]: cut }, first, at)
   return shareOut({ ...box, [from]: cut }, count - first, at - first)
@@ -63,6 +68,7 @@ function shareOut(box: Box, count: number, at: number): Box {
 /** The whole plane is bent alike, so neighbours still fit. */
 function pointIn({ west, south, east, north }: Box, across: number, up: number): Point {
   const [x, y] = [west + across * (east - west), south + up * (north - south)]
-  const bend = (at: number) => 0.04 * Math.sin(7 * at) + 0.008 * Math.sin(37 * at) + 0.0015 * Math.sin(170 * at)
+  const bend = (at: number) =>
+    0.04 * Math.sin(7 * at) + 0.008 * Math.sin(37 * at) + 0.0015 * Math.sin(170 * at)
   return [x + bend(y), y + bend(x)]
 }

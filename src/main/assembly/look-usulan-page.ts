@@ -11,6 +11,7 @@ import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
 import { lookTemuan } from '../../benefits/verifikasi/look-temuan.ts'
 import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
 import { lookTugas } from '../../channels/lapangan/look-tugas.ts'
+import { lookRumah } from '../../measures/peta/look-houses.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -25,6 +26,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const found = [
     ...(await lookVerifikasi(act, usulan, perkara)),
     ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),
+    ...(await lookRumah(act, perkara)),
     ...(await lookPemadanan(act, perkara)),
     ...(await lookGanda(act, perkara)),
     ...(await lookKeluarga(act, perkara)),

@@ -9,12 +9,21 @@ import type { CommandInput } from './command.ts'
 import { wrong } from './option.ts'
 
 /** Loads the boundaries of a file, for any region (docs/panduan/peta.md). */
-export async function run({ config, options, switches, arguments: [path = ''] }: CommandInput): Promise<void> {
+export async function run({
+  config,
+  options,
+  switches,
+  arguments: [path = ''],
+}: CommandInput): Promise<void> {
   const sumber = options['sumber']?.trim() ?? ''
   if (sumber.length < 3 || sumber.length > 100) throw wrong('sumber', 'nama sumbernya, 3 sampai 100 huruf')
   const read = await readBatas(await readBytes(path), '*', options['kolom'])
   for (const { title, rows } of tellBatas(read))
-    console.log([title, ...rows.map((row) => `  ${row.filter((cell) => typeof cell === 'string').join(': ')}`)].join('\n'))
+    console.log(
+      [title, ...rows.map((row) => `  ${row.filter((cell) => typeof cell === 'string').join(': ')}`)].join(
+        '\n',
+      ),
+    )
   if (switches.has('uji')) return console.log('Hanya uji: tidak ada yang disimpan.')
   const setara = await openSetara(config)
   try {

@@ -181,7 +181,9 @@ async function playOn(
 }
 
 function drawRegions(setara: Setara, regencies: readonly string[]): Promise<void> {
-  return runAct(setara, { ...SISTEM, kabkota: '*' }, (act) => insertBatas(act, generateBatas(regencies), GENERATED))
+  return runAct(setara, { ...SISTEM, kabkota: '*' }, (act) =>
+    insertBatas(act, generateBatas(regencies), GENERATED),
+  )
 }
 
 /** Fills the other regencies and appoints their officers, when visitors can already come in as those of the first one. */

@@ -37,6 +37,7 @@ import { createHealthCheck } from './health.ts'
 import { messageRoutes } from './message-routes.ts'
 import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
+import { tileRoutes } from '../../platform/http/tiles.ts'
 
 const PROXIES = { tidak: 0, ya: 1, dua: 2 } as const
 
@@ -81,6 +82,7 @@ export function createSetaraApp(
       metricsRoute(setara),
       service.addTo,
       ...messageRoutes(setara, publik),
+      tileRoutes({ alamat: config.ubin, sumber: config.ubin_sumber }),
       ...frontRoutes(setara, publik, demo, practice),
       ...(setara.purpose === 'nyata' ? [] : [tokenRoutes(setara)]),
       ...featureRoutes(setara, publik, practice, demo.registry ?? (() => createPadanDeps(setara))),

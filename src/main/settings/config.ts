@@ -4,7 +4,14 @@ import { dataFolder } from '../../platform/lib/data-folder.ts'
 import { SAMPLE_PER_10_000 } from '../../benefits/penetapan/sampel.ts'
 import { ownPrograms } from '../../benefits/program/own-programs.ts'
 import { settingsIn } from './settings-file.ts'
-import { addressSetting, choiceSetting, numberSetting, type Setting, textSetting } from './setting.ts'
+import {
+  addressSetting,
+  choiceSetting,
+  numberSetting,
+  type Setting,
+  textSetting,
+  tileSetting,
+} from './setting.ts'
 
 /** All settings. docs/operasi/konfigurasi.md is generated from this list. */
 const SETTINGS = {
@@ -67,6 +74,11 @@ const SETTINGS = {
     '',
     'Alamat ClamAV (`clamd`), soket seperti `/run/clamav/clamd.ctl` atau `127.0.0.1:3310`. Pindaian dan surat yang diunggah petugas lalu diperiksa dari virus; selama ClamAV diam, berkas belum diterima. Kosong: tidak diperiksa.',
   ),
+  ubin: tileSetting(
+    'SETARA_UBIN',
+    'Alamat gambar latar peta petugas, misalnya `https://peta.example.go.id/{z}/{x}/{y}.png`. Server itu bisa tahu daerah mana yang sedang dilihat petugas. Kosong: tanpa latar, dan peramban tidak menghubungi siapa pun.',
+  ),
+  ubin_sumber: textSetting('SETARA_UBIN_SUMBER', '', 'Nama pemilik gambar latar itu, untuk sudut peta.'),
   oidc_penerbit: textSetting(
     'SETARA_OIDC_PENERBIT',
     '',
@@ -273,6 +285,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     akar_psre: read(SETTINGS.akar_psre),
     saksi: read(SETTINGS.saksi),
     clamd: read(SETTINGS.clamd),
+    ubin: read(SETTINGS.ubin),
+    ubin_sumber: read(SETTINGS.ubin_sumber),
     oidc_penerbit: read(SETTINGS.oidc_penerbit),
     oidc_nama: read(SETTINGS.oidc_nama),
     oidc_klien: read(SETTINGS.oidc_klien),

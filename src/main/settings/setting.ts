@@ -27,6 +27,21 @@ export function addressSetting(nama: string, arti: string, schemes: readonly str
   }
 }
 
+/** The address of a map's tiles on one host, or nothing. */
+export function tileSetting(nama: string, arti: string): Setting<string> {
+  const read = (text: string) => {
+    const placeholders = text
+      .match(/\{[^}]*\}/g)
+      ?.toSorted()
+      .join('')
+    const isFit =
+      /^https?:\/\/[\w.-]+(:\d+)?\//.test(text) && URL.canParse(text) && placeholders === '{x}{y}{z}'
+    if (text === '' || isFit) return text
+    throw wrong(nama, 'alamat https:// di satu host, yang memuat {z}, {x}, dan {y}')
+  }
+  return { nama, fallback: '', arti, read }
+}
+
 export function numberSetting(
   nama: string,
   fallback: number,

@@ -20,5 +20,8 @@ export function nameSome(names: readonly string[]): string {
 /** A file's text, short and on one line. Empty for what is neither text nor a number. */
 export function textOf(value: unknown): string {
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : ''
-  return text.replace(/\p{Cc}+/gu, ' ').trim().slice(0, LONGEST_TEXT)
+  return text
+    .replace(/\p{Cc}+/gu, ' ')
+    .trim()
+    .slice(0, LONGEST_TEXT)
 }

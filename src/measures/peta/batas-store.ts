@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type pg from 'pg'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { type Bentuk, boxOf, thinOut } from './bentuk.ts'
+import { type Bentuk, boxOf, metresOutside, thinOut } from './bentuk.ts'
 
 /** Where shapes come from. `buatan`: they are generated, and every map says so. */
 export interface Origin {
@@ -54,6 +54,19 @@ export async function findBatas({ tx }: Act, kode: string): Promise<Batas | null
   return rows[0] ?? null
 }
 
+/** Rounding moves a point, and boundaries are rough. */
+const NEAR_M = 300
+
+/** How far a point lies outside a real boundary, where that is worth a hint; else null. */
+export function findMetresOutside(
+  batas: Batas | null,
+  { lintang, bujur, akurasi_m = 0 }: { lintang: number; bujur: number; akurasi_m?: number },
+): number | null {
+  if (batas === null || batas.buatan) return null
+  const metres = Math.round(metresOutside(batas.bentuk, [bujur, lintang]))
+  return metres > NEAR_M + akurasi_m ? metres : null
+}
+
 /** Codes that begin with $1: a colon sorts behind the digits. */
 const INSIDE = `kode collate "C" >= $1 and kode collate "C" < $1 || ':'`
 
@@ -73,7 +86,11 @@ export async function listBatas(
 }
 
 /** Those of these lengths of codes for which a place has shapes inside it. */
-export async function findDrawn(publik: pg.Pool, kode: string, lengths: readonly number[]): Promise<number[]> {
+export async function findDrawn(
+  publik: pg.Pool,
+  kode: string,
+  lengths: readonly number[],
+): Promise<number[]> {
   const { rows } = await publik.query<{ digits: number }>(
     `select distinct length(kode) as digits from batas_wilayah
      where length(kode) = any ($2::int[]) and ${INSIDE} order by 1`,

@@ -19,7 +19,13 @@ const send = (berkas_batas: Buffer, who: 'agus' | 'ratna' = 'agus') =>
 const stored = (kode: string) => act(regency, 'budi', (a) => findBatas(a, kode))
 
 /** A square of about 1.1 km, clockwise as in a shapefile. */
-const SQUARE: Point[] = [[106.8, -6.5], [106.8, -6.49], [106.81, -6.49], [106.81, -6.5], [106.8, -6.5]]
+const SQUARE: Point[] = [
+  [106.8, -6.5],
+  [106.8, -6.49],
+  [106.81, -6.49],
+  [106.81, -6.5],
+  [106.8, -6.5],
+]
 
 /** A shapefile with the square and one column, by ESRI's description of 1998. */
 function shapefileOf(kode: string, prj: string, cut = 0): Buffer {
@@ -27,7 +33,13 @@ function shapefileOf(kode: string, prj: string, cut = 0): Buffer {
   shp.writeInt32BE(9994, 0)
   shp.writeInt32BE(1, 100)
   shp.writeInt32BE((shp.length - 108) / 2, 104)
-  for (const [at, value] of [[32, 5], [108, 5], [144, 1], [148, SQUARE.length]] as const) shp.writeInt32LE(value, at)
+  for (const [at, value] of [
+    [32, 5],
+    [108, 5],
+    [144, 1],
+    [148, SQUARE.length],
+  ] as const)
+    shp.writeInt32LE(value, at)
   for (const [n, value] of SQUARE.flat().entries()) shp.writeDoubleLE(value, 156 + 8 * n)
   const head = Buffer.alloc(65)
   head.set([3, 0, 0, 0, 1, 0, 0, 0, 65, 0, kode.length + 1])
@@ -44,14 +56,28 @@ function shapefileOf(kode: string, prj: string, cut = 0): Buffer {
 const DEGREES = 'GEOGCS["GCS_WGS_1984",DATUM["D_WGS_1984"]]'
 
 test('a shapefile, a TopoJSON and a GeoJSON of one square are the same boundary', async () => {
-  const arcs = [[[0, 0], [0, 1], [1, 0], [0, -1], [-1, 0]]]
+  const arcs = [
+    [
+      [0, 0],
+      [0, 1],
+      [1, 0],
+      [0, -1],
+      [-1, 0],
+    ],
+  ]
   const topology = {
     type: 'Topology',
     transform: { scale: [0.01, 0.01], translate: [106.8, -6.5] },
     arcs,
-    objects: { desa: { type: 'GeometryCollection', geometries: [{ type: 'Polygon', id: DESA_LAIN, arcs: [[0]] }] } },
+    objects: {
+      desa: { type: 'GeometryCollection', geometries: [{ type: 'Polygon', id: DESA_LAIN, arcs: [[0]] }] },
+    },
   }
-  const feature = { type: 'Feature', properties: { kode: 320101 }, geometry: { type: 'Polygon', coordinates: [SQUARE] } }
+  const feature = {
+    type: 'Feature',
+    properties: { kode: 320101 },
+    geometry: { type: 'Polygon', coordinates: [SQUARE] },
+  }
   const files = [
     [DESA, shapefileOf('32.01.01.1001', DEGREES)],
     [DESA_LAIN, Buffer.from(JSON.stringify(topology))],
@@ -61,19 +87,34 @@ test('a shapefile, a TopoJSON and a GeoJSON of one square are the same boundary'
     assert.match(await (await send(file)).confirm(), /Wilayah yang dimuat 1/)
     const bentuk = (await stored(kode))?.bentuk ?? []
     assert.deepEqual(bentuk, [[SQUARE.toReversed()]])
-    assert.deepEqual([metresOutside(bentuk, [106.805, -6.495]), Math.round(metresOutside(bentuk, [106.82, -6.495]))], [0, 1110])
+    assert.deepEqual(
+      [metresOutside(bentuk, [106.805, -6.495]), Math.round(metresOutside(bentuk, [106.82, -6.495]))],
+      [0, 1110],
+    )
   }
 })
 
 const swap = ([x, y]: Point): Point => [y, x]
 const REFUSED: Readonly<Record<string, readonly [Buffer, RegExp]>> = {
-  'swapped axes': [geojsonOf([featureOf('320102', {}, swap)]), /tertukar.*320102 Gunung Putri/],
-  metres: [geojsonOf([featureOf('320102', {}, ([x, y]) => [x * 6500, 9e6 + y])]), /bukan derajat.*320102 Gunung Putri/],
-  'a projection that it names': [geojsonOf(['320102'], { crs: { properties: { name: 'urn:ogc:def:crs:EPSG::32748' } } }), /EPSG::32748/],
-  'a .prj of UTM': [shapefileOf('320102', `PROJCS["WGS_1984_UTM_Zone_48S",${DEGREES}]`), /menyebut WGS_1984_UTM_Zone_48S/],
+  'swapped axes': [geojsonOf([featureOf('320102', {}, swap)]), /tertukar.*320102 Gunungputri/],
+  metres: [
+    geojsonOf([featureOf('320102', {}, ([x, y]) => [x * 6500, 9e6 + y])]),
+    /bukan derajat.*320102 Gunungputri/,
+  ],
+  'a projection that it names': [
+    geojsonOf(['320102'], { crs: { properties: { name: 'urn:ogc:def:crs:EPSG::32748' } } }),
+    /EPSG::32748/,
+  ],
+  'a .prj of UTM': [
+    shapefileOf('320102', `PROJCS["WGS_1984_UTM_Zone_48S",${DEGREES}]`),
+    /menyebut WGS_1984_UTM_Zone_48S/,
+  ],
   'codes of BPS': [geojsonOf([featureOf('320102', { kode: '3201190004', nama: 'Wanaherang' })]), /kode BPS/],
-  'row numbers only': [geojsonOf([9, 10, 11].map((kode) => featureOf('320102', { kode }))), /tidak memakai kode/],
-  'another regency only': [geojsonOf(['320401']), /1 wilayah bukan wilayah Anda/],
+  'row numbers only': [
+    geojsonOf([9, 10, 11].map((kode) => featureOf('320102', { kode }))),
+    /tidak memakai kode/,
+  ],
+  'another regency only': [geojsonOf(['320405']), /1 wilayah bukan wilayah Anda/],
   'a cut shapefile': [shapefileOf('320102', DEGREES, 90), /tidak terbaca/],
   'a cut GeoJSON': [geojsonOf(['320102']).subarray(0, 200), /rusak, terpotong/],
 }
@@ -85,15 +126,13 @@ for (const [name, [file, said]] of Object.entries(REFUSED))
   })
 
 test('single shapes that are wrong are reported by name before anything is stored, and the others are loaded', async () => {
-  const file = geojsonOf(
-    [
-      ...['320103', '320104', '320105', '320401'].map((kode) => featureOf(kode, { kab: kode.slice(0, 4) })),
-      featureOf('320106', { kode: '320199', nama: 'Antah <b>' }),
-      featureOf('320107', {}, swap),
-      featureOf('320108', { nama: 'Cibinong' }),
-      { ...featureOf('320109'), geometry: { type: 'Point', coordinates: [106.8, -6.5] } },
-    ],
-  )
+  const file = geojsonOf([
+    ...['320103', '320104', '320105', '320405'].map((kode) => featureOf(kode, { kab: kode.slice(0, 4) })),
+    featureOf('320106', { kode: '320199', nama: 'Antah <b>' }),
+    featureOf('320107', {}, swap),
+    featureOf('320108', { nama: 'Cibinong' }),
+    { ...featureOf('320109'), geometry: { type: 'Point', coordinates: [106.8, -6.5] } },
+  ])
   const sent = await send(file)
   for (const said of [
     /Kecamatan 3 /,
@@ -106,15 +145,21 @@ test('single shapes that are wrong are reported by name before anything is store
     assert.match(sent.words, said)
   assert.equal(await stored('320103'), null)
   await sent.confirm()
-  assert.deepEqual([(await stored('320103'))?.sumber, await stored('320401')], ['Bentuk uji', null])
+  assert.deepEqual([(await stored('320103'))?.sumber, await stored('320405')], ['Bentuk uji', null])
   await (await send(file, 'ratna')).confirm()
-  assert.ok(await stored('320401'))
+  assert.ok(await stored('320405'))
 })
 
 test('the database takes a shape only from who loads them, and only of their region', async () => {
   const insert = (who: 'agus' | 'budi', kode: string) =>
-    act(regency, who, (a) => insertBatas(a, [{ kode, bentuk: [], bentuk_kasar: [] }], { sumber: 'uji', buatan: true }))
+    act(regency, who, (a) =>
+      insertBatas(a, [{ kode, bentuk: [], bentuk_kasar: [] }], { sumber: 'uji', buatan: true }),
+    )
   await insert('agus', '320140')
-  for (const [who, kode] of [['budi', '320140'], ['agus', '320402'], ['agus', '32']] as const)
+  for (const [who, kode] of [
+    ['budi', '320140'],
+    ['agus', '320402'],
+    ['agus', '32'],
+  ] as const)
     await assert.rejects(insert(who, kode), { code: '42501' })
 })

@@ -82,10 +82,19 @@ export async function readBatas(bytes: Buffer, kabkota: string, column?: string)
   throw new BatasProblem('batas.kosong', reasons.length > 0 ? nameSome(reasons) : 'Berkasnya tidak berisi.')
 }
 
-export async function recordBatas(act: Act, { list }: Pick<ReadBatas, 'list'>, origin: Origin): Promise<void> {
+export async function recordBatas(
+  act: Act,
+  { list }: Pick<ReadBatas, 'list'>,
+  origin: Origin,
+): Promise<void> {
   await insertBatas(act, list, origin)
   const isi = { sumber: origin.sumber, buatan: origin.buatan, dimuat: list.length }
-  await recordAudit(act, { jenis: 'batas_wilayah.load', kode_kabkota: ownKabkota(act), subject_id: null, isi })
+  await recordAudit(act, {
+    jenis: 'batas_wilayah.load',
+    kode_kabkota: ownKabkota(act),
+    subject_id: null,
+    isi,
+  })
 }
 
 /** What would be loaded, and by name what would not. */

@@ -45,7 +45,10 @@ export function matchShapes(layers: readonly Layer[], wilayah: WilayahList, colu
   if (!read.some(({ isCoded }) => isCoded) && all.some(({ bentuk }) => bentuk)) {
     const unknown = all.filter(({ kode }) => !wilayah.find(kode)).map(({ label }) => label)
     const columns = [...new Set(layers.flatMap(columnsOf))]
-    throw new BatasProblem('batas.kode_asing', `Tidak dikenal: ${nameSome(unknown)} Kolomnya: ${nameSome(columns)}`)
+    throw new BatasProblem(
+      'batas.kode_asing',
+      `Tidak dikenal: ${nameSome(unknown)} Kolomnya: ${nameSome(columns)}`,
+    )
   }
   const shapes = new Map<string, Bentuk>()
   const skipped: Remark[] = []
@@ -59,7 +62,12 @@ export function matchShapes(layers: readonly Layer[], wilayah: WilayahList, colu
       if (fault === null && nama !== '' && !isSameName(nama, wilayah.nama(kode)))
         renamed.push([label, wilayah.nama(kode)])
     }
-  return { shapes, skipped, renamed, columns: [...new Set(read.flatMap((one) => (one.isCoded ? one.column : [])))] }
+  return {
+    shapes,
+    skipped,
+    renamed,
+    columns: [...new Set(read.flatMap((one) => (one.isCoded ? one.column : [])))],
+  }
 }
 
 /** `isCoded`: most of its codes are ours. Row numbers, too, look like the codes of some provinces. */
@@ -71,7 +79,13 @@ function nameShapes(layer: Layer, wilayah: WilayahList, said: string | undefined
   const hasWords = (name: string) => layer.some(({ fields }) => /\p{L}{3}/u.test(fields.get(name) ?? ''))
   const texts = columnsOf(layer).filter(hasWords)
   const distinct = (name: string) => new Set(layer.map(({ fields }) => fields.get(name))).size
-  const names = best(texts, matches) ?? best(texts.filter((name) => NAME_COLUMN.test(name)), distinct) ?? ''
+  const names =
+    best(texts, matches) ??
+    best(
+      texts.filter((name) => NAME_COLUMN.test(name)),
+      distinct,
+    ) ??
+    ''
   const named = layer.map((one, n): Named => {
     const [written, nama = ''] = [one.fields.get(column), one.fields.get(names)]
     const label = [written, nama].filter(Boolean).join(' ') || `bentuk ke-${n + 1}`
@@ -88,7 +102,8 @@ function findCodeColumn(layer: Layer, wilayah: WilayahList): string {
   const distinct = new Map(filled.map((name) => [name, [...new Set(codesIn(name))]]))
   const most = Math.max(...[...distinct.values()].map((codes) => codes.length))
   const finest = filled.filter((name) => (distinct.get(name)?.length ?? 0) >= most * SAME_LEVEL)
-  const digitsKnown = (name: string) => (distinct.get(name) ?? []).filter((kode) => wilayah.find(kode)).join('').length
+  const digitsKnown = (name: string) =>
+    (distinct.get(name) ?? []).filter((kode) => wilayah.find(kode)).join('').length
   return best(finest, digitsKnown) ?? finest[0] ?? ''
 }
 
@@ -123,7 +138,9 @@ function findPlaceFault(bentuk: Bentuk): keyof typeof PLACE_FAULTS | null {
 }
 
 function isInIndonesia({ west, south, east, north }: Box): boolean {
-  return west >= INDONESIA.west && east <= INDONESIA.east && south >= INDONESIA.south && north <= INDONESIA.north
+  return (
+    west >= INDONESIA.west && east <= INDONESIA.east && south >= INDONESIA.south && north <= INDONESIA.north
+  )
 }
 
 function findFault({ kode, nama, bentuk }: Named, wilayah: WilayahList): string | null {
@@ -143,5 +160,7 @@ function findFault({ kode, nama, bentuk }: Named, wilayah: WilayahList): string 
 function isSameName(written: string, ours: string | undefined): boolean {
   const fold = (text: string) => placeWords(text).join('')
   if (ours === undefined || written === '') return false
-  return [ours, ours.replace(/^Kota (Administrasi )?|^Kabupaten Administrasi /, '')].some((one) => fold(one) === fold(written))
+  return [ours, ours.replace(/^Kota (Administrasi )?|^Kabupaten Administrasi /, '')].some(
+    (one) => fold(one) === fold(written),
+  )
 }

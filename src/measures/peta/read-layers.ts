@@ -16,7 +16,8 @@ export interface Shape {
 export type Layer = readonly Shape[]
 
 /** Degrees that differ from WGS 84 by a metre or so: Indonesia's DGN95 and SRGI2013 too. */
-const SAME_DATUM = /CRS:*84|WGS[ _]?(19)?84|DGN[ _]?(19)?95|SRGI|Geodesi|Geospasial|EPSG\D.*\b(4326|4979|4755|9470)$/i
+const SAME_DATUM =
+  /CRS:*84|WGS[ _]?(19)?84|DGN[ _]?(19)?95|SRGI|Geodesi|Geospasial|EPSG\D.*\b(4326|4979|4755|9470)$/i
 const PROJECTED = /^\s*PROJ(CS|CRS)|UTM|Mercator/i
 const RATIO_MATTERS_BYTES = 5_000_000
 
@@ -48,7 +49,10 @@ function readTopology(json: Readonly<Record<string, unknown>>): Layer[] {
   // a small file can use one long arc many times
   const used = objects.flatMap((one) => [one, ...listOf(fieldsOf(one)['geometries'])])
   const arcs = used.flatMap((one) => listOf(fieldsOf(one)['arcs']).flat(2)).map(Number)
-  checkLimit('shapePoints', arcs.reduce((sum, arc) => sum + (lengths[arc < 0 ? ~arc : arc] ?? 0), 0))
+  checkLimit(
+    'shapePoints',
+    arcs.reduce((sum, arc) => sum + (lengths[arc < 0 ? ~arc : arc] ?? 0), 0),
+  )
   // what does not fit these types throws, or gives coordinates that `layerOf` refuses
   const expand = expandTopology as (topology: unknown, object: unknown) => unknown
   return objects.map((one) => layerOf(expand(json, one)))
@@ -72,7 +76,8 @@ async function readZip(bytes: Buffer): Promise<Layer[]> {
     if (name.endsWith('.shp')) layers.push(await readShapes(textOf(name), part))
     else if (/\.(geo|topo)json$/.test(name)) layers.push(...readJson(await part('')))
   }
-  if (layers.length === 0) throw new BatasProblem('batas.tidak_terbaca', 'Di dalam ZIP ini tidak ada berkas .shp.')
+  if (layers.length === 0)
+    throw new BatasProblem('batas.tidak_terbaca', 'Di dalam ZIP ini tidak ada berkas .shp.')
   return layers
 }
 
@@ -85,7 +90,10 @@ async function readShapes(name: string, part: (ending: string) => Promise<Buffer
   const layer = layerOf(await readShapefile(new Uint8Array(shp), new Uint8Array(dbf), { encoding }))
   // the library stops without a word where a file is cut off
   if (layer.length !== dbf.readUInt32LE(4))
-    throw new BatasProblem('batas.tidak_terbaca', `Jumlah bentuk di ${name} tidak sama dengan baris .dbf-nya.`)
+    throw new BatasProblem(
+      'batas.tidak_terbaca',
+      `Jumlah bentuk di ${name} tidak sama dengan baris .dbf-nya.`,
+    )
   return layer
 }
 
@@ -106,7 +114,10 @@ function layerOf(json: unknown): Layer {
     return { fields: new Map(said.map(([name, value]) => [name, textOf(value)])), bentuk: bentukOf(geometry) }
   })
   const rings = layer.flatMap(({ bentuk }) => bentuk?.flat() ?? [])
-  checkLimit('shapePoints', rings.reduce((sum, ring) => sum + ring.length, 0))
+  checkLimit(
+    'shapePoints',
+    rings.reduce((sum, ring) => sum + ring.length, 0),
+  )
   return layer
 }
 
@@ -123,7 +134,8 @@ function polygonsOf(geometry: unknown): readonly unknown[] {
 }
 
 function isBentuk(parts: unknown): parts is Bentuk {
-  const isAll = (list: unknown, isFit: (one: unknown) => boolean) => listOf(list).length > 0 && listOf(list).every(isFit)
+  const isAll = (list: unknown, isFit: (one: unknown) => boolean) =>
+    listOf(list).length > 0 && listOf(list).every(isFit)
   const isPoint = (point: unknown) => Number.isFinite(listOf(point)[0]) && Number.isFinite(listOf(point)[1])
   return isAll(parts, (rings) => isAll(rings, (ring) => isAll(ring, isPoint)))
 }

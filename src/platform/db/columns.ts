@@ -92,6 +92,14 @@ export const COLUMNS = {
     periode: 'text',
     kode_kabkota: 'text',
   },
+  batas_wilayah: {
+    kode: 'text',
+    bentuk: 'jsonb',
+    bentuk_kasar: 'jsonb',
+    sumber: 'text',
+    buatan: 'boolean',
+    waktu: 'timestamp with time zone',
+  },
   benih: {
     periode: 'text',
     tujuan: 'text',
@@ -1834,6 +1842,9 @@ export const COLUMNS = {
     isi_enc: 'bytea',
     hasil_enc: 'bytea',
     kode_kabkota: 'text',
+    kunjungan_id: 'uuid',
+    peringkat_semula: 'text',
+    dibaca_kembali: 'boolean',
   },
   pesan_dijawab: {
     pesan_bi: 'bytea',

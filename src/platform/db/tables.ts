@@ -103,6 +103,15 @@ export interface Audit {
   kode_kabkota: string
 }
 
+export interface BatasWilayah {
+  kode: string
+  bentuk: Json
+  bentuk_kasar: Json
+  sumber: string
+  buatan: boolean
+  waktu: Generated<Date>
+}
+
 export interface Benih {
   periode: string
   tujuan: string
@@ -1988,6 +1997,9 @@ export interface Perubahan {
   isi_enc: Buffer
   hasil_enc: Buffer | null
   kode_kabkota: string
+  kunjungan_id: string | null
+  peringkat_semula: string | null
+  dibaca_kembali: Generated<boolean>
 }
 
 export interface PesanDijawab {
@@ -2566,6 +2578,7 @@ export interface DB {
   angka_daerah: AngkaDaerah
   anomali: Anomali
   audit: Audit
+  batas_wilayah: BatasWilayah
   benih: Benih
   berkas: Berkas
   bpjs_berkas: BpjsBerkas

@@ -3,6 +3,7 @@ import { gzip } from 'node:zlib'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT } from '../web/client/offline.ts'
 import { FIGURES_STYLE, STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
+import { PETA_FILES } from '../web/client/peta.ts'
 
 const gzipAsync = promisify(gzip)
 
@@ -84,6 +85,8 @@ export function addStyleRoute(app: FastifyInstance): void {
       text: module,
       type: 'text/javascript',
     })),
+    { ...PETA_FILES.script, type: 'text/javascript' },
+    { ...PETA_FILES.style, type: 'text/css' },
   ]
   for (const { path, text, type } of files)
     app.get(path, async (_request, reply) =>

@@ -76,7 +76,11 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   workbookBytes: ['Ukuran berkas lembar kerja', 'bita', AS_CSV],
   unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
   workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
-  shapePoints: ['Jumlah titik batas wilayah', 'titik', 'Sederhanakan bentuknya, atau bagi menjadi beberapa berkas.'],
+  shapePoints: [
+    'Jumlah titik batas wilayah',
+    'titik',
+    'Sederhanakan bentuknya, atau bagi menjadi beberapa berkas.',
+  ],
   workbookCharacters: ['Jumlah tulisan dalam berkas lembar kerja', 'huruf', AS_CSV],
   packRatio: ['Isi berkas setelah dibuka', 'kali ukuran berkasnya', SAVE_AGAIN],
   workbookCells: ['Jumlah sel dalam berkas', 'sel', AS_CSV],

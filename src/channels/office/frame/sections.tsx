@@ -1,12 +1,14 @@
-import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { Cell, PetaView, Section } from '../../../core/perkara/look.ts'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { say } from './words.ts'
+import { PETA_FILES } from '../../../platform/web/client/peta.ts'
 
 /** The content of a kind of case or a noun: each section is a table. */
 export function Sections({ sections }: { sections: readonly Section[] }) {
-  return sections.map(({ title, columns, rows, next }) => (
+  return sections.map(({ title, columns, rows, next, peta }) => (
     <section class="card slide" tabIndex={0} aria-label={title}>
       <h2>{title}</h2>
+      {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
       {rows.length > 0 && (
         <table class={classOf(columns, rows)}>
@@ -33,6 +35,17 @@ export function Sections({ sections }: { sections: readonly Section[] }) {
       )}
     </section>
   ))
+}
+
+/** A script draws it; without one it stays hidden. */
+function Peta({ view }: { view: PetaView }) {
+  return (
+    <>
+      <link rel="stylesheet" href={PETA_FILES.style.path} />
+      <div class="peta" role="application" aria-label={say('peta')} data-peta={JSON.stringify(view)} hidden />
+      <script type="module" src={PETA_FILES.script.path} />
+    </>
+  )
 }
 
 /** So many columns fit on a telephone; the cells of wider tables stand below each other there. */

@@ -56,8 +56,18 @@ export function drawPeta(areas: readonly Area[], picture?: { note: string }): VN
     const thin = thinOut(bentuk, TOLERANCE / scale)
     const d = (thin.length > 0 ? thin : bentuk).flat().map((ring) => pathOfRing(ring.map(place)))
     const fill = shade?.fill ?? (href === null ? UNCOUNTED_FILL : HIDDEN_FILL)
-    const path = <path d={d.join('')} fill={fill}>{!picture && <title>{`${nama}: ${text}`}</title>}</path>
-    return href === null || picture ? path : <a href={href} tabindex={-1}>{path}</a>
+    const path = (
+      <path d={d.join('')} fill={fill}>
+        {!picture && <title>{`${nama}: ${text}`}</title>}
+      </path>
+    )
+    return href === null || picture ? (
+      path
+    ) : (
+      <a href={href} tabindex={-1}>
+        {path}
+      </a>
+    )
   })
   return (
     <svg xmlns="http://www.w3.org/2000/svg" viewBox={`0 0 ${WIDTH} ${height}`} aria-hidden="true">
@@ -70,7 +80,15 @@ export function drawPeta(areas: readonly Area[], picture?: { note: string }): VN
         {drawn}
       </g>
       {picture?.note && (
-        <text x={MARGIN} y={height - MARGIN} font-family="sans-serif" font-size="28" stroke="#fff" stroke-width="6" paint-order="stroke">
+        <text
+          x={MARGIN}
+          y={height - MARGIN}
+          font-family="sans-serif"
+          font-size="28"
+          stroke="#fff"
+          stroke-width="6"
+          paint-order="stroke"
+        >
           {picture.note}
         </text>
       )}
@@ -80,7 +98,9 @@ export function drawPeta(areas: readonly Area[], picture?: { note: string }): VN
 
 /** Steps from point to point, which are short and pack well. */
 function pathOfRing(points: readonly (readonly [number, number])[]): string {
-  const steps = points.slice(1, -1).map(([x, y], n) => `${x - (points[n]?.[0] ?? 0)} ${y - (points[n]?.[1] ?? 0)}`)
+  const steps = points
+    .slice(1, -1)
+    .map(([x, y], n) => `${x - (points[n]?.[0] ?? 0)} ${y - (points[n]?.[1] ?? 0)}`)
   const moves = steps.filter((step) => step !== '0 0').join(' ')
   return moves === '' ? '' : `M${points[0]?.join(' ')}l${moves.replaceAll(' -', '-')}z`
 }

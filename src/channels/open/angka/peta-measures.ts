@@ -51,5 +51,10 @@ export function listMeasures(bahasa: Bahasa, periode: string, peta: Peta, names:
       },
     }),
   )
-  return [...counts.slice(0, 1), ...shares.slice(0, tepatOf.size), ...counts.slice(1), ...shares.slice(tepatOf.size)]
+  return [
+    ...counts.slice(0, 1),
+    ...shares.slice(0, tepatOf.size),
+    ...counts.slice(1),
+    ...shares.slice(tepatOf.size),
+  ]
 }

@@ -33,7 +33,11 @@ export function PetaPage(props: PetaProps) {
     .toSorted((a, b) => (b.value ?? -1) - (a.value ?? -1) || a.nama.localeCompare(b.nama, 'id'))
     .map(({ nama, text, href }) => [<a href={href ?? ''}>{nama}</a>, text])
   return (
-    <Page context={context} judul={`${kata.judul}: ${place}`} kembali={addressOf(bahasa, pathOf(periode, kode))}>
+    <Page
+      context={context}
+      judul={`${kata.judul}: ${place}`}
+      kembali={addressOf(bahasa, pathOf(periode, kode))}
+    >
       <Figures>
         <h1>
           <span class="redup">{place}</span> {measure.nama}
@@ -43,7 +47,10 @@ export function PetaPage(props: PetaProps) {
         <p>{angka.puluhan}</p>
         <FigureTable caption={measure.nama} head={[angka.wilayah, angka.t.nilai]} rows={rows} />
         <p>
-          <a class="govuk-link tautan-besar" href={`${pathOfPeta(periode, kode)}.geojson?tingkat=${peta.digits}`}>
+          <a
+            class="govuk-link tautan-besar"
+            href={`${pathOfPeta(periode, kode)}.geojson?tingkat=${peta.digits}`}
+          >
             {kata.unduh}
           </a>
         </p>
@@ -54,7 +61,9 @@ export function PetaPage(props: PetaProps) {
 
 function Choose({ context, peta, measures, measure }: PetaProps) {
   const { peta: kata } = wordsIn(context.bahasa)
-  const levels = Object.entries(LEVEL_KEYS).filter(([digits]) => [peta.digits, ...peta.drawn].includes(Number(digits)))
+  const levels = Object.entries(LEVEL_KEYS).filter(([digits]) =>
+    [peta.digits, ...peta.drawn].includes(Number(digits)),
+  )
   return (
     <form class="peta__pilih">
       <label>
@@ -87,7 +96,10 @@ function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
   const say = (value: number) => formatAngka(bahasa, value) + (measure.isPercent ? '%' : '')
   const drawn = areas.filter(({ bentuk }) => bentuk !== null)
   const keys = [
-    ...shadesOf(areas).map(({ least, most, fill: colour }) => [colour, [...new Set([least, most])].map(say).join(' - ')]),
+    ...shadesOf(areas).map(({ least, most, fill: colour }) => [
+      colour,
+      [...new Set([least, most])].map(say).join(' - '),
+    ]),
     ...(drawn.some(({ value, href }) => value === null && href) ? [[HIDDEN_FILL, kata.tertutup]] : []),
     ...(drawn.some(({ href }) => href === null) ? [[UNCOUNTED_FILL, kata.tidakDihitung]] : []),
   ]
@@ -95,10 +107,8 @@ function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
   const sumber = [...new Set(shapes.flatMap((one) => (one.buatan ? [] : one.sumber)))].join('; ')
   const lacking = areas.filter(({ bentuk, href }) => bentuk === null && href !== null).length
   return (
-    <figure class="peta">
-      <div role="img" aria-label={`${kata.judul}: ${measure.nama}. ${kata.lihatTabel}`}>
-        {drawPeta(areas)}
-      </div>
+    <figure class="peta-warna">
+      {drawPeta(areas)}
       <figcaption>
         <ul class="peta__kunci">
           {keys.map(([colour, text]) => (
@@ -110,8 +120,13 @@ function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
             </li>
           ))}
         </ul>
-        {shapes.some(({ buatan }) => buatan) && <p><strong>{kata.buatan}</strong></p>}
+        {shapes.some(({ buatan }) => buatan) && (
+          <p>
+            <strong>{kata.buatan}</strong>
+          </p>
+        )}
         {sumber !== '' && <p class="redup">{fill(kata.sumber, { sumber })}</p>}
+        <p class="redup">{kata.lihatTabel}</p>
         {lacking > 0 && <p>{fill(kata.tanpaBentuk, { jumlah: formatAngka(bahasa, lacking) })}</p>}
       </figcaption>
     </figure>

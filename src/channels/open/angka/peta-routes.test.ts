@@ -20,7 +20,8 @@ await testDb.owner.query(
      ('2026-10', 'terdaftar', '', 1500, '0000')`,
 )
 const read = async (path: string) => (await app.inject(`/angka/2026-10/${path}`)).body
-const fillOf = (page: string, title: string) => new RegExp(`fill="([^"]+)"><title>${title}</title>`).exec(page)?.[1]
+const fillOf = (page: string, title: string) =>
+  new RegExp(`fill="([^"]+)"><title>${title}</title>`).exec(page)?.[1]
 
 test('without boundaries the table stands alone, and no page offers a map', async () => {
   const page = await read('3201/peta')
@@ -36,7 +37,7 @@ test('regions are shaded by their published number and lead to their pages; smal
   assert.match(await read('3201/peta.svg'), /^<svg[^]*Bentuk buatan/)
   const page = await read('3201/peta')
   assert.deepEqual(
-    ['Cibinong: 450', 'Gunung Putri: 120', 'Citeureup: di bawah 10'].map((title) => fillOf(page, title)),
+    ['Cibinong: 450', 'Gunungputri: 120', 'Citeureup: di bawah 10'].map((title) => fillOf(page, title)),
     ['#0a3561', '#d3e5f5', 'url(#arsir)'],
   )
   assert.match(page, /<a href="\/angka\/2026-10\/320101" tabindex="-1"><path/)
@@ -54,7 +55,9 @@ test('the five T are mapped down to the regency, and one that was not counted is
   const page = await read('32/peta?angka=indikator.tanpa_putusan')
   assert.match(page, /<h1>.*Tepat waktu: /)
   assert.deepEqual(
-    ['Kabupaten Bogor: 25%', 'Kabupaten Bandung: 20 dari 60', 'Kota Bogor: tidak dihitung di sini'].map((title) => fillOf(page, title)),
+    ['Kabupaten Bogor: 25%', 'Kabupaten Bandung: 20 dari 60', 'Kota Bogor: tidak dihitung di sini'].map(
+      (title) => fillOf(page, title),
+    ),
     ['#5a98cf', 'url(#arsir)', '#fff'],
   )
   assert.doesNotMatch(await read('3201/peta?angka=indikator.tanpa_putusan'), /indikator\./)
@@ -65,16 +68,32 @@ test('the GeoJSON has polygons with the published numbers, and null where one is
     features: { properties: Record<string, unknown>; geometry: { type: string } | null }[]
   }
   const { features }: Collection = JSON.parse(await read('3201/peta.geojson'))
-  const told = features.map(({ properties, geometry }) => [properties['kode_wilayah'], properties['terdaftar'], geometry?.type])
+  const told = features.map(({ properties, geometry }) => [
+    properties['kode_wilayah'],
+    properties['terdaftar'],
+    geometry?.type,
+  ])
   assert.deepEqual(
     [told[0], told[2], told[39]],
-    [['320101', 450, 'MultiPolygon'], ['320103', null, 'MultiPolygon'], ['320140', null, undefined]],
+    [
+      ['320101', 450, 'MultiPolygon'],
+      ['320103', null, 'MultiPolygon'],
+      ['320140', null, undefined],
+    ],
   )
   const nation: Collection = JSON.parse(await read('indonesia/peta.geojson?tingkat=4'))
-  assert.deepEqual(nation.features.map(({ properties }) => properties['indikator_tanpa_putusan']), [25, null])
+  assert.deepEqual(
+    nation.features.map(({ properties }) => properties['indikator_tanpa_putusan']),
+    [25, null],
+  )
 })
 
 test('a village, another level and a month without figures have no map', async () => {
-  for (const path of ['2026-10/3201011003/peta', '2026-10/32/peta?tingkat=10', '2026-09/3201/peta', '2026-10/99/peta'])
+  for (const path of [
+    '2026-10/3201011003/peta',
+    '2026-10/32/peta?tingkat=10',
+    '2026-09/3201/peta',
+    '2026-10/99/peta',
+  ])
     assert.equal((await app.inject(`/angka/${path}`)).statusCode, 404, path)
 })

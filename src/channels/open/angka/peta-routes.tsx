@@ -38,7 +38,7 @@ export function addPetaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
   const routes = app.withTypeProvider<TypeBoxTypeProvider>()
   for (const bahasa of BAHASA) {
     routes.get(addressOf(bahasa, PATH), { schema }, async (request, reply) => {
-      const page = <PetaPage context={pageContext(request)} {...await readShown(deps, bahasa, request)} />
+      const page = <PetaPage context={pageContext(request)} {...(await readShown(deps, bahasa, request))} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })
     routes.get(addressOf(bahasa, `${PATH}.svg`), { schema }, async (request, reply) => {
@@ -46,7 +46,10 @@ export function addPetaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
       if (!areas.some(({ bentuk }) => bentuk)) throw new Problem('halaman.tidak_ada')
       const isGenerated = peta.regions.some(({ batas }) => batas?.buatan)
       const picture = drawPeta(areas, { note: isGenerated ? wordsIn(bahasa).peta.buatan : '' })
-      return reply.type('image/svg+xml').header('cache-control', `public, max-age=${KEEP_S}`).send(render(picture))
+      return reply
+        .type('image/svg+xml')
+        .header('cache-control', `public, max-age=${KEEP_S}`)
+        .send(render(picture))
     })
   }
   routes.get(`${PATH}.geojson`, { schema }, async (request, reply) => {
@@ -100,7 +103,9 @@ function featuresOf({ periode, names, peta, measures }: Omit<PetaProps, 'context
       },
       geometry: region.batas && { type: 'MultiPolygon', coordinates: region.batas.bentuk },
     }))
-  const kolom = Object.fromEntries(measures.map((one) => [columnOf(one.key), one.nama + (one.isPercent ? ' (%)' : '')]))
+  const kolom = Object.fromEntries(
+    measures.map((one) => [columnOf(one.key), one.nama + (one.isPercent ? ' (%)' : '')]),
+  )
   const keterangan = [angka.puluhan, `null: ${kata.tertutup}.`]
   return { type: 'FeatureCollection', keterangan, lisensi: angka.lisensi, kolom, features }
 }

@@ -1,5 +1,10 @@
 import { Problem } from '../../../platform/lib/problem.ts'
-import { findNilai, findNilaiInside, limaTOf, type Nilai } from '../../../measures/indikator/find-indikator.ts'
+import {
+  findNilai,
+  findNilaiInside,
+  limaTOf,
+  type Nilai,
+} from '../../../measures/indikator/find-indikator.ts'
 import { INDIKATOR, type KodeIndikator } from '../../../measures/indikator/indikator.ts'
 import { type Batas, findDrawn, listBatas } from '../../../measures/peta/batas-store.ts'
 import { type Figures, pendudukOf } from './angka.ts'
@@ -12,7 +17,9 @@ const KABKOTA = 4
 export const LEVELS: Readonly<Record<number, readonly number[]>> = { 0: [2, 4], 2: [4], 4: [6, 10], 6: [10] }
 
 /** The indicators that are one figure for a place. */
-export const MAPPED: readonly KodeIndikator[] = INDIKATOR.map(({ kode }) => kode).filter((kode) => kode !== 'corong')
+export const MAPPED: readonly KodeIndikator[] = INDIKATOR.map(({ kode }) => kode).filter(
+  (kode) => kode !== 'corong',
+)
 
 /** A region with its published figures, which are null when it was not counted. */
 export interface Region {
@@ -53,7 +60,9 @@ export async function readPeta({ publik, wilayah }: AngkaDeps, asked: AskedPeta)
   if (!month || !levels.includes(digits)) throw new Problem('halaman.tidak_ada')
   const below = await findInside(publik, periode, kode, Math.max(digits, KABKOTA))
   const people = await findPenduduk(publik, periode, kode, Math.max(digits, KABKOTA))
-  const listed = [...below.keys()].filter((one) => one.length === KABKOTA && below.get(one)?.['terdaftar'] !== undefined)
+  const listed = [...below.keys()].filter(
+    (one) => one.length === KABKOTA && below.get(one)?.['terdaftar'] !== undefined,
+  )
   const figuresOf = (one: string): Figures | null => {
     // a village with small numbers only has none, but its regency was counted
     const figures = below.get(one) ?? (digits > KABKOTA ? {} : null)

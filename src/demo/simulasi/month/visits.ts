@@ -46,7 +46,12 @@ export async function visit(
         kunjungan: [{ ...once, tanggal: addDays(tanggal, -1) }, once, { tanggal, cara: 'tetangga' }],
         bukti: 'Rumah kosong pada dua kunjungan; tetangga tidak tahu.',
       }
-    : { hasil: 'ditemui', kunjungan: [once], kriteria: dwellingIn(kode_desa), titik: generateTitik(kode_desa, perkara_id) }
+    : {
+        hasil: 'ditemui',
+        kunjungan: [once],
+        kriteria: dwellingIn(kode_desa),
+        titik: generateTitik(kode_desa, perkara_id),
+      }
   await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
 }
 

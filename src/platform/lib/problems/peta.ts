@@ -9,7 +9,8 @@ export const peta = {
   'batas.sumbu_tertukar': {
     status: 422,
     pesan: 'Lintang dan bujur di berkas ini tertukar: bujur harus ditulis lebih dahulu.',
-    langkah: 'Tukar keduanya, misalnya dengan Swap X and Y coordinates di QGIS, lalu kirim lagi. Belum ada yang berubah.',
+    langkah:
+      'Tukar keduanya, misalnya dengan Swap X and Y coordinates di QGIS, lalu kirim lagi. Belum ada yang berubah.',
   },
   'batas.proyeksi_lain': {
     status: 422,
@@ -19,7 +20,8 @@ export const peta = {
   'batas.kode_asing': {
     status: 422,
     pesan: 'Berkas ini tidak memakai kode wilayah Kemendagri.',
-    langkah: 'Beri tiap bentuk kode Kemendagri, bukan kode BPS, atau sebut kolom yang memuatnya. Belum ada yang berubah.',
+    langkah:
+      'Beri tiap bentuk kode Kemendagri, bukan kode BPS, atau sebut kolom yang memuatnya. Belum ada yang berubah.',
   },
   'batas.kosong': {
     status: 422,

@@ -1,0 +1,130 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
+import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import { PERAN_FOTO } from '../../intake/usulan/foto.ts'
+import { WAITING } from '../../benefits/verifikasi/visit-villages.ts'
+import { type Batas, findBatas, findMetresOutside } from './batas-store.ts'
+import { type House, openHouses, type Titik } from './open-houses.ts'
+
+/** Who sees a house's photos sees where it stands: those who visit or decide, and no neighbours. */
+export const PERAN_PETA = PERAN_FOTO
+const DONE_DAYS = 90
+/** A verifikator looks at several villages within an hour's openings. */
+const MOST_HOUSES = 300
+
+type Visit = House & { isDue: boolean }
+
+/** The house of a case within its village, where a visit has noted its place. */
+export async function lookRumah(act: Act, perkara: PerkaraRow): Promise<Section[]> {
+  const { perkara_id, individu_id, keluarga_id, kode_desa, kode_kabkota } = perkara
+  if (!PERAN_PETA.includes(act.actor.peran) || individu_id === null || act.actor.ditelaah) return []
+  const [house] = await openHouses(act, kode_kabkota, [{ perkara_id, individu_id, keluarga_id }])
+  if (!house?.titik) return []
+  const { lintang, bujur, tanggal } = house.titik
+  const batas = await findBatas(act, kode_desa)
+  const href = `/petugas/peta/${kode_desa}`
+  const text = 'Peta kunjungan di desa ini'
+  return [
+    {
+      title: 'Letak rumah',
+      peta: { batas: batas?.bentuk ?? null, titik: [{ lintang, bujur, text, href, isDue: false }] },
+      rows: [
+        ['Di sekitar', tellTitik(house.titik, batas)],
+        ['Dicatat', tanggal],
+        ['Batas desa', tellBatas(batas)],
+      ],
+      next: { href, text },
+    },
+  ]
+}
+
+/** The houses of a village that wait for a visit, or had one lately. */
+export async function lookVisits(act: Act, kode_desa: string): Promise<Section[]> {
+  const found = await findVisits(act, kode_desa)
+  const houses = await openHouses(act, kode_desa.slice(0, 4), found.slice(0, MOST_HOUSES))
+  const placed = houses.flatMap(({ titik, ...house }) => (titik ? [{ ...house, titik }] : []))
+  const facts = await findFaktaBulk(
+    act,
+    placed.map(({ individu_id }) => individu_id),
+  )
+  const batas = await findBatas(act, kode_desa)
+  const linkOf = ({ individu_id, perkara_id }: House) => ({
+    text: facts.get(individu_id)?.nama_lengkap ?? 'Tanpa nama',
+    href: perkara_id
+      ? `/petugas/kasus/${perkara_id}`
+      : `/petugas/individu/${individu_id}?keperluan=dikunjungi`,
+  })
+  const count = (isDue: boolean) => {
+    const [all = 0, drawn = 0] = [houses, placed].map(
+      (list) => list.filter((one) => one.isDue === isDue).length,
+    )
+    return all === drawn
+      ? `${all} rumah`
+      : `${all} rumah; ${all - drawn} di antaranya belum tercatat letaknya`
+  }
+  const titik = placed.map((one) => ({
+    ...linkOf(one),
+    lintang: one.titik.lintang,
+    bujur: one.titik.bujur,
+    isDue: one.isDue,
+  }))
+  const summary: Section = {
+    title: 'Kunjungan di desa ini',
+    ...((batas || titik.length > 0) && { peta: { batas: batas?.bentuk ?? null, titik } }),
+    rows: [
+      ['Menunggu (cincin jingga)', count(true)],
+      [`Dikunjungi dalam ${DONE_DAYS} hari (titik hijau)`, count(false)],
+      ...(found.length > MOST_HOUSES
+        ? [['Tidak semua', `Hanya ${MOST_HOUSES} rumah pertama, yang menunggu dahulu.`]]
+        : []),
+      ['Batas desa', tellBatas(batas)],
+    ],
+  }
+  const rows = placed.map((one): Cell[] => [
+    linkOf(one),
+    one.isDue ? { text: '', tag: 'menunggu', tone: 'warn' } : { text: '', tag: 'dikunjungi', tone: 'good' },
+    tellTitik(one.titik, batas),
+  ])
+  return [summary, { title: 'Rumah di peta', columns: ['Nama', 'Kunjungan', 'Di sekitar'], rows }]
+}
+
+/** One for each family, those that wait first. A family without a case is named by its head. */
+async function findVisits({ tx }: Act, kode_desa: string): Promise<Visit[]> {
+  const kode_kabkota = kode_desa.slice(0, 4)
+  const since = sql`jam() - ${DONE_DAYS} * interval '1 day'`
+  const isDue = sql`p.tenggat is not null and p.status || ' ' || p.jalur = any (${WAITING}::text[])`
+  const { rows: cases } = await sql<Visit>`
+    select p.perkara_id, p.individu_id, p.keluarga_id, ${isDue} as "isDue" from perkara p
+    where p.kode_desa = ${kode_desa} and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan'
+      and p.jalur <> 'khusus' and p.individu_id is not null
+      and (${isDue} or exists (select from verifikasi v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+        and v.jenis = 'lapangan' and v.waktu > ${since}))
+    order by p.created_at, p.perkara_id`.execute(tx)
+  const { rows: given } = await sql<Visit>`
+    select distinct on (k.kunjungan_id) null as perkara_id, a.individu_id, k.keluarga_id, k.hasil is null as "isDue"
+    from kunjungan_keluarga k
+    join anggota_keluarga a on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
+    where k.kode_desa = ${kode_desa} and k.kode_kabkota = ${kode_kabkota} and (k.hasil is null or k.dikunjungi_pada > ${since})
+    order by k.kunjungan_id, a.hubungan_keluarga, a.individu_id`.execute(tx)
+  const all = [...cases, ...given].toSorted((a, b) => Number(b.isDue) - Number(a.isDue))
+  return [...Map.groupBy(all, (one) => one.keluarga_id ?? one.individu_id).values()].flatMap((own) =>
+    own.slice(0, 1),
+  )
+}
+
+function tellTitik(titik: Titik, batas: Batas | null): Cell {
+  const place = [titik.lintang, titik.bujur].map((one) => one.toFixed(3))
+  const cell = { text: place.join(', '), href: `geo:${place.join()}` }
+  return findMetresOutside(batas, titik) === null
+    ? cell
+    : { ...cell, tag: 'mungkin di luar desa', tone: 'warn' }
+}
+
+function tellBatas(batas: Batas | null): string {
+  if (batas === null) return 'Belum dimuat oleh admin.'
+  return batas.buatan
+    ? 'Bentuk buatan, bukan batas yang sebenarnya.'
+    : `Dari ${batas.sumber}; bukan batas hukum.`
+}

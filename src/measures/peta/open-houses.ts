@@ -1,0 +1,125 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { findTitikBulk } from '../../benefits/verifikasi/temuan-store.ts'
+
+/** A family's house, by one of its members. Somebody without a family has one of their own. */
+export interface House {
+  individu_id: string
+  keluarga_id: string | null
+  perkara_id: string | null
+}
+
+/** Where a visit found a house, to three decimals: about 100 m. */
+export interface Titik {
+  lintang: number
+  bujur: number
+  tanggal: string
+}
+
+/**
+ * The houses that may stand on a map, each with its newest point, if any. A house is left out whole when anybody in it is
+ * protected or on the special path. Each point is an opening that the person can read.
+ */
+export async function openHouses<H extends House>(
+  act: Act,
+  kode_kabkota: string,
+  houses: readonly H[],
+): Promise<(H & { titik: Titik | null })[]> {
+  const families = houses.flatMap(({ keluarga_id }) => keluarga_id ?? [])
+  const { rows: members } = await sql<{ keluarga_id: string; individu_id: string }>`
+    select keluarga_id, individu_id from anggota_keluarga
+    where keluarga_id = any (${families}::uuid[]) and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(
+    act.tx,
+  )
+  const membersOf = Map.groupBy(members, (one) => one.keluarga_id)
+  const peopleOf = (house: House) =>
+    [house, ...(membersOf.get(house.keluarga_id ?? '') ?? [])].map((one) => one.individu_id)
+  const plain = await findPlain(act, kode_kabkota, houses.flatMap(peopleOf))
+  const shown = houses.filter((house) => peopleOf(house).every((id) => plain.has(id)))
+  const ofFamily = await findTitikBulk(
+    act,
+    shown.flatMap(({ keluarga_id }) => keluarga_id ?? []),
+  )
+  const ofCases = await findCaseTitik(act, kode_kabkota, shown)
+  const placed = shown.map((house) => {
+    const known = [
+      ofFamily.get(house.keluarga_id ?? '') ?? [],
+      ofCases.get(house.keluarga_id ?? house.individu_id) ?? [],
+    ].flat()
+    const [newest] = known.toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
+    return { ...house, titik: newest ? roundTitik(newest) : null }
+  })
+  const entries = placed
+    .filter(({ titik }) => titik !== null)
+    .map(({ individu_id: subject_id, perkara_id }) => ({
+      jenis: 'individu.open',
+      kode_kabkota,
+      subject_id,
+      perkara_id,
+      isi: { keperluan: 'kunjungan', peta: true },
+    }))
+  await recordAuditBulk(act, entries)
+  return placed
+}
+
+async function findPlain({ tx }: Act, kode_kabkota: string, people: readonly string[]): Promise<Set<string>> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from individu i
+    where individu_id = any (${people}::uuid[]) and kode_kabkota = ${kode_kabkota} and protection_level = 'biasa'
+      and not exists (select from perkara p
+        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and p.jalur like '%khusus')`.execute(
+    tx,
+  )
+  return new Set(rows.map((row) => row.individu_id))
+}
+
+interface CaseVisit {
+  rumah_id: string
+  individu_id: string
+  verifikasi_id: string
+  kunjungan: readonly { tanggal: string }[]
+  titik_enc: Buffer
+}
+
+/** The points that were recorded with the visit of a proposal, by family or else by person. */
+async function findCaseTitik(
+  act: Act,
+  kode_kabkota: string,
+  houses: readonly House[],
+): Promise<Map<string, Titik[]>> {
+  const ids = houses.map(({ keluarga_id, individu_id }) => keluarga_id ?? individu_id)
+  const { rows } = await sql<CaseVisit>`
+    select coalesce(p.keluarga_id, p.individu_id) as rumah_id, p.individu_id, v.verifikasi_id, v.kunjungan, v.titik_enc
+    from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur <> 'khusus' and v.titik_enc is not null
+      and (p.keluarga_id = any (${ids}::uuid[]) or p.individu_id = any (${ids}::uuid[]))
+    order by v.waktu desc`.execute(act.tx)
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  const read = ({ individu_id, verifikasi_id: id, kunjungan, titik_enc }: CaseVisit): Titik[] => {
+    const key = keys.get(individu_id)
+    if (!key) return []
+    const text = act.keystore.decryptField(key, { table: 'verifikasi', column: 'titik_enc', id }, titik_enc)
+    const [lintang = 0, bujur = 0] = text.split(',').map(Number)
+    return [
+      {
+        lintang,
+        bujur,
+        tanggal:
+          kunjungan
+            .map((one) => one.tanggal)
+            .toSorted()
+            .at(-1) ?? '',
+      },
+    ]
+  }
+  return new Map([...Map.groupBy(rows, (row) => row.rumah_id)].map(([id, own]) => [id, own.flatMap(read)]))
+}
+
+function roundTitik({ lintang, bujur, tanggal }: Titik): Titik {
+  return { lintang: Number(lintang.toFixed(3)), bujur: Number(bujur.toFixed(3)), tanggal }
+}

@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { createServer } from 'node:http'
+import { once } from 'node:events'
+import { after, test } from 'node:test'
+import { tileRoutes } from '../../src/platform/http/tiles.ts'
+import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
+import { insertBatas } from '../../src/measures/peta/batas-store.ts'
+import { pageRoutes } from '../../src/channels/lapangan/page-routes.ts'
+import { GENERATED, generateBatas, generateTitik } from '../../src/demo/simulasi/generate-batas.ts'
+import { createOfficeDeps } from '../../src/main/assembly/office.ts'
+import { openChromium } from '../support/chromium.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createWaitingFamily } from '../support/lapangan.ts'
+import { createOfficeApp, createOfficeClient, tokenOf } from '../support/office-client.ts'
+import { act, createRegency, DESA } from '../support/regency.ts'
+import { assertFit } from '../support/axe.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const browser = await openChromium()
+after(async () => {
+  await browser.close()
+  await testDb.close()
+})
+await act(regency, 'sistem', (a) =>
+  insertBatas(
+    a,
+    generateBatas(['3201']).filter(({ kode }) => kode === DESA),
+    GENERATED,
+  ),
+)
+const { members } = await createWaitingFamily(regency, ['Bu <b>Sariyem', 'Joko'])
+await createOfficeClient(regency)(
+  'asep',
+  'POST',
+  `/api/v1/perkara/${members[1]?.perkara_id}/recordVerifikasiLapangan`,
+  {
+    peristiwa_id: randomUUID(),
+    hasil: 'ditemui',
+    kunjungan: [{ tanggal: '2026-11-10', cara: 'kunjungan' }],
+    bukti: 'Ibunya sedang di sawah.',
+    titik: generateTitik(DESA, 'rumah'),
+  },
+)
+
+async function openMap(alamat: string) {
+  const app = createOfficeApp(
+    tileRoutes({ alamat, sumber: '<i>Dinas Peta' }),
+    pageRoutes(createOfficeDeps(regency.setara, loadWilayah())),
+  )
+  const base = await app.listen({ port: 0 })
+  const context = await browser.newContext({ viewport: { width: 320, height: 640 } })
+  await context.addCookies([{ name: 'petugas', value: tokenOf('asep'), url: base }])
+  const page = await context.newPage()
+  const origins = new Set<string>()
+  page.on('request', (request) => origins.add(new URL(request.url()).origin))
+  await page.goto(`${base}/petugas/peta/${DESA}`, { waitUntil: 'networkidle' })
+  const close = () => context.close().then(() => app.close())
+  return { app, base, page, origins, close }
+}
+
+test('Leaflet draws the village and a house that still waits, and asks no other server', async (t) => {
+  const { base, page, origins, close } = await openMap('')
+  t.after(close)
+  assert.equal(await page.locator('.peta__batas').count(), 1)
+  await assertFit(page, 'the map of a village')
+  await page.locator('.peta__menunggu').click()
+  assert.equal(await page.locator('.leaflet-popup a').textContent(), 'Bu <b>Sariyem')
+  assert.deepEqual([...origins], [base])
+})
+
+test('the tile server that the operator names is asked, learns no page, and only officers’ pages may load from it', async (t) => {
+  const referrers = new Set<string | undefined>()
+  const tiles = createServer((request, response) => {
+    referrers.add(request.headers.referer)
+    response.end()
+  }).listen(0, '127.0.0.1')
+  await once(tiles, 'listening')
+  const address = tiles.address()
+  const origin = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`
+  const { app, base, page, close } = await openMap(`${origin}/{z}/{x}/{y}.png`)
+  t.after(() => close().then(() => tiles.close()))
+  assert.deepEqual([...referrers], [`${base}/`])
+  assert.equal(await page.locator('.leaflet-control-attribution').textContent(), '<i>Dinas Peta')
+  assert.ok(!String((await app.inject('/angka')).headers['content-security-policy']).includes(origin))
+})
