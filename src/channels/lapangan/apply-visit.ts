@@ -23,6 +23,8 @@ import { recordTemuan } from './record-temuan.ts'
 /** A visit or an attempt: a step on each member's case, the family's own visit, then the facts that were seen. */
 export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
   const { kiriman } = read
+  // an attempt and its visit that arrive at once must each see the other's step, or one would be held
+  await sql`select pg_advisory_xact_lock(hashtext(${`kunjungan ${row.petugas_id}`}))`.execute(act.tx)
   const about = await findAbout(act, kiriman.sasaran)
   if (about === null) return { bagian: holdAll('sasaran') }
   const before = row.bagian.filter(({ sebab }) => sebab === null)

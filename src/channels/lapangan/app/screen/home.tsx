@@ -98,7 +98,7 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
       )}
       <p class="dim">
         {`Daftar berlaku sampai ${tellDay(list.days.berlaku_sampai)}. `}
-        {today <= list.tutup && `Masa usulan bulan ini ditutup ${tellDay(list.tutup)}: kirim sebelum itu.`}
+        {today <= list.tutup && `Masa usulan ditutup ${tellDay(list.tutup)}: kirim sebelum itu.`}
       </p>
       {open.length > SHORT_LIST && (
         <div class="question">
