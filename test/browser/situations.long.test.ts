@@ -364,3 +364,13 @@ for (const [mode, luar, n] of [
     assert.doesNotMatch(await citizen.read(), /diperbaiki|Sekarang tertulis/)
   })
 }
+
+test('at 320 px the header shows WhatsApp and SMS, and the rights page sends a bribe to the complaint', async () => {
+  await citizen.page.goto(`${home}/bantuan/hak`)
+  const shown = await citizen.page.locator('header .kontak li:visible').allInnerTexts()
+  assert.match(shown.join('\n'), /Telepon.*\nWhatsApp.*\nSMS/)
+  await assertFit(citizen.page, 'rights')
+  await citizen.sees('Ada yang meminta uang? Sampaikan pengaduan.')
+  await citizen.go('Sampaikan pengaduan')
+  assert.equal(new URL(citizen.page.url()).pathname, '/aduan')
+})
