@@ -3659,14 +3659,14 @@ create table perubahan (
   hasil_enc bytea,
   kode_kabkota text not null,
   kunjungan_id uuid,
-  peringkat_semula text,
+  desil_semula text,
   dibaca_kembali boolean default false not null,
   primary key (perkara_id, kode_kabkota),
   constraint perubahan_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (hasil_enc, kunjungan_id, peringkat_semula, dibaca_kembali) on perubahan to setara_pekerja,
+grant insert, update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_pekerja,
     setara_petugas;
 
 create table program_nilai (

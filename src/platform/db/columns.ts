@@ -1843,7 +1843,7 @@ export const COLUMNS = {
     hasil_enc: 'bytea',
     kode_kabkota: 'text',
     kunjungan_id: 'uuid',
-    peringkat_semula: 'text',
+    desil_semula: 'text',
     dibaca_kembali: 'boolean',
   },
   pesan_dijawab: {

@@ -1998,7 +1998,7 @@ export interface Perubahan {
   hasil_enc: Buffer | null
   kode_kabkota: string
   kunjungan_id: string | null
-  peringkat_semula: string | null
+  desil_semula: string | null
   dibaca_kembali: Generated<boolean>
 }
 

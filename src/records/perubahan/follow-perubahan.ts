@@ -32,7 +32,7 @@ interface Waiting {
   urutan: number
   /** When it began to wait. */
   waktu: Date
-  peringkat_semula: string | null
+  desil_semula: string | null
   kunjungan: 'ditemui' | 'tidak_ditemukan' | null
   dikunjungi_pada: string | null
 }
@@ -85,7 +85,7 @@ async function findWaiting(
   people?: readonly string[],
 ): Promise<Waiting[]> {
   const { rows } = await sql<Waiting>`
-    select p.perkara_id, p.individu_id, p.kode_kabkota, p.status, p.urutan, e.waktu, u.peringkat_semula,
+    select p.perkara_id, p.individu_id, p.kode_kabkota, p.status, p.urutan, e.waktu, u.desil_semula,
       k.hasil as kunjungan, k.dikunjungi_pada
     from perkara p join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
@@ -102,7 +102,7 @@ async function findNext(act: Act, one: Waiting): Promise<Next | null> {
   const now = await findFamilyRank(act, await getSubject(act, one))
   // a rank from before the visit can't have used it
   const isNew = now.rank?.desil && now.rank.tanggal >= (one.dikunjungi_pada ?? '')
-  return isNew && versionOf(now) !== one.peringkat_semula ? 'diperingkat' : null
+  return isNew && versionOf(now) !== one.desil_semula ? 'diperingkat' : null
 }
 
 /** The other regency has refused, or this one has taken the move back. */

@@ -92,12 +92,11 @@ async function lookKnown(
     .filter((name) => name !== kolom)
     .map((name) => [FACTS[name], tell(name)])
   const source = [['Menurut', `${tellSource(fakta.sumber)}, ${formatTanggal(fakta.tanggal_sumber)}`]]
-  const next = { text: 'Buka halaman orangnya', href: `/petugas/individu/${individu_id}` }
   const recorded = { title: 'Yang tercatat', rows: [...now, ...who, ...source] }
   if (['desa', 'langsung', 'khusus'].includes(perkara.jalur))
     return { title: fakta.nama_lengkap, sections: [recorded] }
   const matter = await lookMatter(act, perkara, await findRecord(act, individu_id))
-  return { ...matter, title: fakta.nama_lengkap, sections: [{ ...recorded, next }, ...matter.sections] }
+  return { ...matter, title: fakta.nama_lengkap, sections: [recorded, ...matter.sections] }
 }
 
 /** What was said beside the right value. */

@@ -68,7 +68,7 @@ export const rankPerubahan = defineAct(perubahan, 'rankPerubahan', {
   async write(act, cases) {
     for (const { perkara } of cases) {
       const known = versionOf(await findFamilyRank(act, await getSubject(act, perkara)))
-      await sql`update perubahan set peringkat_semula = ${known}
+      await sql`update perubahan set desil_semula = ${known}
         where perkara_id = ${perkara.perkara_id} and kode_kabkota = ${perkara.kode_kabkota}`.execute(act.tx)
     }
   },

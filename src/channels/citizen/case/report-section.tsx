@@ -177,7 +177,7 @@ function Story({ context, id, typed }: { context: PageContext; id: string; typed
       id={id}
       name="isi"
       label={{ children: usul.pertanyaan.kisah.judul }}
-      hint={{ text: usul.pertanyaan.kisah.petunjuk }}
+      hint={id === 'lapor-isi' ? { text: usul.pertanyaan.kisah.petunjuk } : undefined}
       value={typed?.isi}
       error={typed?.kolom && { text: kasus.lapor.galat, prefix: umum.galat }}
     />
