@@ -35,12 +35,12 @@ async function recordRegent({ team, kode_kabkota }: Stage): Promise<void> {
     mulai: '2021-02-26',
     sertifikat: await team.admin.upload(certificateOf(REGENT).raw),
   }
-  await team.admin
-    .act('penandatangan', 'recordPenandatangan', kode_kabkota, regent)
-    .catch((error: unknown) => {
-      // ECDSA signs the certificate differently each time; the one recorded for an earlier letter has the same key
-      if (!(error instanceof MonthBroken && error.message.includes('perkara.isi_lain'))) throw error
-    })
+  await team.admin.act('penandatangan', 'recordPenandatangan', kode_kabkota, regent).catch(keepFirstSigned)
+}
+
+/** ECDSA signs differently each time. What was recorded for an earlier letter, or before an interruption, stays. */
+function keepFirstSigned(error: unknown): void {
+  if (!(error instanceof MonthBroken && error.message.includes('perkara.isi_lain'))) throw error
 }
 
 /** The signed letter comes back: one officer uploads it and types its check code, another one endorses. */
@@ -50,8 +50,8 @@ export async function endorse(stage: Stage, kegiatan: Kegiatan): Promise<void> {
   const letter = await kepala.download(`/petugas/pengesahan/${pengesahan_id}/surat.pdf`)
   const berkas = await verifikator_lain.upload(appendSignature(letter, (bytes) => signBytes(REGENT, bytes)))
   const signed = { pengesahan_id, tanda_tangan: 'elektronik', berkas, kode_cek }
-  await verifikator_lain.act('pengesahan', 'recordPengesahan', pengesahan_id, signed)
-  await kepala.act('pengesahan', 'recordPengesahan', pengesahan_id, signed)
+  await verifikator_lain.act('pengesahan', 'recordPengesahan', pengesahan_id, signed).catch(keepFirstSigned)
+  await kepala.act('pengesahan', 'recordPengesahan', pengesahan_id, {})
 }
 
 /** Freezes the list. Idempotent: a second call returns the same batch. */
