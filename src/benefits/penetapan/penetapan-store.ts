@@ -15,8 +15,8 @@ export interface Decided extends Penetapan {
 
 /** The decided months and corrections, oldest first, each with the regencies that have a quota but no list yet. */
 export async function findOpenLists({ tx }: Pick<Act, 'tx'>): Promise<(Decided & { kabkota: string[] })[]> {
-  const { rows: decided } = await sql<Decided>`
-    select penetapan_id, periode, benih, petugas_id, tugas, dasar, kode_wilayah, sebab
+  const { rows: decided } = await sql<Decided & { isFormer: boolean }>`
+    select penetapan_id, periode, benih, petugas_id, tugas, dasar, kode_wilayah, sebab, petugas_kedua_id is null as "isFormer"
     from penetapan order by periode, kode_wilayah`.execute(tx)
   const { rows: quotas } = await sql<{ kode_kabkota: string; periode: string }>`
     select kode_kabkota, min(periode) as periode from kuota group by kode_kabkota order by kode_kabkota`.execute(
@@ -25,7 +25,9 @@ export async function findOpenLists({ tx }: Pick<Act, 'tx'>): Promise<(Decided &
   const { rows: written } = await sql<{ kode_kabkota: string; periode: string }>`
     select kode_kabkota, periode from penetapan_kabkota`.execute(tx)
   const known = new Set(written.map((row) => `${row.kode_kabkota} ${row.periode}`))
-  return decided.map((month) => {
+  return decided.map(({ isFormer, ...month }) => {
+    // in version 0.1.0 the minister decided each regency by itself, so no other list may be written in that name
+    if (isFormer) return { ...month, kabkota: [] }
     const due = quotas.filter(
       (row) => row.periode <= month.periode && row.kode_kabkota.startsWith(month.kode_wilayah),
     )

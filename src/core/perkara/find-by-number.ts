@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { readTiket } from '../../platform/lib/crockford.ts'
+import { isFormerTiket, readTiket } from '../../platform/lib/crockford.ts'
 import { readNomorSementara } from '../penduduk/individu.ts'
 import { findIndividuByNik } from '../penduduk/nik-store.ts'
 
@@ -26,6 +26,8 @@ export async function findByTicket(act: Act, typed: string): Promise<string | nu
   if (tiket === null) return null
   const { rows } = await sql<{ perkara_id: string }>`
     select t.perkara_id from tiket t join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
-    where t.tiket = ${tiket} and t.kode_kabkota = ${tiket.slice(0, 4)}`.execute(act.tx)
+    where t.tiket = ${tiket} ${isFormerTiket(tiket) ? sql`` : sql`and t.kode_kabkota = ${tiket.slice(0, 4)}`}`.execute(
+    act.tx,
+  )
   return rows[0]?.perkara_id ?? null
 }

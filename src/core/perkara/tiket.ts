@@ -5,7 +5,7 @@ import { jenisOf } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { takeRandom } from '../../platform/keys/random.ts'
-import { createTiket } from '../../platform/lib/crockford.ts'
+import { createTiket, isFormerTiket } from '../../platform/lib/crockford.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import type { Kind } from './steps.ts'
@@ -124,5 +124,11 @@ export function isPin(text: string): boolean {
 
 /** The keyed hash that is stored instead of a PIN. */
 export function pinIndex(keystore: Keystore, tiket: string, pin: string): Buffer {
-  return keystore.blindIndex('pin', `${tiket}/${pin}`)
+  const former = isFormerTiket(tiket) ? keystore.formerPinIndex(`${tiket}/${pin}`) : null
+  return former ? wrapFormerPin(keystore, tiket, former) : keystore.blindIndex('pin', `${tiket}/${pin}`)
+}
+
+/** Of the PIN of a ticket from version 0.1.0 only its hash was known. It is hashed again, so that the old keys alone check no PIN. */
+export function wrapFormerPin(keystore: Keystore, tiket: string, former: Buffer): Buffer {
+  return keystore.blindIndex('pin', `${tiket}/${former.toString('hex')}`)
 }

@@ -67,6 +67,18 @@ export const OPERATOR_COMMANDS: readonly Command[] = [
     load: () => import('./command-perbarui.ts'),
   },
   {
+    nama: 'konversi',
+    ringkas: 'Salin register buatan versi 0.1.0 ke register baru di FOLDER. Yang lama tidak diubah.',
+    argumen: ['FOLDER'],
+    opsi: {
+      'basis-data': {
+        nilai: 'URL',
+        arti: 'Basis data untuk register baru; tanpa ini, di tempat yang sama jenisnya dengan yang lama',
+      },
+    },
+    load: () => import('../format1/command-konversi.ts'),
+  },
+  {
     nama: 'siaga ikuti',
     ringkas: 'Jadikan mesin ini siaga: setiap kiriman tersimpan juga di sini sebelum dijawab.',
     argumen: ['HOST:PORTA'],

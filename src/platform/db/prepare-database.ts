@@ -3,6 +3,7 @@ import { explainPooler, requireOwnSessions } from './check-pooler.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { installJobs } from './install-jobs.ts'
 import { type Migration, migrate } from './migrate.ts'
+import { refuseFormat1 } from './old-format.ts'
 import { ensureRoles, nameRoles, type Role, rolePrefix, ROLES } from './roles.ts'
 
 export interface PrepareOptions {
@@ -59,6 +60,7 @@ export async function prepareEmpty(
     } finally {
       await other.end()
     }
+    await requireToday(admin, options)
     // Processes that start at the same time take turns: in PostgreSQL, concurrent grants on one object fail.
     await admin.query('select pg_advisory_lock($1)', [PREPARE_LOCK])
     const passwords = await ensureRoles(admin, options.keyDir, prefix)
@@ -68,6 +70,21 @@ export async function prepareEmpty(
   } finally {
     await admin.end()
   }
+}
+
+/** Looks at a database that is there already, before its roles are touched. */
+async function requireToday(
+  admin: pg.Client,
+  { adminUrl, database }: Pick<PrepareOptions, 'adminUrl' | 'database'>,
+): Promise<void> {
+  if (admin.database === database) return refuseFormat1(admin)
+  const { rowCount } = await admin.query(
+    `select from pg_database where datname = $1 and has_database_privilege(oid, 'connect')`,
+    [database],
+  )
+  const inside = new URL(adminUrl)
+  inside.pathname = `/${database}`
+  if (rowCount) await withClient(inside.href, refuseFormat1)
 }
 
 async function notePurpose(owner: pg.Client, purpose: Purpose): Promise<void> {

@@ -71,9 +71,13 @@ export class BlindIndexes {
 
   #hash(field: BlindField, value: string, version: number): Buffer {
     const key = this.#keyOf(`${version} ${field}`)
-    const hash = createHmac('sha256', key).update(`${field}\0${value}`).digest().subarray(0, BLIND_BYTES)
+    const hash = hashValue(key, field, value)
     return version === 1 ? hash : Buffer.concat([Buffer.of(version), hash])
   }
+}
+
+export function hashValue(key: KeyObject, field: BlindField, value: string): Buffer {
+  return createHmac('sha256', key).update(`${field}\0${value}`).digest().subarray(0, BLIND_BYTES)
 }
 
 function versionOf(index: Buffer): number {

@@ -12,7 +12,7 @@ import {
 import { join } from 'node:path'
 
 const KEY_BYTES = 32
-const LINE = /^(kek-[1-9][0-9]{0,3}|indeks(?:-[1-9][0-9]?)?|samaran) ([0-9a-f]{64})$/
+const LINE = /^(kek-[1-9][0-9]{0,3}|indeks(?:-[1-9][0-9]?)?|samaran|pin-lama) ([0-9a-f]{64})$/
 
 export interface KeyFiles {
   /** Version → key. */
@@ -21,6 +21,8 @@ export interface KeyFiles {
   /** Version → key that has replaced `indeks` where people and families are searched; from 2 on. */
   indeksLater: ReadonlyMap<number, KeyObject>
   samaran: KeyObject
+  /** In a register that was converted from version 0.1.0: the key with which that version hashed PINs. */
+  formerPin?: KeyObject | undefined
 }
 
 /**
@@ -47,7 +49,7 @@ export function readKeyFiles(dir: string): KeyFiles {
   const kek = versionsOf('kek')
   const [indeks, samaran] = [keys.get('indeks'), keys.get('samaran')]
   if (!indeks || !samaran || kek.size === 0) throw broken(path)
-  return { kek, indeks, indeksLater: versionsOf('indeks'), samaran }
+  return { kek, indeks, indeksLater: versionsOf('indeks'), samaran, formerPin: keys.get('pin-lama') }
 }
 
 /** True when `dir` has master keys. Ask this before opening the keystore, because opening creates them. */
@@ -107,6 +109,12 @@ export function addKey(dir: string, kind: 'kek' | 'indeks'): number {
   const version = Math.max(1, ...(kind === 'kek' ? kek : indeksLater).keys()) + 1
   rewrite(dir, (lines) => [...lines, `${kind}-${version} ${randomBytes(KEY_BYTES).toString('hex')}`])
   return version
+}
+
+/** Stores `KeyFiles.formerPin`. */
+export function keepFormerPinKey(dir: string, key: KeyObject): void {
+  const line = `pin-lama ${key.export().toString('hex')}`
+  rewrite(dir, (lines) => [...lines.filter((one) => !one.startsWith('pin-lama ')), line])
 }
 
 /** Throws away the key-encryption keys before this version. Nothing that they encrypt can be read afterwards. */

@@ -1,6 +1,6 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto'
 import { crockford } from '../lib/crockford.ts'
-import { type BlindField, BlindIndexes, type SearchField } from './blind-index.ts'
+import { type BlindField, BlindIndexes, hashValue, type SearchField } from './blind-index.ts'
 import { seal, unseal } from './cipher.ts'
 import { derive, remember } from './derive.ts'
 import { followKeyFiles, hasKeyFiles, type KeyFiles, readKeyFiles } from './key-file.ts'
@@ -49,6 +49,8 @@ export interface Keystore {
   blindIndex(field: BlindField, value: string): Buffer
   /** All indexes under which rows may have this value while the key is being replaced, the newest first. */
   blindIndexes(field: SearchField, value: string): Buffer[]
+  /** What version 0.1.0 stored of a ticket and its PIN. Null in a register that was not converted from it. */
+  formerPinIndex(value: string): Buffer | null
   /** Was this index of a person or family made with a key that was replaced? */
   isOldIndex(index: Buffer): boolean
   /**
@@ -125,6 +127,7 @@ export function assembleKeystore(files: KeyFiles, reread = () => files): Keystor
     decryptBytes,
     blindIndex: (field, value) => indexes.one(field, value),
     blindIndexes: (field, value) => indexes.all(field, value),
+    formerPinIndex: (value) => (files.formerPin ? hashValue(files.formerPin, 'pin', value) : null),
     isOldIndex: (index) => indexes.isOld(index),
     sharedKey: (tujuan, secret) => derive(files.indeks, `berdua\0${tujuan}\0${secret}`),
     petugasPseudonym: (petugas_id, year) =>
@@ -138,12 +141,19 @@ export function assembleKeystore(files: KeyFiles, reread = () => files): Keystor
   }
 }
 
-function fingerprintsOf({ kek, indeks, indeksLater, samaran }: KeyFiles): ReadonlyMap<string, Buffer> {
+function fingerprintsOf({
+  kek,
+  indeks,
+  indeksLater,
+  samaran,
+  formerPin,
+}: KeyFiles): ReadonlyMap<string, Buffer> {
   return new Map(
     [
       ...[...kek].map(([version, key]) => [`kek-${version}`, key] as const),
       ...[...indeksLater].map(([version, key]) => [`indeks-${version}`, key] as const),
       ...[['indeks', indeks] as const, ['samaran', samaran] as const],
+      ...(formerPin ? [['pin-lama', formerPin] as const] : []),
     ].map(([name, key]) => [name, fingerprint(key)]),
   )
 }

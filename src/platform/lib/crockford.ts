@@ -48,6 +48,7 @@ function drawChecked(head: string, length: number): string {
 }
 
 const TICKET_CHARACTERS = 11
+const FORMER_CHARACTERS = 10
 
 /**
  * A case's ticket: the four digits of its regency, 7 random Crockford characters (35 bits) and a check character that
@@ -59,7 +60,12 @@ export function createTiket(kode_kabkota: string): string {
 
 /** Reads a ticket as a person typed it; null when it can't be a ticket. */
 export function readTiket(typed: string): string | null {
-  return readChecked(typed, TICKET_CHARACTERS)
+  return readChecked(typed, TICKET_CHARACTERS) ?? readChecked(typed, FORMER_CHARACTERS)
+}
+
+/** Is this a ticket of version 0.1.0? It is one character shorter, and does not name its regency. */
+export function isFormerTiket(tiket: string): boolean {
+  return tiket.length === FORMER_CHARACTERS + 1
 }
 
 const CODE_CHARACTERS = 10

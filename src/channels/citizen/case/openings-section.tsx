@@ -17,7 +17,8 @@ export function OpeningsSection({
   const { kasus, bulan } = wordsIn(bahasa)
   const { dibuka: kata } = kasus
   const offices: Readonly<Record<Opening['peran'], string>> = kata.oleh
-  const purposes: Readonly<Record<Keperluan, string>> = kata.sebab
+  // an entry of version 0.1.0 has its purpose in words
+  const purposes: Readonly<Record<Keperluan, string> & Partial<Record<string, string>>> = kata.sebab
   return (
     <details class="tindakan">
       <summary>{kata.judul}</summary>
@@ -28,9 +29,11 @@ export function OpeningsSection({
         <Table
           head={[bulan.tanggal, kata.siapa, kata.untuk].map((text) => ({ text }))}
           rows={openings.map(({ hari, peran, keperluan, mitra, tujuan }) =>
-            [formatTanggal(bahasa, hari), mitra ?? offices[peran], tujuan ?? purposes[keperluan]].map(
-              (text) => ({ text }),
-            ),
+            [
+              formatTanggal(bahasa, hari),
+              mitra ?? offices[peran],
+              tujuan ?? purposes[String(keperluan)] ?? keperluan,
+            ].map((text) => ({ text })),
           )}
         />
       )}

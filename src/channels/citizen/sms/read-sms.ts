@@ -72,7 +72,6 @@ function isOneSlip(one: string, other: string): boolean {
   )
 }
 
-const TIKET_CHARACTERS = 12
 const PIN_DIGITS = 6
 
 /** Ticket and PIN, with any grouping; null when one of them is missing. */
@@ -81,8 +80,8 @@ export function readStatus(text: string): { tiket: string; pin: string } | null 
     .toUpperCase()
     .replace(/\b(TIKET|PIN)\b/g, '')
     .replace(/[^A-Z0-9]/g, '')
-  const pin = letters.slice(TIKET_CHARACTERS)
-  const tiket = readTiket(letters.slice(0, TIKET_CHARACTERS))
+  const pin = letters.slice(-PIN_DIGITS)
+  const tiket = readTiket(letters.slice(0, -PIN_DIGITS))
   return tiket !== null && pin.length === PIN_DIGITS && /^\d+$/.test(pin) ? { tiket, pin } : null
 }
 

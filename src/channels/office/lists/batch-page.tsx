@@ -144,6 +144,8 @@ function tellSignature({ batch, people, sent, problem }: BatchPageProps): Cell {
   const { penandatangan, pembanding, disahkan } = people
   const values = { nama: penandatangan ?? '', pembanding: pembanding ?? '', disahkan: disahkan ?? '' }
   const href = `/petugas/pengesahan/${pengesahan_id}/bertanda-tangan`
+  if (tanda_tangan === 'elektronik' && batch.sidik_kunci === null)
+    return { text: say('batch.sah.lama', values), href }
   if (tanda_tangan !== null) return { text: say(`batch.sah.${tanda_tangan}`, values), href }
   if (problem) return { text: `${problem.message} ${problem.langkah}`, href }
   if (sent) return { text: say(`batch.terkirim.${sent.tanda_tangan}`, values), href }
