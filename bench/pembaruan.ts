@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { createRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
 import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
 import { remove } from '../test/support/cluster.ts'
-import { findRelease, unpackVersion } from '../test/support/release.ts'
+import { RELEASES, unpackVersion } from '../test/support/release.ts'
 import { type Busy, freshHome, type Outcome, type Prepare, PROPOSALS, underLoad } from './beban.ts'
 import { Layanan } from './layanan.ts'
 import type { BenchRow } from './row.ts'
@@ -17,14 +17,14 @@ const MIGRATION = '9999-sesudah-rilis.sql'
 
 /**
  * A filled register is upgraded while people use it: first to a version that works, then to one that does not start and
- * is taken back. The old version is the last release, or the last commit as long as there is none.
+ * is taken back. The old version is the last release.
  */
 export async function upgrade(jumlah = USUAL): Promise<BenchRow[]> {
   const [home, place] = [freshHome(), mkdtempSync(join(tmpdir(), 'setara-versi-'))]
   const link = join(place, 'setara')
   const running: Layanan[] = []
   try {
-    const old = unpackAs('0.0.1', place, findRelease() ?? 'HEAD')
+    const old = unpackAs('0.0.1', place, RELEASES.at(-1)?.commit ?? 'HEAD')
     symlinkSync(old, link)
     return await underLoad(
       home,

@@ -2,14 +2,15 @@
 # Builds a release from its tagged commit into dist/: the archive, the list of its packages (SBOM), and checksums.
 set -eu
 cd "$(dirname "$0")/.."
-# What was released is never changed: docs/decisions/0018-perbarui.md
-if ! sha256sum migrations/*.sql | cmp -s - deploy/dirilis.sha256; then
-  echo "First: sha256sum migrations/*.sql >deploy/dirilis.sha256, and commit it." >&2
-  exit 1
-fi
 version=$(node -p 'require("./package.json").version')
 if ! git diff --quiet HEAD || ! git tag --points-at HEAD | grep -qx "v$version"; then
   echo "First: commit everything, and git tag v$version." >&2
+  exit 1
+fi
+# What was released is never changed: docs/decisions/0018-perbarui.md
+last=$(awk '/^[0-9a-f]/ { commit = $1 } END { print commit }' deploy/releases.txt)
+if ! git diff --quiet --no-renames --diff-filter=MD "$last" HEAD -- migrations; then
+  echo "A migration of $last was changed or removed, or this clone lacks that commit." >&2
   exit 1
 fi
 name=setara-$version
@@ -19,3 +20,4 @@ npm sbom --omit=dev --package-lock-only --sbom-format=cyclonedx >"dist/$name.sbo
 cd dist
 sha256sum "$name.tar.gz" "$name.sbom.json" >"$name.sha256"
 cat "$name.sha256"
+echo "Now add this line to deploy/releases.txt: $(git rev-parse HEAD) 2 $version"

@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { readMigrations } from '../src/platform/db/migrate.ts'
+import { isSame, type Migration, readMigrations } from '../src/platform/db/migrate.ts'
 import { ROLES } from '../src/platform/db/roles.ts'
 import { root } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
 import { bannedIn, readGlossary } from './support/glossary.ts'
+import { listMigrations, NO_HISTORY, readReleased, RELEASES } from './support/release.ts'
 import { type Key, readIndexedColumns, readKeys, readTables, type Table } from './support/schema.ts'
 
 const REGION = 'kode_kabkota'
@@ -32,39 +34,38 @@ before(async () => {
 })
 after(() => testDb.close())
 
+type Summed = Pick<Migration, 'nama' | 'sidik'>
+
 /** Migrations that were changed since their release, or came later with a lower number. */
-function findUnfit(released: string, now: readonly { nama: string; sidik: string }[]): string[] {
-  const sums = new Map(
-    released.split('\n').flatMap((line) => {
-      const [, sidik = '', nama = ''] = /^(\w{64}) +migrations\/(.+)\.sql$/.exec(line) ?? []
-      return nama ? [[nama, sidik] as const] : []
-    }),
+function findUnfit(released: readonly Summed[], now: readonly Summed[]): string[] {
+  const last = released.at(-1)?.nama ?? ''
+  const changed = released.filter(
+    ({ nama, sidik }) => !now.some((one) => one.nama === nama && isSame(one, sidik)),
   )
-  const last = [...sums.keys()].toSorted().at(-1) ?? ''
-  const changed = [...sums].filter(
-    ([nama, sidik]) => !now.some((one) => one.nama === nama && one.sidik === sidik),
-  )
-  return [
-    ...changed.map(([nama]) => nama),
-    ...now.flatMap(({ nama }) => (sums.has(nama) || nama > last ? [] : nama)),
-  ]
+  const early = now.filter(({ nama }) => nama < last && !released.some((one) => one.nama === nama))
+  return [...changed, ...early].map(({ nama }) => nama)
 }
 
-test('a migration that was released is never changed, and new ones come after it', () => {
+test('a migration that was released is never changed, and new ones come after it', {
+  skip: NO_HISTORY,
+}, () => {
   const migrations = readMigrations(join(root, 'migrations'))
   const [first, second, third] = migrations
   assert.ok(first && second && third)
-  const line = ({ nama, sidik }: typeof first) => `${sidik}  migrations/${nama}.sql\n`
-  assert.deepEqual(findUnfit(line(first) + line(second), migrations), [])
-  assert.deepEqual(findUnfit(line(first) + line({ ...second, sidik: first.sidik }), migrations), [
-    second.nama,
-  ])
-  assert.deepEqual(findUnfit(line(first) + line(third), migrations), [second.nama])
-  const file = join(root, 'deploy', 'dirilis.sha256')
-  assertNone(
-    findUnfit(existsSync(file) ? readFileSync(file, 'utf8') : '', migrations),
-    'changed after their release, or numbered before it: restore the file, and write a new migration with the next number',
-  )
+  assert.deepEqual(findUnfit([first, second], migrations), [])
+  assert.deepEqual(findUnfit([first, { ...second, sidik: first.sidik }], migrations), [second.nama])
+  assert.deepEqual(findUnfit([first, third], migrations), [second.nama])
+  for (const { commit, name } of RELEASES.filter(({ format }) => format === 2)) {
+    const released = listMigrations(commit).map((nama) => ({
+      nama,
+      sidik: hash('sha256', readReleased(commit, `migrations/${nama}.sql`)),
+    }))
+    assert.ok(released.length >= 35, name)
+    assertNone(
+      findUnfit(released, migrations),
+      `changed after ${name}, or numbered before it: restore the file, and write a new migration with the next number`,
+    )
+  }
 })
 
 const regional = () => tables.filter((table) => table.kolom.includes(REGION) && !(table.nama in OPEN))

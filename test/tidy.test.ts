@@ -66,6 +66,17 @@ test('each folder imports only folders that come before it', () => {
   assertNone(broken, 'walls')
 })
 
+test('only its command loads the converter of format 1', () => {
+  const isOwn = (path: string) => path.startsWith('src/main/format1/')
+  const users = sources.filter(
+    (file) => !isOwn(file.path) && /['/]format1\//.test(file.text) && !isTest(file.path),
+  )
+  assert.deepEqual(
+    users.map((file) => file.path),
+    ['src/main/commands/operator-commands.ts'],
+  )
+})
+
 test('no file imports itself through others, types aside', () => {
   assertNone(findCycles(sources), 'import cycles')
 })

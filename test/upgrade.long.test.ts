@@ -1,96 +1,304 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, spawn } from 'node:child_process'
+import { hash, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { withClient } from '../src/platform/db/prepare-database.ts'
+import { readStatus } from '../src/channels/citizen/sms/read-sms.ts'
+import { findFaktaBulk } from '../src/core/penduduk/open-individu.ts'
+import { openSetara, type Setara } from '../src/main/assembly/setara.ts'
+import { createSetaraApp } from '../src/main/server/public-app.ts'
 import { readConfig } from '../src/main/settings/config.ts'
-import { openSetara } from '../src/main/assembly/setara.ts'
+import { runAct } from '../src/platform/audit/act.ts'
+import { type AuditRow, openAudit } from '../src/platform/audit/audit-store.ts'
+import { commit } from '../src/platform/audit/entry.ts'
+import { countRows } from '../src/platform/cadangan/count-rows.ts'
+import { startEmbedded } from '../src/platform/db/embedded.ts'
+import { withClient } from '../src/platform/db/prepare-database.ts'
+import { openCase } from './support/browser.ts'
 import { root } from './support/cluster.ts'
-import { findRelease, listMigrations, unpackVersion } from './support/release.ts'
+import { runCommand } from './support/command.ts'
+import { NO_HISTORY, type Release, RELEASES, unpackVersion } from './support/release.ts'
 import { dropDatabase, openServer, within } from './support/server.ts'
 
-const release = findRelease()
-const migrations = readdirSync(join(root, 'migrations')).length
-const reason = release === null ? 'this clone has no tag of a release' : `no migration since ${release}`
-const skip = release === null || migrations === listMigrations(release).length ? reason : false
-
 const place = mkdtempSync(join(tmpdir(), 'setara-rilis-'))
-const name = `rilis_${process.pid}`
-const env = { SETARA_DATA: place, SETARA_PORT: '0', SETARA_LOG: 'silent' }
-let program: ChildProcess | undefined
+chmodSync(place, 0o755) // the database server runs as another user
+const children: ChildProcess[] = []
 after(async () => {
-  if (program?.kill()) await once(program, 'exit')
+  for (const child of children) if (child.kill()) await once(child, 'exit')
   rmSync(place, { recursive: true })
 })
 
-/** Starts the released program with a practice register. Returns its address, and an officer's token. */
-async function startReleased(version: string, url: string): Promise<{ address: string; token: string }> {
-  unpackVersion(version, join(place, 'program'))
-  const command = [join(place, 'program', 'bin', 'setara.mjs'), 'latihan', '--keluarga', '30']
-  program = spawn(process.execPath, command, {
-    ...{ env: { ...process.env, ...env, DATABASE_URL: url }, stdio: ['ignore', 'pipe', 'inherit'] },
-  })
+type Env = Readonly<Record<string, string>>
+const QUIET = { SETARA_PORT: '0', SETARA_LOG: 'silent', DATABASE_URL: '' }
+
+/** Starts Node in a folder. `screen()` is all that it has printed. */
+function start(cwd: string, argv: readonly string[], env: Env) {
+  const child = spawn(process.execPath, argv, { cwd, env: { ...process.env, ...QUIET, ...env } })
+  children.push(child)
   let screen = ''
-  program.stdout?.setEncoding('utf8').on('data', (text: string) => {
-    screen += text
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      screen += text
+    })
+  const ended = once(child, 'close')
+  const waitFor = async (pattern: RegExp) => {
+    while (!pattern.test(screen)) {
+      assert.equal(child.exitCode, null, screen)
+      await sleep(20)
+    }
+    return pattern.exec(screen)?.[0] ?? ''
+  }
+  return { child, ended, waitFor, screen: () => screen }
+}
+
+async function finish(...args: Parameters<typeof start>): Promise<string> {
+  const { ended, screen } = start(...args)
+  assert.equal((await ended)[0], 0, screen())
+  return screen()
+}
+
+/** Unpacks a release and lets it play a month. Returns its folder and what it printed. */
+async function playDemo({ commit: sha }: Release, keluarga: number, env: Env) {
+  const folder = join(place, sha)
+  unpackVersion(sha, folder)
+  const argv = ['bin/setara.mjs', 'bulan', '--periode', '2026-11', '--keluarga', String(keluarga)]
+  return { folder, screen: await finish(folder, argv, env) }
+}
+
+const select = <R extends object>({ urls }: Pick<Setara, 'urls'>, query: string) =>
+  withClient(urls.setara_migrasi, async (owner) => (await owner.query<R>(query)).rows)
+
+const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: 'uji' }
+
+/** Everybody's facts can be read, and every audit entry is what it was committed to. */
+async function assertReadable(setara: Setara): Promise<void> {
+  const people = await select<{ individu_id: string }>(setara, 'select individu_id from individu')
+  const entries = await select<AuditRow>(setara, 'select * from audit')
+  assert.ok(people.length > 30 && entries.length > 30)
+  await runAct(setara, SISTEM, async (act) => {
+    const ids = people.map(({ individu_id }) => individu_id)
+    assert.equal((await findFaktaBulk(act, ids)).size, people.length)
+    for (const entry of entries) {
+      const opened = await openAudit(act, entry)
+      assert.ok(opened && commit(opened.salt, opened.payload).equals(entry.komitmen), entry.jenis)
+    }
   })
-  for (;;) {
-    const [, address, token] = /(http:\S+\d)\.[^]*?token:\n +(\S+)\n/.exec(screen) ?? []
-    if (address && token) return { address, token }
-    assert.equal(program.exitCode, null, screen)
-    await sleep(200)
+}
+
+type App = ReturnType<typeof createSetaraApp>
+
+async function assertOpens(app: App, { tiket, pin }: { tiket: string; pin: string }): Promise<string> {
+  const { statusCode, body } = await openCase(app, { tiket, pin })
+  assert.equal(statusCode, 200, tiket)
+  assert.match(body, /Yang sudah terjadi/)
+  assert.doesNotMatch(body, /undefined|Kegiatan lain/)
+  return body
+}
+
+/** Reads pages of a running release until `work` is done. */
+async function whileInUse<T>(folder: string, env: Env, work: () => Promise<T>): Promise<T> {
+  const site = start(folder, ['bin/setara.mjs', 'server'], env)
+  const address = await site.waitFor(/http:\/\/\S+:\d+/)
+  const working = work()
+  const statuses = new Set<number>()
+  do statuses.add((await fetch(`${address}/bulan/2026-11`)).status)
+  while (await Promise.race([working.then(() => false), sleep(50, true)]))
+  site.child.kill()
+  await site.ended
+  assert.deepEqual([...statuses], [200])
+  return working
+}
+
+for (const release of RELEASES.filter(({ format }) => format === 2))
+  test(`a register of ${release.name} opens whole`, { skip: NO_HISTORY }, async (t) => {
+    const server = await openServer()
+    const name = `rilis_${process.pid}_${release.commit.slice(0, 8)}`
+    const env = { ...QUIET, SETARA_DATA: join(place, name), DATABASE_URL: within(server.nodes[0], name) }
+    const count = () => withClient(env.DATABASE_URL, (admin) => countRows(admin, 'public'))
+    let setara: Setara | undefined
+    t.after(async () => {
+      await setara?.close()
+      await dropDatabase(server, name)
+      await server.close()
+    })
+    const { folder, screen } = await playDemo(release, 40, env)
+    const before = await count()
+
+    const open = () => openSetara(readConfig(env))
+    setara = release === RELEASES.at(-1) ? await whileInUse(folder, env, open) : await open()
+    const now = await count()
+    const lost = Object.keys(before).filter((table) => (now[table] ?? 0) < (before[table] ?? 0))
+    assert.deepEqual(lost, [])
+    assert.equal(now['migrasi'], readdirSync(join(root, 'migrations')).length)
+    await assertReadable(setara)
+    const app = createSetaraApp(setara)
+    const tickets = [...screen.matchAll(/tiket (\w+) +PIN (\d+)/g)]
+    assert.ok(tickets.length > 0, screen)
+    for (const [, tiket = '', pin = ''] of tickets) await assertOpens(app, { tiket, pin })
+    await app.close()
+  })
+
+interface Held {
+  tokens: Readonly<Record<string, string>>
+  cases: Readonly<Record<string, { tiket: string; pin: string; usulan_id: string }>>
+  keberatan_id: string
+  dead: { individu_id: string }
+}
+
+/** The demo of format 1, in a database where its own server would have had it. */
+async function fillFormat1(release: Release, home: string): Promise<Held> {
+  const cluster = await startEmbedded({ home, durable: false })
+  try {
+    const env = { SETARA_DATA: home, DATABASE_URL: within(cluster.adminUrl, 'setara') }
+    const { folder } = await playDemo(release, 100, env)
+    const script = join(root, 'test', 'support', 'fill-format1.mjs')
+    const screen = await finish(folder, ['--import', './bin/tsx-hook.mjs', script], env)
+    return JSON.parse(screen.slice(screen.indexOf('{"tokens"')))
+  } finally {
+    await cluster.close()
   }
 }
 
-/** Reads pages as an officer until `isOver`. Returns every status that was answered. */
-async function usePages(address: string, token: string, isOver: () => boolean): Promise<number[]> {
-  const statuses = new Set<number>()
-  do
-    for (const path of ['/cek', '/petugas']) {
-      const answer = await fetch(address + path, { headers: { authorization: `Bearer ${token}` } })
-      statuses.add(answer.status)
-    }
-  while (!isOver())
-  return [...statuses]
+function hashFolder(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => {
+    const path = join(folder, name)
+    return statSync(path).isFile() ? `${name} ${hash('sha1', readFileSync(path))}` : name
+  })
 }
 
-test('a register of the last release is upgraded while people use it, and everybody is still in it', {
-  skip,
-}, async () => {
-  const server = await openServer()
-  const url = within(server.nodes[0], name)
-  const { address, token } = await startReleased(release ?? '', url)
-  const practice = `${url}_latihan`
-  const count = (what: string) =>
-    withClient(practice, async (admin) => {
-      const { rows } = await admin.query<{ n: number }>(`select count(*)::int as n from ${what}`)
-      return rows[0]?.n ?? 0
-    })
-  // its worker starts when the register is filled
-  while (
-    (await count(
-      `pg_stat_activity where datname = current_database() and application_name = 'setara-pekerja'`,
-    )) === 0
-  )
-    await sleep(200)
-  const people = await count('individu')
-  assert.ok(people > 30)
-
-  let isOver = false
-  const used = usePages(address, token, () => isOver)
-  const settings = { ...env, SETARA_DATA: join(place, 'latihan'), DATABASE_URL: practice }
-  const next = await openSetara(readConfig(settings), 'latihan').finally(() => {
-    isOver = true
+/** Starts the converter, and kills it in the middle of its work. */
+async function killConversion(old: string, home: string): Promise<void> {
+  const run = start(root, ['--import', './bin/tsx-hook.mjs', 'src/main/cli.ts', 'konversi', home], {
+    SETARA_DATA: old,
   })
-  await next.close()
-  assert.deepEqual(await used, [200])
-  assert.deepEqual([await count('individu'), await count('migrasi')], [people, migrations])
+  await run.waitFor(/\.\.\. keluarga/)
+  run.child.kill('SIGKILL')
+  await once(run.child, 'exit')
+}
 
-  program?.kill()
-  await dropDatabase(server, `${name}_latihan`)
-  await server.close()
-})
+function officerOf(app: App, { tokens }: Held) {
+  return (who: string, url: string, payload?: object) =>
+    app.inject({
+      url,
+      method: payload ? 'POST' : 'GET',
+      headers: { authorization: `Bearer ${tokens[who]}`, ...(!payload && { accept: 'text/html' }) },
+      ...(payload && { payload }),
+    })
+}
+
+/** Each ticket opens its case, also for an officer; each letter is there; the lists say who receives. */
+async function assertArrived(setara: Setara, app: App, held: Held): Promise<void> {
+  const ask = officerOf(app, held)
+  for (const one of Object.values(held.cases)) {
+    assert.equal(one.tiket.length, 11)
+    assert.deepEqual(readStatus(`${one.tiket} ${one.pin}`), { tiket: one.tiket, pin: one.pin })
+    await assertOpens(app, one)
+    assert.doesNotMatch((await openCase(app, { ...one, pin: '000001' })).body, /Yang sudah terjadi/)
+  }
+  const read = (name: string) => assertOpens(app, held.cases[name] ?? assert.fail(name))
+  assert.match(await read('didampingi'), /Ningsih/)
+  assert.match(await read('ditetapkan'), /Sembako/)
+  const pages = await select<{ url: string }>(
+    setara,
+    `(select distinct on (jenis, status) '/petugas/kasus/' || perkara_id as url from perkara)
+     union all select '/petugas/pengesahan/' || pengesahan_id || unnest(array['', '/surat.pdf', '/bertanda-tangan']) from pengesahan`,
+  )
+  for (const { url } of pages) assert.equal((await ask('verifikator', url)).statusCode, 200, url)
+  assert.match(
+    (await ask('verifikator', `/petugas/kasus/${held.keberatan_id}`)).body,
+    /Motor itu milik majikan/,
+  )
+  for (const [who, url] of Object.entries({
+    menteri: '/petugas/penetapan',
+    kepala: '/petugas',
+    operator: '/petugas',
+  }))
+    assert.equal((await ask(who, url)).statusCode, 200, url)
+  const people = await select(
+    setara,
+    `select (select status_hidup from individu where individu_id = '${held.dead.individu_id}') as dead,
+       count(digabung_ke)::int as merged from individu`,
+  )
+  assert.deepEqual(people, [{ dead: 'meninggal', merged: 1 }])
+}
+
+/** A citizen and an officer take today's next step. */
+async function assertGoesOn(setara: Setara, app: App, held: Held): Promise<void> {
+  const waiting = held.cases['perlu_dilengkapi'] ?? assert.fail('nobody was asked for more')
+  const { press } = await openCase(app, waiting)
+  assert.equal((await press('withdrawUsulan')).statusCode, 200)
+  // the appeal was reviewed in the old register, and a new head grants it
+  const { data } = setara.config
+  await runCommand(
+    data,
+    'petugas',
+    'tambah',
+    'Euis',
+    '--peran',
+    'kepala_opd',
+    '--wilayah',
+    '3201',
+    '--dasar',
+    'SK 9/2026',
+  )
+  const tokens = { ...held.tokens, euis: (await runCommand(data, 'petugas', 'token', 'Euis')).stdout.trim() }
+  const ask = officerOf(app, { ...held, tokens })
+  const decision = { peristiwa_id: randomUUID(), ke: 'dikabulkan', kata: 'Motor itu bukan milik Ibu.' }
+  const url = `/api/v1/perkara/${held.keberatan_id}/decideKeberatan`
+  assert.ok(
+    (await ask('kepala', url, decision)).statusCode >= 400,
+    'who refused the proposal decides no appeal',
+  )
+  const granted = await ask('euis', url, decision)
+  assert.ok(granted.statusCode < 300, granted.body)
+  const visited = held.cases['didampingi']?.usulan_id
+  const asked = { peristiwa_id: randomUUID(), ke: 'perlu_dilengkapi', kata: 'Di mana Ibu tinggal?' }
+  const answer = await ask('verifikator', `/api/v1/perkara/${visited}/requestCompletion`, asked)
+  assert.ok(answer.statusCode < 300, answer.body)
+  const moved = await select<{ status: string }>(
+    setara,
+    `select status from perkara where perkara_id in ('${waiting.usulan_id}', '${visited}',
+       '${held.cases['tidak_layak']?.usulan_id}') order by status`,
+  )
+  assert.deepEqual(moved, [{ status: 'ditarik' }, { status: 'layak' }, { status: 'perlu_dilengkapi' }])
+}
+
+for (const release of RELEASES.filter(({ format }) => format === 1))
+  test(`a register of ${release.name} is recognised, converted and carried on`, {
+    skip: NO_HISTORY,
+  }, async () => {
+    const [old, home] = [join(place, 'lama'), join(place, 'baru')]
+    const held = await fillFormat1(release, old)
+    const started = await runCommand(old, 'migrasi')
+    assert.match(started.stderr, /dibuat oleh Setara 0\.1\.0[^]*konversi FOLDER_BARU/)
+
+    const untouched = hashFolder(old)
+    await killConversion(old, home)
+    renameSync(join(old, 'berkas'), join(place, 'berkas'))
+    assert.match((await runCommand(old, 'konversi', home)).stderr, /berkas \S+ tidak ada/)
+    renameSync(join(place, 'berkas'), join(old, 'berkas'))
+    const { code, stdout, stderr } = await runCommand(old, 'konversi', home)
+    assert.equal(code, 0, stderr)
+    assert.match(stdout, / 2 {2}penggabungan\n[^]* 1 {2}foto\n[^]*Tidak punya tempat[^]*\d {2}benih: /)
+    assert.equal((await runCommand(old, 'konversi', home)).stdout, stdout)
+    assert.deepEqual(hashFolder(old).toSorted(), untouched.toSorted())
+    assert.match(
+      (await runCommand(home, 'konversi', join(place, 'lagi'))).stderr,
+      /bukan buatan versi 0\.1\.0/,
+    )
+
+    const setara = await openSetara(readConfig({ ...QUIET, SETARA_DATA: home }))
+    const app = createSetaraApp(setara)
+    try {
+      await assertReadable(setara)
+      await assertArrived(setara, app, held)
+      await assertGoesOn(setara, app, held)
+    } finally {
+      await app.close()
+      await setara.close()
+    }
+  })

@@ -17,6 +17,7 @@ export const LONGEST: readonly string[] = [
   'test/browser/month.long.test.ts',
   'test/flow/month.long.test.ts',
   'test/guards/access.long.test.ts',
+  'test/upgrade.long.test.ts',
   'test/install.long.test.ts',
   'test/browser/alone.long.test.ts',
   'test/launcher.long.test.ts',

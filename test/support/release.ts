@@ -1,18 +1,42 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, symlinkSync, utimesSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readFileSync, symlinkSync, utimesSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { root } from './cluster.ts'
 
 const git = (...argv: string[]) => spawnSync('git', argv, { cwd: root, encoding: 'utf8' }).stdout
 
-/** The tag of the last release that this version follows. Null before the first one, and in a clone without tags. */
-export function findRelease(): string | null {
-  return git('tag', '--list', 'v*', '--merged', 'HEAD', '--sort=-v:refname').split('\n')[0] || null
+export interface Release {
+  commit: string
+  /** Of its register: 1 needs `setara konversi`, 2 is migrated. */
+  format: number
+  name: string
 }
 
-/** The names of the migrations that a release had. */
-export function listMigrations(release: string): string[] {
-  return git('ls-tree', '--name-only', release, 'migrations/').split('\n').filter(Boolean)
+/** The released commits, oldest first. */
+export const RELEASES: readonly Release[] = readFileSync(join(root, 'deploy', 'releases.txt'), 'utf8')
+  .split('\n')
+  .filter((line) => /^[0-9a-f]{40} /.test(line))
+  .map((line) => {
+    const [commit = '', format = '', name = ''] = line.split(' ')
+    return { commit, format: Number(format), name }
+  })
+
+/** Why a test that reads released commits can't run here; false when it can. */
+export const NO_HISTORY: string | false = RELEASES.every(
+  ({ commit }) => git('cat-file', '-t', commit) === 'commit\n',
+)
+  ? false
+  : 'this copy does not have the git history with the commits of deploy/releases.txt'
+
+/** A file as it was in a commit. */
+export function readReleased(commit: string, path: string): string {
+  return git('show', `${commit}:${path}`)
+}
+
+/** The names of the migrations that a commit had, without `.sql`. */
+export function listMigrations(commit: string): string[] {
+  const paths = git('ls-tree', '--name-only', commit, 'migrations/').split('\n').filter(Boolean)
+  return paths.map((path) => basename(path, '.sql'))
 }
 
 /** Writes a commit of this project into a new folder, ready to run with the packages that are installed here. */

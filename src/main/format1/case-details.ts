@@ -26,7 +26,7 @@ const wishes = copy({
   where: `jenis_usulan = 'keluar'`,
   into: 'kelayakan',
   select: `select usulan_id as perkara_id, 'keinginan_sendiri' as jalur, 'keinginan_sendiri' as sumber_kelayakan, individu_id,
-      coalesce(program, 'DTKS') as program, case status when 'ditetapkan' then 'menolak' end as alasan, kode_desa, kode_kabkota,
+      coalesce(program, 'DTKS') as program, case when status = 'ditetapkan' then 'menolak' end as alasan, kode_desa, kode_kabkota,
       status not in ('ditetapkan', 'ditarik', 'duplikat', 'tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan') as terbuka
     from usulan where jenis_usulan = 'keluar'`,
 })
@@ -92,13 +92,13 @@ const tickets: Part = {
     }),
 }
 
-const OF_PROPOSAL = `u.usulan_id as perkara_id, u.kode_kabkota, ${SUBJECTS}`
+const OF_USULAN = `u.usulan_id as perkara_id, u.kode_kabkota, ${SUBJECTS}`
 
 const photos = copy<Row & { _id: string; _subject: string; isi_enc: Buffer | null }>({
   nama: 'foto',
   from: 'foto',
   into: 'foto',
-  select: `select ${OF_PROPOSAL}, usulan_id as akar_id, foto_id, foto_id as _id, f.urutan, sidik_bi, ukuran, isi_enc, dihapus_pada,
+  select: `select ${OF_USULAN}, usulan_id as akar_id, foto_id, foto_id as _id, f.urutan, sidik_bi, ukuran, isi_enc, dihapus_pada,
       petugas_id, peran, waktu
     from foto f join usulan u using (usulan_id, kode_kabkota)`,
   sealed: { isi_enc: 'isi_enc' },
@@ -118,7 +118,7 @@ const notices = copy({
       replace(p.kanal, 'loket', 'surat') as kanal, replace(p.status, 'dibaca', 'terkirim') as status,
       coalesce(p.usulan_id, (select s.sanggahan_id from sanggahan s join sanggahan_peristiwa e using (sanggahan_id, kode_kabkota)
         where starts_with(p.kode, 'sanggahan.') and s.individu_id = p.individu_id and e.waktu = p.created_at
-          and e.tindakan = case p.kode when 'sanggahan.jawab' then 'askAnswer' else 'concludeSanggahan' end limit 1)) as perkara_id,
+          and e.tindakan = case when p.kode = 'sanggahan.jawab' then 'askAnswer' else 'concludeSanggahan' end limit 1)) as perkara_id,
       case when i.protection_level = 'tersegel' or starts_with(p.kode, 'sanggahan.')
         or exists (select from usulan u where u.individu_id = p.individu_id and u.jalur = 'khusus') then 'tim' else 'desa' end as pembawa
     from pemberitahuan p join individu i using (individu_id, kode_kabkota)`,
@@ -132,7 +132,7 @@ export const CASE_DETAILS: readonly Part[] = [
     nama: 'catatan dalam kasus',
     from: 'usulan_catatan',
     into: 'catatan',
-    select: `select ${OF_PROPOSAL}, usulan_id as akar_id, catatan_id, catatan_id as _id, jenis, isi_enc, petugas_id, peran, waktu
+    select: `select ${OF_USULAN}, usulan_id as akar_id, catatan_id, catatan_id as _id, jenis, isi_enc, petugas_id, peran, waktu
       from usulan_catatan join usulan u using (usulan_id, kode_kabkota)`,
     sealed: { isi_enc: 'isi_enc' },
   }),
@@ -150,7 +150,7 @@ export const CASE_DETAILS: readonly Part[] = [
     nama: 'kunjungan dan verifikasi',
     from: 'verifikasi',
     into: 'verifikasi',
-    select: `select ${OF_PROPOSAL}, verifikasi_id, verifikasi_id as _id, jenis, petugas_id, hasil, kunjungan, hunian_id, bukti_enc, waktu
+    select: `select ${OF_USULAN}, verifikasi_id, verifikasi_id as _id, jenis, petugas_id, hasil, kunjungan, hunian_id, bukti_enc, waktu
       from verifikasi join usulan u using (usulan_id, kode_kabkota)`,
     sealed: { bukti_enc: 'bukti_enc' },
   }),

@@ -34,16 +34,16 @@ const items = copy<Row & Butir>({
   convert: (row) => ({ ...row, daun: hashButir(row) }),
 })
 
-interface Quota {
+interface Kuota {
   program: string
   periode: string
   kode_kabkota: string
 }
 
-const idOf = ({ program, periode, kode_kabkota }: Quota) => uuidFrom('kuota', program, periode, kode_kabkota)
+const idOf = ({ program, periode, kode_kabkota }: Kuota) => uuidFrom('kuota', program, periode, kode_kabkota)
 
 /** Only the audit entry says who gave a quota. */
-const quotas = copy<Row & Quota>({
+const quotas = copy<Row & Kuota>({
   nama: 'kuota',
   from: 'kuota',
   into: 'kuota',
@@ -71,18 +71,19 @@ const lines = copy({
   into: 'penetapan_butir',
   select: `
     with baris as (
-      select b.*, t.n, case b.program when 'DTKS' then b.individu_id else b.keluarga_id end as siapa,
+      select b.*, t.n, i.terdaftar_sejak, case when b.program = 'DTKS' then b.individu_id else b.keluarga_id end as siapa,
         b.hasil in ('masuk_kuota', 'ditetapkan') as dapat
       from penetapan_butir b
+      left join individu i on b.program = 'DTKS' and i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
       join (select penetapan_id, rank() over (partition by kode_kabkota order by periode) as n from penetapan) t using (penetapan_id)),
     runtun as (
       select *, n - row_number() over (partition by kode_kabkota, program, siapa, dapat order by n) as awal,
         lag(alasan) over (partition by kode_kabkota, program, siapa order by n) as alasan_lalu
       from baris)
     select r.keluarga_id, r.individu_id, r.nomor_kuota as nomor, r.periode, r.program, r.alasan, r.kelas_posisi, r.kode_desa,
-      r.kode_kabkota, r.alasan is distinct from r.alasan_lalu and not coalesce(r.dapat and i.terdaftar_sejak < r.periode, false) as baru,
-      least(i.terdaftar_sejak, min(r.periode) over (partition by r.kode_kabkota, r.program, r.siapa, r.dapat, r.awal)) as sejak
-    from runtun r left join individu i on r.program = 'DTKS' and i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota`,
+      r.kode_kabkota, r.alasan is distinct from r.alasan_lalu and not coalesce(r.dapat and r.terdaftar_sejak < r.periode, false) as baru,
+      least(r.terdaftar_sejak, min(r.periode) over (partition by r.kode_kabkota, r.program, r.siapa, r.dapat, r.awal)) as sejak
+    from runtun r`,
 })
 
 interface Decision extends Row {

@@ -25,7 +25,7 @@ export interface OldKind {
 
 /** The keys of the texts of proposal `u`. */
 export const SUBJECTS = `u.individu_id as _subject,
-  case u.jenis_usulan when 'keluar' then u.usulan_id else u.individu_id end as _new_subject`
+  case when u.jenis_usulan = 'keluar' then u.usulan_id else u.individu_id end as _new_subject`
 
 /** The decision that stands for the nation's in a month: format 1 had one for each regency. */
 export const FIRST_DECISIONS =
@@ -43,11 +43,11 @@ const KANAL = `case when u.impor_id is not null then 'impor' when u.sumber_usula
   when exists (select from sms_tujuan t where t.individu_id = u.individu_id and t.created_at = u.created_at) then 'sms'
   else 'web' end`
 
-const PROPOSAL = `u.usulan_id as perkara_id, u.usulan_id as akar_id, u.individu_id, u.keluarga_id, u.kode_desa, u.periode,
+const USULAN = `u.usulan_id as perkara_id, u.usulan_id as akar_id, u.individu_id, u.keluarga_id, u.kode_desa, u.periode,
   ${KANAL} as kanal, u.created_at, u.kode_kabkota, u.status as _status, u.urutan as _urutan, ${SUBJECTS},
   (select max(f.urutan) from usulan_paraf f where f.usulan_id = u.usulan_id) as paraf_urutan`
 
-const PROPOSAL_STEPS = `select e.usulan_id as perkara_id, e.urutan, e.peristiwa_id, e.dari, e.tindakan, e.ke, e.peran, ${KELAS},
+const USULAN_STEPS = `select e.usulan_id as perkara_id, e.urutan, e.peristiwa_id, e.dari, e.tindakan, e.ke, e.peran, ${KELAS},
     e.kelas_kedua, e.petugas_id, e.petugas_kedua_id, e.dasar, e.alasan, e.kata_enc, coalesce(n.penetapan_id, e.acuan) as acuan,
     e.periode, e.waktu
   from usulan_peristiwa e left join penetapan t on t.penetapan_id = e.acuan
@@ -77,23 +77,23 @@ export const OLD_KINDS: readonly OldKind[] = [
     kind: usulan,
     table: 'usulan',
     // A frozen list has another check code today, so its cases wait for a new one.
-    cases: `select ${PROPOSAL}, u.jalur,
-        case u.status when 'menunggu_pengesahan' then 'layak' when 'draf' then 'diajukan' else u.status end as status
+    cases: `select ${USULAN}, u.jalur,
+        case when u.status = 'menunggu_pengesahan' then 'layak' when 'draf' then 'diajukan' else u.status end as status
       from usulan u where u.jenis_usulan <> 'keluar'`,
     history: 'usulan_peristiwa',
-    steps: PROPOSAL_STEPS,
+    steps: USULAN_STEPS,
   },
   {
     nama: 'permintaan keluar',
     kind: kelayakan,
     table: 'usulan',
     // Today nobody leaves before an officer has asked them, so an open wish begins again.
-    cases: `select ${PROPOSAL}, 'keinginan_sendiri' as jalur, case when u.status = 'ditetapkan' then 'dikecualikan'
+    cases: `select ${USULAN}, 'keinginan_sendiri' as jalur, case when u.status = 'ditetapkan' then 'dikecualikan'
         when u.status in ('ditarik', 'duplikat', 'tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan') then 'layak'
         else 'diperiksa' end as status
       from usulan u where u.jenis_usulan = 'keluar'`,
     history: 'usulan_peristiwa',
-    steps: PROPOSAL_STEPS,
+    steps: USULAN_STEPS,
   },
   {
     nama: 'sanggahan',
@@ -119,7 +119,7 @@ export const OLD_KINDS: readonly OldKind[] = [
         ${monthOf('k.created_at')} as periode, k.created_at, k.kode_kabkota, k.status, k.status as _status, k.urutan as _urutan,
         u.individu_id as _subject, u.individu_id as _new_subject,
         case when k.status in ('diajukan', 'ditelaah') and u.status = 'tidak_ditetapkan' then 'kementerian' else 'daerah' end
-          || case u.jalur when 'khusus' then '_khusus' else '' end as jalur
+          || case when u.jalur = 'khusus' then '_khusus' else '' end as jalur
       from keberatan k join usulan u using (usulan_id, kode_kabkota)`,
     history: 'keberatan_peristiwa',
     steps: `select keberatan_id as perkara_id, urutan, peristiwa_id, dari, tindakan, ke, peran, ${KELAS}, petugas_id, kata_enc, waktu,

@@ -20,7 +20,7 @@ export const PAIRS: readonly Part[] = [
     nama: 'pasangan yang mungkin ganda',
     from: 'pasangan',
     into: 'pasangan',
-    select: `select pasangan_id, individu_id, individu_id_lain, case asal when 'nik' then asal else 'ganda' end as asal, bobot, model,
+    select: `select pasangan_id, individu_id, individu_id_lain, case when asal = 'nik' then asal else 'ganda' end as asal, bobot, model,
         taraf, c.peluang, c.kelompok, c.benih, p.created_at, kode_kabkota_lain, kode_kabkota
       from pasangan p left join pasangan_contoh c using (pasangan_id, kode_kabkota)`,
   }),
@@ -63,7 +63,7 @@ export const PAIRS: readonly Part[] = [
     nama: 'tugas antardaerah',
     from: 'tugas_lintas',
     into: 'tugas_lintas',
-    select: `select l.*, case l.individu_id when p.individu_id then p.individu_id_lain else p.individu_id end as individu_id_lain,
+    select: `select l.*, case when l.individu_id = p.individu_id then p.individu_id_lain else p.individu_id end as individu_id_lain,
         case when p.status in ('sama', 'beda') then p.status else 'terbuka' end as status,
         (select max(t.waktu) from telaah t where t.pasangan_id = p.pasangan_id and p.status = 'sama') as diputuskan
       from tugas_lintas l join pasangan p using (pasangan_id)`,

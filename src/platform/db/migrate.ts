@@ -72,10 +72,15 @@ export async function migrate(
   }
 }
 
+/** Is this the migration that a register has applied under that checksum? */
+export function isSame({ nama, sidik }: Pick<Migration, 'nama' | 'sidik'>, applied: string): boolean {
+  return applied === sidik || applied === ALSO_RELEASED[nama]
+}
+
 function isApplied(migration: Migration, applied: Map<string, string>): boolean {
   const sidik = applied.get(migration.nama)
   if (sidik === undefined) return false
-  if (sidik === migration.sidik || sidik === ALSO_RELEASED[migration.nama]) return true
+  if (isSame(migration, sidik)) return true
   throw new LaunchProblem(
     `Migrasi ${migration.nama} sudah diterapkan, tetapi berkasnya berubah sesudah itu.`,
     'Kembalikan berkas itu seperti semula, dan tulis perubahan sebagai migrasi baru.',
