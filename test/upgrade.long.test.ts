@@ -94,7 +94,7 @@ type App = ReturnType<typeof createSetaraApp>
 async function assertOpens(app: App, { tiket, pin }: { tiket: string; pin: string }): Promise<string> {
   const { statusCode, body } = await openCase(app, { tiket, pin })
   assert.equal(statusCode, 200, tiket)
-  assert.match(body, /Yang sudah terjadi/)
+  assert.match(body, /name="sesi"/)
   assert.doesNotMatch(body, /undefined|Kegiatan lain/)
   return body
 }
@@ -197,7 +197,7 @@ async function assertArrived(setara: Setara, app: App, held: Held): Promise<void
     assert.equal(one.tiket.length, 11)
     assert.deepEqual(readStatus(`${one.tiket} ${one.pin}`), { tiket: one.tiket, pin: one.pin })
     await assertOpens(app, one)
-    assert.doesNotMatch((await openCase(app, { ...one, pin: '000001' })).body, /Yang sudah terjadi/)
+    assert.doesNotMatch((await openCase(app, { ...one, pin: '000001' })).body, /name="sesi"/)
   }
   const read = (name: string) => assertOpens(app, held.cases[name] ?? assert.fail(name))
   assert.match(await read('didampingi'), /Ningsih/)

@@ -78,7 +78,7 @@ export const OLD_KINDS: readonly OldKind[] = [
     table: 'usulan',
     // A frozen list has another check code today, so its cases wait for a new one.
     cases: `select ${USULAN}, u.jalur,
-        case when u.status = 'menunggu_pengesahan' then 'layak' when 'draf' then 'diajukan' else u.status end as status
+        case when u.status = 'menunggu_pengesahan' then 'layak' when u.status = 'draf' then 'diajukan' else u.status end as status
       from usulan u where u.jenis_usulan <> 'keluar'`,
     history: 'usulan_peristiwa',
     steps: USULAN_STEPS,
