@@ -1116,7 +1116,7 @@ create table tiket (
   dibuka timestamptz[] default '{}'::timestamptz[] not null,
   primary key (tiket, kode_kabkota),
   constraint tiket_kiriman unique (kiriman_id, sebagai, kode_kabkota),
-  check (starts_with(tiket, kode_kabkota)),
+  check ((starts_with(tiket, kode_kabkota) or (length(tiket) = 11))) not valid,
   check ((pengusul = any (array['diri', 'keluarga', 'lain']))),
   check ((sebagai = any (array['pembuat', 'subjek', 'pendamping']))),
   constraint tiket_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
@@ -1675,6 +1675,7 @@ create table pengesahan (
   created_at timestamptz default jam() not null,
   disahkan_at timestamptz,
   kode_kabkota text not null,
+  format_lama boolean default false not null,
   primary key (pengesahan_id, kode_kabkota),
   constraint pengesahan_berkas unique (berkas, kode_kabkota),
   constraint pengesahan_keputusan unique (pengesahan_id, keputusan, kode_kabkota),
@@ -1682,15 +1683,18 @@ create table pengesahan (
   check ((octet_length(akar) = 32)),
   check (berkas ~ '^[0-9a-f]{64}$'),
   constraint pengesahan_cap check (((cap_waktu is null) or (sidik_kunci is not null))),
-  constraint pengesahan_diperiksa check (((sidik_kunci is not null) = (not (tanda_tangan is distinct from 'elektronik')))),
+  constraint pengesahan_diperiksa check ((format_lama
+      or ((sidik_kunci is not null) = (not (tanda_tangan is distinct from 'elektronik'))))) not valid,
   constraint pengesahan_dua_orang check (pembanding_id <> disahkan_oleh),
   check (jumlah > 0),
   check ((kegiatan = any (array['usulan', 'usulan_kemensos', 'kelayakan', 'pbi']))),
+  constraint pengesahan_lama check (((not format_lama) or (status <> 'beku'))) not valid,
   check (nomor_surat ~ '\S'),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
-  constraint pengesahan_sah check (((num_nulls(disahkan_oleh, disahkan_at, tanda_tangan, berkas, pembanding_id,
+  constraint pengesahan_sah check ((format_lama
+      or ((num_nulls(disahkan_oleh, disahkan_at, tanda_tangan, berkas, pembanding_id,
       usul_id) = case when (status = any (array['disahkan', 'dikirim'])) then 0 else 6 end)
-      and ((status <> all (array['disahkan', 'dikirim'])) or (surat_hash is not null)))),
+      and ((status <> all (array['disahkan', 'dikirim'])) or (surat_hash is not null))))) not valid,
   check ((status = any (array['beku', 'disahkan', 'dikirim', 'bubar']))),
   constraint pengesahan_surat check ((num_nulls(surat_hash, nomor_surat, tanggal_surat, penandatangan_id) = any (array[0,
       4]))),
@@ -1782,7 +1786,8 @@ create table kuota (
   constraint kuota_isi unique (kuota_id, program, jumlah, kode_kabkota),
   check (dasar ~ '\S'),
   check (jumlah >= 0),
-  check (((peran = 'pusdatin') or ((peran = 'kepala_opd') and (pencatatan_id is not null)))) not valid,
+  check (((peran = 'pusdatin') or ((peran = 'kepala_opd') and (pencatatan_id is not null)) or ((peran = 'menteri')
+      and (petugas_sesi() is null)))) not valid,
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint kuota_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -1833,14 +1838,16 @@ create table penetapan (
   petugas_id uuid not null,
   peran text default 'menteri' not null,
   tugas text not null,
-  penugasan_kedua_id uuid not null,
-  petugas_kedua_id uuid not null,
+  penugasan_kedua_id uuid,
+  petugas_kedua_id uuid,
   peran_kedua text default 'pusdatin' not null,
-  tugas_kedua text not null,
+  tugas_kedua text,
   waktu timestamptz default jam() not null,
   primary key (penetapan_id),
   constraint penetapan_isi unique (penetapan_id, periode, kode_wilayah, petugas_id, tugas),
   constraint penetapan_satu unique (periode, kode_wilayah),
+  constraint penetapan_berdua check (((num_nulls(penugasan_kedua_id, petugas_kedua_id, tugas_kedua) = 0)
+      or (petugas_sesi() is null))) not valid,
   check (dasar ~ '\S'),
   constraint penetapan_dua_orang check (petugas_id <> petugas_kedua_id),
   check ((kode_wilayah ~ '^([0-9]{4})?$')),
@@ -5335,7 +5342,11 @@ begin
              where g.tiket = kode and g.jumlah >= 5 and g.terakhir > public.jam() - interval '1 hour') then
     return;
   end if;
-  select * into t from public.tiket x where x.tiket = kode and x.kode_kabkota = left(kode, 4);
+  if length(kode) = 11 then
+    select * into t from public.tiket x where x.tiket = kode;
+  else
+    select * into t from public.tiket x where x.tiket = kode and x.kode_kabkota = left(kode, 4);
+  end if;
   if t.tiket is null then return; end if;
   if t.pin_bi is distinct from pin then
     insert into public.tiket_gagal as g (tiket, jumlah, terakhir) values (kode, 1, public.jam())

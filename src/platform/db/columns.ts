@@ -1553,6 +1553,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     disahkan_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    format_lama: 'boolean',
   },
   pengesahan_butir: {
     pengesahan_id: 'uuid',

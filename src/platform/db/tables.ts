@@ -1535,10 +1535,10 @@ export interface Penetapan {
   petugas_id: string
   peran: Generated<string>
   tugas: string
-  penugasan_kedua_id: string
-  petugas_kedua_id: string
+  penugasan_kedua_id: string | null
+  petugas_kedua_id: string | null
   peran_kedua: Generated<string>
-  tugas_kedua: string
+  tugas_kedua: string | null
   waktu: Generated<Date>
 }
 
@@ -1687,6 +1687,7 @@ export interface Pengesahan {
   created_at: Generated<Date>
   disahkan_at: Date | null
   kode_kabkota: string
+  format_lama: Generated<boolean>
 }
 
 export interface PengesahanButir {
