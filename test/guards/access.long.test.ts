@@ -72,7 +72,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//

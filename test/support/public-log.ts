@@ -14,7 +14,7 @@ import { createOfficeApp } from './office-client.ts'
 import { act, actor, type Regency } from './regency.ts'
 
 /** A regency's log on a port of its own, with as many witnesses as a test starts. Close it in `after`. */
-export async function openPublicLog(regency: Regency) {
+export async function openPublicLog(regency: Regency, step = 1) {
   const app = createOfficeApp(logRoutes(regency.testDb.db))
   const address = await app.listen({ host: '127.0.0.1', port: 0 })
   const closers: (() => unknown)[] = [() => app.close()]
@@ -22,7 +22,11 @@ export async function openPublicLog(regency: Regency) {
     address,
     remote: openRemoteLog(address),
     sequence: (...witnesses: Witness[]) =>
-      runSequencer(regency.setara, { ...actor('sistem'), kabkota: '*' }, { alamat: address, witnesses }),
+      runSequencer(
+        regency.setara,
+        { ...actor('sistem'), kabkota: '*' },
+        { alamat: address, witnesses, step },
+      ),
     async startWitness() {
       const folder = mkdtempSync(join(tmpdir(), 'setara-saksi-'))
       const own = new LogWitness('saksi.test', openWitnessFolder(folder), openRemoteLog(address), null)

@@ -10,6 +10,7 @@ const start = performance.now()
 await runSequencer({ db, keystore: openKeystore(keyDir) }, sistem, {
   alamat: 'http://localhost',
   witnesses: [],
+  step: 1,
 })
 const seconds = (performance.now() - start) / 1000
 console.log(JSON.stringify({ seconds, peak_mib: process.resourceUsage().maxRSS / 1024 }))

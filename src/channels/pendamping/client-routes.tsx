@@ -31,6 +31,7 @@ import { renewClientPin } from './renew-client-pin.ts'
 import { requirePendamping } from './request-session.ts'
 import { runPendamping } from './run-pendamping.ts'
 import { isSent, startDampingan } from './start-case.ts'
+import { promiseTicket } from '../../oversight/log/receipt-store.ts'
 import { KnownSheetPage, ReceiptPage } from './receipt-pages.tsx'
 
 /** Enough for a photo, a one-minute recording or a short video from a telephone. */
@@ -174,7 +175,8 @@ async function takeUsulan(
   if (receipt === null) return sendPage(reply, <KnownSheetPage context={context} />)
   const alamat = `${deps.asal.origin}${addressOf(context.bahasa, '/kasus/cabut')}`
   const { persetujuan } = read.input
-  return sendPage(reply, <ReceiptPage {...{ context, receipt, pendamping, persetujuan, alamat }} />)
+  const logged = { receipt: await promiseTicket(deps, receipt.tiket), alamat: deps.asal.origin }
+  return sendPage(reply, <ReceiptPage {...{ context, receipt, pendamping, persetujuan, alamat, logged }} />)
 }
 
 /** The villages where the organisation is accredited, by name. */

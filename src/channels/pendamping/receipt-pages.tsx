@@ -11,6 +11,7 @@ import { addressOf, fill, wordsIn } from '../../platform/web/words/words.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { TiketPin } from '../../platform/web/ticket-pin.tsx'
 import type { Pendamping, NewPersetujuan } from './pendamping.ts'
+import { LogReceiptSection, type ShownReceipt } from '../../oversight/log/receipt-section.tsx'
 
 /** What the client takes home: ticket, PIN, who helped, what was agreed, and how to withdraw the consent. */
 export function ReceiptPage(props: {
@@ -19,6 +20,7 @@ export function ReceiptPage(props: {
   pendamping: Pendamping
   persetujuan: NewPersetujuan
   alamat: string
+  logged: ShownReceipt
 }) {
   const { context, receipt, pendamping, persetujuan } = props
   const { pendamping: kata, kasus, umum } = wordsIn(context.bahasa)
@@ -51,6 +53,7 @@ export function ReceiptPage(props: {
         {kata.terima.cabut} <strong>{props.alamat}</strong>
       </p>
       <p class="govuk-body">{kata.gratis}</p>
+      <LogReceiptSection context={context} {...props.logged} />
     </Page>
   )
 }

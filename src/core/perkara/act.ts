@@ -101,7 +101,7 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly aside?: boolean
   /** The notice to the person, if the new status does not already have one. */
   readonly kabar?: KodeKabar
-  /** `batch`: the caller writes one audit entry for all cases. */
+  /** `batch`: one audit entry holds the hash of all steps, and the caller writes what the batch is. */
   readonly audit?: 'case' | 'batch'
 }
 

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
@@ -44,7 +45,10 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
     stepped.filter(({ perkara }) => perkara.urutan > 0),
     holidays,
   )
-  if (declared.audit !== 'batch') await recordAuditBulk(act, taken.map(auditOf(declared.kind)))
+  await recordAuditBulk(
+    act,
+    declared.audit === 'batch' ? sealsOf(stepped) : taken.map(auditOf(declared.kind)),
+  )
   await tellKabar(act, declared, stepped)
   for (const { perkara, option } of stepped.filter((one) => isHourly(ruleOf(one))))
     await enqueue(act.tx, {
@@ -227,6 +231,19 @@ function auditOf(kind: Kind) {
       isi: initials ? { ...isi, tindakan: step.tindakan } : isi,
     }
   }
+}
+
+/** For each regency one entry with the hash of a batch's steps, so that the public log commits to each of them. */
+function sealsOf(taken: readonly Taken[]) {
+  return [...Map.groupBy(taken, ({ perkara }) => perkara.kode_kabkota)].map(([kode_kabkota, own]) => {
+    const lines = own.map(({ perkara, input, option: { step } }) =>
+      [perkara.perkara_id, perkara.urutan + 1, step.tindakan, step.ke, input.alasan ?? []].flat().join(),
+    )
+    const hash = createHash('sha256')
+    for (const line of lines.toSorted()) hash.update(createHash('sha256').update(line).digest())
+    const isi = { akar: hash.digest('hex'), tindakan: own[0]?.option.step.tindakan ?? '' }
+    return { jenis: 'perkara.seal_steps', kode_kabkota, subject_id: null, isi }
+  })
 }
 
 async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {

@@ -10,6 +10,7 @@ import { runCheck, runMatch, runRounds } from '../../records/padan/pemadanan-job
 import { runUnmatched, UNMATCHED_JOB } from '../../benefits/penetapan/skip-checks.ts'
 import { readWitnesses } from '../../oversight/log/ask-witnesses.ts'
 import { deleteOldAnswered } from '../../channels/citizen/sms/answer-whatsapp.ts'
+import { GROWTH_STEP } from '../../oversight/log/sequence.ts'
 import { KABAR_SMS, sendKabar } from '../../channels/citizen/sms/send-sms.ts'
 import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-store.ts'
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
@@ -37,7 +38,11 @@ export function createJobs(
     ...setara,
     impor: createImporDeps(setara),
     openModel: openModelIndividu,
-    logSettings: { alamat: setara.config.alamat, witnesses: readWitnesses(setara.config.saksi) },
+    logSettings: {
+      alamat: setara.config.alamat,
+      witnesses: readWitnesses(setara.config.saksi),
+      step: GROWTH_STEP,
+    },
     sampel_per_10000: setara.config.sampel_per_10000,
   }
   return joinJobs([

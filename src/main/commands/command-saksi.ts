@@ -9,7 +9,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { explain } from '../adapters/explain.ts'
 import { untilStopped } from '../adapters/until-stopped.ts'
 import type { CommandInput } from './command.ts'
-import { readLogKey } from './command-log-periksa.ts'
+import { readGiven, readLogKey } from './command-log-periksa.ts'
 import { readNumber } from './option.ts'
 
 const EVERY_MS = 30_000
@@ -30,6 +30,7 @@ export async function run({ options, switches, arguments: [address = ''] }: Comm
     readLogKey(options['kunci']),
   )
   await witness.follow()
+  if (options['janji']) await takePromise(witness, options['janji'])
   if (witness.alarm === '')
     console.log(
       `Log diikuti sampai ${witness.copied?.size} entri. Kuncinya: ${witness.folder.read('vkey').trim()}`,
@@ -41,6 +42,12 @@ export async function run({ options, switches, arguments: [address = ''] }: Comm
     `${witness.alarm}\nBuktinya tersimpan di ${witness.folder.path}. Untuk mengikuti log lagi, pakai folder baru.`,
   )
   return ALARMED
+}
+
+async function takePromise(witness: LogWitness, path: string): Promise<void> {
+  if (!(await witness.takePromise((await readGiven(path)).toString())))
+    throw new LaunchProblem(`${path} bukan janji yang sah dari log ini.`, 'Minta berkas janji.txt yang utuh.')
+  await witness.follow()
 }
 
 async function serve(witness: LogWitness, port: number, host: string | undefined): Promise<void> {

@@ -32,6 +32,7 @@ import type { Config } from '../settings/config.ts'
 import { writeOldAngka } from './demo-angka.ts'
 import { openDemoClock, startClock } from './demo-clock.ts'
 import { type DemoNotes, readNotes, writeNotes } from './demo-notes.ts'
+import { startDemoWitness } from './demo-witness.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
@@ -91,8 +92,10 @@ export async function startDemo(
   const contoh = await createDemoRegister(plan, dir)
   const others = plan.today === undefined ? [] : await createOtherRegencies(plan, dir, contoh.dukcapilFile)
   const dukcapil = await spawnDukcapil(contoh.dukcapilFile)
+  const witness = await startDemoWitness(address, join(dir, 'saksi'))
+  const saksi = `${setara.config.saksi} ${witness.setting}`
   // in so small a regency the usual sample would often be empty: half of the cases never are
-  const config = { ...setara.config, dukcapil_url: dukcapil.url, sampel_per_10000: 5_000 }
+  const config = { ...setara.config, dukcapil_url: dukcapil.url, sampel_per_10000: 5_000, saksi }
   const withRegistry = { ...setara, config }
   let worker: Worker | null = null
   const play = async () => {
@@ -109,6 +112,7 @@ export async function startDemo(
     registry: createPadanDeps(withRegistry),
     async stop() {
       await worker?.stop()
+      witness.stop()
       await dukcapil.stop()
     },
   }

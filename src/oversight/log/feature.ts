@@ -7,6 +7,7 @@ export const feature: Feature<{ logSettings: LogSettings }> = {
   }),
   routes: async () => {
     const { logRoutes } = await import('./log-routes.ts')
-    return ({ db }) => [logRoutes(db)]
+    const { receiptRoutes } = await import('./receipt-routes.tsx')
+    return ({ db, keystore }) => [logRoutes(db), receiptRoutes({ db, keystore })]
   },
 }

@@ -8,6 +8,8 @@ export interface Logged {
   jenis: string
   komitmen: Buffer
   isi: string | null
+  perkara_id: string | null
+  kode_kabkota: string
 }
 
 /** Makes the leaf of an audit entry: a commitment, and nothing that says what it is about. */
@@ -16,8 +18,12 @@ export function createLeafMaker(keystore: Keystore): (entry: Logged) => Buffer {
   return ({ audit_id, komitmen, isi }) => {
     // An entry about nobody has no salt, so a count in it could be found by trying.
     const c = isi === null ? komitmen : createHmac('sha256', key).update(audit_id).update(komitmen).digest()
-    return Buffer.from(`{"c":"${c.toString('base64')}","v":1}`)
+    return writeCommitment(c)
   }
+}
+
+export function writeCommitment(c: Buffer): Buffer {
+  return Buffer.from(`{"c":"${c.toString('base64')}","v":1}`)
 }
 
 /** A leaf that everybody can read. `t` says what it is. */

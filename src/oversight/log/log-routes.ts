@@ -2,6 +2,7 @@ import type { FastifyReply } from 'fastify'
 import type { Routes } from '../../core/perkara/declare-feature.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { sendAnswer } from '../../platform/http/answer.ts'
+import { readTablePart, TABLES } from './table-leaves.ts'
 import { cutTile, readPath } from './tiles.ts'
 
 const ANYBODY = { 'access-control-allow-origin': '*' }
@@ -13,7 +14,7 @@ const TILE = {
   'cache-control': 'public, max-age=3600',
 }
 
-/** The log as c2sp.org/tlog-tiles has it, and its verifier key. */
+/** The log as c2sp.org/tlog-tiles has it, its verifier key, and the published tables as their leaves hash them. */
 export function logRoutes({ publik }: Database): Routes {
   const send = (reply: FastifyReply, body: string | Buffer | null | undefined): FastifyReply =>
     body
@@ -24,6 +25,12 @@ export function logRoutes({ publik }: Database): Routes {
   return (app) => {
     app.get('/log/checkpoint', async (_request, reply) => send(reply, (await readHead())?.catatan))
     app.get('/log/vkey', async (_request, reply) => send(reply, (await readHead())?.vkey))
+    app.get<{ Params: { '*': string } }>('/log/tabel/*', async (request, reply) => {
+      const [, name, periode = '', kode_kabkota = ''] =
+        /^(\w+)\/(\d{4}-[\dT]\d)\/(\d{4})$/.exec(request.params['*']) ?? []
+      const nama = TABLES.find((one) => one === name)
+      return send(reply, nama && (await readTablePart(publik, { nama, periode, kode_kabkota })))
+    })
     app.get<{ Params: { '*': string } }>('/log/tile/*', async (request, reply) => {
       const place = readPath(`tile/${request.params['*']}`)
       if (!place) return send(reply, null)

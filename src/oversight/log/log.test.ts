@@ -7,6 +7,7 @@ import { entriesFor, openPublicLog, writeEntries } from '../../../test/support/p
 import { act, createRegency } from '../../../test/support/regency.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { PROGRAMS } from '../../benefits/program/load-programs.ts'
 import { findSequencer, publish, storeEntries } from './log-store.ts'
 import { findSignature, openCheckpoint, readCheckpoint } from './note.ts'
 import { openRemoteLog, readEntries } from './remote-log.ts'
@@ -65,9 +66,13 @@ test('every audit entry is in the log once, also one that commits late, and a le
   await late
   await log.sequence()
   await log.sequence()
-  const [{ n }] = await query('select count(*)::int as n from audit')
-  assert.deepEqual([before, (await head()).size], [n - 3 + 1, n + 1])
-  const [first, ...others] = (await entries()).map(String)
+  const [{ n }] = await query(
+    'select ((select count(*) from audit) + (select count(*) from tiket))::int as n',
+  )
+  const size = n + 1 + PROGRAMS.length
+  assert.deepEqual([before, (await head()).size], [size - 3, size])
+  const [first, ...later] = (await entries()).map(String)
+  const others = later.filter((leaf) => !leaf.includes('"t":"aturan"'))
   assert.match(first ?? '', /"t":"mulai"/)
   assert.equal(new Set(others).size, n)
   for (const leaf of others) assert.match(leaf, /^\{"c":"[\w+/]{43}=","v":1\}$/)
@@ -76,7 +81,7 @@ test('every audit entry is in the log once, also one that commits late, and a le
   )
   assert.ok(personal.length > 0 && personal.every(({ c }) => others.includes(`{"c":"${c}","v":1}`)))
   await query('delete from keys.subject_key')
-  assert.match((await check()).stdout, new RegExp(`^SAH: ${n + 1} entri`))
+  assert.match((await check()).stdout, new RegExp(`^SAH: ${size} entri`))
   assert.equal((await fetch(`${log.address}/log/tile/0/009`)).status, 404)
 
   await query(

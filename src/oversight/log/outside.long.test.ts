@@ -12,6 +12,7 @@ import { openPublicLog, writeEntries } from '../../../test/support/public-log.ts
 import { createRegency } from '../../../test/support/regency.ts'
 import { roleUrls } from '../../platform/db/prepare-database.ts'
 import { openKeystore } from '../../platform/keys/keys.ts'
+import { PROGRAMS } from '../../benefits/program/load-programs.ts'
 import { findMisfit } from './check-log.ts'
 import { readCheckpoint } from './note.ts'
 import { ENTRIES, pathOf, readBundle, WIDTH, widthAt } from './tiles.ts'
@@ -55,7 +56,10 @@ test('kill -9 between the tiles and the checkpoint loses and doubles nothing', a
   assert.equal((await head()).size, older.size)
   await log.sequence()
   const now = await head()
-  assert.deepEqual([now.size, await count('log_leaf')], Array(2).fill((await count('audit')) + 1))
+  assert.deepEqual(
+    [now.size, await count('log_leaf')],
+    Array(2).fill((await count('audit')) + 1 + PROGRAMS.length),
+  )
   assert.equal(await findMisfit(now, log.remote.readTile), null)
 })
 

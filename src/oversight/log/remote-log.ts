@@ -32,6 +32,8 @@ export interface RemoteLog {
   /** The key that the site itself names: to be trusted only at the first contact. */
   readKey(): Promise<Verifier>
   readTile: ReadTile
+  /** A part of a published table, by `name/period/regency`. Only the site has them. */
+  readTable(path: string): Promise<string>
 }
 
 /** `address`: of the site or the witness, with or without `/log`. */
@@ -52,6 +54,7 @@ export function openRemoteLog(address: string): RemoteLog {
   }
   return {
     readNote: async () => (await get('checkpoint')).toString(),
+    readTable: async (path) => (await get(`tabel/${path}`)).toString(),
     async readKey() {
       const verifier = readVerifier((await get('vkey')).toString())
       if (verifier?.kind !== LOG_KEY) throw unreadable('vkey')

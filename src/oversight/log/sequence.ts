@@ -1,11 +1,16 @@
+import { randomBytes } from 'node:crypto'
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { askWitnesses, type Witness } from './ask-witnesses.ts'
-import { createLeafMaker, type Logged } from './leaves.ts'
+import { recordEarlierSteps } from './earlier-steps.ts'
+import { createLeafMaker, type Logged, writeCommitment } from './leaves.ts'
 import { append, dropKnown, type Gap, lockSequencer, readPlace, saveSequencer } from './log-store.ts'
+import { openLeavesOf, ruleLeaves } from './open-leaves.ts'
+import { createOpener, leafOfTicket } from './receipt.ts'
 import { beginLog } from './renew-log.ts'
+import { findTableLeaves } from './table-leaves.ts'
 
 export const LOG_JOB = 'log.susun'
 
@@ -13,7 +18,12 @@ export interface LogSettings {
   /** The site's address, from which a new log takes its name. */
   alamat: string
   witnesses: readonly Witness[]
+  /** The log grows by multiples of this. */
+  step: number
 }
+
+/** Otherwise somebody who proposes a neighbour at night could count the new leaves, and learn whether the register knew her. */
+export const GROWTH_STEP = 64
 
 /** Numbers of audit entries that one transaction looks at. */
 const BATCH = 20_000
@@ -30,11 +40,25 @@ export async function runSequencer(deps: ActDeps, sistem: Actor, settings: LogSe
   let isDone = false
   for (let isFirst = true; !isDone; isFirst = false)
     isDone = await runAct(deps, sistem, (act) => sequenceNext(act, settings, isFirst))
+  for (let hasMore = true; hasMore; ) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
   await askWitnesses(deps, sistem, settings.witnesses)
 }
 
+/** Adds changed programme files and the next published table. False when there was nothing. */
+async function addPublished(act: Act, { db }: ActDeps): Promise<boolean> {
+  const state = await lockSequencer(act)
+  const entries = await dropKnown(act, [...ruleLeaves(), ...(await findTableLeaves(act, db.publik))])
+  if (!state || entries.length === 0) return false
+  await append(act, state, entries)
+  return true
+}
+
 async function sequenceNext(act: Act, settings: LogSettings, withGaps: boolean): Promise<boolean> {
-  let state = (await lockSequencer(act)) ?? (await beginLog(act, settings.alamat, null))
+  let state = await lockSequencer(act)
+  if (!state) {
+    await recordEarlierSteps(act)
+    state = await beginLog(act, settings.alamat, null)
+  }
   if (state.tempat !== (await readPlace(act))) {
     // With a witness the operator chooses: its copy may have what the backup lacks.
     if (settings.witnesses.length > 0) throw new Problem('log.tertahan')
@@ -45,12 +69,33 @@ async function sequenceNext(act: Act, settings: LogSettings, withGaps: boolean):
   const fresh: Gap[] = kursor > state.kursor ? [[state.kursor + 1, kursor, now]] : []
   const asked = [...(withGaps ? state.celah : []), ...fresh]
   const rows = await readEntries(act, asked)
-  const entries = await dropKnown(act, rows.map(createLeafMaker(act.keystore)))
-  if (entries.length > 0) await append(act, state, entries)
+  const entries = await dropKnown(act, [
+    ...rows.map(createLeafMaker(act.keystore)),
+    ...rows.flatMap(openLeavesOf),
+    ...(await findTicketLeaves(act, rows)),
+  ])
+  if (entries.length > 0) await append(act, state, blur(entries, settings.step))
   const open = findGaps(asked, rows).filter(([, , since]) => since > now - GAP_MS)
   const celah = joinGaps([...(withGaps ? [] : state.celah), ...open])
   await saveSequencer(act, { ...state, kursor, celah })
   return kursor >= last
+}
+
+/** Fills up with random leaves and sorts, so that neither the number nor the order of the leaves tells what happened. */
+function blur(entries: readonly Buffer[], step: number): Buffer[] {
+  const length = (step - (entries.length % step)) % step
+  const fillers = Array.from({ length }, () => writeCommitment(randomBytes(32)))
+  return [...entries, ...fillers].toSorted((a, b) => a.compare(b))
+}
+
+/** A maker's ticket is handed out with the first step of its case, which has an audit entry. */
+async function findTicketLeaves({ tx, keystore }: Act, entries: readonly Logged[]): Promise<Buffer[]> {
+  const cases = [...new Set(entries.flatMap(({ perkara_id }) => perkara_id ?? []))]
+  if (cases.length === 0) return []
+  const { rows } = await sql<{ tiket: string }>`
+    select tiket from tiket where perkara_id = any (${cases}::uuid[]) and sebagai = 'pembuat'`.execute(tx)
+  const open = createOpener(keystore)
+  return rows.map(({ tiket }) => leafOfTicket(open(tiket)))
 }
 
 /** The highest number that was handed out, and the real time: the demo's clock jumps. */
@@ -66,7 +111,7 @@ async function readEntries({ tx }: Act, ranges: readonly Gap[]): Promise<(Logged
   if (ranges.length === 0) return []
   const within = ranges.map(([from, to]) => sql`a.n between ${from} and ${to}`)
   const { rows } = await sql<Logged & { n: number }>`
-    select a.n::float8 as n, audit_id, jenis, komitmen, isi from audit a
+    select a.n::float8 as n, audit_id, jenis, komitmen, isi, perkara_id, kode_kabkota from audit a
     where ${sql.join(within, sql` or `)} order by a.n`.execute(tx)
   return rows
 }

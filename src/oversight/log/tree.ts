@@ -109,3 +109,15 @@ export function isConsistent(older: Head, newer: Head, proof: readonly Buffer[])
   }
   return oldHash.equals(older.root) && newHash.equals(newer.root)
 }
+
+/** Where a leaf's hash stands under this root; null when nowhere. The search begins at the newest. */
+export async function findLeaf(hash: Buffer, head: Head, read: ReadTile): Promise<number | null> {
+  for (let index = Math.ceil(head.size / WIDTH) - 1; index >= 0; index--) {
+    const tile = await read({ level: 0, index, width: widthAt(head.size, 0, index) })
+    const at = hashesIn(tile).findIndex((one) => one.equals(hash))
+    if (at < 0) continue
+    const found = index * WIDTH + at
+    return isIncluded(hash, found, await openTree(head.size, read).proveInclusion(found), head) ? found : null
+  }
+  return null
+}

@@ -5,7 +5,7 @@ import type { LogWitness } from './witness.ts'
 const MOST_BYTES = 100_000
 const NOT_FOUND = { status: 404, body: 'not found\n' }
 
-/** POST /add-checkpoint for the log, and the copy under /log, at the same paths as on the site. */
+/** POST /add-checkpoint for the log, POST /janji for a citizen's promise, and the copy under /log, at the same paths as on the site. */
 export function createWitnessServer(witness: LogWitness): Server {
   return createServer((request, response) => {
     answer(witness, request).then(
@@ -26,13 +26,16 @@ async function answer(
   request: IncomingMessage,
 ): Promise<{ status: number; body: string | Buffer }> {
   const { method, url = '' } = request
-  if (method === 'POST' && url === '/add-checkpoint') {
+  if (method === 'POST' && ['/add-checkpoint', '/janji'].includes(url)) {
     let text = ''
     for await (const chunk of request.setEncoding('utf8')) {
       text += chunk
       if (text.length > MOST_BYTES) return { status: 413, body: 'too long\n' }
     }
-    return witness.addCheckpoint(text)
+    if (url === '/add-checkpoint') return witness.addCheckpoint(text)
+    return (await witness.takePromise(text))
+      ? { status: 202, body: 'Janji diterima, dan diperiksa sesudah batas waktunya.\n' }
+      : { status: 422, body: 'TIDAK SAH: ini bukan janji dari log yang diikuti.\n' }
   }
   const { copied } = witness
   if (method !== 'GET' || !copied) return NOT_FOUND

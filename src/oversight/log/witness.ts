@@ -10,9 +10,10 @@ import {
   type Verifier,
   WITNESS_KEY,
 } from './note.ts'
+import { openPromise } from './receipt.ts'
 import { readEntries, type RemoteLog } from './remote-log.ts'
 import { appendEntries, type ReadTile } from './tiles.ts'
-import { isConsistent, openTree } from './tree.ts'
+import { findLeaf, isConsistent, openTree } from './tree.ts'
 import type { WitnessFolder } from './witness-folder.ts'
 
 /** The files of the folder: the log's key, the newest cosigned checkpoint, that of the copy, and why it cosigns no more. */
@@ -20,6 +21,9 @@ const VKEY = 'vkey'
 const COSIGNED = 'checkpoint-disaksikan'
 const COPIED = 'checkpoint'
 const ALARM = 'alarm.txt'
+/** The log's earlier keys, and the promises that are not kept yet. */
+const OLD_VKEYS = 'vkey-lama'
+const PROMISES = 'janji.json'
 
 const ALARMS = {
   kunci:
@@ -27,6 +31,7 @@ const ALARMS = {
   mundur: 'Log menjadi lebih pendek: ada entri yang dibuang.',
   berubah:
     'Isi log tidak menyambung dengan yang sudah disaksikan: ada entri yang diubah, dibuang, atau ditukar.',
+  janji: 'Log menandatangani janji, tetapi sesudah batas waktunya entri itu tidak ada di dalamnya.',
 } as const
 
 const REQUEST = /^old (0|[1-9]\d{0,14})\n((?:[A-Za-z0-9+/]{43}=\n){0,63})\n([^]+)$/
@@ -72,6 +77,7 @@ export class LogWitness {
   follow(): Promise<void> {
     return this.#inTurn(async () => {
       if (this.alarm !== '') return
+      const asked = new Date()
       const note = await this.#log.readNote()
       const known = readVerifier(this.folder.read(VKEY)) ?? (await this.#log.readKey())
       const next = openCheckpoint(note, known)
@@ -84,9 +90,44 @@ export class LogWitness {
           return this.raise(ALARMS.berubah, note)
       const signed = `${note}${cosign(next.text, this.signer, new Date())}`
       this.folder.write(COSIGNED, signed)
+      if (announced) this.folder.write(OLD_VKEYS, `${this.folder.read(OLD_VKEYS)}${known.vkey}\n`)
       this.folder.write(VKEY, `${(announced ?? known).vkey}\n`)
       this.folder.write(COPIED, signed)
+      await this.#judgePromises(next, asked)
     })
+  }
+
+  /** Takes a citizen's promise, to be judged when it is due. Only its signed part is kept, which names no ticket. False: not valid. */
+  takePromise(file: string): Promise<boolean> {
+    return this.#inTurn(async () => {
+      const keys = `${this.folder.read(VKEY)}${this.folder.read(OLD_VKEYS)}`.split('\n')
+      const promise = keys
+        .flatMap((vkey) => readVerifier(vkey) ?? [])
+        .map((key) => openPromise(file, key))
+        .find(Boolean)
+      if (!promise) return false
+      const waiting = this.#readPromises()
+      const [hash, until] = [promise.hash.toString('hex'), promise.until.getTime()]
+      if (until < (waiting[hash]?.until ?? Infinity))
+        this.folder.write(PROMISES, JSON.stringify({ ...waiting, [hash]: { until, note: promise.note } }))
+      return true
+    })
+  }
+
+  #readPromises(): Record<string, { until: number; note: string }> {
+    return JSON.parse(this.folder.read(PROMISES) || '{}')
+  }
+
+  /** `asked`: the site gave this checkpoint as its newest after that time. */
+  async #judgePromises(checkpoint: Checkpoint, asked: Date): Promise<void> {
+    const waiting = this.#readPromises()
+    for (const [hash, { until, note }] of Object.entries(waiting)) {
+      if (until >= asked.getTime()) continue
+      if ((await findLeaf(Buffer.from(hash, 'hex'), checkpoint, this.readTile)) === null)
+        return this.raise(ALARMS.janji, note)
+      delete waiting[hash]
+      this.folder.write(PROMISES, JSON.stringify(waiting))
+    }
   }
 
   /** Returns the newest key that the new entries announce. */

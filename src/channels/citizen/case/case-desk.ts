@@ -9,6 +9,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
 import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
+import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
@@ -60,6 +61,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
         return {
           ...own,
           ...(await readReportPart(act, perkara, holder, own)),
+          logged: holder.sebagai === 'pembuat' ? await findLogReceipt(act, holder.tiket) : null,
           ticket: await readTicketUse(act, holder, isOpening),
         }
       }),

@@ -10,6 +10,7 @@ import { formatTanggalOf } from '../../../platform/web/words/format.ts'
 import { addressOf, fill, type Words, wordsIn } from '../../../platform/web/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
+import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'
 import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
 import { Voice } from '../help/voice.tsx'
 import { wordsOfAct } from './act-words.ts'
@@ -119,6 +120,8 @@ interface CaseProps {
   session: string
   newId(): string
   outcome?: Outcome
+  /** The site's address, for the QR code. */
+  alamat?: string
 }
 
 /** The result of a form of this page. */
@@ -139,7 +142,7 @@ export function isWrong({ form, foto, penilaian, report }: Outcome): boolean {
  * The reader's own case, of any kind: its status, the next step and its due date, the reasons, and what the reader
  * can do.
  */
-export function CasePage({ context, own, session, newId, outcome = {} }: CaseProps) {
+export function CasePage({ context, own, session, newId, outcome = {}, alamat = '' }: CaseProps) {
   const { kasus: kata, bantuan } = wordsIn(context.bahasa)
   const { form, foto, penilaian } = outcome
   const title = titleOf(context.bahasa, own)
@@ -172,6 +175,7 @@ export function CasePage({ context, own, session, newId, outcome = {} }: CasePro
         />
       )}
       {own.openings && <OpeningsSection context={context} openings={own.openings} />}
+      <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
       <KantorDesaSection context={context} kantor={own.kantorDesa} />
       {own.kantor && (
         <section>

@@ -248,7 +248,7 @@ export class CasePages {
     const usulan = own.usulan && { ...own.usulan, pendamping: null, fotoList: [] }
     const bare = { own: { ...own, usulan }, session: '', newId: () => '' }
     const [page = '', less = ''] = [props, bare].map((one) =>
-      renderPage(<CasePage {...{ context, outcome, ...one }} />),
+      renderPage(<CasePage {...{ context, outcome, ...one }} alamat={this.#deps.alamat} />),
     )
     const status = isWrong(outcome) ? 422 : 200
     return sendAnswer(reply, equalAnswer(page, less, { status, isGzip: acceptsGzip(request) }))

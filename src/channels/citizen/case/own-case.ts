@@ -17,6 +17,7 @@ import type { Foto } from '../../../intake/usulan/foto-store.ts'
 import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
+import type { LogReceipt } from '../../../oversight/log/receipt-store.ts'
 import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './read-recorded.ts'
 
@@ -73,6 +74,8 @@ export interface OwnCase {
   outside?: { daerah: string; jawaban: string | null }
   /** Who else may know the PIN, and when the ticket was used. */
   ticket?: TicketUse
+  /** The maker's ticket in the public log. */
+  logged?: LogReceipt | null
   /** They can get the letter that says that they are in the register. */
   hasSurat: boolean
   /** How to reach the social office of the case. */

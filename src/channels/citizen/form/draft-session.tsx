@@ -216,8 +216,15 @@ export class FormPages {
     const { tiket, pin } = draft.receipt
     const kode_desa = draft.answers['tempat']?.['kode_desa'] ?? ''
     const kantor = (await this.#deps.findKantorDesa?.(kode_desa)) ?? null
+    const logged = {
+      receipt: await this.#deps.form.promise(tiket),
+      alamat: `${request.protocol}://${request.host}`,
+    }
     const page = (
-      <ReceiptPage {...this.#context(request, draft.answers)} {...{ tiket, pin: pin ?? '', kantor }} />
+      <ReceiptPage
+        {...this.#context(request, draft.answers)}
+        {...{ tiket, pin: pin ?? '', kantor, logged }}
+      />
     )
     return sendPage(reply, 200, page)
   }

@@ -3,6 +3,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { createCode } from '../../../platform/lib/crockford.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { type LogReceipt, promiseTicket } from '../../../oversight/log/receipt-store.ts'
 import {
   createDraft,
   type Draft,
@@ -87,6 +88,11 @@ export class Form {
    */
   async send(code: string): Promise<Receipt | null> {
     return (await this.#sender.send(code)).receipt
+  }
+
+  /** The log's signed promise for the ticket of a sent form. */
+  promise(tiket: string): Promise<LogReceipt | null> {
+    return promiseTicket(this.#deps, tiket)
   }
 
   async #sendAll(codes: readonly string[]): Promise<{ receipt: Receipt | null }[]> {

@@ -4,6 +4,7 @@ import { WarningText } from '../../../platform/web/components/warning-text/warni
 import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { Page } from '../../../platform/web/page.tsx'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
+import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'
 import { KantorDesaSection } from '../help/kantor-pages.tsx'
 import { SmsWay } from '../front/front-pages.tsx'
 import { type FormContext, LargeCode } from './question-pages.tsx'
@@ -13,10 +14,11 @@ export interface ReceiptProps extends FormContext {
   pin: string
   /** The office of the village that the form named. */
   kantor: Kantor | null
+  logged: ShownReceipt
 }
 
 /** The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. */
-export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor }: ReceiptProps) {
+export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor, logged }: ReceiptProps) {
   const { usul, umum } = wordsIn(context.bahasa)
   const sms = `sms:?body=${encodeURIComponent(fill(usul.terimaSmsIsi, { tiket, pin }))}`
   return (
@@ -44,6 +46,7 @@ export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor }: Receip
         ))}
       </ol>
       <KantorDesaSection context={context} kantor={kantor} />
+      <LogReceiptSection context={context} {...logged} />
       <div class="tak-cetak">
         <form method="post" action={addressOf(context.bahasa, '/kasus')}>
           <input type="hidden" name="tiket" value={tiket} />

@@ -28,6 +28,7 @@ import { showBirthBack } from '../../../platform/web/words/say-birth.ts'
 import { isOutside } from '../place/outside-pages.tsx'
 import { declareUsulan, type Declared } from '../propose/declare-usulan.ts'
 import { type EntryFaults, type TypedSheet, SHEET_FIELDS, isScanned, readEntry, YA } from './entry.ts'
+import { promiseTicket } from '../../../oversight/log/receipt-store.ts'
 import { EntryPage } from './entry-pages.tsx'
 import { readNomorFormulir, caseOfFormulir, writeNomorFormulir } from './form-words.ts'
 import { getMakerTiket, givePin } from './give-pin.ts'
@@ -78,7 +79,7 @@ export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
         const tiket = await getMakerTiket(act, caseOfFormulir(nomor))
         return takeHanded(act, givePin, { peristiwa_id: uuid7(act.now), tiket })
       })
-      return sendAnswer(reply, receiptAnswer(deps, request, receipt))
+      return sendAnswer(reply, await receiptAnswer(deps, request, receipt))
     })
   }
 }
@@ -219,9 +220,25 @@ function formAnswer(request: FastifyRequest, isian: TypedSheet, galat?: EntryFau
   return htmlAnswer(renderPage(page), galat ? 422 : 200)
 }
 
-function receiptAnswer({ sms }: EntryDeps, request: FastifyRequest, receipt: Pick<Receipt, 'tiket' | 'pin'>) {
+async function receiptAnswer(
+  deps: EntryDeps,
+  request: FastifyRequest,
+  receipt: Pick<Receipt, 'tiket' | 'pin'>,
+) {
   const { tiket, pin } = receipt
+  const logged = {
+    receipt: await promiseTicket(deps, tiket),
+    alamat: `${request.protocol}://${request.host}`,
+  }
   return htmlAnswer(
-    renderPage(<ReceiptPage context={pageContext(request)} tiket={tiket} pin={pin ?? ''} sms={sms} />),
+    renderPage(
+      <ReceiptPage
+        context={pageContext(request)}
+        tiket={tiket}
+        pin={pin ?? ''}
+        sms={deps.sms}
+        logged={logged}
+      />,
+    ),
   )
 }

@@ -2,6 +2,7 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
 import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'
 
 interface ReceiptProps {
   context: PageContext
@@ -9,10 +10,11 @@ interface ReceiptProps {
   tiket: string
   pin: string
   sms: string
+  logged: ShownReceipt
 }
 
 /** A receipt to print and hand over: ticket and PIN in large type, no name, no NIK. */
-export function ReceiptPage({ context, tiket, pin, sms }: ReceiptProps) {
+export function ReceiptPage({ context, tiket, pin, sms, logged }: ReceiptProps) {
   const { formulir, umum } = wordsIn(context.bahasa)
   const { entri } = formulir
   return (
@@ -29,6 +31,7 @@ export function ReceiptPage({ context, tiket, pin, sms }: ReceiptProps) {
         {fill(entri.caraKata, { sms: sms === '' ? '' : fill(entri.caraSms, { nomor: sms }) })}
       </p>
       <WarningText prefix={umum.penting}>{entri.pinKata}</WarningText>
+      <LogReceiptSection context={context} {...logged} />
       <p class="govuk-body">
         <a class="govuk-link" href={addressOf(context.bahasa, '/petugas/formulir')}>
           {entri.berikut}

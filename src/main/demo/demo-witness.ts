@@ -1,0 +1,26 @@
+import { once } from 'node:events'
+import { openRemoteLog } from '../../oversight/log/remote-log.ts'
+import { LogWitness } from '../../oversight/log/witness.ts'
+import { openWitnessFolder } from '../../oversight/log/witness-folder.ts'
+import { createWitnessServer } from '../../oversight/log/witness-server.ts'
+
+const EVERY_MS = 20_000
+
+/** A witness in the demo's own process: it shows the mechanism, and is independent of nothing. `setting`: as SETARA_SAKSI. */
+export async function startDemoWitness(
+  address: string,
+  folder: string,
+): Promise<{ setting: string; stop(): void }> {
+  const witness = new LogWitness('saksi.contoh', openWitnessFolder(folder), openRemoteLog(address), null)
+  const server = createWitnessServer(witness).listen(0, '127.0.0.1').unref()
+  await once(server, 'listening')
+  // Until the worker has begun the log, there is nothing to read.
+  const timer = setInterval(() => void witness.follow().catch(() => {}), EVERY_MS).unref()
+  return {
+    setting: `${witness.signer.vkey}@http://127.0.0.1:${Object(server.address()).port}`,
+    stop() {
+      clearInterval(timer)
+      server.close().closeAllConnections()
+    },
+  }
+}

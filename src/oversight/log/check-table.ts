@@ -1,0 +1,76 @@
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { sidikOf } from '../../platform/keys/file-store.ts'
+import { readTable } from '../../core/perkara/read-table.ts'
+import type { RemoteLog } from './remote-log.ts'
+import { ABOVE, type TablePart } from './table-leaves.ts'
+
+const COLUMNS = ['periode', 'kode_wilayah'] as const
+const OTHERS = ['angka', 'jumlah', 'indikator', 'program', 'kelompok', 'bagian', 'dari', 'persen'] as const
+type Row = Readonly<Record<(typeof COLUMNS | typeof OTHERS)[number], string>>
+
+/** A number of a downloaded table, as the line that its part must have. */
+export interface Claim extends TablePart {
+  line: string
+}
+
+/** The counted numbers of a file from /angka: CSV, XLSX or JSON. `others`: lines of populations, surveys and unknown figures. */
+export async function readClaims(file: Buffer): Promise<{ claims: Claim[]; others: number }> {
+  const rows = await readRows(file).catch(() => [])
+  const claims = rows.flatMap(claimOf)
+  if (claims.length > 0) return { claims, others: rows.length - claims.length }
+  throw new LaunchProblem(
+    'Berkas itu tidak memuat angka hitungan dari /angka.',
+    'Pakai CSV, XLSX, atau JSON yang diunduh dari situsnya, dengan judul kolom aslinya.',
+  )
+}
+
+async function readRows(file: Buffer): Promise<readonly Row[]> {
+  if (!file.toString('utf8', 0, 20).trimStart().startsWith('{')) {
+    const wanted = { field: 'tabel', columns: COLUMNS, others: OTHERS, missing: 'galat.tabel', check() {} }
+    return (await readTable<keyof Row>(file, wanted)).rows
+  }
+  const { angka, nilai } = JSON.parse(file.toString().trimStart())
+  return (angka ?? nilai).map((one: Partial<Row>) =>
+    Object.fromEntries([...COLUMNS, ...OTHERS].map((name) => [name, String(one[name] ?? '')])),
+  )
+}
+
+function claimOf({ periode, kode_wilayah, ...row }: Row): Claim[] {
+  const kode_kabkota = kode_wilayah.length < ABOVE.length ? ABOVE : kode_wilayah.slice(0, ABOVE.length)
+  if (row.angka === 'penduduk') return []
+  if (row.angka !== '')
+    return [{ nama: 'angka', periode, kode_kabkota, line: [kode_wilayah, row.angka, row.jumlah].join() }]
+  const { indikator, program, kelompok, bagian, dari, persen } = row
+  if (bagian === '' || dari === '') return []
+  const exact = (100 * Number(bagian)) / Number(dari)
+  // a percent that does not follow from its counts makes a line that no table has
+  const isOff = persen !== '' && !(Math.abs(Number(persen.replace(',', '.')) - exact) < 1)
+  const cells = [kode_wilayah, indikator, program, kelompok, bagian, dari, ...(isOff ? [`${persen}%`] : [])]
+  return [{ nama: 'indikator', periode, kode_kabkota, line: cells.join() }]
+}
+
+/** Why these numbers are not those of the log's leaves `tabel`; null when all are. */
+export async function findFalseClaim(
+  claims: readonly Claim[],
+  leaves: readonly Readonly<Record<string, unknown>>[],
+  log: RemoteLog,
+): Promise<string | null> {
+  for (const [path, own] of Map.groupBy(
+    claims,
+    ({ nama, periode, kode_kabkota }) => `${nama}/${periode}/${kode_kabkota}`,
+  )) {
+    const logged = leaves.filter(
+      ({ t, nama, periode, kode_kabkota }) =>
+        t === 'tabel' && [nama, periode, kode_kabkota].join('/') === path,
+    )
+    if (logged.length === 0) return `tabel ${path} tidak ada di log.`
+    const text = await log.readTable(path)
+    const served = sidikOf(Buffer.from(text))
+    if (logged.some(({ sidik }) => sidik !== served))
+      return `tabel ${path} di situs diubah sesudah masuk log.`
+    const lines = new Set(text.split('\n'))
+    const wrong = own.find(({ line }) => !lines.has(line))
+    if (wrong) return `angka ${JSON.stringify(wrong.line)} tidak ada di tabel ${path} yang tercatat.`
+  }
+  return null
+}
