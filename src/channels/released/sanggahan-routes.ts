@@ -81,7 +81,7 @@ export function addSanggahanRoutes(app: FastifyInstance, deps: OfficeDeps): void
 async function listOpen(act: Act): Promise<object[]> {
   const { rows } = await sql<object>`
     select s.perkara_id as sanggahan_id, p.kode_desa, s.alasan_sanggahan,
-      case p.status when 'mengikuti' then 'diajukan' when 'menunggu_kunjungan' then 'menunggu_jawaban'
+      case when p.status = 'mengikuti' then 'diajukan' when p.status = 'menunggu_kunjungan' then 'menunggu_jawaban'
         else p.status end as status,
       s.induk_id, ${ANSWER_UNTIL} as jawab_sampai, p.created_at
     from sanggahan s join perkara p on p.perkara_id = s.perkara_id and p.kode_kabkota = s.kode_kabkota
