@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { isDate } from '../../../platform/lib/date.ts'
 import { type KolomMitra, maySee, type Mitra } from '../mitra.ts'
 import type { Filter, Operator } from './filter.ts'
-import type { Places, SortKey } from './find-people.ts'
+import type { Places, RegencySql, SortKey } from './find-people.ts'
 import { Refused } from './refused.ts'
 
 /**
@@ -13,7 +13,7 @@ interface Attribute {
   /** The partner must be allowed to see this, or its answers would tell. */
   kolom: KolomMitra | null
   type: 'integer' | 'date' | 'text'
-  sql: RawBuilder<unknown>
+  sql: RegencySql
   pattern: RegExp
   /** The register's own code for a value. */
   codes?: Readonly<Record<string, string>>
@@ -23,27 +23,28 @@ const NUMBER = /^-?\d{1,6}(\.\d{1,6})?$/
 const DATE = /^\d{4}-\d{2}-\d{2}$/
 
 /** Members of the family whom the partner may see: protected ones are hidden by the database. */
-const GROUP_SIZE = sql`(
+const GROUP_SIZE: RegencySql = (kode_kabkota) => sql`(
   select greatest(1, count(*))::int from anggota_keluarga g
   join individu o on o.individu_id = g.individu_id and o.kode_kabkota = g.kode_kabkota
-  where g.keluarga_id = r.keluarga_id and g.kode_kabkota = r.kode_kabkota and g.sampai is null
+  where g.keluarga_id = r.keluarga_id and g.kode_kabkota = ${kode_kabkota} and g.sampai is null
     and o.status_hidup = 'hidup' and o.protection_level = 'biasa')`
-const RANK = sql`(
-  select d.desil from desil d where d.keluarga_id = r.keluarga_id and d.kode_kabkota = r.kode_kabkota
+const RANK: RegencySql = (kode_kabkota) => sql`(
+  select d.desil from desil d where d.keluarga_id = r.keluarga_id and d.kode_kabkota = ${kode_kabkota}
   order by d.tanggal desc, d.versi desc limit 1)`
-const AGE = sql`extract(year from age((jam() at time zone 'Asia/Jakarta')::date, i.tanggal_lahir))::int`
+const AGE: RegencySql = () =>
+  sql`extract(year from age((jam() at time zone 'Asia/Jakarta')::date, i.tanggal_lahir))::int`
 
 const ATTRIBUTES: Readonly<Record<string, Attribute>> = {
   poverty_score: { kolom: 'desil', type: 'integer', sql: RANK, pattern: NUMBER },
   group_size: { kolom: 'keluarga', type: 'integer', sql: GROUP_SIZE, pattern: NUMBER },
   age: { kolom: 'tanggal_lahir', type: 'integer', sql: AGE, pattern: NUMBER },
-  birth_date: { kolom: 'tanggal_lahir', type: 'date', sql: sql`i.tanggal_lahir`, pattern: DATE },
+  birth_date: { kolom: 'tanggal_lahir', type: 'date', sql: () => sql`i.tanggal_lahir`, pattern: DATE },
   sex: {
-    ...{ kolom: 'jenis_kelamin', type: 'text', sql: sql`i.jenis_kelamin`, pattern: /^[LP]$/ },
+    ...{ kolom: 'jenis_kelamin', type: 'text', sql: () => sql`i.jenis_kelamin`, pattern: /^[LP]$/ },
     codes: { male: 'L', female: 'P' },
   },
   registration_date: {
-    ...{ kolom: null, type: 'date', sql: sql`(left(r.sejak, 7) || '-01')::date`, pattern: DATE },
+    ...{ kolom: null, type: 'date', sql: () => sql`(left(r.sejak, 7) || '-01')::date`, pattern: DATE },
   },
 }
 
@@ -118,14 +119,22 @@ function programsOf(mitra: Mitra, values: readonly string[]): readonly string[] 
 const refuse = (message: string) => new Refused('rjct.filter.invalid', message)
 
 /** A filter as a condition on `r` and `i`. Throws Refused for what the partner may not ask. */
-export function compileFilter(mitra: Mitra, filter: Filter): RawBuilder<unknown> {
+export function compileFilter(mitra: Mitra, filter: Filter): RegencySql {
   switch (filter.kind) {
-    case 'not':
-      return sql`not (${compileFilter(mitra, filter.part)})`
+    case 'not': {
+      const part = compileFilter(mitra, filter.part)
+      return (kode) => sql`not (${part(kode)})`
+    }
     case 'and':
     case 'or': {
-      const parts = filter.parts.map((one) => sql`(${compileFilter(mitra, one)})`)
-      return parts.length === 0 ? sql`true` : sql.join(parts, filter.kind === 'and' ? sql` and ` : sql` or `)
+      const parts = filter.parts.map((one) => compileFilter(mitra, one))
+      if (parts.length === 0) return () => sql`true`
+      const between = filter.kind === 'and' ? sql` and ` : sql` or `
+      return (kode) =>
+        sql.join(
+          parts.map((part) => sql`(${part(kode)})`),
+          between,
+        )
     }
     case 'compare':
       return compileComparison(mitra, filter)
@@ -136,7 +145,7 @@ const SIGNS: Readonly<Record<Exclude<Operator, 'eq' | 'ne'>, RawBuilder<unknown>
   ...{ lt: sql`<`, le: sql`<=`, gt: sql`>`, ge: sql`>=` },
 }
 
-function compileComparison(mitra: Mitra, { attribute, operator, values }: Comparison): RawBuilder<unknown> {
+function compileComparison(mitra: Mitra, { attribute, operator, values }: Comparison): RegencySql {
   const name = nameOf(attribute)
   if (name === 'location' || name === 'program') {
     if (operator !== 'eq' && operator !== 'ne') throw refuse(`${attribute}: only equal, or one of a list`)
@@ -147,17 +156,17 @@ function compileComparison(mitra: Mitra, { attribute, operator, values }: Compar
             regionsOf(mitra, values).map((kode) => sql`starts_with(r.kode_desa, ${kode})`),
             sql` or `,
           )
-    return operator === 'eq' ? fits : sql`not (${fits})`
+    return () => (operator === 'eq' ? fits : sql`not (${fits})`)
   }
   const known = findAttribute(mitra, attribute, refuse)
   const read = values.map((value) => readValue(attribute, known, value))
   // 2.5 is between two tenths, so the comparison is one of numbers, not of whole ones
   const type = sql.raw(known.type === 'integer' ? 'numeric' : known.type)
   if (operator === 'eq' || operator === 'ne') {
-    const fits = sql`${known.sql} = any (${read}::${type}[])`
-    return operator === 'eq' ? fits : sql`not (${fits})`
+    const fits: RegencySql = (kode) => sql`${known.sql(kode)} = any (${read}::${type}[])`
+    return operator === 'eq' ? fits : (kode) => sql`not (${fits(kode)})`
   }
-  return sql`${known.sql} ${SIGNS[operator]} ${read[0]}::${type}`
+  return (kode) => sql`${known.sql(kode)} ${SIGNS[operator]} ${read[0]}::${type}`
 }
 
 function findAttribute(mitra: Mitra, attribute: string, refuseWith: (message: string) => Refused): Attribute {

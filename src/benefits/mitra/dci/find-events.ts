@@ -80,7 +80,7 @@ export async function findGone(act: Act, wanted: Wanted, regency: Regency, slice
     join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
     where r.kode_kabkota = ${kode_kabkota} and r.program = any (${program}::text[]) and i.protection_level = 'biasa'
       and ${villagesSql('r', wilayah, kode_kabkota)}
-      ${filter ? sql`and (${filter})` : sql``} ${whom ? sql`and ${named}` : sql``}
+      ${filter ? sql`and (${filter(kode_kabkota)})` : sql``} ${whom ? sql`and ${named}` : sql``}
       and case when r.program = ${DTKS} then r.periode = ${periode} and starts_with(r.alasan, 'dtks.dikeluarkan')
         else r.periode = (select max(l.periode) from penetapan_kabkota l
             where l.kode_kabkota = ${kode_kabkota} and l.periode < ${periode})

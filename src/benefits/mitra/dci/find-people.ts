@@ -31,10 +31,13 @@ export interface Whom {
   individu_ids: readonly string[]
 }
 
+/** SQL for one regency. Citus runs a search only if every subquery names the regency by its code. */
+export type RegencySql = (kode_kabkota: string) => RawBuilder<unknown>
+
 export interface Wanted extends Places {
   entity: 'Group' | 'Member'
   /** A condition on `r` and `i` (attributes.ts). */
-  filter: RawBuilder<unknown> | null
+  filter: RegencySql | null
   /** Only these families (somebody without one counts as their own, so their members stand here too), and of people only these. */
   whom?: Whom
   /** Only from this village to that one. */
@@ -112,7 +115,7 @@ export function pageSql(wanted: Wanted, { after, skip, limit }: Slice): RawBuild
 
 /** What to order by: an attribute of `r` and `i`. */
 export interface SortKey {
-  sql: RawBuilder<unknown>
+  sql: RegencySql
   isDescending: boolean
 }
 
@@ -124,14 +127,12 @@ export async function sortPeople(
   { keys, skip, limit }: { keys: readonly SortKey[]; skip: number; limit: number },
 ): Promise<Found[]> {
   const id = idOf(wanted)
-  const columns = sql.join(
-    keys.map((key, n) => sql`${key.sql} as ${sql.ref(`u${n}`)}`),
-    sql`, `,
-  )
+  const columnsOf = ({ kode_kabkota }: Regency) =>
+    sql.join(keys.map((key, n) => sql`${key.sql(kode_kabkota)} as ${sql.ref(`u${n}`)}`))
   const parts = regencies.map(
     (
       regency,
-    ) => sql`(select distinct on (${id}) r.kode_desa, r.keluarga_id, r.individu_id, r.sejak, ${columns}
+    ) => sql`(select distinct on (${id}) r.kode_desa, r.keluarga_id, r.individu_id, r.sejak, ${columnsOf(regency)}
       from ${peopleSql(wanted, regency)} order by ${id}, r.individu_id)`,
   )
   const order = keys.map(({ isDescending }, n) =>
@@ -164,8 +165,8 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
   return sql`(select * from (${r}) u offset 0) r
     join ${personSql(sql`r.individu_id`, regency.kode_kabkota)} i on i.kode_kabkota = r.kode_kabkota
     where i.kode_kabkota = ${regency.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and i.protection_level = 'biasa' ${branches.length > 1 ? sql`and ${onceSql(program)}` : sql``}
-      and ${filter ? sql`(${filter})` : sql`true`}`
+      and i.protection_level = 'biasa' ${branches.length > 1 ? sql`and ${onceSql(program, regency)}` : sql``}
+      and ${filter ? sql`(${filter(regency.kode_kabkota)})` : sql`true`}`
 }
 
 /**
@@ -190,11 +191,11 @@ export function monthlyOf(program: readonly string[]): string[] {
 }
 
 /** Who has moved since the list was written stands there under the old village, and in the register under the new one. */
-function onceSql(program: readonly string[]): RawBuilder<unknown> {
+function onceSql(program: readonly string[], { kode_kabkota }: Regency): RawBuilder<unknown> {
   const isListed = program.includes(DTKS) ? sql`i.terdaftar_sejak is not null` : sql`false`
   const isInsured = program.includes('PBI')
     ? sql`exists (select from pbi_tempat t
-        where t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota and t.aktif_sejak is not null)`
+        where t.individu_id = i.individu_id and t.kode_kabkota = ${kode_kabkota} and t.aktif_sejak is not null)`
     : sql`false`
   return sql`(r.kode_desa = i.kode_desa or not (${isListed} or ${isInsured}))`
 }
@@ -215,7 +216,7 @@ function placesSql(
   const isShared = sql`b.program = any (${shared}::text[])`
   const members = sql`
     from anggota_keluarga m join individu h on h.individu_id = m.individu_id and h.kode_kabkota = m.kode_kabkota
-    where m.keluarga_id = b.keluarga_id and m.kode_kabkota = b.kode_kabkota and m.sampai is null
+    where m.keluarga_id = b.keluarga_id and m.kode_kabkota = ${kode_kabkota} and m.sampai is null
       and h.status_hidup = 'hidup' and h.digabung_ke is null and h.protection_level = 'biasa'`
   const own = sql`(p.individu_id = any (${whom?.individu_ids}::uuid[]) or p.program = any (${shared}::text[]))`
   const holders = sql`

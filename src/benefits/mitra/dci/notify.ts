@@ -173,10 +173,10 @@ async function tellChanged(
 function readWanted(mitra: Mitra, { whom, rekaman }: Subscription, more?: RawBuilder<unknown>): Wanted {
   const entity = rekaman
   if (whom.filter_type === 'idtype-value')
-    return { entity, program: mitra.program, wilayah: mitra.wilayah, filter: more ?? null }
+    return { entity, program: mitra.program, wilayah: mitra.wilayah, filter: more ? () => more : null }
   const filter = readFilter({ query_type: whom.filter_type, query: whom.filter })
   const own = compileFilter(mitra, filter)
-  return { ...narrow(mitra, filter), entity, filter: more ? sql`(${own}) and ${more}` : own }
+  return { ...narrow(mitra, filter), entity, filter: more ? (kode) => sql`(${own(kode)}) and ${more}` : own }
 }
 
 interface Part {
