@@ -72,7 +72,7 @@ test('the funnel names the group that is furthest behind, and gives a small grou
     /triwulan 1 tahun 2026.*Dari 100 orang, 40 sampai dibayar\. Paling tertinggal: [^,]*disabilitas, 20 dari 100/i,
   )
   assert.match(funnel, /adat\D* 10 dari 40 /i)
-  assert.match(funnel, /SMS 100 90 \(90%\) 80 \(80%\) 20 \(20%\) 20 \(20%\) Menerima/i)
+  assert.match(funnel, /SMS atau WhatsApp 100 90 \(90%\) 80 \(80%\) 20 \(20%\) 20 \(20%\) Menerima/i)
 })
 
 test('the nation says how many regencies it is made of, and compares them', async () => {
