@@ -30,7 +30,7 @@ async function readRows(file: Buffer): Promise<readonly Row[]> {
     return (await readTable<keyof Row>(file, wanted)).rows
   }
   const { angka, nilai } = JSON.parse(file.toString().trimStart())
-  return (angka ?? nilai).map((one: Partial<Row>) =>
+  return (angka ?? nilai).map((one: Partial<Record<keyof Row, string | number | null>>) =>
     Object.fromEntries([...COLUMNS, ...OTHERS].map((name) => [name, String(one[name] ?? '')])),
   )
 }
