@@ -1,16 +1,21 @@
 /** Reads the cells of an import, always by the rules of KODE.md "Reading a cell". */
 
 const NON_ASCII = /\P{ASCII}/u
+/** Signs without width, which come along when a text is copied from a chat or a web page. */
+const INVISIBLE = /[\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]/g
+/** How a program's export keeps a spreadsheet from rounding a long number. */
+const QUOTED_NUMBER = /^="([\d ./-]*)"$/
 const SPACES = /\s+/g
 const AROUND_SLASH = / ?\/ ?/g
 const EMPTY_WORDS = new Set(['-', 'tidak tahu', 'tdk tahu', 'n/a'])
 const LONGEST_EMPTY_WORD = 40
 
-/** Trimmed, NFKC, one leading apostrophe (', ‘ or ’) removed, trimmed again. */
+/** Trimmed, NFKC, without invisible signs, one leading apostrophe (', ‘ or ’) or the `=""` round a number. */
 export function readCell(raw: string): string {
   let text = raw.trim()
-  if (NON_ASCII.test(text)) text = text.normalize('NFKC').trim()
+  if (NON_ASCII.test(text)) text = text.normalize('NFKC').replace(INVISIBLE, '').trim()
   const first = text.charCodeAt(0)
+  if (first === 0x3d) return QUOTED_NUMBER.exec(text)?.[1]?.trim() ?? text
   return first === 0x27 || first === 0x2018 || first === 0x2019 ? text.slice(1).trim() : text
 }
 
@@ -30,7 +35,7 @@ const NOT_LETTER_OR_DIGIT = /[^\p{L}\p{N}]+/gu
 const NUMBER_IN_FRONT = /^\d{1,2} ?[.):=-]? (?=\p{L})|^\d{1,2}[.):=-](?=\p{L})/u
 const NONE = new Set(
   `tidak tdk bukan no none nihil kosong tidakada tdkada takada gakada belumada blmada tidakpunya tdkpunya gakpunya
-  belumpunya blmpunya tidakmemiliki belummemiliki null`.split(/\s+/),
+  belumpunya blmpunya tidakmemiliki belummemiliki belumrekam blmrekam belumperekaman null`.split(/\s+/),
 )
 
 /** A word without case, spaces and signs, and without the number that a form puts before it: `2. Laki - Laki`. */

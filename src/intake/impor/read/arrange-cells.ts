@@ -7,6 +7,7 @@ import { splitBirth } from './birth-cell.ts'
 import { findKolom, type Kolom } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import type { Labels } from './labels.ts'
+import { readGoneMark } from './mark-words.ts'
 import type { Susunan } from './susunan.ts'
 import { wordReplacer } from './words.ts'
 
@@ -28,13 +29,18 @@ const GIVES: Readonly<Partial<Record<Kolom, readonly Kolom[]>>> = {
   laki_laki: ['jenis_kelamin'],
   perempuan: ['jenis_kelamin'],
   nama_desa: ['kode_desa'],
+  tanggal_meninggal: ['status_dasar'],
 }
 
 /** The columns of the file, then those that we add: what stands elsewhere or in another column's cell. */
-export function arrangeColumns({ kolom, blok, kode_desa }: Susunan, hasNamedPlace: boolean): (Kolom | '')[] {
+export function arrangeColumns(
+  { kolom, blok, kode_desa }: Susunan,
+  { hasNamedPlace, hasGoneMark }: { hasNamedPlace: boolean; hasGoneMark: boolean },
+): (Kolom | '')[] {
   const given: readonly Kolom[] = blok ? ['no_kk', ...ADDRESS] : []
   const added = new Set([...given, ...[...kolom, ...given].flatMap((one) => (one && GIVES[one]) || [])])
   if (kode_desa !== '' || hasNamedPlace) added.add('kode_desa')
+  if (hasGoneMark) added.add('status_dasar')
   return [...kolom, ...[...added].filter((one) => !kolom.includes(one))]
 }
 
@@ -63,6 +69,7 @@ export function cellsArranger(
 ): Step {
   const row = new Cells(kolom)
   const steps = [
+    susunan.lembar && row.has('status_dasar') && goneStep(row),
     wordReplacer([...kolom], susunan.kata ?? {}),
     susunan.lembar && dittoStep(row),
     susunan.blok && blockStep(row),
@@ -130,6 +137,15 @@ function dittoStep(row: Cells): Step {
       if (text !== '' && text.length <= LONGEST_DITTO && DITTO.test(text)) cells[at] = above[at] || text
     }
     above = cells
+  }
+}
+
+/** A date of death says enough. A mark on the name becomes an unknown word, so that the officer is asked. */
+function goneStep(row: Cells): Step {
+  return (cells) => {
+    const mark = readGoneMark(row.get(cells, 'nama_lengkap'))
+    if (/[1-9]/.test(row.get(cells, 'tanggal_meninggal'))) row.set(cells, 'status_dasar', 'meninggal')
+    else if (mark !== '') row.fill(cells, 'status_dasar', `(${mark.toLowerCase()}) pada nama`)
   }
 }
 

@@ -24,8 +24,15 @@ export const REGISTER_COLUMNS = [
   'luas_lantai',
 ] as const
 
-/** Columns whose cells go into ours: a part of the address, two facts in one cell, or a mark for the sex. */
-export const PART_COLUMNS = ['dusun', 'rt_rw', 'tempat_tanggal_lahir', 'laki_laki', 'perempuan'] as const
+/** Columns whose cells go into ours: a part of the address, two facts in one cell, a mark for the sex, a death. */
+export const PART_COLUMNS = [
+  'dusun',
+  'rt_rw',
+  'tempat_tanggal_lahir',
+  'laki_laki',
+  'perempuan',
+  'tanggal_meninggal',
+] as const
 
 /** What a column of any file can be for us. */
 export type Kolom = Column | (typeof REGISTER_COLUMNS)[number] | (typeof PART_COLUMNS)[number]
@@ -37,16 +44,16 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   no_kk: 'nokk nomorkk nokartukeluarga nomorkartukeluarga nkk nomerkk',
   nama_lengkap:
     'nama namalgkp namaart namaanggota namaanggotakeluarga namaanggotarumahtangga namapenerima namapm namapenduduk namawarga',
-  tempat_lahir: 'tempatlahir tmptlhr tmptlahir tmplahir tempatlhr tempatkelahiran',
+  tempat_lahir: 'tempatlahir tmptlhr tmptlahir tmplahir tmplhr tptlahir tempatlhr tempatkelahiran',
   tanggal_lahir: 'tanggallahir tgllahir tgllhr tanggallhr tgllahirart tanggalkelahiran tglkelahiran',
   jenis_kelamin: 'jk jnskelamin jenisklmin jeniskel jenkel kelamin sex gender lp',
   nama_ibu_kandung:
     'namaibu ibukandung namagadisibukandung namagadisibu namalgkpibu namalengkapibu namaorangtuaibu orangtuaibu namaortuibu',
   hubungan_keluarga:
-    'hubkeluarga hubungan shdk stathbkel kklevel hubungandalamkeluarga statushubungandalamkeluarga statushubungan hubungandengankepalakeluarga hubkepalakeluarga hubkrt',
-  status_kawin: 'statusperkawinan statkawin kawin statusnikah statuspernikahan',
+    'hubkeluarga hubungan shdk stathbkel kklevel hubungandalamkeluarga statushubungandalamkeluarga statushubungan hubungandengankepalakeluarga hubkepalakeluarga hubkrt hubkel hubdlmkeluarga hubdalamkeluarga kedudukandalamkeluarga statusdalamkeluarga',
+  status_kawin: 'statusperkawinan statkawin stskawin kawin statusnikah statuspernikahan',
   pendidikan: 'pendidikanterakhir pddkakh pendidikankkid pendidikandlmkk pendidikandalamkk',
-  pekerjaan: 'jenispekerjaan jenispkrjn pekerjaanid',
+  pekerjaan: 'jenispekerjaan jenispkrjn pekerjaanid pekerjaanutama matapencaharian',
   alamat: 'alamatlengkap alamatrumah alamattinggal alamatdomisili alamatsekarang',
   dusun:
     'namadusun dsn kampung namakampung dusunkampung kampungdusun lingkungan dusunlingkungan dukuh pedukuhan padukuhan banjar jorong',
@@ -55,6 +62,7 @@ const NAMES: Readonly<Record<Kolom, string>> = {
     'ttl tempattgllahir tempatdantanggallahir tempatdantgllahir tmpttgllahir tmptgllahir tempattgllhr tmpttgllhr tempatlahirtanggallahir',
   laki_laki: 'jeniskelaminl jeniskelaminlk jeniskelaminlakilaki kelaminl jkl',
   perempuan: 'jeniskelaminp jeniskelaminpr jeniskelaminperempuan kelaminp jkp',
+  tanggal_meninggal: 'tglmeninggal tanggalkematian tglkematian tanggalwafat tglwafat tanggalmati tglmati',
   rt: 'nort',
   rw: 'norw',
   kode_desa:
@@ -62,15 +70,17 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   program_usulan: 'program programbansos jenisbansos',
   alasan: 'alasanusulan',
   sumber_usulan: '',
-  disabilitas: 'cacat cacatid jeniscacat pnydngcct jenisdisabilitas ragamdisabilitas kecacatan',
+  disabilitas:
+    'cacat cacatid jeniscacat pnydngcct jenisdisabilitas ragamdisabilitas kecacatan penyandangcacat penyandangdisabilitas',
   hamil: 'statushamil',
   telepon: 'nohp hp nomorhp notelp notelepon nomortelepon nomorhandphone telp',
   nama_kabkota: 'kabupaten kabupatenkota kabkota nmkab namakab namakabupaten',
   nama_kecamatan: 'kecamatan nmkec namakec kec',
   nama_desa:
-    'desa kelurahan desakelurahan kelurahandesa namakelurahan nmkel namakel nmdesa desakel keldesa namadesakelurahan namakelurahandesa',
-  status_dasar: 'statuspenduduk statushidup',
-  desil: 'desilkesejahteraan desilnasional',
+    'desa kelurahan desakelurahan kelurahandesa namakelurahan nmkel namakel nmdesa desakel dskel keldesa namadesakelurahan namakelurahandesa',
+  status_dasar: 'statuspenduduk statushidup statuskeberadaan keberadaan',
+  desil:
+    'desilkesejahteraan desilnasional desildtsen desilkeluarga peringkatkesejahteraan peringkatkesejahteraankeluarga',
   bpnt: 'sembako programsembako penerimabpnt bpntsembako',
   pkh: 'penerimapkh',
   bst: 'penerimabst',

@@ -7,12 +7,12 @@ import { findKolom, type Kolom } from './column-names.ts'
 export type Labels = Partial<Record<Kolom, string>>
 
 const LABEL =
-  '(?:no(?:mor|mer)?\\.? ?)?(?:kk|kartu keluarga)|(?:nama )?kepala keluarga|nama kk|alamat|rt ?[/.] ?rw|rt|rw|dusun|' +
+  '(?:no(?:mor|mer)?\\.? ?)?(?:kk|kartu keluarga)(?: no(?:mor)?\\.?)?|(?:nama )?kepala keluarga|nama kk|alamat|rt ?[/.] ?rw|rt|rw|dusun|' +
   'desa ?/ ?kel(?:urahan)?|kelurahan ?/ ?desa|desa|kelurahan|kecamatan|kab(?:upaten|\\.)?(?: ?/ ?kota)?|kode pos|provinsi'
 const BEGINS = new RegExp(`^\\s*(?:\\d{1,5}[.)]?\\s+)?(?:${LABEL})(?![a-z])`, 'i')
 /** A label counts before a colon; in a cell of its own; and a card's also before its number. */
 const LABELS = new RegExp(
-  `(?<![^\\s,;(])(${LABEL})(?:\\.?\\s*[:=]|(?<=(?:^|\\t)[^\\t]{0,20})\\t|(?<=kk|keluarga)\\.? (?=\\d{4}))`,
+  `(?<![^\\s,;(])(${LABEL})(?:\\.?\\s*[:=]|(?<=(?:^|\\t)[^\\t]{0,20})\\t|(?<=kk|keluarga|no|nomor)\\.? (?=\\d{4}))`,
   'gi',
 )
 const ROW_NUMBER = /^\s*\d{0,5}[.)]?\s*$/
@@ -40,7 +40,7 @@ export function readLabels(cells: readonly string[]): Labels | null {
 
 function kolomOfLabel(label: string): Kolom | '' {
   const key = headingKey(label)
-  if (/^(no(m[oe]r)?)?(kk|kartukeluarga)$/.test(key)) return 'no_kk'
+  if (/^(no(m[oe]r)?)?(kk|kartukeluarga)(no|nomor)?$/.test(key)) return 'no_kk'
   return key === 'kab' ? 'nama_kabkota' : findKolom(label)
 }
 

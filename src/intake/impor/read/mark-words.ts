@@ -17,7 +17,7 @@ const YES = /^(ya|iya|y|yes|1|true|v|aktif|ada|dapat|terima|penerima|menerima|te
 const TICK = /^[✓✔√☑✅🗸]\ufe0f?$/u
 const CROSS = /^[✗✘❌]\ufe0f?$/u
 const NO =
-  /^(t|n|false|(tidak|tdk|bukan|belum|non)(aktif|dapat|terima|penerima|menerima|terdaftar|peserta|kpm)|belum|berhenti|dihentikan|graduasi(mandiri|alami)?)$/
+  /^(t|n|false|(tidak|tdk|bukan|belum|non)(aktif|dapat|terima|penerima|menerima|terdaftar|peserta|kpm)|belum|blm|berhenti|dihentikan|graduasi(mandiri|alami)?)$/
 /** `YA (2024)`, `Aktif - tahap 3`. */
 const WHEN = /[ (,-]+(?:sejak |tahun |tahap \d ?)*(?:20\d\d|tahap \d)\)?$/
 
@@ -33,7 +33,7 @@ export function readAidMark(kolom: AidColumn, cell: string): boolean | null {
 }
 
 const HERE =
-  /^(1|(masih)?hidup|aktif|ada|valid|(penduduk)?(tetap|tidaktetap)|pendatang|tinggalbersama(keluarga)?|anggota(keluarga)?baru|lahir)$/
+  /^(1|(masih)?hidup|aktif|ada|ditemukan|valid|(penduduk)?(tetap|tidaktetap)|pendatang|tinggalbersama(keluarga)?|anggota(keluarga)?baru|lahir)$/
 /** The numbers are OpenSID's. */
 const GONE =
   /^([23469]|(sudah|telah|sdh)?(mati|wafat|meninggal(dunia)?|pindah((ke)?(dalam|luar)(negeri|desa|daerah|kota)|keluar|domisili|alamat)?)|alm|almh|almarhum(ah)?|hilang|pergi|tidakvalid|tidakditemukan)$/
@@ -43,6 +43,19 @@ export function readPresence(cell: string): boolean | null {
   if (cell === '') return true
   const key = /\p{L}/u.test(cell) ? looseKey(cell) : cell.replace(/^0+/, '')
   return HERE.test(key) ? true : GONE.test(key) ? false : null
+}
+
+const GONE_MARK =
+  /[([] ?(almh?|almarhum(?:ah)?|(?:sudah |sdh )?(?:meninggal(?: dunia)?|wafat|pindah))\.? ?[)\]] ?$/i
+const LATE = /^(almh?|almarhum(?:ah)?)[. ]/i
+/** In `Siti binti Karta (alm)` it is somebody else who died. */
+const OTHER_PERSON = /\b(?:bin|binti|bt|bte|janda|duda|istri|isteri|suami|anak|waris)\b/i
+
+/** The word with which a list marks a name as that of somebody dead or gone; else ''. */
+export function readGoneMark(nama: string): string {
+  const [, late = ''] = LATE.exec(nama) ?? []
+  const [, mark = ''] = GONE_MARK.exec(nama) ?? []
+  return late || (mark !== '' && OTHER_PERSON.test(nama) ? '' : mark)
 }
 
 const NO_NIK_YET = /^0(?:[1-9]\d{5}[1-3]\d{8})?$/

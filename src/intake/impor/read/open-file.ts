@@ -5,6 +5,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './arrange-cells.ts'
 import { type Layout, layOut, layOutPlainly, type SheetLayout } from './lay-out.ts'
 import { readLabels } from './labels.ts'
+import { readGoneMark } from './mark-words.ts'
 import { SheetRows } from './sheet-rows.ts'
 import type { Susunan } from './susunan.ts'
 import type { Tally } from './tally.ts'
@@ -61,7 +62,10 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
   const { susunan, wilayah, kode_wilayah } = reading
   const lembar = susunan.lembar ?? [0]
   const lists = layout.sheets.filter(({ head }, n) => head !== null && lembar.includes(n))
-  const kolom = arrangeColumns(susunan, susunan.lembar !== undefined && lists.some(namesPlace))
+  const kolom = arrangeColumns(susunan, {
+    hasNamedPlace: susunan.lembar !== undefined && lists.some(namesPlace),
+    hasGoneMark: susunan.lembar !== undefined && lists.some((one) => marksGone(one, susunan)),
+  })
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
@@ -82,6 +86,12 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
 function namesPlace(one: SheetLayout): boolean {
   const isNamed = ({ cells }: FileRecord) => Boolean(readLabels(cells)?.nama_desa)
   return new SheetRows(one).labels.nama_desa !== undefined || one.sample.some(isNamed)
+}
+
+/** Is one of the first people named as dead or gone? */
+function marksGone({ sample, places }: SheetLayout, { kolom }: Susunan): boolean {
+  const at = places.indexOf(kolom.indexOf('nama_lengkap'))
+  return sample.some(({ cells }) => readGoneMark(readOptionalCell(cells[at])) !== '')
 }
 
 interface Pass {

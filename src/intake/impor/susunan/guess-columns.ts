@@ -27,9 +27,11 @@ export interface GuessedColumns {
   isUnsure: boolean
 }
 
+const HEAD_NAME = /^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/
+const HEAD_NIK = /^nik(kepala(keluarga|rumahtangga)|krt)$/
 /** Names that count only when no other column has that meaning. In a list of families, the head is the person. */
 const WEAK_NAMES: readonly (readonly [RegExp, Kolom])[] = [
-  [/^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/, 'nama_lengkap'],
+  [HEAD_NAME, 'nama_lengkap'],
   [/^ibu$/, 'nama_ibu_kandung'],
   [/^(kk|kartukeluarga)$/, 'no_kk'],
   [/^(l|lk|lakilaki)$/, 'laki_laki'],
@@ -74,6 +76,10 @@ export function guessColumns(
     const isIdle = (weak === 'laki_laki' || weak === 'perempuan') && kolom.includes('jenis_kelamin')
     if (!isIdle && !column.contradicts(weak, context)) take(n, weak, 'nama_lain')
   }
+  // the head's NIK is the person's only where the head is the person
+  if (HEAD_NAME.test(headingKey(columns[kolom.indexOf('nama_lengkap')]?.judul ?? '')))
+    for (const [n, { judul }] of columns.entries())
+      if (HEAD_NIK.test(headingKey(judul))) take(n, 'nik', 'nama_lain')
   const byCells = { ...context, isDesa: context.isOwnDesa }
   for (const [n, column] of columns.entries())
     if (clues[n] === '' && named[n] === '') {

@@ -41,11 +41,16 @@ export interface Sent {
   wilayah: Pick<WilayahList, 'isDesa' | 'read'>
 }
 
+/** Offices keep the dead and those who moved away on a sheet beside the list. */
+const GONE_SHEET =
+  /^\s*(?:(?:data|daftar|warga|penduduk|kpm|yang|yg|sudah|sdh)\s+)*(?:meninggal|wafat|mati|kematian|pindah(?! (?:datang|masuk)))\b/i
+
 /** Null when no sheet has a head. `confirmed`: what the columns are, when an officer has said so before. */
 export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['kolom']): Guess | null {
   const lists = layout.sheets.filter(({ head }) => head !== null)
   const visible = lists.filter(({ sheet }) => !sheet.isHidden)
-  const read = visible.length > 0 ? visible : lists
+  const present = visible.filter(({ sheet }) => !GONE_SHEET.test(sheet.nama))
+  const read = [present, visible].find((some) => some.length > 0) ?? lists
   if (!read[0]?.head) return null
   const { rows, blok } = samplePeople(read, layout.headings.length)
   const columns = layout.headings.map((judul, n) => new Column(judul, rows, n))

@@ -9,6 +9,9 @@ const SIXTEEN_DIGITS = /^\d{16}$/
 const PERSONAL_NUMBER = /(?<!\d[ .-]?)(?:\d[ .-]?){14,16}\d(?![ .-]?\d)|^\d[.,]\d+E\+?\d+$/i
 const COLUMN_NUMBER = /^[([-]?\s*(\d{1,3})\s*[)\].]?$/
 const TOTAL = /^(j ?u ?m ?l ?a ?h|jml|t ?o ?t ?a ?l|sub[ -]?total|grand total|rekap(itulasi)?)\b/i
+/** 'Laki-laki : 12 orang', below a list. */
+const COUNT_BY_SEX =
+  /^(?:- )?(?:(?:laki[ -]{0,3}laki|perempuan|pria|wanita)[ :=]{1,5}\d{1,6}(?: (?:orang|jiwa))?[ ,;]{0,3}){1,2}$/i
 const SIGNER =
   /^(mengetahui|menyetujui|mengesahkan|(di(setujui|buat|sahkan|periksa|susun|tetapkan|keluarkan))|pada tanggal|yang (membuat|melaporkan|mengusulkan|bertanda)|hormat kami|ttd|tanda tangan|a\.n|pj|plt|kepala (desa|dinas|dusun|bidang|seksi|cabang|kantor|kelurahan)|kades|kadus|kasi|kaur|kuwu|lurah|camat|sekretaris|sekdes|ketua|bendahara|petugas|operator|pendamping|pimpinan|nip|nipd|pembina|penata)\b/i
 /** 'Bandung, 21 Oktober 2026', or the same with dots to write on. */
@@ -89,6 +92,7 @@ function isNumbering(filled: readonly Filled[], { names }: Head, width: number):
 }
 
 function isTotal(texts: readonly string[]): boolean {
+  if (COUNT_BY_SEX.test(texts.join(' '))) return true
   return TOTAL.test(texts.find((text) => /\p{L}/u.test(text)) ?? '') && !/^\d{6}/.test(texts[0] ?? '')
 }
 
