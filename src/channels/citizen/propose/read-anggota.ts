@@ -56,6 +56,9 @@ const LATE =
   /(?<!\p{L})(?:alm|almh|almr|almrh|alm?arh?um(?:ah)?|mendiang|s[u]?warg[io]|jenat|marhum(?:ah)?|rahimahull?ah|rip)(?!\p{L})|†/iu
 const DIED =
   /(?<!\p{L})(?:(?:sudah|sdh|udah|udh|telah|sampun|wis|wes|parantos|tos|geus)\s+)?(?:meninggal|mninggal|meningal|ninggal|wafat|mati|s[eé]d[ao]|pejah|tilar|maot|pupus|ngantunkeun|tiada|died|dead|deceased)(?:\s+(?:dunia|dunya|donya))?(?!\p{L})|(?:sudah|sdh|udah)\s+(?:tidak|tdk|gak|ga)\s+ada/iu
+/** Not yet born, or no longer in the house. */
+const ABSENT =
+  /(?<!\p{L})(?:(?:dalam|dlm|di)\s*kandungan|janin|(?:sudah|sdh|udah|udh|telah|wis|tos)\s+pindah(?!\s+(?:ke\s*)?sini))(?!\p{L})/iu
 const SCHOOL =
   /(?<!\p{L})(?:(?:kelas|kls|kl|klas|semester|smt|grade)\.?\s*(?:\d{1,2}|[ivx]{1,4}|satu|dua|tiga|empat|lima|enam)(?![\p{L}\d])|(?:\d\s*)?(?:paud|tk|sd|smp|sma|smk|sltp|slta|mts|kuliah)(?!\p{L}))/giu
 /** Numbers that are no age: which child, how long pregnant, a NIK. */
@@ -93,7 +96,7 @@ function readLine(typed: string, today: string): AnggotaLine {
   const isDescribed = births.length > 0 || hubungan !== null || hasSchool
   // "suami pemulung" has neither a comma, nor an age, nor a name's capitals
   const isSentence = births.length === 0 && parts.length === 1 && /(?:^|\s)\p{Ll}/u.test(nama)
-  if (!isName(nama) || !isDescribed || isSentence) return { typed, jenis: 'catatan' }
+  if (!isName(nama) || !isDescribed || isSentence || ABSENT.test(plain)) return { typed, jenis: 'catatan' }
   const ask = (doubt: Doubt): AnggotaLine => ({ typed, jenis: 'ragu', doubt })
   if (DIED.test(plain)) return isOwnDeath(plain, named) ? { typed, jenis: 'wafat' } : ask('anggotaWafat')
   if (LATE.test(plain)) return ask('anggotaWafat')

@@ -33,6 +33,8 @@ const NAMES_TOO =
   kaka alo suan misan son art bini lare`)
 /** Only these lead to a name: `istri Siti`. `Ibu Siti` and `Cucu Sumiati` are names. */
 const LEADING = wordSet('anak ank istri isteri suami menantu mertua keponakan ponakan adik kakak')
+/** `anak tetangga` and `ibu kos` are no child and no mother. */
+const STRANGERS = wordSet('tetangga tonggo tatangga majikan kos kost kontrakan rt rw')
 const MINE = wordSet('saya sy aku kami kula kulo abdi kuring')
 const MORE =
   wordSet(`kandung tiri angkat sambung pertama kedua ketiga keempat kelima sulung bungsu tunggal cikal
@@ -109,7 +111,9 @@ function readLeading(words: readonly string[]): Leading | null {
     const hubungan = words.length < length ? undefined : RELATIONS.get(key)
     if (hubungan === undefined) continue
     const rest = words.slice(length).filter((word) => !MINE.has(keyOf(word)) && !MORE.has(keyOf(word)))
-    const isOthers = rest.some((word) => RELATIONS.has(keyOf(word)) && !NAMES_TOO.has(keyOf(word)))
+    const isOthers = rest
+      .map(keyOf)
+      .some((word) => STRANGERS.has(word) || (RELATIONS.has(word) && !NAMES_TOO.has(word)))
     return { hubungan: isOthers ? null : hubungan, rest }
   }
   return null

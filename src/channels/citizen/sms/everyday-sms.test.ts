@@ -46,7 +46,8 @@ test('STOP ends the news only when it stands alone', () => {
   assertAnswers([], {
     stop: 'stop | STOP. | setop | berhenti | Eureun!',
     keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya | keluar? |
-      metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae`,
+      metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae |
+      sy dicoret katanya judol`,
     stopCara: 'jangan kirim sms lagi | stop sms | stop pak | tolong stop sms nya',
     belumPaham: 'stok | bakal | selesai makan',
   })
@@ -56,7 +57,8 @@ test('an everyday sentence starts the fitting dialogue', () => {
   assertAnswers([], {
     'tanyaDesa usul': `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
       kulo badhe ndaftar pkh | abdi hoyong daptar bansos kumaha carana | mohon bantuan sembako pak | mau dftr bpjs gratis |
-      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt`,
+      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt |
+      usul sanggah`,
     'tanyaDesa cek': `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar | cek bpjs |
       tlg cek nama sy | cek nik 3201010101010001 | aku entuk bantuan ora | cek desil | mau cek bansos | cek penerima blt`,
     'tanyaPin lupa': 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',
@@ -72,21 +74,23 @@ test('what SMS cannot do is answered with where to go', () => {
     keJaminan:
       'bpjs sy mati tlg | tolong kis anak sy tdk aktif | bpjsku ra iso dinggo | bpjs abdi teu aktip | cek bpjs sy kok nonaktif',
     keAduan: `lapor pak bantuan dipotong | ada pungli di desa | kartu kks dipegang ketua kelompok | lapor |
-      bantuan sy disunat rt | duite dijaluki pak dukuh | mau ngadu | diminta 20rb sm pendamping`,
+      bantuan sy disunat rt | duite dijaluki pak dukuh | mau ngadu | diminta 20rb sm pendamping |
+      uang pkh sy kurang 100rb | pak rt pilih kasih | beras cuma dikasih 5kg harusnya 10`,
     keSanggah:
       'sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
     keKeberatan: 'usulan sy ditolak knp | saya keberatan',
-    keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh',
+    keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh | kartu sy keblokir',
     keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',
     keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos',
-    keDarurat: 'tolong darurat ibu sy di igd',
+    keDarurat: 'tolong darurat ibu sy di igd | ibu sy sakit keras ga ada biaya',
   })
 })
 
 test('a question is help, never a name or a village, and the answers so far are kept', () => {
   assertAnswers(['usul', DESA], {
     jelasNama: `maksudnya gmn? | maksudnya gmn | nama siapa | nama saya atau suami | piye carane | kumaha | ok | ya pak |
-      gak tau | lupa | 17-8-1960 | sebentar pak | mksudnya | apa | sy mau daftar pkh | saha | assalamualaikum | nama lengkap`,
+      gak tau | lupa | 17-8-1960 | sebentar pak | mksudnya | apa | sy mau daftar pkh | saha | assalamualaikum | nama lengkap |
+      udh | ulang | terus | wkwk | Alm Karta`,
     keJaminan: 'bpjs sy mati',
   })
   assertAnswers(['usul'], {

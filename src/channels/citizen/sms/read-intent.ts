@@ -23,12 +23,12 @@ const MEANINGS = {
     beras dtks dtsen kks dana uang duit artos arta`,
   insurance: 'bpjs bjps bpjsnya kis pbi jkn jamkesmas jamkesda askes berobat',
   emergency: `darurat gawat igd ugd sekarat kritis ambulan ambulans kecelakaan pendarahan pingsan bunuh_diri kdrt
-    dipukuli mau_melahirkan kelaparan`,
+    dipukuli mau_melahirkan kelaparan sakit_keras`,
   wrongdoing: `potong dipotong potongan pemotongan dipotongi dipotongin motong ptong dptg dipotng kepotong pungli
     pungutan dipungut disunat dipalak korupsi dikorupsi suap sogok calo ditahan dipegang dicekel dicepeng diambil
     digelapkan ditilep ditipu penipuan diancam dikurangi disudo diteukteuk dicokot dijaluki dipenta dimintai
     minta_uang minta_duit minta_bayaran minta_imbalan disuruh_bayar suruh_bayar hrs_bayar harus_bayar kasar
-    busuk berkutu apek jelek`,
+    busuk berkutu apek jelek pilih_kasih cuma_dikasih hanya_dikasih`,
   taken: 'diminta dimintain dimnta dipinta ditarik bayar mbayar mayar',
   money: 'rb ribu rebu ewu rp uang duit artos',
   inquire: 'tanya nanya tny bertanya takon taros naros tanglet',
@@ -41,7 +41,10 @@ const MEANINGS = {
   keberatan: 'keberatan kberatan kaberatan banding ditolak tolak dtolak protes appeal',
   ended: `stop setop distop disetop dstop berhenti brenti berenti brhenti brhnti dihentikan diberhentikan terhenti
     dicabut dihapus dicoret diputus putus dikeluarkan mandeg mandek eureun dieureunkeun mati nonaktif diblokir
-    terblokir hangus`,
+    terblokir keblokir hangus`,
+  struck: 'dicoret dicabut dihapus dikeluarkan judol',
+  short: 'kurang krg berkurang',
+  amount: 'rb ribu rebu ewu rp',
   paid: 'cair cairnya pencairan dicairkan cairan turun keluar kluar metu medal medun mudun kaluar saldo saldonya',
   leave:
     'batal batalkan mundur undur mengundurkan graduasi mau_berhenti ingin_berhenti mau_keluar ingin_keluar',
@@ -90,6 +93,7 @@ type Has = (...any: Meaning[]) => boolean
 const RULES: readonly (readonly [Intent, (has: Has) => boolean])[] = [
   ['keDarurat', (has) => has('emergency')],
   ['keAduan', (has) => has('wrongdoing') || (has('taken') && has('money') && !has('ask'))],
+  ['keAduan', (has) => has('short') && has('amount') && has('aid') && !has('rich', 'want', 'apply')],
   ['keKartu', (has) => has('card') && !has('insurance') && has('lost', 'forgot', 'ended')],
   ['lupa', (has) => has('secret') && has('lost', 'forgot')],
   ['keSanggah', (has) => has('object')],
@@ -103,7 +107,7 @@ const RULES: readonly (readonly [Intent, (has: Has) => boolean])[] = [
   ['status', (has) => has('usulan') && has('progress', 'check', 'ask') && !has('aid', 'want')],
   ['status', (has) => has('usulan', 'apply') && has('progress') && !has('want')],
   ['usul', (has) => has('not') && has('ever') && has('get')],
-  ['keTerhenti', (has) => has('ended') && has('aid', 'ask')],
+  ['keTerhenti', (has) => has('struck') || (has('ended') && has('aid', 'ask'))],
   ['keTerhenti', (has) => has('paid') && has('not', 'ask', 'aid')],
   ['keTerhenti', (has) => has('not') && has('get') && has('again')],
   ['usul', (has) => has('apply') && has('want')],
@@ -131,7 +135,7 @@ export function isErrand(intent: Intent | null): intent is Errand {
 /** Does the text name aid, a card or a proposal? Then it is no village. */
 export function isAboutAid(text: string): boolean {
   const meanings = meaningsOf(text)
-  const about = ['insurance', 'card', 'usulan', 'check', 'paid', 'fact'] as const
+  const about = ['insurance', 'card', 'usulan', 'check', 'paid', 'fact', 'object'] as const
   // Beras Basah and Dana Mulya are villages
   const isOneWord = splitWords(text).length === 1
   return about.some((meaning) => meanings.has(meaning)) || (isOneWord && meanings.has('aid'))
@@ -153,13 +157,14 @@ const TALK =
   saja wae atau atw dulu dlu nanti ntar sebentar bentar tunggu sudah sdh udah belum blm tidak tdk gak gk nggak ngga
   enggak mboten henteu teu gatau gtw tahu ngerti paham lupa hilap poho bisa boleh harus hrs pakai pake sesuai
   nama namanya lengkap panggilan ktp kk nik bansos bantuan pkh bpnt blt bpjs sembako dtks tolong tlg mohon ingin pengen daftar
-  terdaftar salah maaf batal`)
+  terdaftar salah maaf batal alm almh almarhum almarhumah`)
 const ASKING = wordSet(MEANINGS.ask)
 const ALSO_NAMES = wordSet('sapa saha mana endi napa ap kok')
 /** Alone, these are no name and no village. */
 const SMALL_TALK = wordSet(`ya iya iy y yes ok oke okay okey siap baik nggih inggih injih muhun sumuhun mangga
   pak bu bapak ibu min admin mas mbak kak halo hallo hai hello tes test assalamualaikum selamat pagi siang sore malam
-  terima kasih makasih trims nuhun hatur matur nuwun suwun lanjut mau hah lho loh hmm ga ora no`)
+  terima kasih makasih trims nuhun hatur matur nuwun suwun lanjut mau hah lho loh hmm ga ora no udh terus trus ulang
+  ulangi kembali wkwk wkwkwk haha hehe`)
 
 /** Is this a question, or a sentence, where a name or a village was asked for? */
 export function isTalk(text: string): boolean {
