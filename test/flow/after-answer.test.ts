@@ -156,6 +156,19 @@ async function countInsured(): Promise<number> {
 }
 const INSURED = /Jaminan kesehatan yang dibayar negara Menerima/
 
+test('a range of deciles in a typed answer is stored, and the family reads it as a range', async () => {
+  const { individu_id, keluarga_id } = await createFamily(regency, 'Bu Rentang', DESA, { program: 'PKH' })
+  const typed = { kata_kementerian: 'Desil tinggi', desil_jawaban: 6, desil_sampai: 10 }
+  await desk.record(await desk.type(individu_id, 'PKH', 'berhenti', typed), WAVE)
+  const range = `select desil || '-' || desil_sampai as id from desil where keluarga_id = $1`
+  assert.equal(await findOne(range, keluarga_id), '6-10')
+  const perkara_id = await findOne(
+    'select perkara_id as id from kelayakan where individu_id = $1',
+    individu_id,
+  )
+  assert.match(await read(perkara_id), /Peringkat kesejahteraan keluarga Anda: 6-10 dari 10/)
+})
+
 test('whose health insurance the ministry stops leaves the ledger, is told, can appeal and be insured again', async () => {
   const individu_id = await insure('Mbah Karso')
   assert.equal(await countInsured(), 1)

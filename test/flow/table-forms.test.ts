@@ -47,6 +47,17 @@ test('21c: a workbook of deciles is stored', async () => {
   assert.deepEqual(await rowsOf('select desil from desil'), [[4], [4]])
 })
 
+test('a range of deciles is shown and stored as a range', async () => {
+  const tabel = Buffer.from('No. KK;Desil\n="3204091103159249";6-10\n3204091203159254;Desil 6 s.d. 10')
+  const { words, confirm } = await sendTable(app, 'ratna', DESIL, { ...SOURCE, versi: '2', tabel })
+  assert.match(words, /\b6-10\b/)
+  await confirm()
+  assert.deepEqual(await rowsOf(`select desil, desil_sampai from desil where versi = '2'`), [
+    [6, 10],
+    [6, 10],
+  ])
+})
+
 test('22: 8450.0 people are 8450', async () => {
   const about = { kode_kabkota: '3204', tahun: '2025', sumber_penduduk: 'BPS', jumlah_penduduk: '3700000' }
   const sent = { ...about, tabel_penduduk: file('22-penduduk-desimal.csv') }
