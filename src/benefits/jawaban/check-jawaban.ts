@@ -18,8 +18,6 @@ import type { Row } from './read-rows.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 
 const ProgramField = Type.String({ pattern: '^[A-Z][A-Z0-9_]+$', maxLength: 24 })
-/** A million rows with NIK, card, name and status. */
-const MOST_BYTES = LIMITS.answerBytes
 /** A larger file is compared by a job, so that no request waits for it. */
 const BYTES_AT_ONCE = 200_000
 
@@ -30,7 +28,7 @@ const BYTES_AT_ONCE = 200_000
 export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
   oleh: ['verifikator'],
   pihak: 'kementerian',
-  fileBytes: MOST_BYTES,
+  fileBytes: LIMITS.answerBytes,
   fields: {
     cakupan: Type.Enum(['lengkap', 'sebagian']),
     program_jawaban: ProgramField,

@@ -5,6 +5,7 @@ import { sql } from 'kysely'
 import { type Static, Type } from 'typebox'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { sendDownload } from '../../platform/http/download.ts'
+import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { takeHanded } from '../../core/perkara/act.ts'
@@ -23,7 +24,6 @@ const CODES: FormerCodes = {
   'perkara.jendela_tutup': 'jendela.tutup',
   'perkara.orang_sama': 'usulan.orang_sama',
 }
-const UPLOAD_BYTES = 20_000_000
 const UPLOAD_TYPES = ['application/pdf', 'image/jpeg', 'image/png', 'application/octet-stream']
 
 const params = Type.Object({ pengesahan_id: Id })
@@ -125,7 +125,7 @@ function addUploadRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   const { kode_cek, tanda_tangan } = recordPengesahan.fields
   const comparing = {
     ...onlyFor(['verifikator'], { kepala_opd: 'pengesahan.belum_dibandingkan' }),
-    bodyLimit: UPLOAD_BYTES,
+    bodyLimit: LIMITS.fileBytes,
     schema: {
       params,
       querystring: Type.Object({ kode_cek, tanda_tangan: Type.Optional(tanda_tangan) }),
@@ -145,7 +145,7 @@ function addUploadRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   })
   const endorsing = {
     ...forHead,
-    bodyLimit: UPLOAD_BYTES,
+    bodyLimit: LIMITS.fileBytes,
     schema: {
       params,
       querystring: Type.Object({ tanda_tangan, kode_cek: Type.Optional(kode_cek) }),

@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
+import { LIMITS } from '../../platform/lib/limits.ts'
 import { readPath, widthAt } from './tiles.ts'
 import type { LogWitness } from './witness.ts'
 
-const MOST_BYTES = 100_000
 const NOT_FOUND = { status: 404, body: 'not found\n' }
 
 /** POST /add-checkpoint for the log, POST /janji for a citizen's promise, and the copy under /log, at the same paths as on the site. */
@@ -30,7 +30,7 @@ async function answer(
     let text = ''
     for await (const chunk of request.setEncoding('utf8')) {
       text += chunk
-      if (text.length > MOST_BYTES) return { status: 413, body: 'too long\n' }
+      if (text.length > LIMITS.checkpointBytes) return { status: 413, body: 'too long\n' }
     }
     if (url === '/add-checkpoint') return witness.addCheckpoint(text)
     return (await witness.takePromise(text))

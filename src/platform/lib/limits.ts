@@ -17,6 +17,8 @@ export const LIMITS = {
   formBytes: 1_000_000,
   /** A partner's message by the DCI standard. */
   messageBytes: 1_000_000,
+  /** A log's checkpoint with its proof, sent to a witness. */
+  checkpointBytes: 100_000,
   workbookBytes: 20_000_000,
   /** All parts of a workbook, unpacked. */
   unpackedBytes: 300_000_000,
@@ -73,6 +75,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   consentBytes: ['Ukuran bukti persetujuan', 'bita', 'Perkecil berkasnya, lalu kirim lagi.'],
   formBytes: ['Ukuran isian', 'bita', SPLIT],
   messageBytes: ['Ukuran pesan', 'bita', SPLIT],
+  checkpointBytes: ['Ukuran pesan untuk saksi', 'bita', SPLIT],
   workbookBytes: ['Ukuran berkas lembar kerja', 'bita', AS_CSV],
   unpackedBytes: ['Isi berkas lembar kerja setelah dibuka', 'bita', AS_CSV],
   workbookParts: ['Jumlah bagian dalam berkas', 'bagian', AS_CSV],
