@@ -57,8 +57,7 @@ test('an everyday sentence starts the fitting dialogue', () => {
   assertAnswers([], {
     'tanyaDesa usul': `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
       kulo badhe ndaftar pkh | abdi hoyong daptar bansos kumaha carana | mohon bantuan sembako pak | mau dftr bpjs gratis |
-      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt |
-      usul sanggah`,
+      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt`,
     'tanyaDesa cek': `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar | cek bpjs |
       tlg cek nama sy | cek nik 3201010101010001 | aku entuk bantuan ora | cek desil | mau cek bansos | cek penerima blt`,
     'tanyaPin lupa': 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',
@@ -77,7 +76,7 @@ test('what SMS cannot do is answered with where to go', () => {
       bantuan sy disunat rt | duite dijaluki pak dukuh | mau ngadu | diminta 20rb sm pendamping |
       uang pkh sy kurang 100rb | pak rt pilih kasih | beras cuma dikasih 5kg harusnya 10`,
     keSanggah:
-      'sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
+      'sanggah | usul sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
     keKeberatan: 'usulan sy ditolak knp | saya keberatan',
     keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh | kartu sy keblokir',
     keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',
