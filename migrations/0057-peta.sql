@@ -1,3 +1,4 @@
+-- squawk-ignore-file ban-drop-constraint
 -- Three photos of a case from the person's side, and three from officers.
 alter table foto drop constraint foto_paling_banyak;
 alter table foto add constraint foto_paling_banyak check (urutan between 1 and 6) not valid;

@@ -32,7 +32,7 @@ export function OpeningsSection({
             [
               formatTanggal(bahasa, hari),
               mitra ?? offices[peran],
-              tujuan ?? purposes[String(keperluan)] ?? keperluan,
+              tujuan ?? purposes[keperluan] ?? keperluan,
             ].map((text) => ({ text })),
           )}
         />

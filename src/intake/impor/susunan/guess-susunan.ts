@@ -43,7 +43,7 @@ export interface Sent {
 
 /** Offices keep the dead and those who moved away on a sheet beside the list. */
 const GONE_SHEET =
-  /^\s*(?:(?:data|daftar|warga|penduduk|kpm|yang|yg|sudah|sdh)\s+)*(?:meninggal|wafat|mati|kematian|pindah(?! (?:datang|masuk)))\b/i
+  /^\s*(?:(?:data|daftar|warga|penduduk|kpm|yang|yg|sudah|sdh)\s+)*(?:meninggal|wafat|mati|kematian|dicoret|coret|dihapus|batal|pindah(?! (?:datang|masuk)))\b/i
 
 /** Null when no sheet has a head. `confirmed`: what the columns are, when an officer has said so before. */
 export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['kolom']): Guess | null {

@@ -112,13 +112,15 @@ function isAccepted(answer) {
 
 async function tellRefused(page) {
   const refused = (await all()).filter(({ isRefused }) => isRefused)
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker's client takes none
   if (refused.length > 0) page.postMessage({ refused })
 }
 
 /** Removes the kept copies of a form that is sent again. */
 async function forget({ url, body }) {
   const plain = (text) => String(new URLSearchParams(text))
-  for (const kept of await all()) if (kept.url === url && plain(kept.body) === plain(body)) await remove(kept.id)
+  for (const kept of await all())
+    if (kept.url === url && plain(kept.body) === plain(body)) await remove(kept.id)
 }
 
 /** Resolves after the commit: a request succeeds before the browser finds that the storage is full. */
