@@ -173,6 +173,7 @@ test('a month is decided with a seed that was promised and published, by two off
   await assertGuard(testDb, sign(hendra), missingKey('penetapan_kedua'), await guard('penetapan_kedua'))
   const alone = { petugas_kedua_id: menteri.petugas_id, penugasan_kedua_id: DECISION.penugasan_id }
   await assert.rejects(sign(alone), unfit('penetapan_dua_orang'))
+  await assert.rejects(sign({ petugas_kedua_id: null }), unfit('penetapan_berdua'))
   const own = await policyPart(testDb, 'penetapan', 'buat', /\(petugas_id = petugas_sesi\(\)\)/)
   const other = () => direct(testDb, { ...menteri, petugas_id: regency.petugas.hendra }, [decision()])
   await assertGuard(testDb, other, DENIED, own)
