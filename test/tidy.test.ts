@@ -25,7 +25,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   intake: 'rujukan usulan impor kejadian',
   records: 'linkage padan ganda individu kelompok perubahan',
   benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
-  oversight: 'pengaduan sanggahan keberatan log',
+  oversight: 'pengaduan sanggahan keberatan log salinan',
   measures: 'survei indikator rencana peta',
   channels: 'pendamping office lapangan citizen open released',
   demo: 'simulasi latihan',

@@ -2002,8 +2002,11 @@ create policy buat on penetapan_fakta for insert with check ((kode_kabkota = cur
     and (peran_sesi() = 'menteri'));
 create policy buat_daerah on penetapan_fakta for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
     and (((kode_kabkota || ' ') || periode) = current_setting('app.daerah', true)));
+create policy tersimpan on penetapan_fakta for select to setara_petugas using ((urutan = 0)
+    and dalam_lingkup(kode_kabkota, null) and (peran_sesi() = any (array['auditor', 'verifikator', 'kepala_opd'])));
 grant insert on penetapan_fakta to setara_nasional, setara_pekerja;
 grant select on penetapan_fakta to setara_pekerja;
+grant select (periode, urutan, kode_kabkota) on penetapan_fakta to setara_petugas;
 
 create table penetapan_ulang (
   periode text not null,
@@ -5130,6 +5133,59 @@ create table log_sequencer (
 );
 grant select on log_sequencer to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update on log_sequencer to setara_pekerja;
+
+create table salinan (
+  salinan_id uuid not null,
+  periode text not null,
+  program text,
+  kunci_auditor text not null,
+  auditor_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (salinan_id, kode_kabkota),
+  unique (salinan_id, auditor_id, kode_kabkota),
+  check (kunci_auditor ~ '^age1[a-z0-9]{58}$'),
+  check (peran = 'auditor'),
+  check ((length(tugas) <= 4)),
+  constraint salinan_bertugas foreign key (auditor_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on salinan for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on salinan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (auditor_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+grant insert, select on salinan to setara_petugas;
+
+create table salinan_izin (
+  salinan_id uuid not null,
+  auditor_id uuid not null,
+  usul_id uuid not null,
+  dasar text not null,
+  petugas_pertama uuid not null,
+  petugas_id uuid not null,
+  peran text not null,
+  tugas text not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  kode_kabkota text not null,
+  primary key (salinan_id, kode_kabkota),
+  check (peran = 'kepala_opd'),
+  constraint salinan_tiga_orang check (((petugas_pertama <> petugas_id) and ((auditor_id <> petugas_pertama)
+      and (auditor_id <> petugas_id)))),
+  constraint salinan_diminta foreign key (salinan_id, auditor_id, kode_kabkota)
+      references salinan(salinan_id, auditor_id, kode_kabkota),
+  constraint salinan_diusulkan foreign key (usul_id, petugas_pertama, salinan_id, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota),
+  constraint salinan_izin_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
+);
+create policy baca on salinan_izin for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on salinan_izin for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
+      and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
+grant insert, select on salinan_izin to setara_petugas;
 
 create table hari_libur (
   peristiwa_id uuid not null,

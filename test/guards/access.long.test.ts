@@ -162,6 +162,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // only who took a list downloads it
   'GET /petugas/penerima/:berkas_id/daftar.:bentuk': { open: [] },
   'GET /petugas/penerima/:berkas_id/sidik': { open: [] },
+  'GET /petugas/salinan/:salinan_id/berkas': { open: [] },
   'GET /petugas/pemadanan/:daftar_id/daftar.:bentuk': { open: [] },
   'GET /petugas/kematian': { open: ['operator_desa', 'petugas_lapangan', 'verifikator'] },
   'GET /petugas/rute': { open: ['petugas_lapangan', 'perguruan_tinggi', 'peneliti'] },

@@ -8,6 +8,7 @@ import { idOfMitra, IZIN } from './mitra.ts'
 import type { Prepare } from './occasion.ts'
 import { createPenerima } from './recipients.ts'
 import { act, DESA } from './regency.ts'
+import { SALINAN_INPUTS } from './salinan.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
@@ -27,6 +28,7 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     return { program: 'BLT_DESA', periode }
   },
   ...DAERAH_INPUTS,
+  ...SALINAN_INPUTS,
   traceDaftar: () => ({ potongan: `K7QF93MX-${'0'.repeat(32)}` }),
   recordKuota: ({ periode }) => ({ ...BOGOR, periode }),
   publishProgram: ({ periode }) => ({

@@ -16,7 +16,7 @@ import { rootSql, villagesSql } from './close-list.ts'
 import { clearFacts, replaceTable } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
 import { codesOf } from './programs.ts'
-import { loadFacts, nameOfList, type Which as List } from './saved-facts.ts'
+import { type Loaded, loadFacts, nameOfList, type Which as List } from './saved-facts.ts'
 import { MANY } from './write-list.ts'
 
 export const REPEAT_JOB = 'penetapan.ulang'
@@ -59,10 +59,8 @@ async function repeat(act: Act, where: List): Promise<void> {
   ])
 }
 
-async function computeRoot(
-  act: Act,
-  { scope, rules }: NonNullable<Awaited<ReturnType<typeof loadFacts>>>,
-): Promise<Buffer> {
+/** The hash of the list that the loaded facts give. */
+export async function computeRoot(act: Pick<Act, 'tx'>, { scope, rules }: Loaded): Promise<Buffer> {
   const into = 'fakta_butir'
   await replaceTable(act, into)
   if (!scope.daerah) await insertDtks(act, scope, into)

@@ -22,7 +22,7 @@ export function nameOfList({ periode, daerah }: Which): string {
 }
 
 /** What a list was computed from, besides its facts. */
-interface Saved extends Pick<Scope, 'benih' | 'lalu'> {
+export interface Saved extends Pick<Scope, 'benih' | 'lalu'> {
   aturan: number
   dtks: ProgramFile
   program: (Omit<Listed, 'rule'> & { file: ProgramFile })[]
@@ -113,29 +113,64 @@ function* split(lines: Buffer): Generator<Buffer> {
 }
 
 /** Fills the tables of facts with what was kept. Returns null when nothing was, or another version of the program kept it. */
-export async function loadFacts(act: Act, where: Which): Promise<{ scope: Scope; rules: MonthRules } | null> {
-  const first = await readPiece(act, where, 0)
-  if (first === null) return null
-  const { aturan, benih, lalu, dtks, program } = JSON.parse(first) as Saved
+export function loadFacts(act: Act, where: Which): Promise<Loaded | null> {
+  return fillFacts(
+    act,
+    where,
+    readPieces((read) => read(act), where),
+  )
+}
+
+export interface Loaded {
+  scope: Scope
+  rules: MonthRules
+}
+
+/** What saveFacts kept, in its order. `run` gives the transaction for each piece. */
+export async function* readPieces(
+  run: (read: (act: Act) => Promise<Buffer | null>) => Promise<Buffer | null>,
+  where: Which,
+): AsyncGenerator<Buffer> {
+  for (let urutan = 0; ; urutan += 1) {
+    const piece = await run((act) => readPiece(act, where, urutan))
+    if (piece === null) return
+    yield piece
+  }
+}
+
+/** As loadFacts, from pieces that may come from elsewhere. */
+export async function fillFacts(
+  act: Pick<Act, 'tx'>,
+  where: Which,
+  pieces: AsyncGenerator<Buffer>,
+): Promise<Loaded | null> {
+  const first = await pieces.next()
+  if (first.done) return null
+  const { aturan, benih, lalu, dtks, program } = JSON.parse(first.value.toString()) as Saved
   if (aturan !== RULES) return null
   for (const table of FACT_TABLES) await replaceTable(act, table)
-  for (let urutan = 1; ; urutan += 1) {
-    const text = await readPiece(act, where, urutan)
-    if (text === null) break
-    const [table = '', ...lines] = text.split('\n')
-    const rows = lines.map((line) => widen(table, line.startsWith('(') ? line : recordOf(line)))
-    await sql`
-      insert into ${sql.table(table)}
-      select (t.baris).* from (
-        select baris::${sql.table(table)} as baris from unnest(${rows}::text[]) baris offset 0) t`.execute(
-      act.tx,
-    )
+  for await (const piece of pieces) {
+    const [table = '', ...lines] = piece.toString().split('\n')
+    await insertLines(act, table, lines)
   }
   const programs = program.map(({ file, ...listed }) => ({ ...listed, rule: withNumbers({ file }, {}) }))
   return {
     scope: { ...where, benih, lalu, keluar: [] },
     rules: { dtks: withNumbers({ file: dtks }, {}), programs },
   }
+}
+
+/** Inserts rows as they were copied out, one a line. */
+export async function insertLines(
+  { tx }: Pick<Act, 'tx'>,
+  table: string,
+  lines: readonly string[],
+): Promise<void> {
+  const rows = lines.map((line) => widen(table, line.startsWith('(') ? line : recordOf(line)))
+  await sql`
+    insert into ${sql.table(table)}
+    select (t.baris).* from (
+      select baris::${sql.table(table)} as baris from unnest(${rows}::text[]) baris offset 0) t`.execute(tx)
 }
 
 /** A copied line as the text of a record. Version 0.9.1 kept records. */
@@ -150,14 +185,14 @@ function widen(table: string, record: string): string {
   return isShort ? `${record.slice(0, -1)},)` : record
 }
 
-async function readPiece(act: Act, where: Which, urutan: number): Promise<string | null> {
+async function readPiece(act: Act, where: Which, urutan: number): Promise<Buffer | null> {
   const { rows } = await sql<{ isi_enc: Buffer }>`
     select isi_enc from penetapan_fakta
     where kode_kabkota = ${where.kode_kabkota} and periode = ${nameOfList(where)} and urutan = ${urutan}`.execute(
     act.tx,
   )
   const [row] = rows
-  return row ? (await decompress(sealer(act, where, urutan).open(row.isi_enc))).toString() : null
+  return row ? decompress(sealer(act, where, urutan).open(row.isi_enc)) : null
 }
 
 function sealer({ keystore }: Act, where: Which, urutan: number) {

@@ -107,6 +107,10 @@ const Schema = object(FILE)
 /** A programme's file (docs/panduan/aturan-program.md), as it is written. */
 export type ProgramFile = Static<typeof Schema>
 
+export function isProgramFile(value: unknown): value is ProgramFile {
+  return Value.Check(Schema, value)
+}
+
 /** What is wrong in a file, in Indonesian, and where. Both numbers count from 1. */
 export interface Fault {
   baris: number

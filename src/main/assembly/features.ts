@@ -24,6 +24,7 @@ import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
 import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
 import { feature as log } from '../../oversight/log/feature.ts'
+import { feature as salinan } from '../../oversight/salinan/feature.ts'
 import { feature as survei } from '../../measures/survei/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
@@ -62,6 +63,7 @@ export const FEATURES = [
   sanggahan,
   keberatan,
   log,
+  salinan,
   survei,
   indikator,
   rencana,

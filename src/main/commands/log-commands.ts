@@ -32,6 +32,23 @@ export const LOG_COMMANDS: readonly Command[] = [
     load: () => import('./command-log-periksa.ts'),
   },
   {
+    nama: 'auditor kunci',
+    ringkas: 'Buat kunci seorang auditor, untuk membuka salinan yang dimintanya.',
+    argumen: ['BERKAS'],
+    load: async () => ({ run: (await import('./command-auditor.ts')).runCreateKey }),
+  },
+  {
+    nama: 'auditor hitung',
+    ringkas: 'Hitung ulang sebuah daftar dari salinannya, tanpa register, dan cocokkan dengan log publik.',
+    argumen: ['SALINAN'],
+    opsi: {
+      rahasia: { nilai: 'BERKAS', wajib: true, arti: 'Kunci rahasia auditor' },
+      situs: { nilai: 'ALAMAT', arti: 'Situs atau saksi yang log publiknya dicocokkan' },
+      kunci: KEY,
+    },
+    load: async () => ({ run: (await import('./command-auditor.ts')).runCompute }),
+  },
+  {
     nama: 'log susul',
     ringkas: 'Sesudah pemulihan: ambil entri yang hilang dari salinan seorang saksi.',
     argumen: ['ALAMAT'],

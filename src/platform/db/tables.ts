@@ -2203,6 +2203,33 @@ export interface Rujukan {
   kode_kabkota: string
 }
 
+export interface Salinan {
+  salinan_id: string
+  periode: string
+  program: string | null
+  kunci_auditor: string
+  auditor_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
+export interface SalinanIzin {
+  salinan_id: string
+  auditor_id: string
+  usul_id: string
+  dasar: string
+  petugas_pertama: string
+  petugas_id: string
+  peran: string
+  tugas: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  kode_kabkota: string
+}
+
 export interface Sambungan {
   nama: string
   galat: string | null
@@ -2741,6 +2768,8 @@ export interface DB {
   rate_count: RateCount
   rencana: Rencana
   rujukan: Rujukan
+  salinan: Salinan
+  salinan_izin: SalinanIzin
   sambungan: Sambungan
   sanggahan: Sanggahan
   sidik_tindakan: SidikTindakan

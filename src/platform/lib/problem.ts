@@ -17,6 +17,7 @@ import { petugas } from './problems/petugas.ts'
 import { released } from './problems/released.ts'
 import { rencana } from './problems/rencana.ts'
 import { peta } from './problems/peta.ts'
+import { salinan } from './problems/salinan.ts'
 import { sanggahan } from './problems/sanggahan.ts'
 import { survei } from './problems/survei.ts'
 import { telaah } from './problems/telaah.ts'
@@ -39,6 +40,7 @@ export const PROBLEMS = {
   ...penetapan,
   ...impor,
   ...pendamping,
+  ...salinan,
   ...sanggahan,
   ...survei,
   ...jawaban,

@@ -35,6 +35,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   perpanjangan: 'pengesahan',
   peserta: 'pbi',
   persetujuan: 'pendamping',
+  salinan: 'bukaan',
   rute: 'kunjungan',
   kiriman: 'kunjungan',
   tawaran: 'survei',
