@@ -1,5 +1,5 @@
 -- What a register of version 0.1.0 brings along when it is converted. Only the owner can write such rows.
--- squawk-ignore-file ban-drop-not-null
+-- squawk-ignore-file ban-drop-not-null, ban-drop-constraint
 
 -- Its tickets have 11 characters and don't begin with their regency.
 alter table tiket drop constraint tiket_check;

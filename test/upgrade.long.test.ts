@@ -119,6 +119,7 @@ for (const release of RELEASES.filter(({ format }) => format === 2))
     const name = `rilis_${process.pid}_${release.commit.slice(0, 8)}`
     const env = { ...QUIET, SETARA_DATA: join(place, name), DATABASE_URL: within(server.nodes[0], name) }
     const count = () => withClient(env.DATABASE_URL, (admin) => countRows(admin, 'public'))
+    // oxlint-disable-next-line prefer-const -- the hook is set before it is opened
     let setara: Setara | undefined
     t.after(async () => {
       await setara?.close()

@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { wrapFormerPin } from '../../core/perkara/tiket.ts'
 import { hashFoto } from '../../intake/usulan/seal-foto.ts'
 import type { Told } from '../../oversight/sanggahan/isi.ts'

@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
 import { dateOf } from '../../core/periode/wib.ts'
 import { dueOf } from '../../core/perkara/due.ts'

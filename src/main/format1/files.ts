@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { createDecipheriv } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'

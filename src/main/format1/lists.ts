@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
 import { rootSql, villagesSql } from '../../benefits/penetapan/close-list.ts'
 import { type Butir, hashButir } from '../../benefits/pengesahan/pengesahan.ts'

@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { COLUMNS } from '../../platform/db/columns.ts'

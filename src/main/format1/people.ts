@@ -1,3 +1,4 @@
+// oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
 import { senderIndex, targetCell } from '../../core/kabar/sms-target.ts'
 import type { IndividuFakta, ProtectionLevel, Sumber } from '../../core/penduduk/individu.ts'
