@@ -28,7 +28,10 @@ await act(regency, 'sistem', (a) =>
 
 const send = (tabel: string, versi: string, who: Who = 'agus') =>
   sendOffice(regency, who, recordDesil, {
-    ...{ peristiwa_id: uuidFrom(versi, tabel), kode_kabkota: '3201', sumber_desil: 'DTSEN', versi },
+    peristiwa_id: uuidFrom(versi, tabel),
+    kode_kabkota: '3201',
+    sumber_desil: 'DTSEN',
+    versi,
     ...{ tanggal: '2026-11-01', tabel },
   })
 const readAll = async () => {

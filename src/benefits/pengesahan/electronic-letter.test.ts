@@ -35,8 +35,12 @@ async function printFor(nama: string, known: Party | null): Promise<Buffer> {
   const penandatangan_id = uuidFrom('penandatangan', nama)
   if (!recorded.has(nama))
     await sendOffice(regency, 'agus', recordPenandatangan, {
-      ...{ peristiwa_id: penandatangan_id, kode_kabkota: '3201', nama, jabatan: 'wakil' },
-      ...{ dasar: 'Kepmendagri 2/2026', mulai: '2026-11-01' },
+      peristiwa_id: penandatangan_id,
+      kode_kabkota: '3201',
+      nama,
+      jabatan: 'wakil',
+      dasar: 'Kepmendagri 2/2026',
+      mulai: '2026-11-01',
       ...(known && { sertifikat: await upload(regency, certificateOf(known).raw) }),
     })
   recorded.add(nama)

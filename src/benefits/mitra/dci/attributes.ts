@@ -40,11 +40,17 @@ const ATTRIBUTES: Readonly<Record<string, Attribute>> = {
   age: { kolom: 'tanggal_lahir', type: 'integer', sql: AGE, pattern: NUMBER },
   birth_date: { kolom: 'tanggal_lahir', type: 'date', sql: () => sql`i.tanggal_lahir`, pattern: DATE },
   sex: {
-    ...{ kolom: 'jenis_kelamin', type: 'text', sql: () => sql`i.jenis_kelamin`, pattern: /^[LP]$/ },
+    kolom: 'jenis_kelamin',
+    type: 'text',
+    sql: () => sql`i.jenis_kelamin`,
+    pattern: /^[LP]$/,
     codes: { male: 'L', female: 'P' },
   },
   registration_date: {
-    ...{ kolom: null, type: 'date', sql: () => sql`(left(r.sejak, 7) || '-01')::date`, pattern: DATE },
+    kolom: null,
+    type: 'date',
+    sql: () => sql`(left(r.sejak, 7) || '-01')::date`,
+    pattern: DATE,
   },
 }
 

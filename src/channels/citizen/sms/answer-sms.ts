@@ -218,7 +218,9 @@ export class SmsDesk {
   ): Promise<string> {
     const receipt = await declareUsulan(act, {
       ...{ perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin, telepon: nomor },
-      ...{ kanal: 'sms', jalur: 'langsung', presisi_tanggal },
+      kanal: 'sms',
+      jalur: 'langsung',
+      presisi_tanggal,
       ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },
     })
     return fill(wordsIn(bahasa).sms.usulJadi, { tiket: receipt.tiket })

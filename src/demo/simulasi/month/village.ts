@@ -83,8 +83,13 @@ function recordMeeting({ team, hari: tanggal }: Stage, kode_desa: string, number
     'recordMusyawarah',
     `${kode_desa} ${nomor}`,
     {
-      ...{ kode_desa, dasar: 'berita_acara', nomor, tanggal },
-      ...{ hadir_perempuan: isFull ? 11 : 4, hadir_laki_laki: 19, kehadiran: attendance(isFull) },
+      kode_desa,
+      dasar: 'berita_acara',
+      nomor,
+      tanggal,
+      hadir_perempuan: isFull ? 11 : 4,
+      hadir_laki_laki: 19,
+      kehadiran: attendance(isFull),
     },
   )
 }
