@@ -355,6 +355,8 @@ test('Maryam reads that her money was paid', async () => {
   const paid = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${NIK.maryam},PKH,2026-12,dibayar,2026-12-18,600000,pos\n`
   await hendra.attach('berkas_pembayaran', 'pos.csv', paid)
   await hendra.send()
+  await hendra.sees('Periksa dulu')
+  await hendra.send()
   await site.work()
   await reads(site, maryam, 'Uangnya sudah dibayarkan. Rp600.000 untuk Desember 2026, lewat kantor pos')
 })

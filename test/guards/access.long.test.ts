@@ -198,7 +198,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/telaah/ukuran': { open: PAIRS },
   'GET /petugas/telaah/:pasangan_id': { open: PAIRS, plain: PAIRS, sealed: PAIRS },
   'POST /petugas/telaah/:pasangan_id': { open: ALL },
-  'POST /petugas/telaah/:pasangan_id/lepas': { open: ALL },
+  'POST /petugas/telaah/:pasangan_id/lepas': { open: PAIRS },
   'GET /petugas/lintas': { open: ['operator_desa', 'verifikator'] },
   'GET /petugas/lintas/:pasangan_id': { open: [] },
   'POST /petugas/lintas/:pasangan_id': { open: ALL },

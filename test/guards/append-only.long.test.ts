@@ -84,10 +84,10 @@ const CHANGEABLE = [
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
+  'delete pesan_dijawab', // ids of messages that can't come again
   'delete petugas_perangkat', // browsers of an officer who lost all keys
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
-  'delete pesan_dijawab', // ids of messages that can't come again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
   'delete tantangan', // used once

@@ -12,6 +12,7 @@ await createCase(await createRegency(testDb), 'Siti Aminah', 'diajukan')
 
 /** Tables without personal data. */
 const PUBLIC = [
+  'public.batas_wilayah', // the shapes of regions
   'public.installation',
   'public.jendela_hari',
   'public.kantor', // only how to reach the office
@@ -22,6 +23,8 @@ const PUBLIC = [
   'public.perpanjangan',
   'public.pihak_luar',
   'public.rancangan', // changes of programmes that anybody may comment on
+  'public.survei', // what a survey has announced
+  'public.survei_terbitan', // its rounded estimates
   'public.wilayah',
   'public.wilayah_riwayat',
 ]
@@ -37,6 +40,8 @@ const FUNCTIONS = [
   'daftar_dasar(text)',
   'daftar_penerima(text,integer,integer)',
   'exchange_counts(bytea[],integer[],integer[],integer[],integer)',
+  'indikator_periode(text,text,text[])',
+  'indikator_wilayah(text)',
   'penduduk_bulan(text,text,integer)',
   'periksa_surat(uuid,text)',
 ]

@@ -51,6 +51,7 @@ const { rows: tables } = await testDb.owner.query<{ nama: string }>(
 )
 /** Tables that are visible in every region, each with the reason. */
 const NATIONAL: Readonly<Record<string, string>> = {
+  hari_libur: 'holidays are everybody’s',
   jendela_hari: 'the calendar is everybody’s',
   penugasan: 'who holds an office, by which decree',
   petugas: 'names of officers',

@@ -23,6 +23,7 @@ export let test: TestContext['test'] = testAlone
 export let before: (hook: () => unknown) => void
 export let after: typeof afterAlone = afterAlone
 export let beforeEach: TestContext['beforeEach']
+export let afterEach: TestContext['afterEach']
 
 /**
  * Runs test files one after another in this process. Several lanes run side by side, and each takes the next file that
@@ -67,6 +68,7 @@ async function runFile(file: string, context: TestContext): Promise<void> {
   before = (hook) => void hooks.push(hook)
   after = context.after.bind(context)
   beforeEach = context.beforeEach.bind(context)
+  afterEach = context.afterEach.bind(context)
   await import(pathToFileURL(join(root, file)).href)
   // from here on it is called inside a test, and belongs to that test
   after = (hook) => (running.getStore() ?? context).after(hook)

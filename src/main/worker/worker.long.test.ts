@@ -97,7 +97,9 @@ test('a worker is killed in the middle of an import: the next one continues, not
   await once(child, 'exit')
   const cut = await findState(impor_id)
   assert.equal(cut?.tahap, 'disimpan', 'killed in the middle')
-  assert.equal(await countOf('graphile_worker._private_jobs where locked_by is not null'), 1)
+  const locked = `graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id
+    where j.locked_by is not null and t.identifier like 'impor.%'`
+  assert.equal(await countOf(locked), 1)
 
   const worker = await startWorker(setara)
   try {

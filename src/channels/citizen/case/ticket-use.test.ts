@@ -37,7 +37,7 @@ test('who got the PIN from the village is offered a new one until it is changed,
   assert.doesNotMatch(third, OFFER)
   assert.match(
     third,
-    /<ul[^>]*><li>12 November 2026, 19\.30 WIB<\/li><li>10 November 2026 pukul 09\.00 WIB<\/li><\/ul>/,
+    /<ul[^>]*><li>12 November 2026 pukul 19\.30 WIB<\/li><li>10 November 2026 pukul 09\.00 WIB<\/li><\/ul>/,
   )
   const renewed = await handOut('tiket/givePin', { tiket: receipt.tiket })
   assert.match((await openCase(app, renewed)).body, OFFER)
