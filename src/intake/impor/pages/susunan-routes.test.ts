@@ -103,7 +103,7 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
     })),
   )
   const { bytes } = await xlsxOf(
-    { Satu: tableOf(one), Dicoret: tableOf(two), Tiga: tableOf(three) },
+    { Satu: tableOf(one), Dua: tableOf(two), Tiga: tableOf(three) },
     ([sheet]) => {
       if (sheet) sheet.getRow(4).hidden = true
     },
