@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { registerFile } from '../../../../test/support/register-file.ts'
 import { runAct } from '../../../platform/audit/act.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
 import { roleUrls } from '../../../platform/db/prepare-database.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { openKeystore } from '../../../platform/keys/keys.ts'
@@ -19,7 +20,7 @@ import { addPetugas } from '../../../core/petugas/petugas-command.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { createImporFiles } from '../store/impor-files.ts'
-import type { Impor } from '../store/impor-store.ts'
+import { type Impor, lockImpor } from '../store/impor-store.ts'
 import { refusalOf, resumeImpor, runImpor } from '../run-impor.ts'
 import { approveImpor } from './approve-impor.ts'
 
@@ -192,4 +193,21 @@ test('a file whose second half is lost or broken: holes are refused; rows that s
   const later = await store(agus, await check(agus, WHOLE.join('')))
   assert.equal(later.jumlah_tersimpan + jumlah_tersimpan, stored.jumlah_tersimpan)
   assert.deepEqual(await register.read(PEOPLE), everybody)
+})
+
+test('a batch is stored while a later one, which waits for it, refers to the import', async () => {
+  const { testDb, officers, check } = await openRegister()
+  const impor = await check(officers.agus, WHOLE.slice(0, 3).join(''))
+  const deps = { db: testDb.db, keystore }
+  // what a foreign key to the import takes
+  await testDb.owner.query('begin; select from impor for key share')
+  try {
+    const locked = await runAct(deps, officers.agus, async (act) => {
+      await setLocal(act.tx, { lock_timeout: '5s' })
+      return lockImpor(act, impor)
+    })
+    assert.equal(locked.kursor, impor.kursor)
+  } finally {
+    await testDb.owner.query('commit')
+  }
 })

@@ -156,10 +156,15 @@ export async function findKnownImpor(act: Act, impor_ids: readonly string[]): Pr
   return new Set(rows.map((row) => row.impor_id))
 }
 
-/** Locks the import for this transaction and returns its current stage and cursor. */
+/**
+ * Locks the import for this transaction and returns its current stage and cursor. Its key stays free: a later batch refers to it
+ * by a foreign key while it waits for this one.
+ */
 export async function lockImpor(act: Act, impor: Impor): Promise<Pick<Impor, 'tahap' | 'kursor'>> {
   const { rows } = await sql<Pick<Impor, 'tahap' | 'kursor'>>`select tahap, kursor from impor
-    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota} for update`.execute(act.tx)
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota} for no key update`.execute(
+    act.tx,
+  )
   if (!rows[0]) throw new Error('the import is out of scope')
   return rows[0]
 }
