@@ -196,13 +196,12 @@ test('a file whose second half is lost or broken: holes are refused; rows that s
 })
 
 test('a batch is stored while a later one, which waits for it, refers to the import', async () => {
-  const { testDb, officers, check } = await openRegister()
-  const impor = await check(officers.agus, WHOLE.slice(0, 3).join(''))
-  const deps = { db: testDb.db, keystore }
+  const { testDb, deps, agus, check } = await openRegister()
+  const impor = await check(agus, WHOLE.slice(0, 3).join(''))
   // what a foreign key to the import takes
   await testDb.owner.query('begin; select from impor for key share')
   try {
-    const locked = await runAct(deps, officers.agus, async (act) => {
+    const locked = await runAct(deps, agus, async (act) => {
       await setLocal(act.tx, { lock_timeout: '5s' })
       return lockImpor(act, impor)
     })
