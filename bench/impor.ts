@@ -136,7 +136,11 @@ async function copyStored({ owner }: TestDatabase): Promise<number> {
 }
 
 /** Seconds to store all files with one process per file, from the moment when all processes are ready. */
-async function storeFiles(testDb: TestDatabase, dir: string, paths: readonly string[]): Promise<number> {
+export async function storeFiles(
+  testDb: TestDatabase,
+  dir: string,
+  paths: readonly string[],
+): Promise<number> {
   const keystore = openKeystore(join(dir, 'kunci'))
   const tugas = { peran: 'operator_desa', wilayah: '3204', dasar: 'SK 1', mulai: '2020-01-01' }
   const urls = JSON.stringify(roleUrls(testDb.url))

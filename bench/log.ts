@@ -3,15 +3,15 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import { roleUrls } from '../src/platform/db/prepare-database.ts'
 import { root } from '../test/support/cluster.ts'
 import { createTestDatabase } from '../test/support/database.ts'
-import { writeRegister } from '../test/support/register-file.ts'
-import { importRegister } from './register.ts'
+import { writeUsulanFile } from './berkas-massal.ts'
+import { storeFiles } from './impor.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const PEOPLE = 200_000
-const PEOPLE_PER_FAMILY = 3.2
 const LEAST_RATIO = 3
 const MOST_GROWTH = 1.5
 
@@ -22,7 +22,7 @@ interface Run {
   peak_mib: number
 }
 
-/** Imports a register and takes its audit entries into the log, at a tenth of the size and at the whole. */
+/** Imports proposals, which make entries for each person, and takes them into the log: at a tenth of the size and at the whole. */
 export async function bench(people = PEOPLE): Promise<BenchRow[]> {
   const [small, large] = [await measure(people / 10), await measure(people)]
   const ratio = large.importing / large.seconds
@@ -31,7 +31,7 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
   const memory = `${Math.round(large.peak_mib)} MiB, ${Math.round(small.peak_mib)} MiB at a tenth`
   return [
     {
-      nama: `Public log, import of ${printCount(people)} people`,
+      nama: `Public log, import of ${printCount(people)} proposals`,
       hasil: `${rate(large.seconds)}; ${memory}`,
       lantai: `the import makes ${rate(large.importing)}`,
       ratio,
@@ -45,15 +45,15 @@ async function measure(people: number): Promise<Run> {
   const testDb = await createTestDatabase()
   try {
     const path = join(dir, 'berkas.csv')
-    await writeRegister(path, Math.round(people / PEOPLE_PER_FAMILY))
-    const imported = await importRegister(testDb, dir, path)
+    await writeUsulanFile(path, people, loadWilayah())
+    const importing = await storeFiles(testDb, dir, [path])
     const script = join(root, 'test', 'support', 'sequence-child.ts')
     const args = [script, join(dir, 'kunci'), JSON.stringify(roleUrls(testDb.url))]
     const { stdout } = await promisify(execFile)(process.execPath, args)
     const { rows } = await testDb.owner.query<{ entries: number }>(
       'select ukuran::int as entries from log_checkpoint',
     )
-    return { ...JSON.parse(stdout), entries: rows[0]?.entries ?? 0, importing: imported.all }
+    return { ...JSON.parse(stdout), entries: rows[0]?.entries ?? 0, importing }
   } finally {
     await testDb.close()
     await rm(dir, { recursive: true })

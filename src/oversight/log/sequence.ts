@@ -26,7 +26,7 @@ export interface LogSettings {
 export const GROWTH_STEP = 64
 
 /** Numbers of audit entries that one transaction looks at. */
-const BATCH = 20_000
+const BATCH = 4_000
 /** A number that is missing for so long was rolled back: no transaction of the program lasts so long. */
 const GAP_MS = 6 * 3_600_000
 
