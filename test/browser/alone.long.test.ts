@@ -210,6 +210,7 @@ test('Slamet reads why and appeals; the two who had no part in the refusal grant
   await warga.sees('Keberatan Anda sudah kami terima.')
   const lilis = await at(site, 'Lilis', 'verifikator')
   await lilis.go('Keberatan', 'Slamet')
+  await lilis.tick('Telaah')
   await lilis.send({ alasan: 'Sarankan dikabulkan' })
   const nining = await at(site, 'Nining')
   await nining.go('Keberatan', 'Slamet')

@@ -32,6 +32,12 @@ export class Typist {
     await Promise.all([this.page.waitForEvent('domcontentloaded'), this.page.keyboard.press('Enter')])
   }
 
+  /** Sends the form of the page with its button, whatever that says. */
+  async send(): Promise<void> {
+    await this.reach(this.page.locator('main form[method=post] button.send').first())
+    await Promise.all([this.page.waitForEvent('domcontentloaded'), this.page.keyboard.press('Enter')])
+  }
+
   /**
    * Types into the field with this label. In a list, the keys choose the entry that begins with them. `row`: the name
    * of the group that contains the field.

@@ -105,7 +105,7 @@ export async function openOffice() {
       if (wilayah) await admin.type(/^Wilayah tugas/, wilayah)
       await admin.type('Dasar', DASAR)
       await admin.type(/^Token masuk/, '60')
-      await admin.press('Simpan')
+      await admin.send()
       const [token = ''] = /setara_\S+/.exec(await admin.read()) ?? []
       tokens.set(firstName(nama), token)
     },

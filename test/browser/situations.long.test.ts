@@ -271,6 +271,7 @@ for (const [mode, luar, n] of [
     await take('visitPerubahan.menunggu_kunjungan', sent)
     await visit(warga, { hasil: 'ditemui', kriteria: { lantai_tanah: true } })
     await openAtDesk(ticket)
+    await officer.tick('Serahkan hasil kunjungan')
     await officer.send({ kata: 'Diserahkan ke BPS dengan surat 460/12.' })
     if (n === 1) await sitAs('ratna', '/petugas/desil')
     if (n === 1) await officer.sees('menunggu peringkat baru: 1 keluarga', 'Lantai tanah')

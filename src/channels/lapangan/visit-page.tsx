@@ -43,7 +43,7 @@ export function VisitPage({ frame, blocks, ...form }: VisitPageProps) {
           {blocks.map((blok) =>
             blok.tiap_anggota ? <Members blok={blok} form={form} /> : <Block blok={blok} form={form} />,
           )}
-          <button class="send">Simpan</button>
+          <button class="send">Catat kunjungan ini</button>
           {blocks.some(({ nama }) => nama === 'foto') && <p class="hint">Foto ditambahkan sesudah ini.</p>}
         </form>
         <p class="row">

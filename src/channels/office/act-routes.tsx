@@ -10,7 +10,7 @@ import { openPerson } from '../../records/individu/open-person.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { type AnyAct, type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
+import { type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { findOptions } from '../../core/perkara/options.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
@@ -21,7 +21,7 @@ import type { CaseRow } from './forms/act-form.tsx'
 import { pageOfThing, readUsul } from './forms/read-usul.ts'
 import { ActPage, NounPage, tellUsul } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
-import { readChoices } from './forms/choices.ts'
+import { chooseOnly, readChoices } from './forms/choices.ts'
 import { addFormPage, atOf, type FormPage, type FormRequest } from './forms/form-page.tsx'
 import { readFrame } from './frame/frame-store.ts'
 import { nameCases } from './name-cases.ts'
@@ -86,7 +86,7 @@ const BEGUN_AT: Readonly<Record<string, string>> = {
  * The page of an act without an existing case. The initial values are this month and today; the URL can give others,
  * such as the person whose appointment ends.
  */
-function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: string): FormPage {
+function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct, next: string): FormPage {
   return {
     path,
     acts: [declared],
@@ -98,8 +98,11 @@ function alonePage(deps: OfficeDeps, path: string, declared: AnyAct, next: strin
       const body = { ...fresh, ...request.query, ...again?.body }
       const errors = errorsOf(again?.verdicts ?? [], fields)
       const choices = await readChoices(act, deps, [fields], body)
-      const form = { body, errors, choices, names: await readNames(act, fields, body) }
-      return page(act, { frame, again, form, act: { ...declared, fields }, cases: [], isEmpty: false })
+      const given = { ...chooseOnly(declared.tindakan, choices), ...body }
+      const form = { body: given, errors, choices, names: await readNames(act, fields, body) }
+      const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined
+      const asked = { ...declared, fields }
+      return page(act, { frame, again, form, act: asked, isProposed, cases: [], isEmpty: false })
     },
     async take(act, body, { query }) {
       const verdicts = await takeAlone(act, declared, body)

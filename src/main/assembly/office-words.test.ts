@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { type TProperties, type TSchema, Type } from 'typebox'
+import { tellAct, tellResult } from '../../channels/office/forms/button-words.ts'
 import { isUuid, kindsOf, officeActsOf } from '../../channels/office/frame/office.ts'
 import { findWords } from '../../channels/office/frame/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
@@ -57,6 +58,34 @@ test('every act, result, field, option, status and role has a text', () => {
   ]
   assert.deepEqual([...new Set(keys)].filter((key) => findWords(key) === undefined).toSorted(), [])
 })
+
+/** Verbs that say what happens. "Simpan" alone does not. */
+const ORDERS =
+  `Ajukan Akhiri Aktifkan Akui Alihkan Ambil Bagi Bagikan Bantu Batalkan Bekukan Beri Buat Bubarkan Buka Cabut
+  Catat Cetak Gabungkan Hapus Hentikan Hitung Izinkan Jadikan Jalankan Janjikan Jawab Kabari Kabulkan Keluarkan
+  Kembalikan Kirim Lanjutkan Laporkan Lepas Lindungi Masukkan Minta Muat Mulai Nyatakan Perbaiki Perbarui Periksa
+  Perpanjang Pindahkan Pulihkan Putuskan Rujuk Saring Selesaikan Serahkan Setujui Siapkan Simpulkan Tambah Tarik
+  Tegaskan Telusuri Tentukan Terapkan Terbitkan Terima Teruskan Tetapkan Tolak Tulis Tunjuk Tutup Ubah Uji Umumkan
+  Undang Undi Unggah Usulkan`.split(/\s+/)
+
+test('the button of every act and result says what it does; where the name does not, add <name>.tombol', () => {
+  const buttons = office.map(({ tindakan }) => [tindakan, tellAct(tindakan)])
+  for (const { kind, acts } of kinds)
+    for (const declared of acts.filter(({ through }) => !through)) {
+      const { tindakan } = declared
+      const steps = kind.steps.filter((step) => step.tindakan === tindakan && isByOfficer(step.peran))
+      if (steps.length > 0 && (declared.begin || declared.bulk)) buttons.push([tindakan, tellAct(tindakan)])
+      if (!declared.begin)
+        buttons.push(...steps.map(({ ke }) => [`${tindakan}.${ke}`, tellResult(tindakan, ke)]))
+    }
+  assert.ok(buttons.length > 200)
+  const isOrder = (text = '') => ORDERS.includes(text.split(/\W/)[0] ?? '') || text.startsWith('Simpan ke ')
+  assert.deepEqual(Object.fromEntries(buttons.filter(([, text]) => !isOrder(text))), {})
+})
+
+function isByOfficer(peran: string): boolean {
+  return peran === 'luar' || PERAN_PETUGAS.some((one) => one === peran)
+}
 
 test('every text used by the officers’ pages is in the catalogue', () => {
   const cwd = join(root, 'src', 'channels', 'office')

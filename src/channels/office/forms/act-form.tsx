@@ -3,8 +3,9 @@ import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import { tellSend, tellStep } from './button-words.ts'
 import { Fields, type FormState } from './fields.tsx'
-import { findWords, say } from '../frame/words.ts'
+import { findWords, say, sayFault } from '../frame/words.ts'
 
 /** A case with the steps that are possible from its current status. On its own page it needs no title. */
 export interface CaseRow {
@@ -17,6 +18,8 @@ export interface ActFormProps {
   cases: readonly CaseRow[]
   /** An act whose fields are asked once: for all cases of the page, or without a case. */
   once?: AnyAct
+  /** That act happens only after a second officer has agreed. */
+  isProposed?: boolean
   form: FormState
   /** A new id for each form, so that a form sent twice is one act. */
   peristiwa_id: string
@@ -26,7 +29,7 @@ export interface ActFormProps {
 export const ACT_FORM = 'formulir-langkah'
 
 /** One form for all possible steps. It is multipart, because any act may need a file. */
-export function ActForm({ cases, once, form, peristiwa_id }: ActFormProps) {
+export function ActForm({ cases, once, isProposed = false, form, peristiwa_id }: ActFormProps) {
   const isPossible = cases.length === 0 || cases.some(({ options }) => options.some(isOpen))
   const isMany = once !== undefined
   const hint = once && findWords(`${once.tindakan}.petunjuk`)
@@ -39,28 +42,37 @@ export function ActForm({ cases, once, form, peristiwa_id }: ActFormProps) {
       autocomplete="off"
       novalidate
     >
-      <h2 id="langkah">{say(formTitle(isPossible, once))}</h2>
+      {!once && <h2 id="langkah">{say(isPossible ? 'putuskan' : 'tidak_ada_langkah')}</h2>}
       {hint && <p class="hint">{hint}</p>}
+      {once && <NothingChosen id="langkah" fault={form.errors['langkah']} />}
       <input type="hidden" name="peristiwa_id" value={String(form.body['peristiwa_id'] ?? peristiwa_id)} />
       {once && <input type="hidden" name="tindakan" value={once.tindakan} />}
       {once && <Fields properties={once.fields} at="" form={form} />}
       {cases.map((one) => (
         <CaseSteps {...one} isMany={isMany} form={form} />
       ))}
-      {isPossible && <button class="send">{say(sendWord(once))}</button>}
+      {isPossible && (
+        <button class="send">{once ? tellSend(once, isProposed) : tellChosen(cases, form)}</button>
+      )}
     </form>
   )
 }
 
-/** A list is shown before anything is saved. */
-function sendWord(once: AnyAct | undefined): string {
-  if (once?.preview) return 'periksa_daftar'
-  return once ? 'simpan' : 'simpan_berikutnya'
+/** The button names the chosen step, or the only one. A script keeps it up with the choice. */
+function tellChosen([one]: readonly CaseRow[], { body }: FormState): string {
+  const open = one?.options.filter(isOpen) ?? []
+  const chosen = body[`${one?.perkara.perkara_id}.langkah`]
+  const named = open.length === 1 ? open[0] : open.find(({ langkah }) => langkah === chosen)
+  return named ? tellStep(named) : say('tombol.dipilih')
 }
 
-function formTitle(isPossible: boolean, once: AnyAct | undefined): string {
-  if (once) return once.tindakan
-  return isPossible ? 'putuskan' : 'tidak_ada_langkah'
+function NothingChosen({ id, fault }: { id: string; fault: string | undefined }) {
+  if (fault === undefined) return null
+  return (
+    <strong class="galat" id={id}>
+      {sayFault(fault)}
+    </strong>
+  )
 }
 
 /**
@@ -83,7 +95,8 @@ function CaseSteps({
   const only = others.length === 0 && tindakan !== undefined ? { tindakan } : {}
   const shownFor = (field: string) =>
     asked.flatMap((fields, n) => (field in fields ? [`f${n + 1}`] : [])).join(' ')
-  const checked = form.body[`${at}langkah`] ?? (open.length === 1 && !isMany ? open[0]?.langkah : undefined)
+  // not even the only step is chosen beforehand: it may be a withdrawal
+  const checked = form.body[`${at}langkah`]
   return (
     <fieldset class="steps" id={`${at}langkah`}>
       {title !== undefined ? (
@@ -93,6 +106,7 @@ function CaseSteps({
       ) : (
         <legend class="skip">{say('putuskan')}</legend>
       )}
+      <NothingChosen id={`${at}langkah-galat`} fault={form.errors[`${at}langkah`]} />
       <input type="hidden" name={`${at}urutan`} value={perkara.urutan} />
       {open.map((option, n) => (
         <Choice
@@ -102,6 +116,7 @@ function CaseSteps({
           checked={checked === option.langkah}
           type={isMany && open.length === 1 ? 'checkbox' : 'radio'}
           hasKey={!isMany && n < 9}
+          button={isMany ? undefined : tellStep(option)}
         />
       ))}
       {isMany && open.length > 1 && (
@@ -131,8 +146,10 @@ function Choice(props: {
   type: 'radio' | 'checkbox'
   /** On the page of one case, the option's number is its keyboard shortcut. */
   hasKey: boolean
+  /** What the form's button says while this option is chosen. */
+  button: string | undefined
 }) {
-  const { option, n, name, checked, type, hasKey } = props
+  const { option, n, name, checked, type, hasKey, button } = props
   const { langkah, isParaf, step } = option
   const hint = isParaf ? say('paraf', { peran: step.peran }) : findWords(`${langkah}.petunjuk`)
   const record = option.isPreparing && say('pencatatan.siapkan', { pihak: step.kelas })
@@ -143,6 +160,7 @@ function Choice(props: {
         class={`o${n}`}
         value={langkah}
         {...(hasKey && { 'aria-keyshortcuts': String(n) })}
+        data-tombol={button}
       />{' '}
       <strong>{say([langkah, step.tindakan])}</strong>
       {hasKey && ' '}

@@ -20,6 +20,7 @@ export function ActPage(props: {
   form: ActFormProps['form']
   peristiwa_id: string
   again: Sent | undefined
+  isProposed?: boolean
   /** No case waits for this act. */
   isEmpty: boolean
   /** The URL that opens this page with all cases selected. */
@@ -27,7 +28,18 @@ export function ActPage(props: {
   /** How many cases were saved just before. */
   saved?: number
 }) {
-  const { frame, act, again, isEmpty, form, cases, peristiwa_id, markAll, saved = 0 } = props
+  const {
+    frame,
+    act,
+    again,
+    isEmpty,
+    form,
+    cases,
+    peristiwa_id,
+    markAll,
+    saved = 0,
+    isProposed = false,
+  } = props
   const title = say(act.tindakan)
   return (
     <OfficePage frame={frame} title={title}>
@@ -46,7 +58,7 @@ export function ActPage(props: {
       {isEmpty ? (
         <p>{say('antrean_kosong')}</p>
       ) : (
-        <ActForm cases={cases} once={act} form={form} peristiwa_id={peristiwa_id} />
+        <ActForm cases={cases} once={act} isProposed={isProposed} form={form} peristiwa_id={peristiwa_id} />
       )}
     </OfficePage>
   )

@@ -25,6 +25,20 @@ export async function readChoices(
   return found
 }
 
+/** Acts that carry a list onward. The same fields end something in other acts, where nothing is chosen beforehand. */
+const ONWARD: readonly string[] = ['printSurat', 'recordPengesahan', 'preparePenyerahan']
+
+/** The only list and the only signatory, for an act that carries a list onward. */
+export function chooseOnly(tindakan: string, choices: FormState['choices']): FormState['body'] {
+  if (!ONWARD.includes(tindakan)) return {}
+  return Object.fromEntries(
+    ['pengesahan_id', 'penandatangan_id'].flatMap((name) => {
+      const [only, ...others] = choices[name] ?? []
+      return only && others.length === 0 ? [[name, only.value]] : []
+    }),
+  )
+}
+
 function textOf(typed: FormState['body'][string] | undefined): string | undefined {
   return typeof typed === 'string' ? typed : undefined
 }

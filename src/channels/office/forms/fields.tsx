@@ -215,9 +215,24 @@ const ONE_TEXT = 10_000
 
 const OFFERED: Readonly<Record<string, string>> = { 'text/csv': TABLE_FILES, [SHAPE_TYPE]: SHAPE_FILES }
 
+/** An only option is chosen beforehand where it says no more than where or on which occasion. Another may be somebody's loss. */
+const NEUTRAL: readonly string[] = [
+  'kode_kabkota',
+  'kode_desa',
+  'kode_wilayah',
+  'wilayah',
+  'musyawarah_id',
+  'kejadian_id',
+  'survei_id',
+  'bulan_survei',
+  'berkas_bpjs_id',
+  'penyerahan_id',
+]
+
 function Control({ schema, name, field, form, hint }: FieldProps & { hint: string | undefined }) {
   const choices = choicesOf(field, schema, form)
-  const only = choices.length === 1 && !Type.IsOptional(schema) ? choices[0]?.value : undefined
+  const isGiven = choices.length === 1 && !Type.IsOptional(schema) && NEUTRAL.includes(field)
+  const only = isGiven ? choices[0]?.value : undefined
   const typed = [form.body[name] ?? only ?? []].flat()[0]
   const isWrong = name in form.errors
   const about = [hint && `${name}-petunjuk`, isWrong && `${name}-galat`].filter(Boolean).join(' ')

@@ -3,6 +3,7 @@ import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
+import { tellAct } from './button-words.ts'
 import type { FormBody } from './take-form.ts'
 import { say } from '../frame/words.ts'
 
@@ -73,7 +74,7 @@ export function PreviewPage(props: Told & { frame: Frame; tindakan: string; body
       <form method="post" enctype="multipart/form-data" class="card">
         <SentAgain body={body} />
         <input type="hidden" name="dilihat" value="ya" />
-        <button class="send">{say(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
+        <button class="send">{tellAct(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
       </form>
     </OfficePage>
   )

@@ -41,7 +41,7 @@ export function takeChosen(
 /** Takes one act on every selected case; fields that are asked once apply to all of them. */
 export function takeMarked(act: Act, declared: CaseAct, body: FormBody): Promise<Verdict[]> {
   const marked = Object.entries(body).filter(([name, value]) => name.endsWith('.langkah') && value !== '')
-  if (marked.length === 0) throw new Problem('masukan.tidak_sah', {}, undefined, { langkah: 'galat.langkah' })
+  if (marked.length === 0) throw new Problem('masukan.tidak_sah', {}, undefined, { langkah: 'galat.tandai' })
   const perkara = marked.map(([name, langkah]) => {
     const [, ke = ''] = String(langkah).split('.')
     if (!declared.bulk?.includes(ke)) throw new Problem('perkara.satu_satu')

@@ -42,6 +42,16 @@ toggle?.addEventListener('change', () => {
   showKeys()
 })
 
+// The button says what the chosen step does.
+for (const step of document.querySelectorAll('[data-tombol]')) {
+  const name = () => {
+    if (step.checked) step.form.querySelector('.send').textContent = step.dataset.tombol
+  }
+  step.addEventListener('change', name)
+  // a browser restores the choice when one comes back to the page
+  addEventListener('pageshow', name)
+}
+
 // The text changes with the chosen reason until the officer edits it.
 for (const select of document.querySelectorAll('select[name$=alasan]')) {
   const words = select.form.elements[select.name.replace(/alasan$/, 'kata')]

@@ -1,0 +1,28 @@
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { Option } from '../../../core/perkara/options.ts'
+import { say } from '../frame/words.ts'
+
+/** What the button of an act says: its own `<act>.tombol`, or its name, which is then an order such as "Cetak surat". */
+export function tellAct(tindakan: string): string {
+  return say([`${tindakan}.tombol`, tindakan])
+}
+
+/** The same for one result of an act on a case. */
+export function tellResult(tindakan: string, ke: string): string {
+  const langkah = `${tindakan}.${ke}`
+  return say([`${langkah}.tombol`, langkah, `${tindakan}.tombol`, tindakan])
+}
+
+/** The button on the page of an act. `isProposed`: a second officer has to agree before anything happens. */
+export function tellSend(act: AnyAct, isProposed: boolean): string {
+  // a list is shown before anything is saved
+  if (act.preview) return say('periksa_daftar')
+  return isProposed ? say('tombol.ajukan', { apa: tellAct(act.tindakan) }) : tellAct(act.tindakan)
+}
+
+/** The button on the page of a case while this step is chosen. */
+export function tellStep({ step, isParaf, isPreparing }: Option): string {
+  const apa = tellResult(step.tindakan, step.ke)
+  if (isParaf) return say('tombol.paraf', { apa })
+  return isPreparing ? say('tombol.ajukan', { apa }) : apa
+}
