@@ -39,7 +39,7 @@ before(async () => {
     isDemo: true,
     proxies: 0,
     perMinute: 1e9,
-    routes: [cariRoutes(deps), (to) => addEntryRoutes(to, deps)],
+    routes: [cariRoutes({ ...deps, findTasks: () => [] }), (to) => addEntryRoutes(to, deps)],
   })
   base = await app.listen({ port: 0, host: '127.0.0.1' })
   browser = await openChromium()

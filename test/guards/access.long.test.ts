@@ -193,7 +193,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/formulir': { open: ['operator_desa'] },
   'POST /petugas/formulir/pin': { open: ALL },
   'GET /petugas/cari': { open: SEARCHERS },
-  'POST /petugas/cari': { open: SEARCHERS },
+  'POST /petugas/cari': { open: ALL },
   'GET /petugas/telaah': { open: PAIRS },
   'GET /petugas/telaah/ukuran': { open: PAIRS },
   'GET /petugas/telaah/:pasangan_id': { open: PAIRS, plain: PAIRS, sealed: PAIRS },

@@ -26,7 +26,7 @@ export const feature: Feature = {
   menu: [
     {
       rank: 60,
-      path: '/petugas/musyawarah/allowMusyawarah',
+      path: '/petugas/musyawarah#halaman',
       nama: 'Musyawarah tanpa kuorum',
       keterangan: 'Daftar desanya baru berjalan setelah Anda menulis alasannya.',
       peran: ['camat'],

@@ -152,7 +152,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
     },
     {
       rank: 130,
-      path: '/petugas/bukaan/checkBukaan',
+      path: '/petugas/bukaan#halaman',
       nama: 'Petugas yang membuka data banyak orang',
       keterangan: 'Periksa apakah itu wajar untuk tugasnya.',
       peran: ['dpo'],

@@ -20,6 +20,7 @@ import { addJawabanPage } from './jawaban/jawaban-routes.tsx'
 import type { OfficeDeps } from './frame/office.ts'
 import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
+import { addMovedPages } from './moved-routes.ts'
 import { addPadanPages } from './lists/padan-routes.tsx'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
 import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
@@ -50,6 +51,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
       addActPages(scope, deps)
+      addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)
       addPenyerahanPages(scope, deps)

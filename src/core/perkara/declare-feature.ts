@@ -14,7 +14,7 @@ import type { Kind } from './steps.ts'
  */
 export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
   kinds?: readonly Ranked<KindWithActs>[]
-  /** Acts that are not about a case. Their order is that of the buttons, and of their nouns in the menu. */
+  /** Acts that are not about a case. Their order is that of the buttons. */
   acts?: readonly Ranked<{ list: readonly AnyAct[] }>[]
   /** The content of the page of a noun that is not a case. */
   nouns?: Readonly<Record<string, LookNoun>>
@@ -22,7 +22,7 @@ export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
   choices?: Readonly<Record<string, FindChoices>>
   /** What the queue of a kind tells about each case; without it, the person. */
   lines?: Readonly<Record<string, LookLines>>
-  /** Officers' pages other than those of cases, the most urgent work first. */
+  /** Officers' pages other than those of cases, in the order in which the home page lists their waiting work. */
   menu?: readonly Ranked<OfficeSection>[]
   /** By their name in the queue. `sistem` is the actor of jobs. */
   jobs?: (deps: ActDeps & ForJobs, sistem: Actor) => Readonly<Record<string, Job>>

@@ -20,6 +20,16 @@ export interface OfficeSection {
   dengan?: Pihak
 }
 
+/** A task that the search box found, with what to do at its address. */
+export interface FoundTask {
+  href: string
+  text: string
+  hint: string
+}
+
+/** The tasks of an officer's role that typed words can mean. */
+export type FindTasks = (act: Act, typed: string) => readonly FoundTask[]
+
 /** A kind of work with the number of items for one officer. */
 export interface CountedSection extends Pick<OfficeSection, 'path' | 'nama' | 'keterangan'> {
   jumlah: number | null

@@ -3,6 +3,7 @@ import type pg from 'pg'
 import { PracticeDoor } from '../../demo/latihan/latihan-pages.tsx'
 import { latihanRoutes } from '../../demo/latihan/latihan-routes.tsx'
 import type { Practice } from '../../demo/latihan/practice.ts'
+import type { Act } from '../../platform/audit/act.ts'
 import { listLayanan, WHOLE_NATION } from '../../platform/db/layanan.ts'
 import { type AppDeps, createApp } from '../../platform/http/app.ts'
 import type { SignedIn } from '../../platform/http/session.ts'
@@ -14,6 +15,7 @@ import { findSignedIn } from '../../core/petugas/session-store.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { openRegistryDoor } from '../../records/padan/registry-door.ts'
 import { COST_A_MINUTE, openMitraDoor } from '../../benefits/mitra/find-mitra.ts'
+import { findTasks } from '../../channels/office/tasks/find-tasks.ts'
 import { inBench } from '../../channels/office/forms/bench.tsx'
 import { tokenRoutes } from '../../channels/office/sign-in/token-routes.tsx'
 import { addFrontRoutes } from '../../channels/citizen/front/front-routes.tsx'
@@ -151,6 +153,7 @@ function featureRoutes(
     berkas,
     asal,
     office,
+    findTasks: (act: Act, typed: string) => findTasks(act, office, typed),
     alamat: config.alamat,
     sms: findSmsNumber(config),
     signIn: { db, keystore, asal, sharedCounts, instansi: readInstansi(config, keystore) },

@@ -1,4 +1,5 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
+import type { FindTasks } from '../../core/petugas/home.ts'
 import { PEMADANAN_KLAIM } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { OpenModel } from '../linkage/score-online.ts'
 import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
@@ -10,7 +11,9 @@ import { unmergeIndividu } from './merge-individu.ts'
 import { PERAN_CARI } from './search/search-fields.ts'
 import { PERAN_TELAAH } from './telaah.ts'
 
-export const feature: Feature<{ openModel: () => OpenModel }, { openModel: () => OpenModel }> = {
+type WithModel = { openModel: () => OpenModel }
+
+export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> = {
   acts: [{ rank: 100, list: [judgePasangan, unmergeIndividu, tellLintas] }],
   menu: [
     {
@@ -49,8 +52,8 @@ export const feature: Feature<{ openModel: () => OpenModel }, { openModel: () =>
     const { cariRoutes } = await import('./search/search-routes.tsx')
     const { telaahRoutes } = await import('./telaah-routes.tsx')
     const { lintasRoutes } = await import('./lintas-routes.tsx')
-    return ({ db, keystore, wilayah, openModel }) => [
-      cariRoutes({ db, keystore, wilayah, padan: openModel }),
+    return ({ db, keystore, wilayah, openModel, findTasks }) => [
+      cariRoutes({ db, keystore, wilayah, padan: openModel, findTasks }),
       telaahRoutes({ db, keystore, wilayah, padan: openModel }),
       lintasRoutes({ db, keystore, wilayah }),
     ]

@@ -75,7 +75,7 @@ test('the data protection officer sees who opened too many and why, and says wha
   const said = { peristiwa_id: uuidFrom('periksa'), bukaan_id, hasil_bukaan: 'wajar' }
   await sendOffice(regency, 'intan', checkBukaan, said)
   assert.match(await read('intan', '/petugas/bukaan'), /Wajar: sesuai tugasnya/)
-  assert.match(await read('intan', '/petugas'), /Petugas yang membuka data banyak orang 0 /)
+  assert.doesNotMatch(await read('intan', '/petugas'), /Petugas yang membuka data banyak orang/)
 })
 
 test('work on waiting cases is never refused, but far too much of it raises the alarm', async () => {

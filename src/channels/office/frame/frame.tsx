@@ -13,6 +13,11 @@ export interface MenuLink {
   jumlah?: number
 }
 
+/** A task in the menu. It leads to the first of its pages. */
+export interface MenuEntry extends MenuLink {
+  pages: readonly MenuLink[]
+}
+
 /** The exercise that an officer is doing in a practice register. */
 export interface Coach {
   kode: string
@@ -30,8 +35,7 @@ export interface Frame {
   /** The officer's region, as text. */
   place: string
   clock: { text: string; isSoon: boolean }
-  /** First the waiting work, then everything else. */
-  menu: readonly { title: string; links: readonly MenuLink[] }[]
+  menu: readonly MenuEntry[]
   /** The path of the page, to mark it in the menu. */
   path: string
   isDemo: boolean
@@ -58,7 +62,7 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
         </a>
         <header class="top">
           <a href="/petugas">Setara</a>
-          {PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah && <Search />}
+          {!frame.officer.ditelaah && <Search peran={frame.officer.peran} />}
           <a class="help" href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>
             {say('panduan')}
           </a>
@@ -82,7 +86,7 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
           </p>
         )}
         <div class="frame">
-          <Menu {...frame} menu={frame.officer.ditelaah ? [] : frame.menu} />
+          {!frame.officer.ditelaah && <Menu {...frame} />}
           <main id="halaman">
             {props.children}
             <Shortcuts />
@@ -125,15 +129,16 @@ function Shortcuts() {
   )
 }
 
-/** Finds a person, a case or a village from any page. It uses POST, so that no name is in an address. */
-function Search() {
+/** Finds a task, a person, a case or a village from any page. It uses POST, so that no name is in an address. */
+function Search({ peran }: { peran: string }) {
+  const label = say(PERAN_CARI.includes(peran) ? 'cari_apa_saja' : 'cari_tugas')
   return (
     <form class="find" method="post" action="/petugas/cari" role="search">
       <input
         name="nama"
         type="search"
-        aria-label={say('cari_apa_saja')}
-        placeholder={say('cari_apa_saja')}
+        aria-label={label}
+        placeholder={label}
         aria-keyshortcuts="/"
         autocomplete="off"
         spellcheck={false}
@@ -197,26 +202,46 @@ function Who({ officer: { nama = '', peran, roles = [] }, place }: Frame) {
   )
 }
 
+/** The tasks, and on a page of a task its other pages. */
 function Menu({ menu, path }: Frame) {
+  const page = findPage(menu, path)
+  const task = menu.find(({ href, pages }) => href === path || pages.some((one) => one === page))
+  const hasSisters = task !== undefined && task.pages.length > 1 && page?.href === path
   return (
-    <nav class="menu" aria-label={say('menu')}>
-      {menu
-        .filter(({ links }) => links.length > 0)
-        .map(({ title, links }) => (
-          <div>
-            <h2>{title}</h2>
-            <ul>
-              {links.map(({ href, text, jumlah }) => (
-                <li>
-                  <a href={href} {...(href === path && { 'aria-current': 'page' })}>
-                    {text} {jumlah !== undefined && <span class="count">{tellCount(jumlah)}</span>}
-                  </a>
-                </li>
-              ))}
-            </ul>
-          </div>
-        ))}
-    </nav>
+    <>
+      <nav class="menu" aria-label={say('menu')}>
+        <Links links={menu} current={task} path={path} />
+      </nav>
+      {hasSisters && (
+        <nav class="sisters" aria-label={task.text}>
+          <Links links={task.pages} current={page} path={path} />
+        </nav>
+      )}
+    </>
+  )
+}
+
+/** The page at this path, or the nearest one above it. */
+function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefined {
+  return menu
+    .flatMap(({ pages }) => pages)
+    .filter(({ href }) => `${path}/`.startsWith(`${href}/`))
+    .toSorted((a, b) => b.href.length - a.href.length)[0]
+}
+
+function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefined; path: string }) {
+  const { links, current, path } = props
+  const here = current?.href === path ? 'page' : 'true'
+  return (
+    <ul>
+      {links.map((link) => (
+        <li>
+          <a href={link.href} aria-current={link === current ? here : undefined}>
+            {link.text} {link.jumlah ? <span class="count">{tellCount(link.jumlah)}</span> : null}
+          </a>
+        </li>
+      ))}
+    </ul>
   )
 }
 

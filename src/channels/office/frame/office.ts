@@ -17,6 +17,7 @@ import { isOn, type Kind, PIHAK_OF, RECORDERS, type Step } from '../../../core/p
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
+import { MOVED } from './moved.ts'
 import type { Operation } from '../api/operations.ts'
 
 /** Everything that the officers' pages and API are derived from, put together by src/main. */
@@ -149,7 +150,7 @@ export function hasOwnPage(noun: string, { sections }: Pick<OfficeDeps, 'section
 /** Is the page of this noun made from its acts? */
 export function isDerived(noun: string, { sections }: Pick<OfficeDeps, 'sections'>): boolean {
   const own = sections.find(({ path }) => path === `/petugas/${noun}`)
-  return own === undefined || own.isDerived === true
+  return own === undefined ? !(noun in MOVED) : own.isDerived === true
 }
 
 /** May this officer be the second of two, and confirm what another one proposed? */

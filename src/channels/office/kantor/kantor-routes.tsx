@@ -16,7 +16,7 @@ import { KantorPage } from './kantor-page.tsx'
 /** The acts that can be started from each part of the page. */
 const ACTS = {
   petugas: ['invitePetugas', 'invitePetugasBulk', 'appointPetugas', 'handOverWork'],
-  penandatangan: ['recordPenandatangan'],
+  penandatangan: ['recordPenandatangan', 'endPenandatangan'],
   kantor: ['recordKantor'],
   permintaan: ['askKuota', 'askPerpanjangan'],
 } as const

@@ -5,6 +5,7 @@ import { type Frame, type MenuLink, OfficePage, tellCount } from '../frame/frame
 import { Due } from './queue-rows.tsx'
 import type { Waiting } from '../frame/queue-store.ts'
 import { Sections } from '../frame/sections.tsx'
+import { WALKERS } from '../tasks/list-tasks.ts'
 import { say } from '../frame/words.ts'
 
 /** A status in which cases wait, with the possible acts. */
@@ -23,8 +24,10 @@ interface HomePageProps {
   first: string | undefined
   /** Pages other than queues, with the number of waiting items. */
   sections: readonly CountedSection[]
-  /** Records that wait for this officer's confirmation and stand in no queue. */
+  /** Acts and records that wait for this officer's confirmation and stand in no queue. */
   records: readonly MenuLink[]
+  /** What this officer often begins. */
+  starts: readonly MenuLink[]
   /** For the head: cases that no appointed officer may go on with. */
   stuck: readonly Section[]
   /** For those who answer for a place: its five T. */
@@ -32,16 +35,10 @@ interface HomePageProps {
   now: Date
 }
 
-/** Their work is at people's doors. */
-const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi', 'peneliti']
-
 /** The start page: the work that waits for an officer. */
-export function HomePage({ frame, work, first, sections, records, stuck, figures, now }: HomePageProps) {
-  const usulLinks = [...records, ...findUsulLinks(frame, work)]
-  const [waiting = [], others = []] = [true, false].map((isWaiting) =>
-    sections.filter(({ jumlah }) => Boolean(jumlah) === isWaiting),
-  )
-  const isIdle = work.length + usulLinks.length + waiting.length + stuck.length === 0
+export function HomePage({ frame, work, first, sections, records, starts, stuck, figures, now }: HomePageProps) {
+  const waiting = sections.filter(({ jumlah }) => jumlah)
+  const isIdle = work.length + records.length + waiting.length + stuck.length === 0
   return (
     <OfficePage frame={frame} title={say('menunggu_anda')}>
       <div class="row">
@@ -62,7 +59,7 @@ export function HomePage({ frame, work, first, sections, records, stuck, figures
       )}
       <Sections sections={stuck} />
       {work.length > 0 && <Work work={work} now={now} />}
-      {usulLinks.map(({ href, text, jumlah = 0 }) => (
+      {records.map(({ href, text, jumlah = 0 }) => (
         <p>
           <a href={href}>{text}</a> <span class="tag warn">{say('menunggu_kedua_anda', { jumlah })}</span>
         </p>
@@ -73,13 +70,8 @@ export function HomePage({ frame, work, first, sections, records, stuck, figures
         </div>
       )}
       {isIdle && <p>{`${say('tidak_menunggu')} ${say(`nanti.${frame.officer.peran}`)}`}</p>}
+      {starts.length > 0 && <Starts starts={starts} />}
       {figures !== null && <HomeFigures {...figures} />}
-      {others.length > 0 && (
-        <section class="card">
-          <h2>{say('pekerjaan_lain')}</h2>
-          <Pages sections={others} />
-        </section>
-      )}
     </OfficePage>
   )
 }
@@ -88,16 +80,25 @@ function Pages({ sections }: Pick<HomePageProps, 'sections'>) {
   return sections.map(({ path, nama, jumlah, keterangan }) => (
     <p>
       <a href={path}>{nama}</a>{' '}
-      {jumlah !== null && <span class={`tag ${jumlah > 0 ? 'warn' : ''}`}>{tellCount(jumlah)}</span>}{' '}
+      <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
       <span class="dim">{keterangan}</span>
     </p>
   ))
 }
 
-/** Links to acts that a first officer sent and that this officer may confirm. */
-function findUsulLinks({ menu }: Frame, work: readonly WaitingWork[]): MenuLink[] {
-  const queues = new Set(work.map(({ jenis }) => `/petugas/${jenis}`))
-  return menu.flatMap(({ links }) => links).filter(({ href, jumlah = 0 }) => jumlah > 0 && !queues.has(href))
+function Starts({ starts }: Pick<HomePageProps, 'starts'>) {
+  return (
+    <section class="card">
+      <h2>{say('mulai_baru')}</h2>
+      <ul class="chips">
+        {starts.map(({ href, text }) => (
+          <li>
+            <a href={href}>{text}</a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
 }
 
 function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {

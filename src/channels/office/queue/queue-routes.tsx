@@ -40,6 +40,7 @@ import {
 } from '../frame/queue-store.ts'
 import { findWaitingRecords } from '../forms/waiting-records.ts'
 import { lookStuck } from '../stuck/look-stuck.ts'
+import { listStarts } from '../tasks/list-tasks.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
 export const QUEUE_QUERY = Type.Object({
@@ -192,7 +193,8 @@ function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
       return renderPage(
         <HomePage
           {...{ frame, work, first, sections, now: act.now }}
-          records={records}
+          records={[...records, ...frame.usulLinks]}
+          starts={listStarts(act, deps)}
           stuck={stuck}
           figures={figures}
         />,

@@ -5,6 +5,7 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { Select } from '../../../platform/web/components/select/select.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import type { FoundTask } from '../../../core/petugas/home.ts'
 import type { SearchResult, Found } from './search-individu.ts'
 import type { SearchErrors, CariIsian } from './search-fields.ts'
 
@@ -17,6 +18,7 @@ interface CariProps {
   kabkota: readonly { kode: string; nama: string }[]
   galat?: SearchErrors
   hasil?: SearchResult
+  tasks?: readonly FoundTask[]
   /** Villages whose name was typed instead of a person's. */
   places?: readonly string[]
   namaDesa: (kode: string) => string
@@ -27,20 +29,60 @@ interface CariProps {
  * an address.
  */
 export function CariPage(props: CariProps) {
-  const { context, galat = {}, hasil } = props
+  const { context, galat = {}, hasil, tasks = [] } = props
+  const judul = tasks.length > 0 ? 'Hasil pencarian' : 'Cari orang'
+  const isTaskOnly = tasks.length > 0 && !hasil?.temuan.length
   const list = Object.entries(galat).map(([name, text]) => ({ text, href: `#${name}` }))
   return (
-    <Page context={context} judul="Cari orang" kembali="/petugas" hasError={list.length > 0}>
+    <Page context={context} judul={judul} kembali="/petugas" hasError={list.length > 0}>
       {list.length > 0 && <ErrorSummary title="Ada yang perlu diperbaiki" list={list} />}
-      <h1 class="govuk-heading-l">Cari orang</h1>
+      <h1 class="govuk-heading-l">{judul}</h1>
+      {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
-      {hasil && <ResultSection {...props} hasil={hasil} />}
+      {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
+      {isTaskOnly && <h2 class="govuk-heading-m">Cari orang</h2>}
+      {isTaskOnly && hasil && <p class="govuk-body">Tidak ditemukan orang dengan nama yang mirip.</p>}
       <p class="govuk-body">
         Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak
         apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.
       </p>
       <CariForm {...props} />
     </Page>
+  )
+}
+
+/** What the search box answers to a role that searches for no people. */
+export function TasksPage({ context, tasks }: { context: PageContext; tasks: readonly FoundTask[] }) {
+  return (
+    <Page context={context} judul="Hasil pencarian" kembali="/petugas">
+      <h1 class="govuk-heading-l">Hasil pencarian</h1>
+      {tasks.length > 0 ? (
+        <Tasks tasks={tasks} />
+      ) : (
+        <p class="govuk-body">
+          Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan
+          tiket tidak dicari.
+        </p>
+      )}
+    </Page>
+  )
+}
+
+function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
+  return (
+    <section id="tugas">
+      <h2 class="govuk-heading-m">Tugas</h2>
+      <ul class="govuk-list">
+        {tasks.map(({ href, text, hint }) => (
+          <li>
+            <a class="govuk-link" href={href}>
+              {text}
+            </a>{' '}
+            <span class="dim">{hint}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
   )
 }
 

@@ -55,7 +55,7 @@ before(async () => {
     isDemo: true,
     proxies: 0,
     perMinute: 1e9,
-    routes: [cariRoutes({ ...regency.setara, wilayah: loadWilayah(), padan: () => padan })],
+    routes: [cariRoutes({ ...regency.setara, wilayah: loadWilayah(), padan: () => padan, findTasks: () => [] })],
   })
 })
 after(async () => {
@@ -235,7 +235,8 @@ test('the page keeps the typed text, says what to correct, and what to try when 
 
 test('needs a session and a role that may search', async () => {
   assert.equal((await app.inject({ url: '/petugas/cari' })).statusCode, 401)
-  assert.equal((await post('lestari', { nama: 'Siti' })).statusCode, 403)
+  assert.equal((await post('lestari', { nama: 'Siti' }, 'application/json')).statusCode, 403)
+  assert.doesNotMatch((await post('lestari', { nama: 'Siti' })).body, /Nurbaya|Aminah/)
 })
 
 test('a number leads straight to the person, and says nothing about somebody who is elsewhere or sealed', async () => {

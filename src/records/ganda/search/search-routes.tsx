@@ -14,9 +14,10 @@ import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findByNumber, findByTicket } from '../../../core/perkara/find-by-number.ts'
+import type { FindTasks } from '../../../core/petugas/home.ts'
 import { cariIndividu } from './search-individu.ts'
 import { type CariIsian, PERAN_CARI, readCari } from './search-fields.ts'
-import { CARI, CariPage } from './search-pages.tsx'
+import { CARI, CariPage, TasksPage } from './search-pages.tsx'
 import type { OpenModel } from '../../linkage/score-online.ts'
 
 export interface SearchDeps {
@@ -24,6 +25,7 @@ export interface SearchDeps {
   keystore: Keystore
   wilayah: WilayahList
   padan: () => OpenModel
+  findTasks: FindTasks
 }
 
 const Body = Type.Object({
@@ -39,6 +41,7 @@ const EMPTY: CariIsian = { nama: '', lahir: '', wilayah: '', tempat: '' }
 /**
  * GET /petugas/cari (the form) and POST (the search), for officers who meet or check people. Returns a page, or JSON
  * for clients that accept only that: `{ temuan: Found[], isTooMany }`. It uses POST so that no name is in an address.
+ * The page also lists the tasks that the words can mean; other roles get only these.
  */
 export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
   const desa = new CariDesa(deps.wilayah)
@@ -50,7 +53,12 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
       return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} />)))
     })
     routes.post(CARI, { schema: { body: Body } }, async (request, reply) => {
-      const props = propsOf(deps, request, { ...EMPTY, ...request.body })
+      const actor = requireActor(request)
+      const { nama = '' } = request.body
+      const tasks = isJson(request) ? [] : await runAct(deps, actor, async (act) => deps.findTasks(act, nama))
+      if (!PERAN_CARI.includes(actor.peran) && !isJson(request))
+        return sendAnswer(reply, htmlAnswer(renderPage(<TasksPage context={pageContext(request)} tasks={tasks} />)))
+      const props = { ...propsOf(deps, request, { ...EMPTY, ...request.body }), tasks }
       const only = isJson(request)
         ? null
         : await runAct(deps, props.actor, (act) => findOnly(act, props.isian.nama))
@@ -62,6 +70,9 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
       })
       if ('galat' in read) {
         if (isJson(request)) throw new Problem('masukan.tidak_sah', { isian: Object.keys(read.galat).join() })
+        // the box at the top asks for no regency, and a task needs none
+        if (tasks.length > 0 && request.body.wilayah === undefined)
+          return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} />)))
         return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} galat={read.galat} />), 422))
       }
       const hasil = await runAct(deps, props.actor, (act) => cariIndividu(act, deps.padan(), read))

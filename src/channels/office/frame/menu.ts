@@ -1,0 +1,60 @@
+import type { MenuEntry, MenuLink } from './frame.tsx'
+import { say } from './words.ts'
+
+/**
+ * An officer's tasks, each with its pages by their address after /petugas/. A role sees those that it may open; the first
+ * of them is where the entry of the menu leads.
+ */
+// biome-ignore format: one task, one paragraph
+const TASKS = {
+  usulan: ['desa', 'usulan', 'musyawarah', 'formulir', 'impor', 'panggilan', 'kejadian', 'pendataan', 'tawaran'],
+  kunjungan: ['rute', 'giliran', 'kunjungan', 'kiriman', 'peta'],
+  warga: ['cari', 'individu', 'kabar', 'perubahan', 'sanggahan', 'keberatan', 'pengaduan', 'rujukan', 'akses',
+    'kelompok', 'luar'],
+  data: ['perbaiki', 'perbaikan', 'kematian', 'telaah', 'lintas', 'pemadanan', 'impor/register', 'desil',
+    'jumlah_penduduk', 'batas_wilayah'],
+  bantuan: ['kelayakan', 'pbi', 'peserta', 'program', 'daerah', 'kuota', 'penerima', 'pembayaran'],
+  bulan: ['bulan', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'penetapan', 'benih', 'perpanjangan', 'daftar'],
+  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan'],
+  kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'salinan', 'hari_libur'],
+} as const
+type Task = keyof typeof TASKS
+
+/** With the home page, eight. */
+const MOST_TASKS = 7
+
+const PLACES = new Map<string, { task: Task; order: number }>(
+  Object.entries(TASKS)
+    .flatMap(([task, pages]) => pages.map((page) => [`/petugas/${page}`, task as Task] as const))
+    .map(([href, task], order) => [href, { task, order }]),
+)
+
+/** Is this page given to a task? One that is not stands last among the services for citizens. */
+export function hasTask(href: string): boolean {
+  return PLACES.has(href)
+}
+
+/** The menu for a role's pages: home, then each page by itself if there is room, or else one entry for each task. */
+export function arrangeMenu(pages: readonly MenuLink[]): MenuEntry[] {
+  const home = { href: '/petugas', text: say('menunggu_anda'), pages: [] }
+  const sorted = pages.toSorted((a, b) => placeOf(a).order - placeOf(b).order)
+  if (sorted.length <= MOST_TASKS) return [home, ...sorted.map((page) => ({ ...page, pages: [page] }))]
+  const isCrowded = new Set(sorted.map((page) => placeOf(page).task)).size > MOST_TASKS
+  const groups = Map.groupBy(sorted, (page) => {
+    const { task } = placeOf(page)
+    // whoever has every task sends others on visits, mostly for proposals
+    return isCrowded && task === 'kunjungan' ? 'usulan' : task
+  })
+  return [home, ...[...groups].flatMap(([task, own]) => entryOf(task, own))]
+}
+
+function placeOf({ href }: MenuLink): { task: Task; order: number } {
+  return PLACES.get(href) ?? { task: 'warga', order: PLACES.size }
+}
+
+function entryOf(task: Task, pages: readonly MenuLink[]): MenuEntry[] {
+  const [first] = pages
+  if (!first) return []
+  const jumlah = pages.reduce((sum, page) => sum + (page.jumlah ?? 0), 0)
+  return [{ href: first.href, text: pages.length > 1 ? say(`menu.${task}`) : first.text, jumlah, pages }]
+}

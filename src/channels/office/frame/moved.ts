@@ -1,0 +1,20 @@
+/**
+ * Nouns without a page of their own, because it would be empty or repeat another: where their things are. The first page
+ * that the role has is taken, or else the last.
+ */
+export const MOVED: Readonly<Record<string, readonly string[]>> = {
+  anomali: ['/petugas/perbaiki'],
+  pasangan: ['/petugas/telaah', '/petugas/lintas'],
+  persetujuan: ['/petugas/cari'],
+  tiket: ['/petugas/tiket/givePin'],
+  penelaah: ['/petugas'],
+  penandatangan: ['/petugas/kantor#penandatangan'],
+  kerja: ['/petugas/kantor#kerja'],
+  sambungan: ['/petugas/kantor#sambungan'],
+}
+
+/** Where the things of a noun are, for a role with these pages. */
+export function pageOfNoun(noun: string, pages: readonly { href: string }[]): string {
+  const places = MOVED[noun] ?? []
+  return places.find((one) => pages.some(({ href }) => href === one)) ?? places.at(-1) ?? `/petugas/${noun}`
+}

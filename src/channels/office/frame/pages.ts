@@ -1,0 +1,40 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { MenuLink } from './frame.tsx'
+import {
+  hasOwnPage,
+  isDerived,
+  isOffered,
+  isTypable,
+  kindsOf,
+  type OfficeDeps,
+  officeActsOf,
+  sectionsOf,
+} from './office.ts'
+import { findTurns } from './queue-store.ts'
+import { say } from './words.ts'
+
+/** The pages that an officer's role works on, each once. It asks no database. */
+export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
+  const sections = sectionsOf(act, deps).filter(({ path, isRare }) => !isRare && path.startsWith('/petugas/'))
+  const queues = kindsOf(deps.acts).filter(
+    ({ acts }) =>
+      findTurns(act, acts).length > 0 ||
+      acts.some((one) => one.begin && isOffered(one, act) && isTypable(one, deps)),
+  )
+  const pages = [
+    ...sections.filter(({ path }) => !path.includes('#')).map(({ path, nama }) => ({ href: path, text: nama })),
+    ...queues.map(({ kind }) => ({ href: `/petugas/${kind.jenis}`, text: say(`jenis.${kind.jenis}`) })),
+    ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
+    // a section with a fragment names some work on a page, and the page itself only for those who just read it
+    ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: nama })),
+  ]
+  return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
+}
+
+/** Nouns that no section names, and that have something to show: existing data, or a form to start. */
+export function listNouns(act: Act, deps: OfficeDeps): string[] {
+  const shown = officeActsOf(deps.acts)
+    .filter((one) => isOffered(one, act) && isDerived(one.noun, deps) && !hasOwnPage(one.noun, deps))
+    .filter((one) => one.noun in deps.nouns || isTypable(one, deps))
+  return [...new Set(shown.map(({ noun }) => noun))]
+}

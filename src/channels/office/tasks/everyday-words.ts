@@ -1,0 +1,137 @@
+import { wordSet } from '../../../platform/lib/text/everyday.ts'
+
+/** Words around a question, which name no task. */
+export const FILLERS = wordSet(`cara caranya bagaimana gimana gmn mana dimana mau ingin akan saya aku kami anda tolong
+  mohon yang yg untuk utk di ke dari dan atau dengan pada ada itu ini apa bisa sudah udah telah karena menu halaman
+  tombol seorang seseorang the a an to of how i`)
+
+/** Words that fit many tasks: they order what the other words find. */
+export const GENERAL = wordSet(`catat input entri masuk isi lapor buat bikin tambah lihat buka cek urus minta ajukan
+  data warga orang penduduk baru tidak belum gak`)
+
+/** Each line has words that clerks use for the same thing. */
+const SYNONYMS = `
+  catat input entri masuk isi lapor tambah buat bikin rekam
+  ubah ganti edit koreksi ralat betul baik perbaiki perbaikan update mutakhir perbarui revisi
+  salah keliru typo
+  unggah upload muat
+  unduh download ambil ekspor export
+  impor import
+  cetak print
+  hapus coret cabut akhiri henti berhenti stop nonaktif
+  batal tarik
+  cari temukan search
+  periksa cek
+  setuju approve acc izin ijin
+  warga orang penduduk
+  petugas pegawai staf user pengguna operator
+  meninggal mati wafat duka almarhum almarhumah
+  lahir bayi
+  kawin nikah
+  pindah mutasi
+  kunjung datangi visit
+  bantuan bansos
+  bpjs kis pbi jkn
+  nik ktp
+  kk keluarga
+  dukcapil disdukcapil capil
+  kementerian kemensos pusat
+  desa kelurahan
+  telepon telp hp ponsel wa
+  berkas file dokumen
+  excel xlsx csv
+  sandi password
+  sanggah protes
+  adu keluh komplain
+  ganda dobel double duplikat kembar
+  kuota jatah
+  bayar cair salur`
+
+export const SAME: ReadonlyMap<string, readonly string[]> = new Map(
+  SYNONYMS.trim()
+    .split('\n')
+    .map((line) => line.trim().split(' '))
+    .flatMap((line) => line.map((word) => [word, line] as const)),
+)
+
+/** What clerks call a task besides its title: by the name of its act, or its address after /petugas/. */
+export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
+  startUsulan: 'usul daftar warga miskin baru bantuan dtks dtsen calon penerima',
+  proposePerson: 'usul bantuan dtks dtsen',
+  desa: 'status hasil nasib',
+  usulan: 'antrean usulan',
+  verifyUsulan: 'verifikasi verval validasi verif usulan tolak setuju',
+  musyawarah: 'musdes muskel rapat',
+  recordMusyawarah: 'musdes muskel rapat hadir',
+  recordBeritaAcara: 'ba musdes muskel sptjm',
+  allowMusyawarah: 'musdes muskel',
+  formulir: 'kertas blangko form',
+  impor: 'unggah excel berkas massal',
+  'impor/register': 'unggah excel siks ng opensid dtks migrasi',
+  pendataan: 'bencana banjir gempa longsor kebakaran pengungsi gelandangan telantar',
+  openKejadian: 'bencana banjir gempa longsor kebakaran',
+  panggilan: 'telepon',
+  rute: 'jadwal kunjungan rumah survei',
+  giliran: 'kunjungan rumah',
+  assignVisits: 'tugaskan jadwal petugas lapangan',
+  lapangan: 'offline luring sinyal foto',
+  cari: 'nik nama',
+  correctIndividu: 'ubah salah nama alamat tanggal telepon nik',
+  startPerubahan: 'ubah salah nama alamat tanggal telepon desil',
+  tellKematian: 'meninggal kematian',
+  kematian: 'meninggal',
+  reportKelahiran: 'lahir anak anggota keluarga',
+  recordPerkawinan: 'kawin',
+  recordPerceraian: 'cerai talak',
+  recordKehamilan: 'hamil bumil',
+  recordDisabilitas: 'difabel cacat lumpuh',
+  recordKepergian: 'merantau tki penjara',
+  joinKeluarga: 'gabung anggota numpang',
+  leaveKeluarga: 'pisah pecah anggota',
+  moveIndividu: 'pindah alamat domisili',
+  sendPindah: 'pindah kota luar',
+  askPindah: 'pindah datang',
+  createSuratTerdaftar: 'cetak sktm suket dtks mampu miskin',
+  sealIndividu: 'rahasia segel sembunyikan kdrt korban',
+  openRujukan: 'nik tanpa punya',
+  givePin: 'pin lupa hilang reset ubah tiket',
+  kabar: 'cetak antar surat pemberitahuan',
+  submitSanggahan: 'sanggah mampu kaya salah sasaran layak',
+  keberatan: 'banding ditolak',
+  submitKeberatan: 'banding ditolak',
+  pengaduan: 'adu pungli suap potongan',
+  kelompok: 'lks asrama pesantren',
+  perbaiki: 'salah anomali residu invalid',
+  telaah: 'ganda gabung',
+  lintas: 'ganda',
+  pemadanan: 'padan dukcapil nik',
+  desil: 'peringkat ranking',
+  kelayakan: 'graduasi mampu hapus penerima bantuan',
+  openKelayakan: 'graduasi mampu kaya hapus penerima bantuan',
+  pbi: 'bpjs',
+  startPbi: 'bpjs daftar kartu gratis',
+  startReaktivasi: 'bpjs reaktivasi aktif nonaktif mati kartu sakit',
+  proposePenghapusan: 'bpjs',
+  recordPerawatan: 'opname inap rumah sakit pasien',
+  program: 'pkh bpnt sembako blt syarat kriteria',
+  daerah: 'apbd blt',
+  takePenerima: 'unduh bnba kpm excel pkh bpnt',
+  pembayaran: 'bayar uang transfer',
+  bulan: 'jadwal tenggat',
+  pengesahan: 'sah tanda tangan ttd tte bupati sk',
+  freezeBatch: 'kunci finalisasi',
+  penyerahan: 'kirim siks ng',
+  kemajuan: 'laporan rekap statistik progres monitoring dashboard terlambat unduh',
+  rencana: 'biaya apbd rka',
+  bukaan: 'log audit akses riwayat siapa',
+  invitePetugas: 'tambah petugas akun baru',
+  recoverPetugas: 'reset sandi lupa hilang petugas akun',
+  endPenugasan: 'hapus petugas akun pensiun',
+  appointPetugas: 'hak akses jabatan petugas',
+  recordKantor: 'ubah alamat telepon',
+  addHoliday: 'cuti tanggal merah',
+  kantor: 'pengaturan setting cadangan backup',
+  akun: 'ubah sandi passkey profil perangkat',
+  panduan: 'petunjuk manual tutorial help',
+  latihan: 'belajar coba simulasi',
+}

@@ -1,0 +1,124 @@
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
+import type { FoundTask } from '../../../core/petugas/home.ts'
+import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import type { MenuLink } from '../frame/frame.tsx'
+import { findGuide } from '../frame/guides.ts'
+import { pageOfNoun } from '../frame/moved.ts'
+import {
+  isDerived,
+  isOffered,
+  isTypable,
+  isUuid,
+  kindsOf,
+  type OfficeDeps,
+  officeActsOf,
+  sectionsOf,
+} from '../frame/office.ts'
+import { listPages } from '../frame/pages.ts'
+import { findWords, say } from '../frame/words.ts'
+
+/** Something that an officer may do. `key` is the name of its act, or its address after /petugas/. */
+export interface Task extends FoundTask {
+  key: string
+  /** The name of what it belongs to, and other words that describe it. */
+  about: string
+}
+
+const CARI = '/petugas/cari'
+
+/** Their work is at people's doors. */
+export const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi', 'peneliti']
+
+/** What is begun most often from nothing, for the home page. */
+// biome-ignore format: a list of words
+const STARTS: readonly string[] = [
+  'startUsulan', 'formulir', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan', 'assignVisits',
+  'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
+]
+
+/** The tasks that this officer starts from the home page. */
+export function listStarts(act: Act, deps: OfficeDeps): Task[] {
+  const tasks = listTasks(act, deps)
+  return STARTS.flatMap((key) => tasks.find((task) => task.key === key) ?? [])
+}
+
+/** Every page and act of an officer's role on this installation. It asks no database. */
+export function listTasks(act: Act, deps: OfficeDeps): Task[] {
+  if (act.actor.ditelaah) return []
+  const pages = listPages(act, deps)
+  const sections = sectionsOf(act, deps).map(({ path, nama, keterangan }) => ({
+    // the practice register has an address of its own
+    key: path.startsWith('/petugas/') ? keyOf(path) : 'latihan',
+    href: path,
+    text: nama,
+    hint: keterangan,
+    about: keterangan,
+  }))
+  const others = pages
+    .filter(({ href, text }) => !sections.some((one) => one.key === keyOf(href) && one.text === text))
+    .map(({ href, text }) => {
+      const hint = findWords(`noun.${keyOf(href)}.petunjuk`) ?? ''
+      return { key: keyOf(href), href, text, hint, about: '' }
+    })
+  const all = [...pages, ...sections]
+  return [...sections, ...others, ...officeTasks(act, deps, all), ...caseTasks(act, deps), ...ownTasks(act)]
+}
+
+function keyOf(href: string): string {
+  return href.replace(/^\/petugas\/|#.*/g, '')
+}
+
+/** An act on an existing thing leads to where the thing is, never to a form that would ask for it. */
+function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[]): Task[] {
+  const own = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
+  return own.flatMap((one) => {
+    const { noun, tindakan } = one
+    const about = say(`noun.${noun}`)
+    const task = { key: tindakan, text: say(tindakan), about }
+    const isFirst = [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua)
+    if (isFirst && isFromNothing(one, deps))
+      return [{ ...task, href: `/petugas/${noun}/${tindakan}`, hint: about }]
+    const href = pageOfNoun(noun, pages)
+    if (href === CARI || (isFirst && noun === 'individu' && 'individu_id' in one.fields))
+      return onPerson(act, task)
+    const isOpen = isDerived(noun, deps) || href !== `/petugas/${noun}` || pages.some((page) => page.href === href)
+    return isOpen ? [{ ...task, href, hint: say('tugas.di_halaman', { halaman: about }) }] : []
+  })
+}
+
+function isFromNothing(declared: OfficeAct, deps: OfficeDeps): boolean {
+  const needsThing = Object.values(declared.fields).some((one) => isUuid(one) && !Type.IsOptional(one))
+  // visits are given to an officer, who is chosen in the form
+  return !declared.isFromRow && isTypable(declared, deps) && (!needsThing || STARTS.includes(declared.tindakan))
+}
+
+function onPerson({ actor }: Act, task: Omit<Task, 'href' | 'hint'>): Task[] {
+  return PERAN_CARI.includes(actor.peran) ? [{ ...task, href: CARI, hint: say('tugas.di_orang') }] : []
+}
+
+function caseTasks(act: Act, deps: OfficeDeps): Task[] {
+  return kindsOf(deps.acts).flatMap(({ kind: { jenis }, acts }) => {
+    const about = say(`jenis.${jenis}`)
+    return acts
+      .filter((one) => isOffered(one, act))
+      .flatMap((one) => {
+        const task = { key: one.tindakan, text: say(one.tindakan), about }
+        if (!one.begin)
+          return [{ ...task, href: `/petugas/${jenis}`, hint: say('tugas.di_kasus', { halaman: about }) }]
+        if (!isTypable(one, deps)) return onPerson(act, task)
+        return [{ ...task, href: `/petugas/${jenis}/${one.tindakan}`, hint: about }]
+      })
+  })
+}
+
+/** What stands in the header or on the home page, and belongs to no feature. */
+function ownTasks({ actor: { peran } }: Act): Task[] {
+  const app = { key: 'lapangan', href: '/petugas/lapangan/', text: say('aplikasi_lapangan') }
+  return [
+    { key: 'akun', href: '/petugas/akun', text: say('akun') },
+    { key: 'panduan', href: `/petugas/panduan/${findGuide('/petugas', peran)}`, text: say('panduan') },
+    ...(WALKERS.includes(peran) ? [app] : []),
+  ].map((task) => ({ ...task, hint: '', about: '' }))
+}

@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { MOVED } from '../../src/channels/office/frame/moved.ts'
+import { listTasks } from '../../src/channels/office/tasks/list-tasks.ts'
+import { actorOf, PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
+import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
+import { createOfficeDeps } from '../../src/main/assembly/office.ts'
+import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { linksOf, openEveryRole, placeOfRole } from '../support/menu.ts'
+import { act, programOf, runWithout } from '../support/regency.ts'
+/** What the menu and the home page linked to while the menu listed every page. */
+import FORMER from './former-menu.json' with { type: 'json' }
+
+const { regency, ask } = await openEveryRole()
+const office = createOfficeDeps(regency.setara, loadWilayah())
+
+/** Every address within two clicks from home. Each page that is one click away must open. */
+async function crawl(peran: PeranPetugas): Promise<Set<string>> {
+  const linksAt = async (url: string) => {
+    const { statusCode, body } = await ask(peran, url)
+    assert.equal(statusCode, 200, `${peran}: ${url}`)
+    return linksOf(body).flatMap(({ href }) => (href.startsWith('/petugas') ? href : []))
+  }
+  const first = new Set(await linksAt('/petugas'))
+  const all = new Set(first)
+  for (const url of first) for (const href of await linksAt(url)) all.add(href)
+  return all
+}
+
+for (const [way, luar] of [
+  ['all', []],
+  ['alone', PIHAK],
+] as const) {
+  test(`${way}: every page of the former menu is at most two clicks from home, and opens`, async () => {
+    await runWithout(regency, luar)
+    for (const [peran, pages] of Object.entries(FORMER[way]) as [PeranPetugas, string][]) {
+      const reached = await crawl(peran)
+      for (const page of pages.split(' ').filter(Boolean)) {
+        // the form of an act is opened from the row of its thing
+        const [href = ''] = MOVED[page]?.[0]?.split('#') ?? [`/petugas/${page.replace(/\/\w*[A-Z]\w*$/, '')}`]
+        assert.ok(reached.has(href), `${peran}: ${href}`)
+        assert.equal((await ask(peran, href)).statusCode, 200, `${peran}: ${href}`)
+      }
+    }
+  })
+
+  test(`${way}: every task that the search box knows opens for its role`, async () => {
+    await runWithout(regency, luar)
+    const closed: string[] = []
+    for (const peran of PERAN_PETUGAS) {
+      const tugas = { peran, kode_wilayah: placeOfRole(peran), kabkota: ['3201'], ...programOf(peran) }
+      const officer = actorOf(uuidFrom('petugas', peran), peran, [tugas])
+      assert.ok(officer)
+      const tasks = await act(regency, officer, async (own) => listTasks(own, office))
+      for (const href of new Set(tasks.map((task) => task.href.replace(/#.*/, '')))) {
+        const { statusCode } = await ask(peran, href)
+        if (statusCode !== 200) closed.push(`${peran}: ${href} ${statusCode}`)
+      }
+    }
+    assert.deepEqual(closed, [])
+  })
+}

@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { hasTask } from '../../src/channels/office/frame/menu.ts'
+import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
+import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { signIn } from '../support/accounts.ts'
+import { createCase } from '../support/cases.ts'
+import { linksOf, navOf, openEveryRole } from '../support/menu.ts'
+import { runWithout } from '../support/regency.ts'
+import { mainOf } from '../support/visitor.ts'
+
+const LATIHAN = 'https://latihan.example.go.id'
+const { regency, app, ask } = await openEveryRole({ SETARA_LATIHAN: LATIHAN })
+const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url)).body
+
+for (const [way, luar] of [
+  ['with all parties', []],
+  ['in a regency on its own', PIHAK],
+] as const)
+  test(`${way}, every role has at most eight entries: each another page, none a form of an act`, async (t) => {
+    await runWithout(regency, luar)
+    t.after(() => runWithout(regency, []))
+    for (const peran of PERAN_PETUGAS) {
+      const menu = navOf(await read(peran, '/petugas'))
+      assert.ok(menu.length >= 1 && menu.length <= 8, `${peran}: ${menu.length}`)
+      assert.equal(new Set(menu.map(({ text }) => text)).size, menu.length, peran)
+      const pages: string[] = []
+      for (const { href } of menu.slice(1)) {
+        const { statusCode, body } = await ask(peran, href)
+        assert.equal(statusCode, 200, `${peran}: ${href}`)
+        assert.deepEqual(navOf(body), menu, 'the menu is the same on every page')
+        const sisters = navOf(body, 'sisters').map((one) => one.href)
+        pages.push(...(sisters.length > 0 ? sisters : [href]))
+      }
+      assert.equal(new Set(pages).size, pages.length, `${peran}: a page stands twice`)
+      assert.deepEqual(
+        pages.filter((href) => !hasTask(href)),
+        [],
+        'name these pages in TASKS of src/channels/office/frame/menu.ts',
+      )
+      for (const href of pages) assert.doesNotMatch(href, /[A-Z]/, 'the name of an act')
+    }
+  })
+
+test('who has four roles sees the menu of the chosen one only', async () => {
+  const { browser } = await signIn(regency, app, 'yanto')
+  for (const peran of ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] as const) {
+    await browser.post('/petugas/peran', { peran })
+    assert.deepEqual(navOf((await browser.get('/petugas')).body), navOf(await read(peran, '/petugas')))
+  }
+})
+
+/** Who, what, the words that are clicked from the home page, and where they lead. */
+// biome-ignore format: one task, one line
+const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], string])[] = [
+  ['operator_desa', 'propose somebody', ['Usulkan seseorang'], 'desa/startUsulan'],
+  ['operator_desa', 'enter a paper form', ['Masukkan formulir kertas'], 'formulir'],
+  ['operator_desa', 'import a list', ['Urus usulan', 'Impor usulan'], 'impor'],
+  ['operator_desa', 'record a village meeting', ['Catat musyawarah'], 'musyawarah/recordMusyawarah'],
+  ['operator_desa', 'give a new PIN', ['Buat PIN baru'], 'tiket/givePin'],
+  ['operator_desa', 'have health cover restored', ['Minta jaminan aktif lagi'], 'pbi/startReaktivasi'],
+  ['operator_desa', 'hand over letters', ['Layani warga', 'Surat untuk diserahkan'], 'kabar'],
+  ['operator_desa', 'repair data', ['Rapikan data'], 'perbaiki'],
+  ['petugas_lapangan', 'see the visits of today', ['Kunjungi warga'], 'rute'],
+  ['petugas_lapangan', 'confirm a death', ['Rapikan data', 'Kabar duka yang perlu dipastikan'], 'kematian'],
+  ['verifikator', 'verify proposals', ['Urus usulan'], 'usulan'],
+  ['verifikator', 'share out visits', ['Bagi kunjungan'], 'kunjungan/assignVisits'],
+  ['verifikator', 'answer objections', ['Layani warga', 'Sanggahan'], 'sanggahan'],
+  ['verifikator', 'judge duplicates', ['Rapikan data', 'Catatan yang mungkin satu orang'], 'telaah'],
+  ['verifikator', 'check health cover', ['Urus bantuan', 'Jaminan kesehatan (PBI-JKN)'], 'pbi'],
+  ['kepala_opd', 'have the list signed', ['Sahkan daftar', 'Surat pengesahan'], 'pengesahan'],
+  ['kepala_opd', 'judge appeals', ['Layani warga', 'Keberatan'], 'keberatan'],
+  ['kepala_opd', 'see what is late', ['Pantau kerja'], 'kemajuan'],
+  ['admin_kabkota', 'invite an officer', ['Undang petugas'], 'petugas/invitePetugas'],
+  ['pusdatin', 'determine the month', ['Sahkan daftar', 'Hitung dampaknya dulu'], 'penetapan/previewMonth'],
+]
+
+test('twenty everyday tasks are each at most two clicks from home, also when nothing waits', async () => {
+  assert.equal(new Set(EVERYDAY.map(([, , , page]) => page)).size, 20)
+  for (const [peran, task, clicks, page] of EVERYDAY) {
+    assert.ok(clicks.length <= 2, task)
+    let at = '/petugas'
+    for (const words of clicks) {
+      const link = linksOf(await read(peran, at)).find(({ text }) => text === words)
+      assert.ok(link, `${task}: ${at} has no "${words}"`)
+      at = link.href
+    }
+    assert.equal(at, `/petugas/${page}`, task)
+    assert.equal((await ask(peran, at)).statusCode, 200, task)
+  }
+})
+
+test('the addresses of removed pages lead to where their things are, for the same roles', async () => {
+  for (const [peran, from, to] of [
+    ['dukcapil', 'anomali', '/petugas/perbaiki'],
+    ['verifikator', 'pasangan', '/petugas/telaah'],
+    ['operator_desa', 'pasangan', '/petugas/lintas'],
+    ['operator_desa', 'persetujuan', '/petugas/cari'],
+    ['operator_desa', 'tiket', '/petugas/tiket/givePin'],
+    ['kepala_opd', 'penelaah', '/petugas'],
+    ['kepala_opd', 'penandatangan', '/petugas/kantor#penandatangan'],
+    ['admin_kabkota', 'kerja', '/petugas/kantor#kerja'],
+    ['admin_kabkota', 'sambungan', '/petugas/kantor#sambungan'],
+  ] as const) {
+    assert.equal((await ask(peran, `/petugas/${from}`)).headers.location, to)
+    const [path = '', part = 'halaman'] = to.split('#')
+    const { statusCode, body } = await ask(peran, path)
+    assert.ok(statusCode === 200 && body.includes(`id="${part}"`), to)
+    assert.equal((await ask('camat', `/petugas/${from}`)).statusCode, 403)
+  }
+})
+
+async function search(peran: PeranPetugas, nama: string) {
+  const { statusCode, body } = await ask(peran, '/petugas/cari', { nama })
+  assert.equal(statusCode, 200, nama)
+  return linksOf(/<section id="tugas">.*?<\/section>/s.exec(body)?.[0] ?? '')
+}
+
+// biome-ignore format: one search, one line
+const TYPED: readonly (readonly [PeranPetugas, string, string])[] = [
+  ['operator_desa', 'warga meninggal', 'Catat kabar duka'],
+  ['operator_desa', 'cara melaporkan kematian', 'Catat kabar duka'],
+  ['operator_desa', 'bayi baru lahir', 'Kelahiran'],
+  ['operator_desa', 'menikah', 'Perkawinan'],
+  ['operator_desa', 'LUPA PIN', 'Buat PIN baru'],
+  ['operator_desa', 'musdes', 'Musyawarah desa'],
+  ['operator_desa', 'musyawarh', 'Musyawarah desa'],
+  ['operator_desa', 'KIS mati', 'Minta jaminan aktif lagi'],
+  ['operator_desa', 'upload excel', 'Impor usulan'],
+  ['operator_desa', 'sktm', 'Buat surat keterangan terdaftar'],
+  ['operator_desa', 'mengusulkan warga miskin', 'Usulkan seseorang'],
+  ['operator_desa', 'ganti password', 'Akun'],
+  ['verifikator', 'data dobel', 'Catatan yang mungkin satu orang'],
+  ['verifikator', 'verval', 'Verifikasi'],
+  ['verifikator', 'pindah alamat', 'Pindah desa'],
+  ['kepala_opd', 'ttd bupati', 'Surat pengesahan'],
+  ['admin_kabkota', 'tambah user', 'Undang petugas'],
+  ['admin_kabkota', 'tanggal merah', 'Tambah hari libur'],
+  ['pengawas', 'pungli', 'Pengaduan'],
+  ['pusdatin', 'kuota', 'Kuota program'],
+]
+
+test('the search box finds a task by everyday words, among its first three', async () => {
+  for (const [peran, typed, title] of TYPED) {
+    const found = (await search(peran, typed)).map(({ text }) => text)
+    assert.ok(
+      found.slice(0, 3).some((text) => text.startsWith(title)),
+      `${typed}: ${found.join('; ')}`,
+    )
+  }
+})
+
+test('it finds only what the role may do here, and no task for a name', async () => {
+  assert.deepEqual(await search('operator_desa', 'undang'), [])
+  assert.deepEqual(await search('camat', 'meninggal'), [])
+  assert.deepEqual(await search('verifikator', 'templat'), [])
+  for (const nama of ['Siti Aminah', 'Budi Santoso', 'Sariyem', '<b>'.repeat(3) + 'xx'])
+    assert.deepEqual(await search('verifikator', nama), [], nama)
+  await runWithout(regency)
+  assert.equal((await search('verifikator', 'templat'))[0]?.text, 'Unggah templat kementerian')
+  await runWithout(regency, [])
+})
+
+test('an entry counts the cases of its pages, and a role that searches for nobody finds nobody', async () => {
+  await createCase(regency, 'Bu Sariyem', 'terverifikasi_lapangan')
+  const home = await read('verifikator', '/petugas')
+  assert.match(home, /Urus usulan <span class="count">1</)
+  assert.ok(linksOf(mainOf(home)).some(({ href }) => href === LATIHAN))
+  assert.doesNotMatch((await ask('camat', '/petugas/cari', { nama: 'Sariyem' })).body, /Bu Sariyem/)
+})
