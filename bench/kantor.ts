@@ -61,7 +61,10 @@ export async function bench(jumlah = 25_000_000): Promise<BenchRow[]> {
       findActor: (text, peran) => findSignedIn(testDb.db, text, peran),
       checkHealth: async () => ({ basis_data: true, migrasi: true, ruang: true }),
       ...{ isDemo: false, proxies: 0, perMinute: 1e9 },
-      routes: [doorsOf(regency), inBench(createOfficeDeps(setara, wilayah), [cariRoutes({ ...search, findTasks: () => [] })])],
+      routes: [
+        doorsOf(regency),
+        inBench(createOfficeDeps(setara, wilayah), [cariRoutes({ ...search, findTasks: () => [] })]),
+      ],
     })
     const measured: Pages[] = []
     for (const officer of OFFICERS) {

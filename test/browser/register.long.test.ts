@@ -31,7 +31,10 @@ const model = openModel(readFileSync('data/pemadanan/model-individu.json', 'utf8
 const office = createOfficeDeps(regency.setara, impor.deps.wilayah)
 const app = createOfficeApp(
   officeRoutes(office),
-  inBench(office, [imporRoutes(impor.deps), cariRoutes({ ...impor.deps, padan: () => model, findTasks: () => [] })]),
+  inBench(office, [
+    imporRoutes(impor.deps),
+    cariRoutes({ ...impor.deps, padan: () => model, findTasks: () => [] }),
+  ]),
 )
 const base = await app.listen({ port: 0, host: '127.0.0.1' })
 const browser = await openChromium()

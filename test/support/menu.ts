@@ -60,10 +60,12 @@ export async function openEveryRole(settings: Readonly<Record<string, string>> =
 
 /** The links in a piece of HTML, each without its fragment and its count. */
 export function linksOf(html: string): { href: string; text: string }[] {
-  return [...html.matchAll(/<a\b[^>]*\bhref="([^"#]*)[^>]*>(.*?)<\/a>/gs)].map(([, href = '', inner = '']) => ({
-    href: textOf(href),
-    text: textOf(inner.replace(/<span class="count">.*?<\/span>/, '')),
-  }))
+  return [...html.matchAll(/<a\b[^>]*\bhref="([^"#]*)[^>]*>(.*?)<\/a>/gs)].map(
+    ([, href = '', inner = '']) => ({
+      href: textOf(href),
+      text: textOf(inner.replace(/<span class="count">.*?<\/span>/, '')),
+    }),
+  )
 }
 
 /** The links of the menu, or of the row of a task's pages. */

@@ -5,6 +5,7 @@ import { createCase, meeting, sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { send } from '../../../test/support/ministry.ts'
 import { createMitraApp, idOfMitra, IZIN, keyIn } from '../../../test/support/mitra.ts'
+import { navOf } from '../../../test/support/menu.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createRegency, runWithout } from '../../../test/support/regency.ts'
 import { DOKUMEN_SAMPLE } from '../../../test/support/without.ts'
@@ -23,15 +24,21 @@ const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
 const page = async (who: Parameters<typeof ask>[0], url: string) => (await ask(who, 'GET', url)).body
 
+/** The pages that the menu leads to, as one text. */
+async function offered(who: Parameters<typeof ask>[0]): Promise<string> {
+  const entries = navOf(await page(who, '/petugas'))
+  return (await Promise.all(entries.map(({ href }) => page(who, href)))).join('')
+}
+
 test('menus offer what stands in for a party only while it is absent, and nothing to its own officers', async () => {
   await runWithout(regency, [])
-  assert.doesNotMatch(await page('budi', '/petugas'), /\/petugas\/(mitra|admin|daftar|musyawarah)/)
+  assert.doesNotMatch(await offered('budi'), /\/petugas\/(mitra|admin|daftar|musyawarah)/)
   assert.equal((await ask('budi', 'GET', '/petugas/musyawarah/recordIzinMusyawarah')).statusCode, 409)
   assert.match(await page('hendra', '/petugas/kantor'), /askKuota/)
   await runWithout(regency)
-  const home = await page('budi', '/petugas')
+  const pages = await offered('budi')
   for (const noun of ['mitra', 'admin', 'daftar', 'musyawarah'])
-    assert.ok(home.includes(`/petugas/${noun}`), noun)
+    assert.ok(pages.includes(`/petugas/${noun}`), noun)
   assert.doesNotMatch(await page('hendra', '/petugas/kantor'), /askKuota/)
   assert.match(await page('hendra', '/petugas/kejadian'), /openKejadian/)
   assert.doesNotMatch(await page('ratna', '/petugas'), /\/petugas\/(mitra|kuota|penetapan|kejadian)/)

@@ -31,7 +31,10 @@ export async function readFrame(
   const waiting = await countWaiting(act, turns)
   const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
   const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act))
-  const counts = [...waiting.map(({ jenis, jumlah }) => ({ href: `/petugas/${jenis}`, jumlah })), ...usulLinks]
+  const counts = [
+    ...waiting.map(({ jenis, jumlah }) => ({ href: `/petugas/${jenis}`, jumlah })),
+    ...usulLinks,
+  ]
   const menu = arrangeMenu(listPages(act, deps).map((page) => withCount(page, counts)))
   const place = placeOf(act.actor.tugas, deps)
   const coach = await deps.findCoach?.(act.actor)
@@ -48,7 +51,9 @@ function findUsulLinks(asking: Act, deps: OfficeDeps, usulList: readonly Usul[])
   // the home page lists what stands in for an absent party (waiting-records.ts)
   const own = officeActsOf(deps.acts).filter((act) => isOffered(act, asking) && !isStandIn(act, asking.luar))
   return listNouns(asking, deps).flatMap((noun) => {
-    const waiting = usulList.filter((one) => own.some((act) => act.noun === noun && mayTake(asking, act, one)))
+    const waiting = usulList.filter((one) =>
+      own.some((act) => act.noun === noun && mayTake(asking, act, one)),
+    )
     const link = { href: `/petugas/${noun}`, text: say(`noun.${noun}`), jumlah: waiting.length }
     return waiting.length > 0 ? [link] : []
   })

@@ -22,7 +22,9 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
       acts.some((one) => one.begin && isOffered(one, act) && isTypable(one, deps)),
   )
   const pages = [
-    ...sections.filter(({ path }) => !path.includes('#')).map(({ path, nama }) => ({ href: path, text: nama })),
+    ...sections
+      .filter(({ path }) => !path.includes('#'))
+      .map(({ path, nama }) => ({ href: path, text: nama })),
     ...queues.map(({ kind }) => ({ href: `/petugas/${kind.jenis}`, text: say(`jenis.${kind.jenis}`) })),
     ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
     // a section with a fragment names some work on a page, and the page itself only for those who just read it

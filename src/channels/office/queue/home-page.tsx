@@ -36,7 +36,17 @@ interface HomePageProps {
 }
 
 /** The start page: the work that waits for an officer. */
-export function HomePage({ frame, work, first, sections, records, starts, stuck, figures, now }: HomePageProps) {
+export function HomePage({
+  frame,
+  work,
+  first,
+  sections,
+  records,
+  starts,
+  stuck,
+  figures,
+  now,
+}: HomePageProps) {
   const waiting = sections.filter(({ jumlah }) => jumlah)
   const isIdle = work.length + records.length + waiting.length + stuck.length === 0
   return (
@@ -79,8 +89,7 @@ export function HomePage({ frame, work, first, sections, records, starts, stuck,
 function Pages({ sections }: Pick<HomePageProps, 'sections'>) {
   return sections.map(({ path, nama, jumlah, keterangan }) => (
     <p>
-      <a href={path}>{nama}</a>{' '}
-      <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
+      <a href={path}>{nama}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
       <span class="dim">{keterangan}</span>
     </p>
   ))

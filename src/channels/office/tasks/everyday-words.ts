@@ -1,12 +1,14 @@
 import { wordSet } from '../../../platform/lib/text/everyday.ts'
 
 /** Words around a question, which name no task. */
-export const FILLERS = wordSet(`cara caranya bagaimana gimana gmn mana dimana mau ingin akan saya aku kami anda tolong
+export const FILLERS =
+  wordSet(`cara caranya bagaimana gimana gmn mana dimana mau ingin akan saya aku kami anda tolong
   mohon yang yg untuk utk di ke dari dan atau dengan pada ada itu ini apa bisa sudah udah telah karena menu halaman
   tombol seorang seseorang the a an to of how i`)
 
 /** Words that fit many tasks: they order what the other words find. */
-export const GENERAL = wordSet(`catat input entri masuk isi lapor buat bikin tambah lihat buka cek urus minta ajukan
+export const GENERAL =
+  wordSet(`catat input entri masuk isi lapor buat bikin tambah lihat buka cek urus minta ajukan
   data warga orang penduduk baru tidak belum gak`)
 
 /** Each line has words that clerks use for the same thing. */

@@ -24,7 +24,10 @@ export function findTasks(act: Act, deps: OfficeDeps, typed: string): FoundTask[
   const scored = listTasks(act, deps).map((task) => {
     const scores = new Map(words.map((word) => [word, scoreWord(word, task)]))
     const met = needed.filter((word) => scores.get(word)).length
-    const sum = [...scores].reduce((all, [word, one]) => all + one * (isGeneral(word) ? GENERAL_WEIGHT : 1), 0)
+    const sum = [...scores].reduce(
+      (all, [word, one]) => all + one * (isGeneral(word) ? GENERAL_WEIGHT : 1),
+      0,
+    )
     // of two titles with the same words, the shorter is meant
     return { task, met, score: sum - splitWords(task.text).length / 100 }
   })
@@ -44,7 +47,8 @@ function isGeneral(word: string): boolean {
 
 function scoreWord(word: string, { key, text, about }: Task): number {
   const meant = new Set(rootsOf(word).flatMap((root) => SAME.get(root) ?? [root]))
-  const best = (written: string) => Math.max(0, ...splitWords(written).map((one) => likeness(word, meant, one)))
+  const best = (written: string) =>
+    Math.max(0, ...splitWords(written).map((one) => likeness(word, meant, one)))
   const named = best(WORDS_OF_TASK[key] ?? '') * WEIGHT.everyday + best(text) * WEIGHT.title
   return named > 0 ? named : best(about) * WEIGHT.about
 }

@@ -83,7 +83,8 @@ function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[]): Ta
     const href = pageOfNoun(noun, pages)
     if (href === CARI || (isFirst && noun === 'individu' && 'individu_id' in one.fields))
       return onPerson(act, task)
-    const isOpen = isDerived(noun, deps) || href !== `/petugas/${noun}` || pages.some((page) => page.href === href)
+    const isOpen =
+      isDerived(noun, deps) || href !== `/petugas/${noun}` || pages.some((page) => page.href === href)
     return isOpen ? [{ ...task, href, hint: say('tugas.di_halaman', { halaman: about }) }] : []
   })
 }
@@ -91,7 +92,9 @@ function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[]): Ta
 function isFromNothing(declared: OfficeAct, deps: OfficeDeps): boolean {
   const needsThing = Object.values(declared.fields).some((one) => isUuid(one) && !Type.IsOptional(one))
   // visits are given to an officer, who is chosen in the form
-  return !declared.isFromRow && isTypable(declared, deps) && (!needsThing || STARTS.includes(declared.tindakan))
+  return (
+    !declared.isFromRow && isTypable(declared, deps) && (!needsThing || STARTS.includes(declared.tindakan))
+  )
 }
 
 function onPerson({ actor }: Act, task: Omit<Task, 'href' | 'hint'>): Task[] {

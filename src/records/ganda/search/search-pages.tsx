@@ -60,8 +60,8 @@ export function TasksPage({ context, tasks }: { context: PageContext; tasks: rea
         <Tasks tasks={tasks} />
       ) : (
         <p class="govuk-body">
-          Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan
-          tiket tidak dicari.
+          Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang
+          dan tiket tidak dicari.
         </p>
       )}
     </Page>

@@ -55,7 +55,9 @@ before(async () => {
     isDemo: true,
     proxies: 0,
     perMinute: 1e9,
-    routes: [cariRoutes({ ...regency.setara, wilayah: loadWilayah(), padan: () => padan, findTasks: () => [] })],
+    routes: [
+      cariRoutes({ ...regency.setara, wilayah: loadWilayah(), padan: () => padan, findTasks: () => [] }),
+    ],
   })
 })
 after(async () => {

@@ -57,7 +57,10 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
       const { nama = '' } = request.body
       const tasks = isJson(request) ? [] : await runAct(deps, actor, async (act) => deps.findTasks(act, nama))
       if (!PERAN_CARI.includes(actor.peran) && !isJson(request))
-        return sendAnswer(reply, htmlAnswer(renderPage(<TasksPage context={pageContext(request)} tasks={tasks} />)))
+        return sendAnswer(
+          reply,
+          htmlAnswer(renderPage(<TasksPage context={pageContext(request)} tasks={tasks} />)),
+        )
       const props = { ...propsOf(deps, request, { ...EMPTY, ...request.body }), tasks }
       const only = isJson(request)
         ? null
