@@ -1,7 +1,8 @@
 // `--help` and `--version` on a machine where the program can't run yet. Asking for them installs nothing.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from './setup.mjs'
+import { ENGLISH, translateValues } from '../src/main/commands/english.mjs'
+import { IS_ENGLISH, root } from './setup.mjs'
 
 /** Does this command line only ask what the program is? */
 export function asksHelp(argv) {
@@ -14,12 +15,28 @@ export function printShortHelp(argv) {
   const manual = readFileSync(join(root, 'docs', 'operasi', 'konfigurasi.md'), 'utf8')
   const rows = [...manual.slice(manual.indexOf('## Perintah')).matchAll(/^\| `(.+?)` \| (.+) \|$/gm)]
   const asked = rows.filter(([, usage]) => usage.split(' ')[0] === argv[0])
+  const shown = asked.length > 0 ? asked : rows
+  if (IS_ENGLISH)
+    return [
+      'Usage: npm run setara -- COMMAND [options]',
+      '',
+      ...shown.map(
+        ([, usage, purpose]) => `  ${translateValues(usage)}\n      ${summarise(usage) ?? purpose}`,
+      ),
+      '',
+      'All options are shown once Setara is installed. Begin with: npm start',
+    ].join('\n')
   return [
-    'Cara pakai / usage: npm run setara -- PERINTAH [opsi]',
+    'Cara pakai: npm run setara -- PERINTAH [opsi]',
     '',
-    ...(asked.length > 0 ? asked : rows).map(([, usage, purpose]) => `  ${usage}\n      ${purpose}`),
+    ...shown.map(([, usage, purpose]) => `  ${usage}\n      ${purpose}`),
     '',
     'Semua opsi tampil sesudah Setara terpasang. Mulailah dengan: npm start',
-    'All options are shown once Setara is installed. Begin with: npm start',
+    'In English: SETARA_BAHASA=en',
   ].join('\n')
+}
+
+/** The English summary of the command that a usage begins with: its name is the one or two words in small letters. */
+function summarise(usage) {
+  return ENGLISH.commands[/^[a-z-]+( [a-z][a-z-]*)?/.exec(usage)?.[0]]?.ringkas
 }

@@ -17,6 +17,10 @@ import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/find-postgres.mjs'
 import { adviseInstall } from '../src/platform/db/install-advice.mjs'
+import { findBahasa } from '../src/main/settings/terminal-language.mjs'
+
+export const IS_ENGLISH = findBahasa(process.env) === 'en'
+const say = (id, en) => (IS_ENGLISH ? en : id)
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
@@ -52,8 +56,14 @@ export function hasPackages() {
 /** Installs packages when they are missing. Install scripts are not needed. */
 export function install() {
   if (hasPackages()) return
-  if (IS_SERVICE) stop('Paket program belum terpasang.', 'Jalankan: npm ci --omit=dev --ignore-scripts')
-  console.log('Memasang paket (sekali saja, beberapa menit) ...')
+  if (IS_SERVICE)
+    stop(
+      say('Paket program belum terpasang.', 'The packages are not installed.'),
+      `${say('Jalankan', 'Run')}: npm ci --omit=dev --ignore-scripts`,
+    )
+  console.log(
+    say('Memasang paket (sekali saja, beberapa menit) ...', 'Installing packages (once, a few minutes) ...'),
+  )
   const done = spawnSync(
     'npm',
     ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--loglevel=error'],
@@ -65,8 +75,11 @@ export function install() {
   )
   if (done.status !== 0 || !existsSync(MARK)) {
     stop(
-      'Paket belum terpasang.',
-      'Periksa sambungan internet dan hak tulis pada folder ini, lalu ulangi perintah yang sama.',
+      say('Paket belum terpasang.', 'The packages were not installed.'),
+      say(
+        'Periksa sambungan internet dan hak tulis pada folder ini, lalu ulangi perintah yang sama.',
+        'Check the internet connection and that you may write to this folder, then repeat the command.',
+      ),
     )
   }
   utimesSync(MARK, new Date(), new Date())
@@ -150,7 +163,12 @@ function installTools() {
   const shell = process.platform === 'win32'
   const installer = findInstaller()
   if (installer === undefined) return false
-  console.log('Memasang Node 24 dan PostgreSQL 18 dari conda-forge (sekali saja) ...')
+  console.log(
+    say(
+      'Memasang Node 24 dan PostgreSQL 18 dari conda-forge (sekali saja) ...',
+      'Installing Node 24 and PostgreSQL 18 from conda-forge (once) ...',
+    ),
+  )
   mkdirSync(TOOLS, { recursive: true })
   const folder = join(TOOLS, `${process.pid}-${Date.now()}`)
   const args = [

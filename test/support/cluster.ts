@@ -8,6 +8,9 @@ import { findRunUser } from '../../src/platform/db/embedded-user.ts'
 /** The project folder. */
 export const root = join(import.meta.dirname, '..', '..')
 
+// Tests read the commands' words, whatever the locale of the machine. What they start inherits this.
+process.env['SETARA_BAHASA'] = 'id'
+
 const PREFIX = 'uji-'
 const state = join(root, '.setara')
 let finish = async () => {}

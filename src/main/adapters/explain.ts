@@ -5,17 +5,35 @@ import { problemOfDatabase } from '../../platform/db/constraint.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import ENGLISH from './english-problems.json' with { type: 'json' }
 
 /**
  * The text of an error for the terminal. A known error says what happened, what to do, and where that is explained. An
  * unknown one is a bug: only its kind and place are shown, never its message, because PostgreSQL quotes the row.
  */
-export function explain(error: unknown): string {
+export function explain(error: unknown, bahasa: 'id' | 'en' = 'id'): string {
+  const parts = listParts(error)
+  return (bahasa === 'en' ? parts.map(translate) : parts).join('\n')
+}
+
+function listParts(error: unknown): string[] {
   const known = problemOfDatabase(error) ?? problemOfDisk(error) ?? error
   if (!(known instanceof LaunchProblem || known instanceof Problem))
-    return `Ada kesalahan program. Yang sudah disimpan tetap tersimpan. Laporkan ini:\n${JSON.stringify(describeError(error), null, 2)}`
+    return [
+      `Ada kesalahan program. Yang sudah disimpan tetap tersimpan. Laporkan ini:\n${JSON.stringify(describeError(error), null, 2)}`,
+    ]
   const section = findSection(known.message)
-  return [known.message, known.langkah, ...(section ? [`Penjelasannya: ${section}`] : [])].join('\n')
+  return [known.message, known.langkah, ...(section ? [`Penjelasannya: ${section}`] : [])]
+}
+
+/** What may stop a start has its English, with … where it differs each time. Anything else stays Indonesian. */
+function translate(text: string): string {
+  for (const [indonesian, english] of Object.entries(ENGLISH)) {
+    const fixed = indonesian.split('…').map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+    const values = new RegExp(`^${fixed.join('(.*?)')}$`, 's').exec(text)?.slice(1)
+    if (values) return english.replaceAll('…', () => values.shift() ?? '')
+  }
+  return text
 }
 
 /** What the system refuses wherever the program writes or reads. Paths are the operator's own. */

@@ -18,6 +18,7 @@ import { listen, serveUntilStopped } from '../server/server.ts'
 import { openSetara, type Setara } from '../assembly/setara.ts'
 import { settingsIn } from '../settings/settings-file.ts'
 import { startWorker } from '../worker/worker.ts'
+import { sayIn, tellReady } from './start-messages.ts'
 
 const SEED = 7
 /** The people of the exercises have other names than those who are in the register. */
@@ -75,17 +76,7 @@ async function serve(setara: Setara, plan: { kode_kabkota: string; keluarga: num
   const tokens = await practice.open(address)
   // Browsers share cookies between the ports of one host, so this register has another name than 127.0.0.1.
   const shown = address.replace('127.0.0.1', 'localhost')
-  console.log(
-    [
-      `Register latihan berjalan di ${shown}. Semua orang di dalamnya buatan. Hentikan dengan Ctrl+C.`,
-      'Petugas masuk di sana dengan nama dan peran saja. Supaya tampil di menu register sungguhan, tambahkan',
-      `baris ini pada ${settingsIn(dirname(setara.config.data))}, lalu mulai ulang situsnya:`,
-      `  SETARA_LATIHAN=${shown}`,
-      `Administrator kabupaten melihat siapa sudah selesai di ${shown}/petugas/masuk/token dengan token:`,
-      `  ${tokens.admin}`,
-      `Pusdatin berlatih dengan token:\n  ${tokens.pusdatin}`,
-    ].join('\n'),
-  )
+  tellStart(setara.config, shown, tokens)
   const register = await createDemoRegister(
     { ...plan, seed: SEED, periode: '2026-11' },
     join(setara.config.data, 'orang'),
@@ -101,4 +92,35 @@ async function serve(setara: Setara, plan: { kode_kabkota: string; keluarga: num
     await dukcapil.stop()
   }
   await serveUntilStopped(setara, app, { stop })
+}
+
+function tellStart(config: Config, address: string, tokens: { admin: string; pusdatin: string }): void {
+  const settings = settingsIn(dirname(config.data))
+  tellReady(
+    config,
+    `Register latihan berjalan di ${address}. Semua orang di dalamnya buatan. Hentikan dengan Ctrl+C.`,
+    `The practice register is running at ${address}. Everybody in it is invented. Stop it with Ctrl+C.`,
+  )
+  const lines = [
+    sayIn(
+      config,
+      'Petugas masuk di sana dengan nama dan peran saja. Supaya tampil di menu register sungguhan, tambahkan',
+      'Officers sign in there with only a name and a role. To offer it in the menu of the real register, add',
+    ),
+    sayIn(
+      config,
+      `baris ini pada ${settings}, lalu mulai ulang situsnya:`,
+      `this line to ${settings}, then restart that site:`,
+    ),
+    `  SETARA_LATIHAN=${address}`,
+    sayIn(
+      config,
+      `Administrator kabupaten melihat siapa sudah selesai di ${address}/petugas/masuk/token dengan token:`,
+      `The regency's administrator sees who has finished at ${address}/petugas/masuk/token with this token:`,
+    ),
+    `  ${tokens.admin}`,
+    sayIn(config, 'Pusdatin berlatih dengan token:', 'The ministry (Pusdatin) practises with this token:'),
+    `  ${tokens.pusdatin}`,
+  ]
+  console.log(lines.join('\n'))
 }

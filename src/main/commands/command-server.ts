@@ -9,11 +9,12 @@ import { openSetara, type Setara } from '../assembly/setara.ts'
 import { startSms } from '../assembly/sms.ts'
 import { untilNeeded } from '../adapters/until-stopped.ts'
 import { startWorker } from '../worker/worker.ts'
+import { sayIn, tellReady } from './start-messages.ts'
 
-const KINDS: Readonly<Record<Purpose, string>> = {
-  nyata: 'Register orang sungguhan.',
-  latihan: 'Register latihan.',
-  contoh: 'Register contoh.',
+const KINDS: Readonly<Record<Purpose, { id: string; en: string }>> = {
+  nyata: { id: 'Register orang sungguhan.', en: 'A register of real people.' },
+  latihan: { id: 'Register latihan.', en: 'A practice register.' },
+  contoh: { id: 'Register contoh.', en: 'A demo register.' },
 }
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
@@ -29,16 +30,35 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     }
     const address = await listen(setara, app)
     const worker = switches.has('pekerja') ? await startWorker(setara) : null
-    console.log(`${KINDS[setara.purpose]} Situs menyala di ${address}. Tekan Ctrl+C untuk berhenti.`)
-    if (await isClockBack(setara))
-      console.log('Jam mesin ini lebih awal daripada hari versi ini dipasang. Periksa sekarang: timedatectl')
+    await tellStart(setara, address)
     if (code)
-      console.log(`Register ini belum dipasang. Buka ${address}${FIRST_START}, dan ketik kode ini: ${code}`)
+      tellReady(
+        config,
+        `Register ini belum dipasang. Buka ${address}${FIRST_START}, dan ketik kode ini: ${code}`,
+        `This register is not set up yet. Open ${address}${FIRST_START}, and type the code above.`,
+      )
     else process.send?.('melayani')
     await serveUntilStopped(setara, app, worker, startSms(setara, publik))
   } finally {
     await setara.close()
   }
+}
+
+async function tellStart(setara: Setara, address: string): Promise<void> {
+  const { id, en } = KINDS[setara.purpose]
+  tellReady(
+    setara.config,
+    `${id} Situs menyala di ${address}. Tekan Ctrl+C untuk berhenti.`,
+    `${en} The site is running; in English at ${address}/en. Press Ctrl+C to stop.`,
+  )
+  if (await isClockBack(setara))
+    console.log(
+      sayIn(
+        setara.config,
+        'Jam mesin ini lebih awal daripada hari versi ini dipasang. Periksa sekarang: timedatectl',
+        'The clock of this machine is earlier than the day when this version was installed. Check it now: timedatectl',
+      ),
+    )
 }
 
 /**

@@ -2,12 +2,17 @@ import type { CommandInput } from './command.ts'
 import { serveUntilStopped } from '../server/server.ts'
 import { openSetara } from '../assembly/setara.ts'
 import { startWorker } from '../worker/worker.ts'
+import { tellReady } from './start-messages.ts'
 
 export async function run({ config }: CommandInput): Promise<void> {
   const setara = await openSetara(config)
   try {
     const worker = await startWorker(setara)
-    console.log('Pekerjaan latar menyala. Tekan Ctrl+C untuk berhenti.')
+    tellReady(
+      config,
+      'Pekerjaan latar menyala. Tekan Ctrl+C untuk berhenti.',
+      'The background jobs are running. Press Ctrl+C to stop.',
+    )
     await serveUntilStopped(setara, null, worker)
   } finally {
     await setara.close()

@@ -14,10 +14,10 @@ const read = (...argv: string[]) => {
 }
 
 test('every command is in the help with all its options, and its file exports `run`', async () => {
-  const help = printHelp(COMMANDS)
+  const help = printHelp(COMMANDS, 'id')
   for (const command of COMMANDS) {
     assert.ok(help.includes(`  ${command.nama}`), command.nama)
-    const own = printCommandHelp(command)
+    const own = printCommandHelp(command, 'id')
     for (const name of Object.keys(command.opsi ?? {}))
       assert.ok(own.includes(`--${name}`), `${command.nama} ${name}`)
     assert.equal(typeof (await command.load()).run, 'function')

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Config } from '../settings/config.ts'
+import { HELP_WORDS, translateCommand } from './help-words.ts'
 
 /**
  * An option with a value (`nilai` is the value's name in the help) or, without `nilai`, a switch. `wajib` means
@@ -51,7 +52,7 @@ export function findCommand(
 /** Parses a command's options. Throws LaunchProblem for an unknown option or a missing argument. */
 export function readInput(command: Command, argv: string[], config: Config): CommandInput {
   const opsi = Object.entries(command.opsi ?? {})
-  const parsed = parseStrictly(command, argv)
+  const parsed = parseStrictly(command, argv, config.bahasa)
   const options = opsi.map(([name, option]): [string, string | undefined] => {
     const value = parsed.values[name]
     return [name, typeof value === 'string' ? value : option.fallback]
@@ -65,8 +66,9 @@ export function readInput(command: Command, argv: string[], config: Config): Com
   }
 }
 
-function parseStrictly(command: Command, argv: string[]) {
-  const bantuan = `Lihat: npm run setara -- ${command.nama} --help`
+function parseStrictly(command: Command, argv: string[], bahasa: Config['bahasa']) {
+  const words = HELP_WORDS[bahasa]
+  const bantuan = `${words.see}: npm run setara -- ${command.nama} --help`
   const entries = Object.entries(command.opsi ?? {}).map(
     ([name, option]) => [name, { type: option.nilai === undefined ? 'boolean' : 'string' }] as const,
   )
@@ -75,16 +77,14 @@ function parseStrictly(command: Command, argv: string[]) {
     const missing = requiredOptions(command).filter((name) => !parsed.values[name])
     if (missing.length === 0 && fits(command.argumen ?? [], parsed.positionals.length)) return parsed
   } catch (error) {
-    throw new LaunchProblem(sayParseError(error), bantuan, error)
+    throw new LaunchProblem(isUnknownOption(error) ? words.unknownOption : words.wrongValue, bantuan, error)
   }
-  throw new LaunchProblem(`Cara pakai: npm run setara -- ${usage(command)}`, bantuan)
+  const right = usage(translateCommand(command, bahasa))
+  throw new LaunchProblem(`${words.usage}: npm run setara -- ${right}`, bantuan)
 }
 
-function sayParseError(error: unknown): string {
-  const code = error instanceof Error && 'code' in error ? error.code : ''
-  return code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION'
-    ? 'Ada opsi yang tidak dikenal perintah ini.'
-    : 'Ada opsi yang isinya hilang, atau yang tidak memerlukan isi.'
+function isUnknownOption(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION'
 }
 
 function fits(argumen: readonly string[], count: number): boolean {
@@ -98,18 +98,20 @@ function requiredOptions(command: Command): string[] {
 }
 
 /** Help for all commands. */
-export function printHelp(commands: readonly Command[]): string {
+export function printHelp(declared: readonly Command[], bahasa: Config['bahasa']): string {
+  const words = HELP_WORDS[bahasa]
+  const commands = declared.map((command) => translateCommand(command, bahasa))
   const names = commands.map((command) => [command.nama, ...(command.argumen ?? [])].join(' '))
   const width = Math.max(...names.map((name) => name.length))
   const lines = commands.map((command, at) => `  ${names[at]?.padEnd(width)}  ${command.ringkas}`)
   return [
-    'Setara: daftar sosial inklusif, dari usulan desa sampai penetapan bulanan.',
+    words.about,
     '',
-    'Cara pakai: npm run setara -- PERINTAH [opsi]',
+    `${words.usage}: npm run setara -- ${words.command} [${words.options}]`,
     '',
     ...lines,
     '',
-    'PERINTAH --help menjelaskan opsinya; --version menulis versi program. Pengaturan: docs/operasi/konfigurasi.md.',
+    ...words.more,
   ].join('\n')
 }
 
@@ -129,14 +131,16 @@ export function printCommandTable(commands: readonly Command[]): string {
 }
 
 /** Help for one command. */
-export function printCommandHelp(command: Command): string {
+export function printCommandHelp(declared: Command, bahasa: Config['bahasa']): string {
+  const words = HELP_WORDS[bahasa]
+  const command = translateCommand(declared, bahasa)
   const names = Object.entries(command.opsi ?? {}).map(([name, option]): [string, string] => [
     `--${name}${option.nilai === undefined ? '' : ` ${option.nilai}`}`,
-    `${option.arti}${option.fallback === undefined ? '' : ` (bawaan: ${option.fallback})`}${option.wajib ? ' (wajib)' : ''}`,
+    `${option.arti}${option.fallback === undefined ? '' : ` (${words.fallback}: ${option.fallback})`}${option.wajib ? ` (${words.required})` : ''}`,
   ])
   const width = Math.max(0, ...names.map(([name]) => name.length))
   const lines = names.map(([name, arti]) => `  ${name.padEnd(width)}  ${arti}`)
-  return [`npm run setara -- ${usage(command)} [opsi]`, '', command.ringkas, '', ...lines]
+  return [`npm run setara -- ${usage(command)} [${words.options}]`, '', command.ringkas, '', ...lines]
     .join('\n')
     .trimEnd()
 }

@@ -8,6 +8,8 @@ import { isEnding } from '../adapters/end-program.ts'
 import { asTypedHere } from '../../platform/lib/package-install.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { readSettings } from '../settings/settings-file.ts'
+import { findBahasa } from '../settings/terminal-language.mjs'
+import { HELP_WORDS } from './help-words.ts'
 
 /** These are about a register that is there. Without SETARA_DATA they would make another one, and work on that. */
 const ON_REGISTER = /^(impor register|kunci|log (susul|baru|kunci)|lembaga|orang|pendamping|petugas)\b/
@@ -19,16 +21,17 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
     return 0
   }
   const wantsHelp = argv.includes('--help') || argv.includes('-h')
+  const bahasa = findBahasa(env)
   const found = findCommand(COMMANDS, argv)
   if (!found) {
-    const list = asTypedHere(printHelp(COMMANDS))
+    const list = asTypedHere(printHelp(COMMANDS, bahasa))
     if (wantsHelp || argv.length === 0) console.log(list)
-    else console.error(`Perintah tidak dikenal: ${argv[0]}\n\n${list}`)
+    else console.error(`${HELP_WORDS[bahasa].unknownCommand}: ${argv[0]}\n\n${list}`)
     return wantsHelp || argv.length === 0 ? 0 : 2
   }
   const [command, rest] = found
   if (wantsHelp) {
-    console.log(asTypedHere(printCommandHelp(command)))
+    console.log(asTypedHere(printCommandHelp(command, bahasa)))
     return 0
   }
   try {
@@ -47,7 +50,7 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
       await traces?.stop()
     }
   } catch (error) {
-    if (!isEnding()) console.error(asTypedHere(explain(error)))
+    if (!isEnding()) console.error(asTypedHere(explain(error, bahasa)))
     return 1
   }
 }

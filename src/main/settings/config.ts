@@ -12,6 +12,7 @@ import {
   textSetting,
   tileSetting,
 } from './setting.ts'
+import { chooseBahasa } from './terminal-language.mjs'
 
 /** All settings. docs/operasi/konfigurasi.md is generated from this list. */
 const SETTINGS = {
@@ -53,6 +54,12 @@ const SETTINGS = {
     'info',
     'Seberapa banyak yang dicatat; di terminal ke `SETARA_DATA/program.log`, selain itu ke keluaran',
     ['debug', 'info', 'warn', 'error', 'silent'],
+  ),
+  bahasa: choiceSetting(
+    'SETARA_BAHASA',
+    'lokal',
+    'Bahasa `--help` dan pesan saat mulai; lokal: Inggris bila `LC_ALL`, `LC_MESSAGES`, atau `LANG` berbahasa Inggris, selain itu Indonesia. Yang dibaca skrip tidak berubah',
+    ['lokal', 'id', 'en'],
   ),
   dasar: textSetting(
     'SETARA_DASAR',
@@ -266,7 +273,10 @@ const SETTINGS = {
   ),
 } as const
 
-export type Config = { readonly [K in keyof typeof SETTINGS]: ReturnType<(typeof SETTINGS)[K]['read']> }
+/** `bahasa` is what the setting and the locale come to. */
+export type Config = {
+  readonly [K in keyof typeof SETTINGS]: Exclude<ReturnType<(typeof SETTINGS)[K]['read']>, 'lokal'>
+}
 
 /** Reads the environment once. Throws LaunchProblem for an invalid value. */
 export function readConfig(env: Readonly<Record<string, string | undefined>>): Config {
@@ -274,7 +284,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     name,
     setting.read(env[setting.nama]?.trim() || setting.fallback),
   ])
-  return { ...Object.fromEntries(values), data: dataFolder(env) }
+  return { ...Object.fromEntries(values), data: dataFolder(env), bahasa: chooseBahasa(env) }
 }
 
 /** Folder of the encryption keys. Never put it in a backup together with the data. */
