@@ -143,9 +143,9 @@ function keepChallenge(db: Database, tantangan: string, untuk: string): Promise<
 
 /** Uses up a challenge in its own transaction, so that it is also used up when the signature is wrong. */
 function takeChallenge(db: Database, tantangan: string): Promise<string | null> {
-  return runTx(db, NOBODY, async (tx) => {
+  return runTx(db, NOBODY, async (tx, now) => {
     const { rows } = await sql<{ untuk: string; masih: boolean }>`
-      delete from tantangan where tantangan = ${tantangan} returning untuk, kedaluwarsa > jam() as masih`.execute(
+      delete from tantangan where tantangan = ${tantangan} returning untuk, kedaluwarsa > ${now} as masih`.execute(
       tx,
     )
     return rows[0]?.masih ? rows[0].untuk : null
