@@ -30,15 +30,23 @@ export async function insertLatihan(
  * steps and audit entries. (Their tables have no index for this; a practice register is small.)
  */
 export async function findAttempts(act: Act, petugas_id: string | null): Promise<Attempt[]> {
+  // materialized, because on Citus the ministry's entries lie on another machine than the exercise
   const { rows } = await sql<Attempt>`
-    select l.latihan_id, l.petugas_id, g.nama, l.peran, l.kode, l.mulai, least(
-      (select min(e.waktu) from peristiwa e where e.petugas_id = l.petugas_id and e.tindakan = l.apa and e.waktu >= l.mulai
-        and (l.objek is null or e.perkara_id = l.objek) and (l.ke is null or e.ke = l.ke)),
-      (select min(a.waktu) from audit a where a.petugas_id = l.petugas_id and a.jenis = l.apa and a.waktu >= l.mulai
+    with l as materialized (
+      select l.*, g.nama from latihan l join petugas g on g.petugas_id = l.petugas_id
+      where coalesce(${petugas_id}::uuid, l.petugas_id) = l.petugas_id),
+    done as materialized (
+      select l.latihan_id, e.waktu from l
+      join peristiwa e on e.petugas_id = l.petugas_id and e.tindakan = l.apa and e.waktu >= l.mulai
+        and (l.objek is null or e.perkara_id = l.objek) and (l.ke is null or e.ke = l.ke)
+      union all
+      select l.latihan_id, a.waktu from l
+      join audit a on a.petugas_id = l.petugas_id and a.jenis = l.apa and a.waktu >= l.mulai
         and (l.objek is null or a.perkara_id = l.objek or strpos(a.isi, l.objek::text) > 0)
-        and (l.ke is null or strpos(a.isi, l.ke) > 0))) as selesai
-    from latihan l join petugas g on g.petugas_id = l.petugas_id
-    where coalesce(${petugas_id}::uuid, l.petugas_id) = l.petugas_id order by l.mulai`.execute(act.tx)
+        and (l.ke is null or strpos(a.isi, l.ke) > 0))
+    select l.latihan_id, l.petugas_id, l.nama, l.peran, l.kode, l.mulai,
+      (select min(d.waktu) from done d where d.latihan_id = l.latihan_id) as selesai
+    from l order by l.mulai`.execute(act.tx)
   return rows
 }
 
