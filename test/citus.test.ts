@@ -151,6 +151,15 @@ test('a function that takes arguments and reads tables is written in plpgsql', a
   assertNone(functions, 'language sql: its arguments do not reach the other machines')
 })
 
+test('a function whose body is `return ...` or `begin atomic` reads no table: Citus looks for its text', async () => {
+  assertNone(
+    await ask(`select distinct p.proname as nama from pg_proc p
+      join pg_depend d on d.classid = 'pg_proc'::regclass and d.objid = p.oid and d.refclassid = 'pg_class'::regclass
+      where p.prosqlbody is not null and p.pronamespace in ('public'::regnamespace, 'keys'::regnamespace)`),
+    'write it in plpgsql',
+  )
+})
+
 test('a spread table is altered in one way at a time, and only in ways that reach each machine', () => {
   const ways =
     /^alter table [\w.]+ (add constraint|drop constraint|add column|drop column|alter column \w+ (set|drop) (not null|default)|enable row level security)/
@@ -248,6 +257,27 @@ test('a table that each machine has is not left joined with a spread one: it end
   assertNone(found, 'left join a query on the spread table')
 })
 
+test('a subquery that refers to a row of another regional table names the region', () => {
+  const isRegional = (table: string) => spread.get(table) === 'kode_kabkota'
+  // the conversion reads the old format, which was never on a cluster
+  const own = program.filter(({ path }) => !path.startsWith('src/main/format1/'))
+  const found = own.flatMap(({ path, text }) =>
+    [...text.matchAll(/\(\s*(?=select\b)/g)].flatMap(({ index, 0: start }) => {
+      const { inside, outer } = parenthesis(text.slice(index + start.length))
+      const table = /(?<!distinct) from (\w+)/.exec(outer)?.[1] ?? ''
+      if (!isRegional(table) || text.includes(`${table} as materialized`)) return []
+      // a part of the statement that stands elsewhere may name the region
+      if (/kode_kabkota|\$\{/.test(inside)) return []
+      const statement = text.slice(text.lastIndexOf('`', index), text.indexOf('`', index)).replace(inside, '')
+      const refers = [...statement.matchAll(/\b(?:from|join|update) (\w+) (\w+)/g)].some(
+        ([, other = '', alias = '']) => isRegional(other) && new RegExp(`= ${alias}\\.\\w`).test(inside),
+      )
+      return refers ? [`${path}: ${outer.slice(0, 90)}`] : []
+    }),
+  )
+  assertNone(found, 'compare kode_kabkota too, or join a materialized query')
+})
+
 test('a query in `from` has a table of its own when it asks others: `lateral (select case ... (select ...) end)` is refused', () => {
   const found = program.flatMap(({ path, text }) =>
     [...text.matchAll(/\b(?:from|join|lateral) \((?=\s*select\b)/g)].flatMap(({ index, 0: start }) => {
@@ -283,10 +313,10 @@ test('whether a conflict changes a row depends on values, not on a clock that ea
   )
 })
 
-test('a write does not compute with time zones in `do update` or `returning`, and cuts no array by a slice', () => {
+test('a write does not compute with time zones or the clock in `do update` or `returning`, and cuts no array by a slice', () => {
   const found = [
     ...sqlOf(/do update set/g).filter(({ text }) => /[-+] interval\b/.test(text)),
-    ...sqlOf(/\breturning /g).filter(({ text }) => /\b(to_jsonb?|to_char)\(/.test(text)),
+    ...sqlOf(/\breturning /g).filter(({ text }) => /\b(to_jsonb?|to_char|jam|now)\(/.test(text)),
     ...sqlOf(/\bupdate \w+\s+set /g).filter(({ text }) => /\)\[\d*:/.test(text)),
   ]
   assertNone(

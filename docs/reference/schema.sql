@@ -5815,8 +5815,11 @@ begin
 end $$;
 -- may call it: setara_petugas
 
-create or replace function perpanjangan_dicatat() returns boolean language sql stable
-    return (exists (select from pihak_luar where (pihak_luar.pihak = 'kementerian')));
+create or replace function perpanjangan_dicatat()
+    returns boolean language plpgsql stable set search_path to 'pg_catalog', 'public' as $$
+begin
+  return exists (select from pihak_luar where pihak = 'kementerian');
+end $$;
 -- may call it: everybody
 
 create or replace function daftarkan_penerima(orang uuid[], kabkota text)
