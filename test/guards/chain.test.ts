@@ -5,7 +5,6 @@ import { createCase, step, visit } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency, type OfficerName } from '../support/regency.ts'
 import {
-  AT_COMMIT,
   assertGuard,
   attemptStep,
   constraint,
@@ -75,7 +74,7 @@ test('the same act is one row: its id can be used only once', async () => {
   await assert.rejects(again, taken(name))
 })
 
-test('refuses at commit a status that does not result from the steps', AT_COMMIT, async () => {
+test('refuses at commit a status that does not result from the steps', async () => {
   const guard = await constraint(testDb, 'perkara', 'perkara_ujung')
   const refusal = missingKey('perkara_ujung')
   const set = (status: string, at: number) => () =>
@@ -94,7 +93,7 @@ test('a real commit refuses it, on any server', async () => {
   assert.notEqual(rows[0].status, 'ditetapkan')
 })
 
-test('refuses at commit a case without a first step', AT_COMMIT, async () => {
+test('refuses at commit a case without a first step', async () => {
   const insert: Sql = [
     `insert into perkara (perkara_id, akar_id, jenis, jalur, kode_desa, status, urutan, periode, kanal, kode_kabkota)
      values ($1, $1, 'usulan', 'desa', '3201011001', 'diajukan', 1, '2026-11', 'web', '3201')`,

@@ -24,6 +24,7 @@ export async function direct(
   options: { role?: Role; keep?: boolean } = {},
 ): Promise<number[]> {
   const role = options.role ?? roleOf(actor)
+  const checkNow = await findCheckNow(testDb, role)
   const client = new pg.Client({ connectionString: testDb.url(role) })
   await client.connect()
   try {
@@ -36,7 +37,7 @@ export async function direct(
       await client.query(`set local ${name} = ${pg.escapeLiteral(value)}`)
     const counts: number[] = []
     for (const [text, ...values] of statements) counts.push((await client.query(text, values)).rowCount ?? 0)
-    await client.query('set constraints all immediate')
+    for (const text of checkNow) await client.query(text)
     await client.query(options.keep ? 'commit' : 'rollback')
     return counts
   } catch (error) {
@@ -46,11 +47,23 @@ export async function direct(
   }
 }
 
+const CHECK_NOW = 'set constraints all immediate'
+const checkers = new WeakMap<TestDatabase, Promise<unknown>>()
+
 /**
- * Skips tests of keys that are checked at commit when they run on Citus: there `set constraints` has no effect on the
- * other machines, so a transaction that is rolled back is never refused.
+ * The statements that run the checks which wait for the commit. `set constraints` stays on the coordinator of a Citus
+ * cluster, so there a query on the regency's rows carries it to their machine.
  */
-export const AT_COMMIT = process.env['SETARA_CITUS_URL'] ? { skip: 'refused at a real commit only' } : {}
+async function findCheckNow(testDb: TestDatabase, role: Role): Promise<string[]> {
+  if (!process.env['SETARA_CITUS_URL'] || role === 'setara_publik') return [CHECK_NOW]
+  const made =
+    checkers.get(testDb) ??
+    testDb.owner.query(`create function check_now() returns void language plpgsql as 'begin ${CHECK_NOW}; end';
+      grant execute on function check_now() to public`)
+  checkers.set(testDb, made)
+  await made
+  return [CHECK_NOW, `select check_now(), count(*) from perkara where kode_kabkota = '${DESA.slice(0, 4)}'`]
+}
 
 /** Rights that only a Citus cluster gives to roles that serve requests (docs/manual/database.md). */
 export const CITUS_RIGHTS: readonly string[] = process.env['SETARA_CITUS_URL'] ? ['delete nik_indeks'] : []

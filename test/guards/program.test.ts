@@ -116,5 +116,11 @@ test('anybody comments on a draft while it is open, and nobody in an officer’s
 test('no regency publishes numbers for the nation', async () => {
   const forged = { ...actor('hendra'), petugas_id: menteri.petugas_id, peran: 'menteri' }
   const send = () => direct(testDb, forged, [publish()], { role: 'setara_petugas' })
-  await assertGuard(testDb, send, DENIED, grant('insert', 'program_nilai', 'setara_petugas'))
+  // Citus locks the tables that it points to with it, and asks for the right to write them
+  await assertGuard(
+    testDb,
+    send,
+    DENIED,
+    grant('insert', 'program_nilai, penetapan, benih', 'setara_petugas'),
+  )
 })

@@ -7,7 +7,6 @@ import { createTestDatabase } from '../support/database.ts'
 import { createPasangan, modelOf } from '../support/pasangan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 import {
-  AT_COMMIT,
   assertGuard,
   constraint,
   DENIED,
@@ -156,7 +155,7 @@ test('a record can point only to the record that a valid merge names', async () 
   await assert.rejects(otherwise, missingKey(agreed))
 })
 
-test('a merge is undone by a judgement, once, after the pointer was removed', AT_COMMIT, async () => {
+test('a merge is undone by a judgement, once, after the pointer was removed', async () => {
   const lepas: Sql = ['update penggabungan set urutan_lepas = 3']
   const said = judge(sri, 3, { putusan: 'lepas' })
   const pointing = () => as(sri, said, lepas)
