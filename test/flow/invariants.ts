@@ -196,9 +196,9 @@ export async function checkPengesahan(regency: Regency): Promise<void> {
     `select p.status,
        (select coalesce(array_agg(j.jenis order by j.n), '{}') from audit j
         where j.perkara_id is null and j.isi::jsonb #>> '{isi,pengesahan_id}' = p.pengesahan_id::text
-          and j.jenis <> 'pengesahan.print_surat') as entries,
+          and j.kode_kabkota = p.kode_kabkota and j.jenis <> 'pengesahan.print_surat') as entries,
        (select count(*) from pengesahan_butir b join perkara u using (perkara_id, kode_kabkota)
-        where b.pengesahan_id = p.pengesahan_id and p.status in ('disahkan', 'dikirim')
+        where b.pengesahan_id = p.pengesahan_id and b.kode_kabkota = p.kode_kabkota and p.status in ('disahkan', 'dikirim')
           and u.status = 'menunggu_pengesahan') as misplaced
      from pengesahan p`,
   )

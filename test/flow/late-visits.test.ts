@@ -53,8 +53,8 @@ test('the newest visit stays the current one in either order of arrival, and wha
     ]
     const ids = cases.map(({ perkara_id }) => perkara_id)
     const { rows: families } = await testDb.owner.query<{ keluarga_id: string }>(
-      `update perkara set keluarga_id = (select keluarga_id from perkara where perkara_id = $1)
-       where perkara_id = $2 returning keluarga_id`,
+      `update perkara set keluarga_id = (select keluarga_id from perkara where perkara_id = $1 and kode_kabkota = '3201')
+       where perkara_id = $2 and kode_kabkota = '3201' returning keluarga_id`,
       ids,
     )
     for (const [at, [tanggal, kriteria]] of order.entries())

@@ -60,7 +60,7 @@ interface Batch {
 async function findBatch(regency: Regency, perkara_id: string): Promise<Batch> {
   const { rows } = await regency.testDb.owner.query<Batch>(
     `select p.jalur, p.periode, coalesce((select e.acuan from peristiwa e where e.perkara_id = p.perkara_id
-       and e.tindakan = 'freezeBatch' order by e.urutan desc limit 1), gen_random_uuid()) as pengesahan_id
+       and e.kode_kabkota = p.kode_kabkota and e.tindakan = 'freezeBatch' order by e.urutan desc limit 1), gen_random_uuid()) as pengesahan_id
      from perkara p where p.perkara_id = $1`,
     [perkara_id],
   )

@@ -139,7 +139,7 @@ test('a run that was interrupted and started again gives the same result', async
   assert.ok(Number(half?.['n']) > 2 && Number(half?.['n']) < 62, 'some are there, and some are not')
   await cari()
   const [whole] = await rowsOf(
-    `select count(*)::int as n, (select count(*)::int from tugas_lintas) as tugas from pasangan`,
+    `select (select count(*)::int from pasangan) as n, (select count(*)::int from tugas_lintas) as tugas`,
   )
   assert.deepEqual(whole, { n: 62, tugas: 124 })
 })

@@ -109,10 +109,12 @@ test('a paper form becomes a normal case: its ticket and PIN open it', async () 
   const { rows } = await testDb.owner.query(
     `select p.status, p.jalur, p.kanal, u.sumber_usulan, i.nama_lengkap, i.nomor_sementara is not null as sementara,
        h.lantai_tanah, h.tanpa_jamban, h.sumber, s.berhenti, r.status as rujukan,
-       (select count(*)::int from catatan c where c.perkara_id = p.perkara_id) as catatan
-     from tiket t join perkara p using (perkara_id) join usulan u using (perkara_id)
-     join individu i on i.individu_id = p.individu_id join hunian h on h.keluarga_id = p.keluarga_id
-     join sms_tujuan s on s.individu_id = p.individu_id join perkara r on r.akar_id = p.perkara_id and r.jenis = 'rujukan'
+       (select count(*)::int from catatan c where c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota) as catatan
+     from tiket t join perkara p using (perkara_id, kode_kabkota) join usulan u using (perkara_id, kode_kabkota)
+     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+     join hunian h on h.keluarga_id = p.keluarga_id and h.kode_kabkota = p.kode_kabkota
+     join sms_tujuan s on s.individu_id = p.individu_id and s.kode_kabkota = p.kode_kabkota
+     join perkara r on r.akar_id = p.perkara_id and r.jenis = 'rujukan' and r.kode_kabkota = p.kode_kabkota
      where t.tiket = $1`,
     [receipt.tiket],
   )

@@ -83,10 +83,11 @@ test('without NIK, KTP or fixed address: five minutes, a ticket and a PIN, and a
   const { rows } = await testDb.owner.query(
     `select p.status, p.jalur, p.kanal, u.sumber_usulan, t.pengusul, i.presisi_tanggal, i.tanggal_lahir::text,
        i.nomor_sementara, k.status as rujukan, r.tingkat_bukti, r.bukti_kode, h.lantai_tanah, h.listrik_450
-     from tiket t join perkara p using (perkara_id) join usulan u using (perkara_id)
-     join individu i on i.individu_id = p.individu_id join rujukan r on r.akar_id = p.perkara_id
-     join perkara k on k.perkara_id = r.perkara_id
-     join hunian h on h.keluarga_id = p.keluarga_id where t.tiket = $1`,
+     from tiket t join perkara p using (perkara_id, kode_kabkota) join usulan u using (perkara_id, kode_kabkota)
+     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+     join rujukan r on r.akar_id = p.perkara_id and r.kode_kabkota = p.kode_kabkota
+     join perkara k on k.perkara_id = r.perkara_id and k.kode_kabkota = p.kode_kabkota
+     join hunian h on h.keluarga_id = p.keluarga_id and h.kode_kabkota = p.kode_kabkota where t.tiket = $1`,
     [tiket],
   )
   const [row] = rows

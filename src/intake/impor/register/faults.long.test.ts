@@ -89,9 +89,11 @@ const PEOPLE = `
   select i.nama_lengkap, i.tanggal_lahir::text, i.kode_desa, encode(i.nik_bi, 'hex') as nik, a.hubungan_keluarga,
     encode(k.no_kk_bi, 'hex') as no_kk, d.desil,
     (select string_agg(program, ' ' order by program) from kepesertaan p
-      where p.individu_id = i.individu_id or p.keluarga_id = k.keluarga_id) as bantuan
-  from individu i left join anggota_keluarga a on a.individu_id = i.individu_id and a.sampai is null
-  left join keluarga k using (keluarga_id) left join desil d using (keluarga_id)
+      where (p.individu_id = i.individu_id or p.keluarga_id = k.keluarga_id) and p.kode_kabkota = i.kode_kabkota) as bantuan
+  from individu i
+  left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+  left join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = i.kode_kabkota
+  left join desil d on d.keluarga_id = a.keluarga_id and d.kode_kabkota = i.kode_kabkota
   order by 1, 2, 3, 4, 5, 6`
 const countPeople = async ({ read }: Register) =>
   Number((await read('select count(*) from individu'))[0]?.count)
