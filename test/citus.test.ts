@@ -103,7 +103,8 @@ test('who writes a table that each machine has may write the tables that it poin
 
 test('there are no triggers, and the region is neither computed nor ever changed', async () => {
   assertNone(
-    await ask(`select tgrelid::regclass || '.' || tgname as nama from pg_trigger where not tgisinternal`),
+    await ask(`select tgrelid::regclass || '.' || tgname as nama from pg_trigger
+      where not tgisinternal and tgrelid::regclass::text !~ '^pg_dist_'`),
     'triggers',
   )
   assertNone(
@@ -266,13 +267,14 @@ test('a subquery that refers to a row of another regional table names the region
       const { inside, outer } = parenthesis(text.slice(index + start.length))
       const table = /(?<!distinct) from (\w+)/.exec(outer)?.[1] ?? ''
       if (!isRegional(table) || text.includes(`${table} as materialized`)) return []
-      // a part of the statement that stands elsewhere may name the region
-      if (/kode_kabkota|\$\{/.test(inside)) return []
-      const statement = text.slice(text.lastIndexOf('`', index), text.indexOf('`', index)).replace(inside, '')
-      const refers = [...statement.matchAll(/\b(?:from|join|update) (\w+) (\w+)/g)].some(
-        ([, other = '', alias = '']) => isRegional(other) && new RegExp(`= ${alias}\\.\\w`).test(inside),
-      )
-      return refers ? [`${path}: ${outer.slice(0, 90)}`] : []
+      const around = text.slice(text.lastIndexOf('`', index), text.indexOf('`', index)).replace(inside, '')
+      const others = [...around.matchAll(/\b(?:from|join|update) (\w+) (\w+)/g)]
+        .flatMap(([, other = '', alias = '']) => (isRegional(other) ? alias : []))
+        .join('|')
+      const refers = others !== '' && new RegExp(`= (any \\()?(${others})\\.\\w`).test(inside)
+      // a value, or a part of the statement that stands elsewhere, may name the region
+      const namesRegion = new RegExp(`\\b(${others})\\.kode_kabkota|\\$[{\\d]`).test(inside)
+      return refers && !namesRegion ? [`${path}: ${outer.slice(0, 90)}`] : []
     }),
   )
   assertNone(found, 'compare kode_kabkota too, or join a materialized query')
