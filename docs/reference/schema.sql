@@ -5208,6 +5208,42 @@ create policy buat on hari_libur for insert with check ((petugas_id = petugas_se
 grant select on hari_libur to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on hari_libur to setara_nasional, setara_petugas;
 
+create table temuan_bukaan (
+  temuan_bukaan_id uuid not null,
+  tentang_id uuid not null,
+  petugas_id uuid not null,
+  temuan text not null,
+  hari date not null,
+  lihat_id uuid,
+  pemilik text not null,
+  tenggat date not null,
+  waktu timestamptz default jam() not null,
+  ditutup_oleh uuid,
+  ditutup_pada timestamptz,
+  hasil text,
+  dasar text,
+  kode_kabkota text not null,
+  primary key (temuan_bukaan_id, kode_kabkota),
+  check ((num_nulls(ditutup_oleh, ditutup_pada, hasil, dasar) = any (array[0, 4]))),
+  check ((hasil = any (array['ditegur', 'diakhiri', 'diteruskan', 'wajar']))),
+  constraint temuan_bukaan_orang_lain check (((tentang_id <> petugas_id) and (tentang_id <> ditutup_oleh))),
+  check ((pemilik = any (array['kepala_opd', 'pengawas', 'admin_kabkota', 'dpo', 'pusdatin']))),
+  check ((temuan = any (array['terlalu_banyak', 'tanpa_tugas', 'disebarkan', 'akun_dipakai']))),
+  foreign key (ditutup_oleh) references petugas(petugas_id),
+  foreign key (petugas_id) references petugas(petugas_id),
+  foreign key (tentang_id) references petugas(petugas_id)
+);
+create policy baca on temuan_bukaan for select using (dalam_lingkup(kode_kabkota, null)
+    and (tentang_id is distinct from petugas_sesi()) and ((peran_sesi() = any (array['dpo', 'auditor', 'pusdatin']))
+      or (peran_sesi() = pemilik)));
+create policy buat on temuan_bukaan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = any (array['dpo', 'pusdatin'])) and baru_saja(waktu)
+      and (ditutup_pada is null));
+create policy tutup on temuan_bukaan for update using (dalam_lingkup(kode_kabkota, null) and (ditutup_pada is null))
+    with check ((pemilik = peran_sesi()) and (ditutup_oleh = petugas_sesi()) and baru_saja(ditutup_pada));
+grant insert, select, update (ditutup_oleh, ditutup_pada, hasil, dasar) on temuan_bukaan to setara_nasional,
+    setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

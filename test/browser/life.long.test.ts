@@ -88,6 +88,7 @@ test('the village records a wedding on the person’s page, undoes it, and gives
   const { individu_id } = await createCitizen(regency, 'Pak Joko')
   const bride = await createCitizen(regency, 'Mbak Siti')
   const page = await openAs('rina', `/petugas/individu/${individu_id}?keperluan=dilayani`)
+  await page.click('summary:has-text("Kawin, cerai")')
   await page.click('nav a:has-text("Perkawinan")')
   await page.fill('[name=nomor_pasangan]', nomorSementara(bride.individu_id))
   await page.selectOption('[name=tinggal]', 'keluarga_baru')

@@ -86,6 +86,7 @@ test('a hospital asks at night, one officer agrees, BPJS answers by file, and th
     const file = { name: 'jawaban.csv', mimeType: 'text/csv', buffer: Buffer.from(isi) }
     await head.setInputFiles('[name=jawaban_bpjs]', file)
     // of the file as BPJS sent it, to its last line break
+    await head.locator('details.folded').evaluate((one) => one.setAttribute('open', ''))
     await head.fill('[name=sidik_bpjs]', createHash('sha256').update(isi).digest('hex').toUpperCase())
     await send(head)
   }
@@ -111,6 +112,7 @@ test('a verifikator proposes the end from the person’s page; the head can’t 
   const { individu_id } = await createInsured(regency, 'Bu Sariyem')
   const page = await openAs('budi', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
   await shoot(page, 'orang')
+  await page.click('summary:has-text("Bantuan dan jaminan")')
   await page.click('text=Usulkan jaminan berhenti')
   await shoot(page, 'usul-berhenti')
   await page.selectOption('[name=alasan]', 'pindah_segmen')

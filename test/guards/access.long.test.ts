@@ -154,6 +154,11 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/bukaan': {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'dpo', 'auditor', 'pusdatin'],
   },
+  'GET /petugas/temuan_bukaan': {
+    open: ['kepala_opd', 'admin_kabkota', 'pengawas', 'dpo', 'auditor', 'pusdatin'],
+  },
+  // nobody was looked up
+  'GET /petugas/bukaan/orang/:lihat_id': { open: [] },
   'GET /petugas/pengesahan': { open: ['verifikator', 'kepala_opd', 'penandatangan'] },
   'GET /petugas/daerah': { open: ['verifikator', 'kepala_opd', 'penandatangan'] },
   'GET /petugas/daftar': { open: ['pemilik_program', 'pusdatin', 'menteri'] },

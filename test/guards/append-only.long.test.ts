@@ -96,6 +96,7 @@ const CHANGEABLE = [
   'update anomali', // explained or corrected
   'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
+  'update temuan_bukaan', // closed, once
   'update bukaan', // the number of people whom an officer opened within the hour
   'update daftar_daerah', // the programme's last month, when its file gets one
   'update fakta_keluarga',

@@ -4,7 +4,9 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { askKuota } from '../../src/channels/office/kantor/permintaan-acts.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
-import { createCase, holderOf } from './cases.ts'
+import { recordTemuanBukaan } from '../../src/channels/office/bukaan/temuan-acts.ts'
+import { nomorSementara } from '../../src/core/penduduk/individu.ts'
+import { createCase, holderOf, sendOffice } from './cases.ts'
 import { invitePetugas } from '../../src/core/petugas/petugas-command.ts'
 import { useLink } from './accounts.ts'
 import { createOfficeApp } from './office-client.ts'
@@ -23,6 +25,17 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   },
   async checkBukaan({ regency }) {
     return { bukaan_id: await fillBudget(regency, 'budi'), hasil_bukaan: 'wajar' }
+  },
+  async findBukaan({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Dicari ${periode}`)
+    return { nomor_dicari: nomorSementara(individu_id), sebab_dicari: 'diminta' }
+  },
+  recordTemuanBukaan: ({ regency, hari }) => ({ tentang_id: regency.petugas.budi, hari_bukaan: hari }),
+  async closeTemuanBukaan({ regency, periode, hari }) {
+    const peristiwa_id = uuidFrom('temuan', periode)
+    const found = { tentang_id: regency.petugas.budi, hari_bukaan: hari, temuan_bukaan: 'tanpa_tugas' }
+    await sendOffice(regency, 'intan', recordTemuanBukaan, { ...found, peristiwa_id })
+    return { temuan_bukaan_id: peristiwa_id, hasil_temuan: 'ditegur', dasar_temuan: 'BA 4/2026' }
   },
   appointPetugas: ({ periode, hari }) => ({
     ...{ nama: `Petugas ${periode}`, peran: 'verifikator', kode_wilayah: '3201', mulai: hari },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { joinKeluarga } from '../../src/records/individu/change-keluarga.ts'
-import { lookIndividu } from '../../src/records/individu/look-pindah.ts'
+import { lookPindah } from '../../src/records/individu/look-pindah.ts'
 import { askPindah } from '../../src/records/individu/move-regency.ts'
 import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { takePhone, OFFER_JOB } from '../../src/core/kabar/offer-phone.ts'
@@ -89,7 +89,7 @@ test('who asks for somebody by NIK does not learn in which regency they are', as
   const tarno = await appointElsewhere(regency, 'tarno', '3301')
   const asked = { peristiwa_id: uuidFrom('pindah'), nik, kode_desa: '3301012001', sekeluarga: false }
   await sendOffice(regency, tarno, askPindah, { ...asked, mulai: '2026-11-02', bukti: 'Datang sendiri.' })
-  const look = async (who: Actor) => JSON.stringify(await act(regency, who, lookIndividu))
+  const look = async (who: Actor) => JSON.stringify(await act(regency, who, lookPindah))
   assert.match(await look(tarno), /Cilacap/i)
   assert.doesNotMatch(await look(tarno), /Bogor|3201/i)
   assert.match(await look(actor('budi')), /Bogor/i)

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { linkCases } from '../../core/perkara/case-names.ts'
 import { kodeOf, uuidFrom } from '../../platform/lib/uuid.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -84,8 +85,9 @@ export async function lookForBpjs(act: Act): Promise<Section[]> {
     select p.perkara_id, e.waktu from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
     where p.jalur = 'darurat' and ${isUndelivered} order by e.waktu, p.perkara_id`.execute(act.tx)
+  const caseOf = await linkCases(act, rows, 'pbi')
   const urgent = rows.map(({ perkara_id, waktu }): Cell[] => [
-    { text: kodeOf(perkara_id), href: `/petugas/kasus/${perkara_id}` },
+    caseOf(perkara_id),
     dateOf(waktu) < dateOf(act.now)
       ? { text: dateOf(waktu), tag: 'terlambat', tone: 'bad' }
       : { text: '', tag: 'hari ini', tone: 'warn' },

@@ -25,9 +25,9 @@ export async function lookPeserta(act: Act): Promise<Look> {
     sections: [
       ...(await lookForBpjs(act)),
       ...dead,
-      await lookLedger(act),
+      ...(await lookLedger(act)),
       ...(await lookLeaving(act)),
-      await lookFiles(act),
+      ...(await lookFiles(act)),
     ],
   }
 }
@@ -80,36 +80,53 @@ async function lookDead(act: Act): Promise<Section[]> {
   return [{ title: 'Meninggal, masih memegang tempat', columns: ['Nama', 'Tercatat', ''], rows: list }]
 }
 
-async function lookLedger(act: Act): Promise<Section> {
+/** Everybody who is insured, with a place of the quota or without; then the places. */
+async function lookLedger(act: Act): Promise<Section[]> {
   const { rows: places } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah where length(kode) = 4`.execute(act.tx)
   const names = new Map(places.map(({ kode, nama }) => [kode, nama]))
-  const rows = (await readLedger(act)).map((row) => {
-    const { kode_kabkota, kuota, aktif, dipesan, bebas, kelahiran, di_luar } = row
-    const counts = [kuota, aktif, dipesan, bebas, kelahiran, di_luar]
-    return [names.get(kode_kabkota) ?? kode_kabkota, ...counts.map((count) => count.toLocaleString('id'))]
-  })
-  return {
-    title: 'Tempat yang dibayar negara',
-    columns: [
-      'Daerah',
-      'Kuota',
-      'Aktif',
-      'Menunggu BPJS',
-      'Bebas',
-      'Bayi, di luar kuota',
-      'Lain, di luar kuota',
-    ],
-    rows,
+  const { rows: insured } = await sql<{ kode_kabkota: string; aktif: number; menunggu: number }>`
+    select kode_kabkota, count(aktif_sejak)::int as aktif, (count(individu_id) - count(aktif_sejak))::int as menunggu
+    from pbi_tempat group by kode_kabkota order by kode_kabkota`.execute(act.tx)
+  const tell = (kode: string, counts: readonly number[]) => [
+    names.get(kode) ?? kode,
+    ...counts.map((count) => count.toLocaleString('id')),
+  ]
+  const people = {
+    title: 'Peserta yang dijamin',
+    columns: ['Daerah', 'Aktif', 'Menunggu BPJS'],
+    rows: insured.map(({ kode_kabkota, aktif, menunggu }) => tell(kode_kabkota, [aktif, menunggu])),
   }
+  const ledgers = (await readLedger(act)).map(({ kode_kabkota, kuota, bebas, kelahiran, di_luar }) => {
+    if (kuota === 0) return [names.get(kode_kabkota) ?? kode_kabkota, 'belum ada', '', '', '', '']
+    return tell(kode_kabkota, [kuota, kuota - bebas, bebas, kelahiran, di_luar])
+  })
+  const columns = ['Daerah', 'Kuota', 'Terisi', 'Bebas', 'Bayi, di luar kuota', 'Lain, di luar kuota']
+  return [people, { title: 'Tempat yang dibayar negara', columns, rows: ledgers }]
 }
 
-async function lookFiles(act: Act): Promise<Section> {
-  const rows = (await listBpjsFiles(act)).map(({ berkas_id, arah, waktu, jumlah, sidik }): Cell[] => [
-    { text: `${arah === 'kirim' ? 'Untuk' : 'Dari'} BPJS`, href: `/petugas/peserta/${berkas_id}.csv` },
-    ...[dateOf(waktu), jumlah.toLocaleString('id'), sidik],
-  ])
-  return { title: 'Berkas BPJS', columns: ['Berkas', 'Tanggal', 'Baris', 'Sidik (SHA-256)'], rows }
+async function lookFiles(act: Act): Promise<Section[]> {
+  const files = (await listBpjsFiles(act)).map(({ berkas_id, arah, waktu, jumlah, sidik }) => {
+    const text = `${arah === 'kirim' ? 'Untuk' : 'Dari'} BPJS`
+    const link = { text, href: `/petugas/peserta/${berkas_id}.csv` }
+    return { row: [link, dateOf(waktu), jumlah.toLocaleString('id')], hash: [text, dateOf(waktu), sidik] }
+  })
+  const list = {
+    title: 'Berkas BPJS',
+    columns: ['Berkas', 'Tanggal', 'Baris'],
+    rows: files.map(({ row }) => row),
+  }
+  if (files.length === 0) return [list]
+  const columns = ['Berkas', 'Tanggal', 'Sidik (SHA-256)']
+  return [
+    list,
+    {
+      title: 'Untuk pemeriksa: keaslian berkas',
+      isFolded: true,
+      columns,
+      rows: files.map(({ hash }) => hash),
+    },
+  ]
 }
 
 const MOST = 50

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Cell, Look } from '../../core/perkara/look.ts'
+import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
@@ -29,12 +29,25 @@ export async function lookPenerima({ tx, actor }: Act): Promise<Look> {
     left join wilayah w on w.kode = b.wilayah
     order by b.waktu desc limit ${MOST}`.execute(tx)
   const title = 'Daftar yang sudah diambil'
-  const columns = ['Daftar', 'Wilayah', 'Oleh', 'Pada', 'Baris', 'Sidik (SHA-256)']
-  return { sections: [{ title, columns, rows: rows.map(tellTaken) }] }
+  const columns = ['Daftar', 'Wilayah', 'Oleh', 'Pada', 'Baris']
+  const hashes = rows.flatMap(tellHash)
+  const folded: Section = {
+    title: 'Untuk pemeriksa: keaslian berkas',
+    isFolded: true,
+    columns: ['Daftar', 'Pada', 'Sidik (SHA-256)'],
+    rows: hashes,
+  }
+  return { sections: [{ title, columns, rows: rows.map(tellTaken) }, ...(hashes.length > 0 ? [folded] : [])] }
+}
+
+function tellHash({ berkas_id, program, periode, kode, waktu, sidik, isOpen }: TakenRow): Cell[][] {
+  if (sidik === null) return []
+  const hash = isOpen ? { text: sidik, href: `${PENERIMA}/${berkas_id}/sidik` } : sidik
+  return [[`${nameOfProgram(program)}, ${formatPeriode(periode)} (${kode})`, dateOf(waktu), hash]]
 }
 
 function tellTaken(row: TakenRow): Cell[] {
-  const { berkas_id, program, periode, isi_daftar, bentuk, nama, kode, sidik, isOpen } = row
+  const { berkas_id, program, periode, isi_daftar, bentuk, nama, kode, isOpen } = row
   const text = `${nameOfProgram(program)}, ${formatPeriode(periode)}${isi_daftar === 'semua' ? '' : ', perubahannya'}`
   const path = `${PENERIMA}/${berkas_id}`
   return [
@@ -43,6 +56,5 @@ function tellTaken(row: TakenRow): Cell[] {
     `${nama ?? 'petugas'} (${kode})`,
     dateOf(row.waktu),
     row.jumlah?.toLocaleString('id') ?? 'belum diunduh',
-    sidik !== null && isOpen ? { text: sidik, href: `${path}/sidik` } : (sidik ?? ''),
   ]
 }

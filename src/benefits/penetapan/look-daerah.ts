@@ -111,11 +111,15 @@ function lookProposed(act: Act, list: Daerah): Section[] {
     rows: [
       ['Berikutnya', own[peran] ?? waits],
       ...(sebab === null ? [] : [['Yang keliru', sebab]]),
-      ['Sidik benih undian (SHA-256)', spaced(komitmen.toString('hex'))],
       ...(pratinjau ? [] : [['Akibatnya', 'Sedang dihitung. Buka lagi halaman ini sebentar lagi.']]),
     ],
   }
-  if (!pratinjau) return [proposed]
+  const promised: Section = {
+    title: `Untuk pemeriksa: undian ${titleOf(list)}`,
+    isFolded: true,
+    rows: [['Sidik benih undian (SHA-256)', spaced(komitmen.toString('hex'))]],
+  }
+  if (!pratinjau) return [proposed, promised]
   const groups = ['jumlah', 'disabilitas', 'lansia', 'anak', 'hamil'] as const
   const counted: Section = {
     title: `Bila ditetapkan (dihitung ${formatTanggal(dateOf(new Date(pratinjau.waktu)))})`,
@@ -128,6 +132,7 @@ function lookProposed(act: Act, list: Daerah): Section[] {
   return [
     proposed,
     peran === 'verifikator' ? counted : { ...counted, next: link('previewDaerah', 'Hitung lagi') },
+    promised,
   ]
 }
 
@@ -156,16 +161,25 @@ async function lookDecided(act: Act, kode_kabkota: string): Promise<Section[]> {
     left join penetapan_ulang u on u.periode = d.periode || ' ' || d.program and u.kode_kabkota = d.kode_kabkota
     where d.kode_kabkota = ${kode_kabkota} order by d.program, d.periode, u.waktu desc`.execute(act.tx)
   const rows = lists.slice(-MOST).map((list): Cell[] => {
-    const { program, periode, dasar, benih } = list
+    const { program, periode, dasar } = list
     const row = written.find((one) => one.program === program && one.periode === periode)
-    const told = [titleOf(list), dasar ?? '', spaced(benih ?? '')]
+    const told = [titleOf(list), dasar ?? '']
     if (!row) return [...told, { text: '', tag: 'sedang ditulis', tone: 'info' }, '']
     const text = row.penerima.toLocaleString('id')
     const href = `/petugas/penerima/takePenerima?program=${program}&periode=${periode}`
     return [...told, act.actor.peran === 'kepala_opd' ? { text, href } : text, tellRepeated(act, list, row)]
   })
-  const columns = ['Daftar', 'Keputusan', 'Benih undian', 'Penerima', 'Hitung ulang']
-  return [{ title: 'Daftar yang sudah ditetapkan', columns, rows: rows.toReversed() }]
+  const columns = ['Daftar', 'Keputusan', 'Penerima', 'Hitung ulang']
+  const seeds = lists.slice(-MOST).map((list) => [titleOf(list), spaced(list.benih ?? '')])
+  return [
+    { title: 'Daftar yang sudah ditetapkan', columns, rows: rows.toReversed() },
+    {
+      title: 'Untuk pemeriksa: undian',
+      isFolded: true,
+      columns: ['Daftar', 'Benih undian'],
+      rows: seeds.toReversed(),
+    },
+  ]
 }
 
 function tellRepeated({ actor }: Act, { usul_daerah_id }: Daerah, { sama, isRepeated }: Written): Cell {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { kodeOf } from '../../platform/lib/uuid.ts'
+import { linkCases } from '../../core/perkara/case-names.ts'
 import { warnKuota } from '../pbi/kuota-state.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { isOpen } from '../../core/periode/periode.ts'
@@ -12,8 +12,8 @@ import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './penges
 import { findLeftOut } from './read-batch.ts'
 
 /**
- * The cases that the next list would have, the newest of each activity. Without names, like the lists. Between two windows they
- * wait; `isOnlyNow` leaves them out then.
+ * The cases that the next list would have, the newest of each activity. Between two windows they wait; `isOnlyNow` leaves
+ * them out then. It is for counting the lists, so it names nobody.
  */
 export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<Section[]> {
   const { kabkota, peran } = act.actor
@@ -31,15 +31,16 @@ export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<S
         act,
         cases.map(({ kode_desa }) => kode_desa),
       )
+      const caseOf = await linkCases(act, isOnlyNow ? [] : cases, 'pengesahan')
       const more = jumlah > cases.length ? `, ${cases.length} terbaru` : ''
       sections.push({
         title: `${isNow ? 'Siap dibekukan' : 'Siap, dan dibekukan bila masanya dibuka lagi'}: ${KEGIATAN[kegiatan].nama} (${jumlah.toLocaleString('id')}${more})`,
-        columns: ['Kasus', 'Desa', 'Siap sejak'],
-        rows: cases.map(({ perkara_id, kode_desa, waktu }): Cell[] => {
-          const text = kodeOf(perkara_id)
-          const one = peran === 'penandatangan' ? text : { text, href: `/petugas/kasus/${perkara_id}` }
-          return [one, nameOf.get(kode_desa) ?? kode_desa, dateOf(waktu)]
-        }),
+        columns: ['Nama', 'Desa', 'Siap sejak'],
+        rows: cases.map(({ perkara_id, kode_desa, waktu }): Cell[] => [
+          caseOf(perkara_id),
+          nameOf.get(kode_desa) ?? kode_desa,
+          dateOf(waktu),
+        ]),
         ...(peran === 'kepala_opd' &&
           isNow && {
             next: {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { kodeOf } from '../../platform/lib/uuid.ts'
+import { linkCases } from '../../core/perkara/case-names.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -69,12 +69,10 @@ async function lookTakenBack(act: Act): Promise<Section[]> {
     where (${sql.join(left, sql` or `)}) and e.peran not in ('luar', 'sistem') and e.waktu > jam() - interval '60 days'
     order by e.waktu desc, p.perkara_id`.execute(act.tx)
   if (rows.length === 0) return []
-  const cases = rows.map(({ perkara_id, waktu }) => [
-    { text: kodeOf(perkara_id), href: `/petugas/kasus/${perkara_id}` },
-    dateOf(waktu),
-  ])
+  const caseOf = await linkCases(act, rows, 'penyerahan')
+  const cases = rows.map(({ perkara_id, waktu }) => [caseOf(perkara_id), dateOf(waktu)])
   const title = 'Dibatalkan sesudah berkasnya disiapkan. Sudah terbawa? Beri tahu kementerian'
-  return [{ title, columns: ['Kasus', 'Dibatalkan'], rows: cases }]
+  return [{ title, columns: ['Nama', 'Dibatalkan'], rows: cases }]
 }
 
 /** Lists to prepare, for who may take them, and hand-overs whose delivery is not recorded. */

@@ -183,7 +183,7 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
     nik_sah: {
       type: 'bool',
       ya: 'ada anggota terdaftar yang NIK-nya dapat dipakai untuk membayar',
-      tidak: 'belum ada NIK yang dapat dipakai untuk membayar',
+      tidak: 'belum ada anggota terdaftar yang NIK-nya dapat dipakai untuk membayar',
       menunggu: 'menunggu_nik',
       nasihat: GET_NIK,
       isNeverNo: true,

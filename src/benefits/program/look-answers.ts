@@ -43,8 +43,10 @@ export async function askPrograms(act: Act, person: Person, only?: string): Prom
   const list = programs.map((program) => {
     const about = program.isPersonal ? { ...known, individu } : known
     const answer = answerOf(program, about, known.kode_desa)
-    const advice = findAdvice(program, about, known.kode_desa)
-    const line = tellAnswer(program, { answer, advice }, known, person.individu_id)
+    const advice = findAdvice(program, about, known.kode_desa).filter(
+      ({ alasan }) => !person.hasNik || alasan !== 'program.menunggu_nik',
+    )
+    const line = tellAnswer(program, { answer, advice }, known, person)
     return [program.program, { answer, line }] as const
   })
   return { list: new Map(list), people: [...known.people.keys()] }
@@ -65,7 +67,7 @@ function tellAnswer(
   program: Program,
   { answer, advice }: { answer: Answer; advice: readonly Change[] },
   known: KnownFamily,
-  individu_id: string,
+  { individu_id, hasNik }: Person,
 ): Cell[] {
   const name = { text: program.nama, href: `${PROGRAM_PAGE}/${program.program}` }
   const isOpen = ![...known.people].some(([id, row]) => id !== individu_id && row['dilindungi'] === true)
@@ -98,7 +100,8 @@ function tellAnswer(
       return [name, { text: '', tag: 'tidak', tone: 'info' }, `${now}${kata} ${told}`, reasons]
     }
     case 'belum': {
-      const { langkah } = WAITING[answer.menunggu]
+      const isNikThere = answer.menunggu === 'menunggu_nik' && hasNik
+      const langkah = isNikThere ? tellNik(known.people.get(individu_id)) : WAITING[answer.menunggu].langkah
       return [
         name,
         { text: '', tag: 'menunggu data', tone: 'warn' },
@@ -107,6 +110,12 @@ function tellAnswer(
       ]
     }
   }
+}
+
+/** Why a programme waits for a NIK although this person has one: only that of a listed member counts for a family. */
+function tellNik(row: Row | undefined): string {
+  if (row?.['nik_sah'] === true) return 'NIK-nya sudah ada, dan dipakai sesudah ia masuk daftar.'
+  return 'NIK-nya tercatat, tetapi belum diakui Dukcapil. Cocokkan dengan KTP atau KK-nya.'
 }
 
 function tellAdvice(advice: readonly Change[]): string {

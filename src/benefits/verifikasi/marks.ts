@@ -29,7 +29,8 @@ export async function findMarks(
 ): Promise<ReadonlyMap<string, ReadonlySet<Mark>>> {
   if (!DECIDERS.includes(act.actor.peran)) return new Map()
   const { rows } = await sql<Row>`
-    select p.perkara_id, i.individu_id, i.nomor_sementara is not null as tanpa_nik, right(p.jalur, 6) = 'khusus' as khusus,
+    select p.perkara_id, i.individu_id, i.nomor_sementara is not null and i.nik_bi is null as tanpa_nik,
+      right(p.jalur, 6) = 'khusus' as khusus,
       coalesce(i.tanggal_lahir <= ${dateOf(act.now)}::date - make_interval(years => ${ELDERLY_YEARS}), false) as lansia,
       coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah, uuid_send(i.individu_id) || i.rentan_enc as rentan,
       exists (select from anomali a where a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota

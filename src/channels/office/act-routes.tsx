@@ -38,7 +38,7 @@ import {
   requirePart,
 } from './frame/office.ts'
 import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
-import { aloneFields, type FormBody, takeAlone, takeMarked } from './forms/take-form.ts'
+import { aloneFields, type FormBody, idOf, takeAlone, takeMarked } from './forms/take-form.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 
@@ -108,6 +108,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const verdicts = await takeAlone(act, declared, body)
       const begun = BEGINS[declared.tindakan]
       const made = begun ? { [begun]: body['peristiwa_id'] } : {}
+      if (declared.tindakan === 'findBukaan')
+        return { verdicts, next: async () => `/petugas/bukaan/orang/${idOf(body)}` }
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from
       const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)

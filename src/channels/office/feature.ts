@@ -5,6 +5,15 @@ import { mendIndividu } from '../../records/individu/mend-individu.ts'
 import { checkBukaan } from './bukaan/check-bukaan.ts'
 import { extendBukaan } from './bukaan/extend-bukaan.ts'
 import { chooseBukaan, lookBukaan } from './bukaan/look-bukaan.ts'
+import { findBukaan } from './bukaan/find-bukaan.ts'
+import {
+  chooseAsked,
+  chooseOpener,
+  chooseTemuanBukaan,
+  lookTemuanBukaan,
+  TEMUAN_SECTION,
+} from './bukaan/look-temuan.ts'
+import { closeTemuanBukaan, recordTemuanBukaan } from './bukaan/temuan-acts.ts'
 import { BULAN_SECTION } from './bulan/bulan.ts'
 import { handKabar } from './kabar/hand-kabar.ts'
 import { chooseKabar, lookKabar } from './kabar/look-kabar.ts'
@@ -56,6 +65,9 @@ export const feature: Feature<unknown, OfficeDoors> = {
       list: [
         extendBukaan,
         checkBukaan,
+        findBukaan,
+        recordTemuanBukaan,
+        closeTemuanBukaan,
         appointAdmin,
         confirmPetugas,
         invitePenelaah,
@@ -83,6 +95,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
     kabar: lookKabar,
     luar: lookLuar,
     bukaan: lookBukaan,
+    temuan_bukaan: lookTemuanBukaan,
     hari_libur: lookHolidays,
     kantor: lookKantor,
     permintaan: lookPermintaan,
@@ -101,6 +114,9 @@ export const feature: Feature<unknown, OfficeDoors> = {
     program_dipegang: chooseProgramDipegang,
     penugasan_id: choosePenugasan,
     bukaan_id: chooseBukaan,
+    temuan_bukaan_id: chooseTemuanBukaan,
+    tentang_id: chooseOpener,
+    lihat_id: chooseAsked,
   },
   menu: [
     { ...BULAN_SECTION, rank: 10 },
@@ -142,6 +158,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
       peran: handKabar.oleh,
       count: countSurat,
     },
+    { ...TEMUAN_SECTION, rank: 100 },
     {
       rank: 120,
       path: '/petugas/perbaiki',

@@ -8,6 +8,7 @@ import { addAgreementPage } from './lists/agreement-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
 import { addBulanPage } from './bulan/bulan-routes.tsx'
+import { addOpenersPage } from './bukaan/openers-routes.tsx'
 import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
 import { addGate } from './forms/expired.tsx'
@@ -61,6 +62,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addKantorPage(scope, deps)
       addPersonPage(scope, deps)
       addDuePage(scope, deps)
+      addOpenersPage(scope, deps)
       addGuidePages(scope, deps)
       addRepairPages(scope, deps)
       addRencanaPages(scope, deps)

@@ -16,6 +16,8 @@ export interface Section {
    * `atOnce`: a script loads these by itself.
    */
   next?: { href: string; text: string; atOnce?: boolean }
+  /** Only who verifies needs it, such as hashes and seeds: the page shows its title until it is opened. */
+  isFolded?: true
   /** A map above the rows. It says nothing that they do not. */
   peta?: PetaView
 }

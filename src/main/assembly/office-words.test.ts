@@ -64,7 +64,7 @@ const ORDERS =
   `Ajukan Akhiri Aktifkan Akui Alihkan Ambil Bagi Bagikan Bantu Batalkan Bekukan Beri Buat Bubarkan Buka Cabut
   Catat Cetak Gabungkan Hapus Hentikan Hitung Izinkan Jadikan Jalankan Janjikan Jawab Kabari Kabulkan Keluarkan
   Kembalikan Kirim Lanjutkan Laporkan Lepas Lindungi Masukkan Minta Muat Mulai Nyatakan Perbaiki Perbarui Periksa
-  Perpanjang Pindahkan Pulihkan Putuskan Rujuk Saring Selesaikan Serahkan Setujui Siapkan Simpulkan Tambah Tarik
+  Perpanjang Pindahkan Pulihkan Putuskan Rujuk Saring Selesaikan Serahkan Setujui Siapkan Simpulkan Tambah Tampilkan Tarik
   Tegaskan Telusuri Tentukan Terapkan Terbitkan Terima Teruskan Tetapkan Tolak Tulis Tunjuk Tutup Ubah Uji Umumkan
   Undang Undi Unggah Usulkan`.split(/\s+/)
 

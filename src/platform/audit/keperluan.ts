@@ -18,6 +18,12 @@ export type Keperluan =
   | 'perubahan'
   | 'keberatan'
   | 'pbi'
+  // a list that the regent signs
+  | 'pengesahan'
+  // the list of people whose page an officer has just opened
+  | 'terakhir'
+  // the data protection officer looks up who opened them
+  | 'pengawasan'
   // a file of a village's people for another program
   | 'ekspor'
   // a list for the civil registry office to check

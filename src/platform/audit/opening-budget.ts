@@ -16,7 +16,7 @@ const MOST_OTHERS = 300
 export const MOST_OPENINGS = 3000
 
 /** The officer chose these people. All other purposes follow from cases that wait for the officer. */
-const CHOSEN: readonly string[] = ['cari', 'formulir', ...KEPERLUAN_ORANG]
+const CHOSEN: readonly string[] = ['cari', 'formulir', 'pengawasan', ...KEPERLUAN_ORANG]
 
 export function budgetOf(peran: string): number {
   return MOST[peran] ?? MOST_OTHERS

@@ -2467,6 +2467,23 @@ export interface Temuan {
   kode_kabkota: string
 }
 
+export interface TemuanBukaan {
+  temuan_bukaan_id: string
+  tentang_id: string
+  petugas_id: string
+  temuan: string
+  hari: string
+  lihat_id: string | null
+  pemilik: string
+  tenggat: string
+  waktu: Generated<Date>
+  ditutup_oleh: string | null
+  ditutup_pada: Date | null
+  hasil: string | null
+  dasar: string | null
+  kode_kabkota: string
+}
+
 export interface Tiket {
   tiket: string
   perkara_id: string
@@ -2793,6 +2810,7 @@ export interface DB {
   tawaran: Tawaran
   telaah: Telaah
   temuan: Temuan
+  temuan_bukaan: TemuanBukaan
   tiket: Tiket
   tiket_gagal: TiketGagal
   tugas_lintas: TugasLintas

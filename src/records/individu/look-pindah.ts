@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import type { Cell, Look } from '../../core/perkara/look.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
 import {
   answerPindah,
   findOpenPindah,
@@ -16,10 +16,10 @@ import {
  * The moves between this region and others that are not finished, and whose turn it is. No names: the regency that a person leaves
  * opens their page, the other one learns who it is when they have moved.
  */
-export async function lookIndividu(act: Act): Promise<Look> {
+export async function lookPindah(act: Act): Promise<Section[]> {
   // a recorded arrival waits for nothing
   const moves = (await findOpenPindah(act)).filter(([one]) => !(one?.isRecorded && one.sisi === 'tujuan'))
-  if (moves.length === 0) return { sections: [{ title: 'Tidak ada kepindahan yang menunggu', rows: [] }] }
+  if (moves.length === 0) return []
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah
     where kode = any (${moves.flatMap(([one]) => [one?.kode_kabkota_asal, one?.kode_kabkota_tujuan])}::text[])`.execute(
@@ -32,12 +32,10 @@ export async function lookIndividu(act: Act): Promise<Look> {
   const isComing = moves.some(
     ([first, second]) => first?.sisi === 'asal' && !second && isOwn(act, nextOf(first)),
   )
-  return {
-    sections: [
-      { title: 'Pindah antarkabupaten', columns, rows: moves.flatMap(tell) },
-      ...(isComing ? [{ title: ARRIVAL, rows: [] }] : []),
-    ],
-  }
+  return [
+    { title: 'Pindah antarkabupaten', columns, rows: moves.flatMap(tell) },
+    ...(isComing ? [{ title: ARRIVAL, rows: [] }] : []),
+  ]
 }
 
 /** Who arrives is known by name only to the regency that they leave, until they stand at the counter here. */

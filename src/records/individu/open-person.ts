@@ -14,6 +14,8 @@ export interface Person {
   kode_desa: string
   kode_kabkota: string
   nomor_sementara: string | null
+  /** The provisional number stays when a NIK is recorded. */
+  hasNik: boolean
   status_hidup: string
   jenis_kelamin: 'L' | 'P' | null
   tanggal_lahir: string | null
@@ -39,7 +41,7 @@ export async function findRecord(act: Act, individu_id: string): Promise<Person>
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? []
   const { rows } = await sql<Person>`
     select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir, terdaftar_sejak,
-      protection_level = 'tersegel' as "isSealed", created_at
+      protection_level = 'tersegel' as "isSealed", nik_bi is not null as "hasNik", created_at
     from individu where individu_id = any (${records}::uuid[]) and digabung_ke is null`.execute(act.tx)
   const [row] = rows
   if (!row) throw new Problem('individu.tidak_ada')

@@ -29,10 +29,11 @@ const GUARDS: readonly string[] = ['dpo', 'auditor']
 /** For officers: how many people they looked up in this hour. For the data protection officer: who looked up too many. */
 export async function lookBukaan(act: Act): Promise<Look> {
   const { peran } = act.actor
+  const findings = { href: '/petugas/temuan_bukaan', text: say('noun.temuan_bukaan') }
   return {
     sections: [
       ...(GUARDS.includes(peran) ? [] : [await lookOwn(act)]),
-      ...(WATCHERS.includes(peran) ? [await lookAlarms(act)] : []),
+      ...(WATCHERS.includes(peran) ? [{ ...(await lookAlarms(act)), next: findings }] : []),
     ],
   }
 }

@@ -50,12 +50,28 @@ export function Fields(props: {
   }
   return Object.entries(properties)
     .filter(([field, schema]) => !isUntypable(field, schema, form.body[at + field], form))
-    .map(([field, schema]: [string, TSchema]) => (
-      <Field
-        {...{ field, name: at + field, schema: plain(schema), form, shownFor: shownFor?.(field) ?? '' }}
-        label={labelOf(field)}
-      />
-    ))
+    .map(([field, schema]: [string, TSchema]) => {
+      const name = at + field
+      const shown = shownFor?.(field) ?? ''
+      const one = (
+        <Field
+          field={field}
+          name={name}
+          schema={plain(schema)}
+          form={form}
+          shownFor={shown}
+          label={labelOf(field)}
+        />
+      )
+      // a hash that may stay empty is for who verifies
+      if (!field.startsWith('sidik_') || !Type.IsOptional(schema)) return one
+      return (
+        <details class="folded" open={Boolean(form.body[name])}>
+          <summary>{say('untuk_pemeriksa')}</summary>
+          {one}
+        </details>
+      )
+    })
 }
 
 /** Nobody types an id, and nobody chooses from an empty list: such an optional field is left out. */

@@ -15,7 +15,7 @@ const TASKS = {
     'jumlah_penduduk', 'batas_wilayah'],
   bantuan: ['kelayakan', 'pbi', 'peserta', 'program', 'daerah', 'kuota', 'penerima', 'pembayaran'],
   bulan: ['bulan', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'penetapan', 'benih', 'perpanjangan', 'daftar'],
-  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan'],
+  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan', 'temuan_bukaan'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'salinan', 'hari_libur'],
 } as const
 type Task = keyof typeof TASKS

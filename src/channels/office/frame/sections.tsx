@@ -5,9 +5,22 @@ import { PETA_FILES } from '../../../platform/web/client/peta.ts'
 
 /** The content of a kind of case or a noun: each section is a table. */
 export function Sections({ sections }: { sections: readonly Section[] }) {
-  return sections.map(({ title, columns, rows, next, peta }) => (
+  return sections.map((section) =>
+    section.isFolded ? (
+      <details class="folded">
+        <summary>{section.title}</summary>
+        <Card {...section} />
+      </details>
+    ) : (
+      <Card {...section} />
+    ),
+  )
+}
+
+function Card({ title, columns, rows, next, peta, isFolded }: Section) {
+  return (
     <section class="card slide" tabIndex={0} aria-label={title}>
-      <h2>{title}</h2>
+      {!isFolded && <h2>{title}</h2>}
       {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
       {rows.length > 0 && (
@@ -34,7 +47,7 @@ export function Sections({ sections }: { sections: readonly Section[] }) {
         </a>
       )}
     </section>
-  ))
+  )
 }
 
 /** A script draws it; without one it stays hidden. */

@@ -4,6 +4,7 @@ import { FotoForm } from '../case/foto-form.tsx'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
+import type { Startable } from './person-acts.ts'
 
 /** Asks for the purpose before any personal data are shown. The purpose is logged, and the person can read it. */
 export function WhyPage({ frame }: { frame: Frame }) {
@@ -22,42 +23,89 @@ export function WhyPage({ frame }: { frame: Frame }) {
   )
 }
 
-/** An act that begins at a person, by its address. */
-interface Startable {
-  noun: string
-  tindakan: string
+/** What most people come to the counter for, in this order. */
+const FIRST: readonly string[] = [
+  'proposePerson',
+  'openRujukan',
+  'correctIndividu',
+  'reportKelahiran',
+  'tellKematian',
+]
+const MOST_BUTTONS = 4
+
+/** The other acts, by what they are about. One that is not named here is about the data. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'orang.peristiwa': [
+    'reportKelahiran',
+    'tellKematian',
+    'recordPerkawinan',
+    'recordPerceraian',
+    'recordSekolah',
+    'recordKehamilan',
+    'recordDisabilitas',
+  ],
+  'orang.pindah_rumah': [
+    'joinKeluarga',
+    'leaveKeluarga',
+    'shareHunian',
+    'moveIndividu',
+    'sendPindah',
+    'recordPindahKeluar',
+    'recordPindahMasuk',
+    'recordKepergian',
+    'recordKepulangan',
+  ],
+  'orang.bantuan': [
+    'startPbi',
+    'startReaktivasi',
+    'proposePenghapusan',
+    'recordPerawatan',
+    'recordKepesertaan',
+    'openKelayakan',
+    'typeJawaban',
+  ],
+  'orang.ubah': [],
 }
 
-/** What happens in a life. Every other act is about the data. */
-const EVENTS: readonly string[] = [
-  ...['reportKelahiran', 'tellKematian', 'recordPerkawinan', 'recordPerceraian', 'joinKeluarga'],
-  ...['leaveKeluarga', 'moveIndividu', 'sendPindah', 'recordKepergian', 'recordKepulangan'],
-  ...['recordSekolah', 'recordKehamilan', 'recordDisabilitas'],
-]
-
-/** What this officer can record about a person: first what happened to them, then what is wrong in their data. */
+/** A few buttons, and below them the rarer acts, folded by subject. */
 function Changes({ acts, individu_id }: { acts: readonly Startable[]; individu_id: string }) {
-  const [happened, rest] = [true, false].map((isEvent) =>
-    acts.filter(({ tindakan }) => EVENTS.includes(tindakan) === isEvent),
+  const first = FIRST.flatMap((name) => acts.filter(({ tindakan }) => tindakan === name)).slice(
+    0,
+    MOST_BUTTONS,
   )
-  const groups = [
-    { title: 'orang.peristiwa', list: happened ?? [] },
-    { title: 'orang.ubah', list: rest ?? [] },
-  ]
-  return groups
-    .filter(({ list }) => list.length > 0)
-    .map(({ title, list }) => (
-      <nav class="card" aria-label={say(title)}>
-        <h2>{say(title)}</h2>
+  const titles = Object.keys(GROUPS)
+  const groups = Map.groupBy(
+    acts.filter((one) => !first.includes(one)),
+    ({ tindakan }) => titles.find((title) => GROUPS[title]?.includes(tindakan)) ?? 'orang.ubah',
+  )
+  const hrefOf = ({ noun, tindakan }: Startable) => `/petugas/${noun}/${tindakan}?individu_id=${individu_id}`
+  return (
+    <nav class="card changes" id="catat" aria-label={say('orang.catat')}>
+      {first.length > 0 && (
         <p class="row">
-          {list.map(({ noun, tindakan }) => (
-            <a class="plain" href={`/petugas/${noun}/${tindakan}?individu_id=${individu_id}`}>
-              {say(tindakan)}
+          {first.map((one) => (
+            <a class="plain" href={hrefOf(one)}>
+              {say(one.tindakan)}
             </a>
           ))}
         </p>
-      </nav>
-    ))
+      )}
+      {titles
+        .filter((title) => groups.has(title))
+        .map((title) => (
+          <details>
+            <summary>{say(title)}</summary>
+            <ul>
+              {groups.get(title)?.map((one) => (
+                <li>
+                  <a href={hrefOf(one)}>{say(one.tindakan)}</a>
+                </li>
+              ))}
+            </ul>
+          </details>
+        ))}
+    </nav>
+  )
 }
 
 /** For a verifikator who may not open a sealed person: how to ask for it in an emergency. */
@@ -106,11 +154,7 @@ export function PersonPage(props: {
           </span>
         )}
       </div>
-      {hari === today && acts.length > 0 && (
-        <p>
-          <a href="#catat">{say('orang.catat')}</a>
-        </p>
-      )}
+      {acts.length > 0 && <Changes acts={acts} individu_id={individu_id} />}
       <form class="row">
         <input type="hidden" name="keperluan" value={keperluan} />
         <label for="hari">{say('orang.pada_hari')}</label>
@@ -123,9 +167,7 @@ export function PersonPage(props: {
       <div class="facts">
         <Sections sections={look.sections} />
       </div>
-      <div id="catat" />
       {foto !== null && <FotoForm action={`/petugas/individu/${individu_id}/foto`} result={foto} />}
-      {hari === today && acts.length > 0 && <Changes acts={acts} individu_id={individu_id} />}
     </OfficePage>
   )
 }

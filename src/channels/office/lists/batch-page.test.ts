@@ -12,6 +12,7 @@ import {
   sign,
   upload,
 } from '../../../../test/support/pengesahan.ts'
+import { findAuditBySubject } from '../../../platform/audit/audit-store.ts'
 import { pengesahanRoutes } from '../../../benefits/pengesahan/pengesahan-routes.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 
@@ -40,32 +41,41 @@ test('the page says what the letter covers, and that nobody was left out', async
   assert.match(await read('hendra', '/petugas/pengesahan'), /November 2026/)
 })
 
-test('it shows no names; cases on the special path or of sealed people look like all others', async () => {
+/** How often this person's name was shown to the head. */
+async function countShown({ warga }: { warga: { individu_id: string } }): Promise<number> {
+  const entries = await act(regency, 'budi', (a) => findAuditBySubject(a, warga.individu_id))
+  return entries.filter((one) => one.jenis === 'individu.open' && one.petugas_id === regency.petugas.hendra)
+    .length
+}
+
+test('a village’s part of the list has names, each on record; a sealed person has only a code', async () => {
   const village = `${url}?wilayah=3201011001`
-  const before = await read('hendra', village)
-  for (const { perkara_id } of [sariyem, karto, sinta])
-    assert.ok(before.includes(`${kodeOf(perkara_id)} Menunggu tanda tangan`))
-  assert.doesNotMatch(before, /Sariyem|Karto|Sinta|khusus/i)
+  const before = await countShown(sariyem)
+  const page = await read('hendra', village)
+  for (const nama of ['Bu Sariyem', 'Pak Karto', 'Kak Sinta'])
+    assert.ok(page.includes(`${nama}, 1961 Menunggu tanda tangan`))
+  assert.doesNotMatch(page, /khusus/i)
+  assert.equal(await countShown(sariyem), before + 1)
   const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
   const { individu_id } = sinta.warga
   await act(regency, 'budi', (a) => sealIndividu(a, { individu_id, ...source }))
-  assert.equal(await read('hendra', village), before)
+  assert.equal(
+    await read('hendra', village),
+    page.replace('Kak Sinta, 1961', `Kasus ${kodeOf(sinta.perkara_id)}`),
+  )
 })
 
 test('cases that left after the freeze, and cases that were ready too late, are listed with the reason', async () => {
   await regency.testDb.setJam('2026-11-10T10:30:00+07:00')
   await step(regency, karto.perkara_id, 'rina', 'withdrawUsulan', 'ditarik')
-  const [late] = await createCases(regency, ['Bu Wati'])
+  await createCases(regency, ['Bu Wati'])
   const page = await read('hendra')
   assert.match(page, /Terakhir Anda lihat 10 [^.]+09.00/)
   assert.match(page, /10.30 WIB baru/, 'what changed since the last look is marked')
   assert.match(page, /Berubah sejak dibekukan: 1 keluar dari daftar/)
-  assert.ok(page.includes(kodeOf(karto.perkara_id)))
+  assert.match(page, /keluar dari daftar .*Pak Karto, 1961/)
   assert.match(page, /Siap disahkan, tetapi tidak ada di daftar ini: 1/)
-  assert.match(
-    page,
-    new RegExp(`${kodeOf(late?.perkara_id ?? '')}.*Dinyatakan layak sesudah daftar dibekukan`),
-  )
+  assert.match(page, /Bu Wati, 1961.*Dinyatakan layak sesudah daftar dibekukan/)
 })
 
 test('the progress of the signature in plain words, until the second officer endorses on this page', async () => {
@@ -100,7 +110,10 @@ test('before the next freeze, the cases that are ready are listed', async () => 
   const [one] = await createCases(regency, ['Bu Siap'])
   const page = await read('hendra', '/petugas/pengesahan')
   assert.match(page, /Siap dibekukan: Usulan data kesejahteraan sosial/)
-  assert.ok(page.includes(kodeOf(one?.perkara_id ?? '')))
+  assert.match(page, /Bu Siap, 1961/)
+  assert.ok(one)
+  await read('hendra', '/petugas')
+  assert.equal(await countShown(one), 1, 'counting the lists for the home page opens nobody')
   assert.match(page, /Bekukan daftar ini/)
   await regency.testDb.setJam('2026-11-18T09:00:00+07:00')
   const later = await read('hendra', '/petugas/pengesahan')
@@ -112,7 +125,7 @@ test('before the next freeze, the cases that are ready are listed', async () => 
 test('the signatory reads what the letter covers, and opens no case', async () => {
   const { body } = await ask('surya', 'GET', `${url}?wilayah=3201011001`)
   assert.ok(body.includes(kodeOf(sariyem.perkara_id)))
-  assert.doesNotMatch(body, /petugas\/kasus/)
+  assert.doesNotMatch(body, /petugas\/kasus|Sariyem/)
   assert.equal((await ask('surya', 'GET', `${url}/surat.pdf`)).statusCode, 200)
   assert.equal((await ask('surya', 'GET', `/petugas/kasus/${sariyem.perkara_id}`)).statusCode, 403)
 })

@@ -32,6 +32,8 @@ interface BatchPageProps {
   places: readonly (readonly Cell[])[]
   /** A place was chosen, so the page needs a link back to all. */
   isPlace: boolean
+  /** That place is a village, so its rows are people. */
+  isVillage: boolean
   /** For a list of people who leave: whom it hits. */
   leaving: readonly Section[]
   /** The possible acts on the batch in its current status. */
@@ -45,14 +47,16 @@ interface BatchPageProps {
 }
 
 /**
- * What a letter covers, which cases are left out and why, and the progress of its signature. Lists contain no names.
+ * What a letter covers, which cases are left out and why, and the progress of its signature.
  */
 export function BatchPage(props: BatchPageProps) {
   const { frame, batch, acts, gone, leftOut, places, isPlace, since } = props
   const { pengesahan_id, kegiatan, periode } = batch
   const status = props.handOver ? 'disahkan' : batch.status
   const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(periode) })
-  const columns = [say('kolom.tempat'), say('kolom.usulan')]
+  const columns = props.isVillage
+    ? [say('nama'), say('batch.keadaan')]
+    : [say('kolom.tempat'), say('kolom.usulan')]
   return (
     <OfficePage frame={frame} title={title}>
       <div class="row">
@@ -186,7 +190,7 @@ function Changes(
   const { some, title, none, why, batch, villageOf, caseOf, since, children } = props
   const { jumlah, cases } = some
   if (jumlah === 0) return <p>{say(none)}</p>
-  const columns = ['kasus', 'desa', 'mengapa', 'tanggal'].map((name) => say(`kolom.${name}`))
+  const columns = [say('nama'), ...['desa', 'mengapa', 'tanggal'].map((name) => say(`kolom.${name}`))]
   const rows = cases.map((one): Cell[] => [
     caseOf(one.perkara_id),
     ...[villageOf(one.kode_desa), why(one, batch)],

@@ -5,7 +5,6 @@ import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
-import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
 import { findHandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { getPengesahan, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
@@ -19,6 +18,7 @@ import {
   noteLook,
 } from '../../../benefits/pengesahan/read-batch.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
+import { linkCases } from '../../../core/perkara/case-names.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
@@ -54,18 +54,22 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
         const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
         const warnings =
           batch.kegiatan === 'pbi' && !isSignatory ? await warnKuota(act, batch.kode_kabkota) : []
+        const gone = await findGone(act, batch)
+        const leftOut = await findLeftOut(act, batch)
+        const changed = batch.status === 'bubar' ? [] : [...gone.cases, ...leftOut.cases]
         const shown = {
           frame: await readFrame(act, deps, atOf(request)),
           ...{ batch, sent, people: await findBatchPeople(act, batch) },
           problem: sent && (await findSignedProblem(act, batch, sent)),
           isMine: sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan }),
-          gone: await findGone(act, batch),
-          leftOut: await findLeftOut(act, batch),
+          gone,
+          leftOut,
           leaving: [...warnings, ...(await lookFrozen(act, batch))],
           handOver: isByHand ? await findHandOver(act, batch) : null,
           places: await openPlace(act, deps, batch, place),
           isPlace: place !== '',
-          caseOf: caseCellOf(isSignatory),
+          isVillage: place.length === DESA_LENGTH,
+          caseOf: await linkCases(act, changed, 'pengesahan'),
           since: await noteLook(act, batch),
           acts: acts.filter((one) => isPossible(act, one.tindakan, batch) && isOffered(one, act)),
           villageOf: deps.wilayah.nama.bind(deps.wilayah),
@@ -86,19 +90,13 @@ function isPossible({ actor }: Act, tindakan: string, { status, nomor_surat }: P
   return tindakan !== 'freezeBatch'
 }
 
-/** A case in a list. Who signs the letter reads its code and opens nobody. */
-const caseCellOf =
-  (isSignatory: boolean) =>
-  (perkara_id: string): Cell =>
-    isSignatory ? kodeOf(perkara_id) : { text: kodeOf(perkara_id), href: `/petugas/kasus/${perkara_id}` }
-
 /** Districts with their counts; the villages of a district; the cases of a village. */
 async function openPlace(act: Act, deps: OfficeDeps, batch: PengesahanRow, place: string): Promise<Cell[][]> {
-  if (place.length === DESA_LENGTH)
-    return (await findInVillage(act, batch, place)).map(({ perkara_id, status }) => [
-      caseCellOf(isReader('pengesahan', deps, act))(perkara_id),
-      say(`status.${status}`),
-    ])
+  if (place.length === DESA_LENGTH) {
+    const cases = await findInVillage(act, batch, place)
+    const caseOf = await linkCases(act, cases, 'pengesahan')
+    return cases.map(({ perkara_id, status }) => [caseOf(perkara_id), say(`status.${status}`)])
+  }
   return (await countPlaces(act, batch, place)).map(({ kode, jumlah }) => [
     { text: deps.wilayah.nama(kode), href: `/petugas/pengesahan/${batch.pengesahan_id}?wilayah=${kode}` },
     jumlah.toLocaleString('id'),

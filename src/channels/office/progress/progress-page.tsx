@@ -107,7 +107,11 @@ function Help({ progress, now, namaOf, ownerOf }: ProgressPageProps) {
               ...{ jumlah: one.terlambat ?? 0, jenis: say(`jenis.${one.jenis}`), hari: one.hari ?? 0 },
               ...{ keadaan: say(`status.${one.status}`), oleh: ownerOf(one) },
             })}{' '}
-            {say([`bantu.${one.jenis}.${one.status}`, `bantu.${one.status}`, 'bantu.umum'])}
+            {say([
+              `bantu.${one.jenis}.${one.status}`,
+              `bantu.${one.status}`,
+              ownerOf(one) === say('kemajuan.otomatis') ? 'bantu.otomatis' : 'bantu.umum',
+            ])}
           </li>
         ))}
       </ol>

@@ -96,12 +96,13 @@ function tellOwner(
   const own = here.filter(({ tindakan }) => due.has(tindakan))
   // where a party is absent, lists too wait for humans: first for the office, then for that party
   const lists = here.filter((step) => !single.has(step.tindakan) && tanpaOf(step) !== null)
-  const steps = [own, lists.filter(({ peran }) => isPeranPetugas(peran)), lists].find((some) =>
+  const letters = here.filter(({ tindakan }) => !single.has(tindakan))
+  const steps = [own, lists.filter(({ peran }) => isPeranPetugas(peran)), lists, letters].find((some) =>
     some.some(({ peran }) => peran === 'luar' || isPeranPetugas(peran)),
   )
   const owners = (steps ?? []).flatMap(({ peran, kelas }) => {
     if (peran === 'luar') return say('pencatatan.ditunggu', { pihak: kelas })
     return isPeranPetugas(peran) ? say(`peran.${peran}`) : []
   })
-  return [...new Set(owners)].join(', ') || say('peran.sistem')
+  return [...new Set(owners)].join(', ') || say('kemajuan.otomatis')
 }

@@ -154,3 +154,12 @@ test('help goes where most are late, then where somebody has waited longest', ()
     ['d', 'c', 'b'],
   )
 })
+
+test('a list that waits to be frozen waits for the head, and nobody is told to call the program', async () => {
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  await createCase(regency, 'Bu Layak', 'layak')
+  await count()
+  const { body } = await ask('hendra', 'GET', `${PROGRESS}.csv`)
+  assert.match(body, /"Layak[^"]*","kepala dinas sosial"/)
+  assert.doesNotMatch(body, /"program"/)
+})

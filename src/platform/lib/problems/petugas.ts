@@ -62,6 +62,16 @@ export const petugas = {
     pesan: 'Jatah jam ini sudah ditambah tiga kali.',
     langkah: 'Lanjutkan pada jam berikutnya. Kasus yang menunggu Anda tetap bisa dibuka.',
   },
+  'bukaan.cari_lagi': {
+    status: 404,
+    pesan: 'Jawaban ini hanya terbuka satu jam, bagi yang mencarinya.',
+    langkah: 'Cari orangnya lagi di "Data yang dibuka petugas".',
+  },
+  'bukaan.temuan_tidak_ada': {
+    status: 404,
+    pesan: 'Temuan ini tidak menunggu Anda. Mungkin sudah ditutup.',
+    langkah: 'Lihat daftarnya di "Temuan pelindungan data". Tidak ada yang berubah.',
+  },
   'bukaan.tidak_ada': {
     status: 404,
     pesan: 'Catatan ini tidak menunggu pemeriksaan Anda.',

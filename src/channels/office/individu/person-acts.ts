@@ -1,0 +1,105 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findPlaces } from '../../../benefits/kelayakan/find-places.ts'
+import { findInsured } from '../../../benefits/pbi/tempat.ts'
+import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
+import { MARITAL } from '../../../core/penduduk/keluarga.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import { hasUsableNik } from '../../../intake/rujukan/open-rujukan.ts'
+import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
+import { mayReturn } from '../../../records/individu/look-peristiwa.ts'
+import { findAnswering } from '../../../records/individu/move-regency.ts'
+import type { Person } from '../../../records/individu/open-person.ts'
+import { findUnlisted } from '../../../records/individu/propose-person.ts'
+import { isOffered, kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+
+/** An act that begins at a person, by its address. */
+export interface Startable {
+  noun: string
+  tindakan: string
+}
+
+/** The acts that this officer can start, and that can apply to this person today. */
+export async function findPersonActs(act: Act, deps: OfficeDeps, person: Person): Promise<Startable[]> {
+  const idle = [...(await findIdleActs(act, person)), ...(await findIdleEvents(act, person))]
+  return [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts }) => acts)]
+    .filter((one) => isOffered(one, act) && mayChange(one, person, dateOf(act.now)))
+    .filter(({ tindakan }) => !idle.includes(tindakan))
+    .map(({ noun, tindakan, ...one }) => ({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun }))
+}
+
+/** Acts that this person has no use for now: nobody asks for what they have, or leaves what they don't have. */
+async function findIdleActs(act: Act, person: Person): Promise<string[]> {
+  const { individu_id, kode_kabkota } = person
+  const insured = await findInsured(act, kode_kabkota, [individu_id])
+  const isAlone =
+    act.luar.includes('kementerian') && (await findAnswering(act)).every((kode) => kode === kode_kabkota)
+  return [
+    ...(isAlone ? ['sendPindah'] : []),
+    // the head confirms these, and starts none
+    ...(act.actor.peran === 'kepala_opd' ? ['recordPindahKeluar', 'recordPindahMasuk'] : []),
+    ...((await findPlaces(act, person)).length > 0 ? [] : ['openKelayakan']),
+    ...((await findUnlisted(act, [individu_id])).length > 0 ? [] : ['proposePerson']),
+    ...((await needsRujukan(act, person)) ? [] : ['openRujukan']),
+    ...(insured.get(individu_id) ? ['startReaktivasi'] : []),
+    insured.size > 0 ? 'startPbi' : 'proposePenghapusan',
+  ]
+}
+
+async function needsRujukan(act: Act, { individu_id, kode_kabkota, isSealed }: Person): Promise<boolean> {
+  if (isSealed || (await hasUsableNik(act, individu_id))) return false
+  const { rows } = await sql`
+    select from perkara where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}
+      and jenis = 'rujukan' and tenggat is not null`.execute(act.tx)
+  return rows.length === 0
+}
+
+/** Younger than the law allows, because such marriages happen and must be recorded. */
+const MARRIES_FROM = 12
+const AT_SCHOOL = { from: 4, until: 25 }
+
+/** Events that can't happen to somebody of this age, or in this family. What is unknown rules out nothing. */
+async function findIdleEvents(act: Act, person: Person): Promise<string[]> {
+  const { individu_id, kode_kabkota, tanggal_lahir } = person
+  const age =
+    tanggal_lahir === null ? null : Number(dateOf(act.now).slice(0, 4)) - Number(tanggal_lahir.slice(0, 4))
+  const { status_kawin } = await findFakta(act, individu_id)
+  const { rows: members } = await sql`
+    select from anggota_keluarga where keluarga_id = ${(await findKeluarga(act, person)) ?? individu_id}
+      and kode_kabkota = ${kode_kabkota} and sampai is null limit 2`.execute(act.tx)
+  return [
+    ...((await mayReturn(act, person)) ? [] : ['recordKepulangan']),
+    ...(age !== null && age < MARRIES_FROM ? ['recordPerkawinan', 'recordPerceraian'] : []),
+    ...(status_kawin !== null && status_kawin !== MARITAL.kawin ? ['recordPerceraian'] : []),
+    ...(age !== null && (age < AT_SCHOOL.from || age > AT_SCHOOL.until) ? ['recordSekolah'] : []),
+    ...(members.length === 1 ? ['leaveKeluarga'] : []),
+  ]
+}
+
+/** Acts on somebody's health insurance. */
+const INSURANCE: readonly string[] = ['startPbi', 'startReaktivasi', 'proposePenghapusan', 'recordPerawatan']
+
+/** Not on the page of a man or a child. */
+const MOTHERS: readonly string[] = ['recordKehamilan', 'reportKelahiran']
+
+/** Acts about somebody who has died: that they live after all, and the end of what they received. */
+const ABOUT_DEAD: readonly string[] = ['tellKematian', 'openKelayakan', 'proposePenghapusan', 'typeJawaban']
+
+/** Who has moved away is changed by their new regency; a child who was recorded by mistake by nobody. */
+export const GONE: readonly string[] = ['pindah', 'batal']
+
+/** Acts that begin at a person. */
+function mayChange({ noun, tindakan, fields }: AnyAct, person: Person, today: string): boolean {
+  const { isSealed, status_hidup } = person
+  if (!('individu_id' in fields) || GONE.includes(status_hidup)) return false
+  if (status_hidup === 'meninggal') return ABOUT_DEAD.includes(tindakan)
+  if (INSURANCE.includes(tindakan)) return true
+  if (['openRujukan', 'openKelayakan', 'openAkses', 'typeJawaban'].includes(tindakan)) return true
+  // one begins at the event that was a mistake, the other at a page that stays closed
+  if (noun !== 'individu' || ['undoPeristiwa', 'openDarurat'].includes(tindakan)) return false
+  if (MOTHERS.includes(tindakan)) return mayBeMother(person, today)
+  if (tindakan === 'createSuratTerdaftar') return !isSealed && person.terdaftar_sejak !== null
+  return tindakan !== (isSealed ? 'sealIndividu' : 'unsealIndividu')
+}
