@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import { lookUnknown } from '../../records/individu/look-unknown.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
@@ -24,7 +25,7 @@ const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_o
 
 /** What somebody may leave, by name. */
 export function nameOfTarget(program: string): string {
-  return program === 'DTKS' ? 'Pendataan di DTKS' : nameOfProgram(program)
+  return program === 'DTKS' ? phrase('Pendataan di DTKS') : nameOfProgram(program)
 }
 const PARTS: Readonly<Record<Komponen, string>> = {
   hamil: 'ibu hamil',
@@ -55,15 +56,15 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
   const rule =
     isReader && individu_id !== null ? await lookRule(act, { ...perkara, individu_id }, rinci) : null
   const about: Section = {
-    title: 'Yang diperiksa',
+    title: phrase('Yang diperiksa'),
     rows: [
-      ['Apakah masih layak untuk', nameOfTarget(rinci.program)],
+      [phrase('Apakah masih layak untuk'), nameOfTarget(rinci.program)],
       // the village office does not read who is pregnant or disabled
       ...(rinci.komponen !== null && isReader
-        ? [['Dihitung sebagai', `${PARTS[rinci.komponen]}; bagian lain tetap jalan`]]
+        ? [[phrase('Dihitung sebagai'), phrase('{bagian}; bagian lain tetap jalan', { bagian: phrase(PARTS[rinci.komponen]) })]]
         : []),
-      ['Diperiksa karena', rule?.why ?? SUMBER[rinci.sumber_kelayakan]],
-      ['Bantuannya sekarang', await tellPlace(act, perkara, rinci)],
+      [phrase('Diperiksa karena'), rule?.why ?? phrase(SUMBER[rinci.sumber_kelayakan])],
+      [phrase('Bantuannya sekarang'), await tellPlace(act, perkara, rinci)],
       ...tellNotice(rinci),
       ...(await tellOwed(act, { records: [individu_id], kode_kabkota: perkara.kode_kabkota })),
     ],
@@ -80,7 +81,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
     sections: [
       about,
       ...(rule?.sections ?? []),
-      ...(said.length > 0 ? [{ title: 'Yang disampaikan', rows: said }] : []),
+      ...(said.length > 0 ? [{ title: phrase('Yang disampaikan'), rows: said }] : []),
       ...(unknown ? [unknown.section] : []),
       ...(isReader ? await lookVerifikasi(act, kelayakan, perkara) : []),
     ],
@@ -92,14 +93,14 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
 
 /** Whether the person still has what they may leave. */
 async function tellPlace(act: Act, { individu_id, status }: Perkara, { program }: Kelayakan): Promise<Cell> {
-  if (status === 'dikecualikan' || status === 'dihentikan') return 'berakhir'
-  if (status === 'menunggu_daftar') return 'kembali bila kementerian mencantumkannya lagi'
-  if (status === 'dilanjutkan' || status === 'dibatalkan') return 'lihat halaman orangnya'
-  if (status === 'dipulihkan') return 'kembali dengan penetapan berikutnya'
-  if (individu_id === null) return 'jalan terus, bila ada'
+  if (status === 'dikecualikan' || status === 'dihentikan') return phrase('berakhir')
+  if (status === 'menunggu_daftar') return phrase('kembali bila kementerian mencantumkannya lagi')
+  if (status === 'dilanjutkan' || status === 'dibatalkan') return phrase('lihat halaman orangnya')
+  if (status === 'dipulihkan') return phrase('kembali dengan penetapan berikutnya')
+  if (individu_id === null) return phrase('jalan terus, bila ada')
   const places = await findPlaces(act, await findRecord(act, individu_id))
-  if (places.includes(program)) return 'jalan terus'
-  return { text: 'Tidak ada yang bisa berakhir.', tag: 'tidak ada', tone: 'warn' }
+  if (places.includes(program)) return phrase('jalan terus')
+  return { text: phrase('Tidak ada yang bisa berakhir.'), tag: phrase('tidak ada'), tone: 'warn' }
 }
 
 /** What the person answered to the proposal that they leave. */
@@ -107,13 +108,13 @@ async function readAnswers(act: Act, perkara: Perkara): Promise<Cell[][]> {
   const steps = await readSteps(act, kelayakan, perkara)
   return steps.flatMap(({ tindakan, waktu, kata }) =>
     tindakan === 'answerKelayakan' && kata !== null
-      ? [[`Jawaban orangnya, ${formatTanggal(dateOf(waktu))}`, kata]]
+      ? [[`${phrase('Jawaban orangnya')}, ${formatTanggal(dateOf(waktu))}`, kata]]
       : [],
   )
 }
 
 function tellCatatan({ jenis, isi }: Catatan): Cell[] {
-  return [jenis === 'pernyataan' ? 'Permintaannya' : 'Keterangan tambahan', isi]
+  return [jenis === 'pernyataan' ? phrase('Permintaannya') : phrase('Keterangan tambahan'), isi]
 }
 
 /** Whether the person knows of the proposal, and until when they may answer. */
@@ -122,13 +123,13 @@ function tellNotice({ usul_urutan, hari_tahu, jawab_sampai }: Kelayakan): Cell[]
   if (hari_tahu === null || jawab_sampai === null)
     return [
       [
-        'Suratnya',
-        { text: `Waktu menjawab ${ANSWER_DAYS} hari sejak sampai.`, tag: 'belum sampai', tone: 'warn' },
+        phrase('Suratnya'),
+        { text: phrase('Waktu menjawab {hari} hari sejak sampai.', { hari: ANSWER_DAYS }), tag: phrase('belum sampai'), tone: 'warn' },
       ],
     ]
   return [
-    ['Suratnya sampai', formatTanggal(hari_tahu)],
-    ['Boleh menjawab sampai', formatTanggal(jawab_sampai)],
+    [phrase('Suratnya sampai'), formatTanggal(hari_tahu)],
+    [phrase('Boleh menjawab sampai'), formatTanggal(jawab_sampai)],
   ]
 }
 
@@ -142,7 +143,7 @@ export async function tellOwed(
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
   return rows.map(({ program, dari, sampai }) => {
-    const until = sampai === null ? 'penetapan berikutnya' : formatPeriode(sampai)
-    return [`Terutang: ${nameOfTarget(program)}`, `${formatPeriode(dari)} sampai ${until}`]
+    const until = sampai === null ? phrase('penetapan berikutnya') : formatPeriode(sampai)
+    return [`${phrase('Terutang')}: ${nameOfTarget(program)}`, phrase('{dari} sampai {until}', { dari: formatPeriode(dari), until })]
   })
 }

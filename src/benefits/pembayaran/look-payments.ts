@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase, bahasaShown } from '../../platform/lib/language.ts'
 import { NEIGHBOURS } from '../../records/individu/case-team.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -20,10 +21,10 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
   const rows = found
     .slice(0, MOST)
     .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal }) => [
-      ...[nameOfProgram(program), kata_pengirim ?? tellKeadaan(keadaan), formatPeriode(periode)],
-      ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString('id')}`, lewat ?? '', tanggal],
+      ...[nameOfProgram(program), kata_pengirim ?? phrase(tellKeadaan(keadaan)), formatPeriode(periode)],
+      ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString(bahasaShown())}`, lewat ?? '', tanggal],
     ])
   return [
-    { title: 'Kabar pembayaran', columns: ['Program', 'Keadaan', 'Untuk', 'Jumlah', 'Lewat', 'Pada'], rows },
+    { title: phrase('Kabar pembayaran'), columns: [phrase('Program'), phrase('Keadaan'), phrase('Untuk'), phrase('Jumlah'), phrase('Lewat'), phrase('Pada')], rows },
   ]
 }

@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { lookKepesertaan } from '../../records/individu/look-kepesertaan.ts'
 import { MEMBER_COLUMNS, readMembers } from '../../records/individu/read-members.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
@@ -20,9 +21,9 @@ export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[
     status === 'ikut' ? program : [],
   )
   const aid =
-    programs.length === 0 ? 'belum menerima bantuan' : `menerima ${[...new Set(programs)].join(', ')}`
+    programs.length === 0 ? phrase('belum menerima bantuan') : phrase('menerima {program}', { program: [...new Set(programs)].join(', ') })
   return [
-    { title: `Keluarga: ${rows.length} orang, ${aid}`, columns: MEMBER_COLUMNS, rows },
+    { title: phrase('Keluarga: {jumlah} orang, {aid}', { jumlah: rows.length, aid }), columns: MEMBER_COLUMNS.map((name) => phrase(name)), rows },
     ...(await lookKepesertaan(act, { records, keluarga_id, serumah: [], kode_kabkota })),
   ]
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { findListedFakta } from '../../core/penduduk/list-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Lines, LookLines } from '../../core/perkara/look.ts'
@@ -9,7 +10,7 @@ import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findMarks, type Mark } from './marks.ts'
 
 /** How a list tells a mark. The special path is not told: who reads over a shoulder need not know it. */
-export const TAGS: Readonly<Record<Exclude<Mark, 'khusus'>, Cell>> = {
+export const TAGS: Readonly<Record<Exclude<Mark, 'khusus'>, Cell & { tag: string }>> = {
   disabilitas: { text: '', tag: 'disabilitas', tone: 'info' },
   hamil: { text: '', tag: 'hamil', tone: 'info' },
   lansia: { text: '', tag: 'lansia', tone: 'info' },
@@ -54,14 +55,14 @@ export async function readLines(
     const fakta = people.get(individu_id)
     if (!fakta) return []
     const { nama_lengkap: title, jenis_kelamin, tanggal_lahir } = fakta
-    const age = tanggal_lahir && `${yearsBetween(fromIso(tanggal_lahir), today)} th`
+    const age = tanggal_lahir && phrase('{umur} th', { umur: yearsBetween(fromIso(tanggal_lahir), today) })
     const own = marks.get(perkara_id)
-    const cells = Object.entries(TAGS).flatMap(([mark, cell]) => (own?.has(mark as Mark) ? [cell] : []))
+    const cells = Object.entries(TAGS).flatMap(([mark, cell]) => (own?.has(mark as Mark) ? [{ ...cell, tag: phrase(cell.tag) }] : []))
     return [
-      [perkara_id, { title, note: [jenis_kelamin, age].filter(Boolean).join(', '), cells: [cells] }] as const,
+      [perkara_id, { title, note: [jenis_kelamin && phrase(jenis_kelamin), age].filter(Boolean).join(', '), cells: [cells] }] as const,
     ]
   })
-  return { columns: ['Perlu dilihat'], lines: new Map(lines) }
+  return { columns: [phrase('Perlu dilihat')], lines: new Map(lines) }
 }
 
 async function findPeople({ tx }: Act, perkara_ids: readonly string[]) {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, LookLines } from '../../core/perkara/look.ts'
@@ -21,20 +22,20 @@ interface Row {
 export const lineUsulan: LookLines = async (act, perkara_ids) => {
   const people = await readLines(act, perkara_ids, 'daftar_usulan')
   if (people.lines.size === 0) return people
+  const homeless = phrase(TAGS.tanpa_rumah.tag)
+  const twin: Cell = { text: '', tag: phrase('mungkin sudah ada'), tone: 'warn' }
   const lines = (await readRows(act, [...people.lines.keys()])).flatMap((row) => {
     const line = people.lines.get(row.perkara_id)
     if (!line) return []
     const note = [line.note, tellFamily(row)].filter(Boolean).join(', ')
     // the column of the criteria says it already
-    const own = line.cells.flat().filter((cell) => cell !== TAGS.tanpa_rumah)
-    const marks = [...own, ...(row.ada_kembaran ? [TWIN] : [])]
+    const own = line.cells.flat().filter((cell) => typeof cell === 'string' || cell.tag !== homeless)
+    const marks = [...own, ...(row.ada_kembaran ? [twin] : [])]
     const cells = [[row.program ?? 'DTKS'], tellVisit(row), [tellCriteria(row)], marks]
     return [[row.perkara_id, { title: line.title, note, cells }] as const]
   })
-  return { columns: ['Diusulkan', 'Kunjungan', 'Kriteria', ...people.columns], lines: new Map(lines) }
+  return { columns: [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns], lines: new Map(lines) }
 }
-
-const TWIN: Cell = { text: '', tag: 'mungkin sudah ada', tone: 'warn' }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
   const { rows } = await sql<Row>`
@@ -64,19 +65,19 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
 
 function tellFamily({ anggota }: Row): string {
   if (anggota === 0) return ''
-  return anggota === 1 ? 'sendirian' : `${anggota} orang`
+  return anggota === 1 ? phrase('sendirian') : phrase('{jumlah} orang', { jumlah: anggota })
 }
 
 function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
-  if (hasil === null) return ['belum']
+  if (hasil === null) return [phrase('belum')]
   const isMet = hasil === 'ditemui'
-  const tag = { text: '', tag: isMet ? 'ditemui' : 'tidak ditemukan', tone: isMet ? 'good' : 'warn' } as const
+  const tag = { text: '', tag: isMet ? phrase('ditemui') : phrase('tidak ditemukan'), tone: isMet ? 'good' : 'warn' } as const
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
   return [[tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', '), tag]
 }
 
 function tellCriteria({ tanpa_rumah, kriteria }: Row): string {
-  if (tanpa_rumah) return 'tanpa rumah'
-  return kriteria === null ? 'belum' : `${kriteria} dari ${KRITERIA_262.length}`
+  if (tanpa_rumah) return phrase('tanpa rumah')
+  return kriteria === null ? phrase('belum') : phrase('{jumlah} dari {semua}', { jumlah: kriteria, semua: KRITERIA_262.length })
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
@@ -22,7 +23,7 @@ export async function lookTemuan(
       ...(isi.anggota[about.individu_id ?? ''] ?? []),
       ...isi.rincian,
     ]
-    sections.push({ title: `${isi.judul}, ${formatTanggal(tanggal)}`, rows })
+    sections.push({ title: `${phrase(isi.judul)}, ${formatTanggal(tanggal)}`, rows })
   }
   return sections
 }
@@ -39,18 +40,18 @@ export async function lookFotoKiriman(
   const pictures = rows.map(({ foto_id, label, rusak, isAda }): Cell[] => {
     const href = `/petugas/kiriman/foto/${foto_id}`
     if (isAda) return [label, { text: label, href, image: `${href}?kecil=ya` }]
-    return [label, rusak ? 'yang sampai bukan gambar' : 'gambarnya sudah dihapus']
+    return [label, rusak ? phrase('yang sampai bukan gambar') : phrase('gambarnya sudah dihapus')]
   })
-  return announced === 0 ? pictures : [['Foto', `${rows.length} dari ${announced} sudah sampai`], ...pictures]
+  return announced === 0 ? pictures : [[phrase('Foto'), phrase('{jumlah} dari {semua} sudah sampai', { jumlah: rows.length, semua: announced })], ...pictures]
 }
 
 function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Cell[][] {
-  const rows: Cell[][] = [['Oleh', oleh]]
-  if (lampiran !== null) rows.push(['Ditahan, lalu dilampirkan', lampiran])
+  const rows: Cell[][] = [[phrase('Oleh'), oleh]]
+  if (lampiran !== null) rows.push([phrase('Ditahan, lalu dilampirkan'), lampiran])
   if (rekomendasi !== null)
     rows.push([
-      'Rekomendasi',
-      { text: '', tag: rekomendasi.replace('_', ' '), tone: TONES[rekomendasi] ?? 'info' },
+      phrase('Rekomendasi'),
+      { text: '', tag: phrase(rekomendasi.replace('_', ' ')), tone: TONES[rekomendasi] ?? 'info' },
     ])
   if (titik !== null) rows.push(tellTitik(titik))
   return rows
@@ -59,7 +60,7 @@ function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Ce
 function tellTitik({ lintang, bujur, akurasi_m, isTepat }: TitikRumah): Cell[] {
   const accuracy = isTepat && akurasi_m !== undefined ? ` (± ${Math.round(akurasi_m)} m)` : ''
   return [
-    isTepat ? 'Letak tepat, dengan persetujuan' : 'Letak, sampai sekitar 100 m',
+    isTepat ? phrase('Letak tepat, dengan persetujuan') : phrase('Letak, sampai sekitar 100 m'),
     { text: `${lintang}, ${bujur}${accuracy}`, href: `geo:${lintang},${bujur}` },
   ]
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { lookHunian } from '../../records/individu/look-hunian.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
@@ -63,19 +64,19 @@ export async function lookVerifikasi(
         ? act.keystore.decryptField(key, { table: 'verifikasi', column, id: verifikasi_id }, text)
         : ''
     })
-    const visits = kunjungan.map(({ tanggal, cara }) => [WAYS[cara], tanggal])
+    const visits = kunjungan.map(({ tanggal, cara }) => [phrase(WAYS[cara]), tanggal])
     const said: Cell[][] = [
-      ['Hasil', { text: '', tag: hasil.replaceAll('_', ' '), tone: TONES[hasil] ?? 'info' }],
-      ...(oleh ? [['Oleh', oleh]] : []),
+      [phrase('Hasil'), { text: '', tag: phrase(hasil.replaceAll('_', ' ')), tone: TONES[hasil] ?? 'info' }],
+      ...(oleh ? [[phrase('Oleh'), oleh]] : []),
       ...visits,
-      ...(bukti ? [['Bukti', bukti]] : []),
-      ...(titik ? [['Di sekitar', { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
+      ...(bukti ? [[phrase('Bukti'), bukti]] : []),
+      ...(titik ? [[phrase('Di sekitar'), { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
     ]
-    return { title: JENIS[jenis] ?? jenis, rows: said }
+    return { title: phrase(JENIS[jenis] ?? jenis), rows: said }
   })
   const beda = (await findDissent(act, [perkara])).get(perkara_id) ?? []
   const meeting = {
-    title: 'Tidak setuju dengan musyawarah',
+    title: phrase('Tidak setuju dengan musyawarah'),
     rows: beda.map((one) => [one.siapa, one.pendapat]),
   }
   return [...looks, ...(beda.length > 0 ? [meeting] : []), ...(await lookHunian(act, perkara))]

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
+import { addLanguageChoice } from '../../platform/http/office-language.ts'
 import { acceptForms } from '../../platform/http/upload.ts'
 import { addAccountPage } from './sign-in/account-routes.tsx'
 import { addActPages } from './act-routes.tsx'
@@ -38,7 +38,7 @@ import { addRepairPages } from './repair/repair-routes.tsx'
  */
 export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
   return (app) => {
-    addIndonesianOnly(app, '/petugas')
+    addLanguageChoice(app)
     app.register(async (scope) => {
       acceptForms(scope)
       addGate(scope)

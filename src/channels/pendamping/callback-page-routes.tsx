@@ -2,7 +2,6 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
@@ -45,7 +44,6 @@ const Body = Type.Object({ cara: Short, hasil: Short })
  */
 export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) => void {
   return (app) => {
-    addIndonesianOnly(app, PANGGILAN)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const path = `${PANGGILAN}/:perkara_id`
     routes.get(PANGGILAN, async (request, reply) => {

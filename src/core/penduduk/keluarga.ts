@@ -1,3 +1,4 @@
+import { phrase } from '../../platform/lib/language.ts'
 import type { Sumber } from './individu.ts'
 
 /** SIAK relation codes. */
@@ -24,7 +25,7 @@ const HUBUNGAN_WORDS = new Map<number | null, string>(
 
 /** A relation in words, as on the family card; '' when it is unknown. */
 export function tellHubungan(hubungan_keluarga: number | null): string {
-  return HUBUNGAN_WORDS.get(hubungan_keluarga) ?? ''
+  return phrase(HUBUNGAN_WORDS.get(hubungan_keluarga) ?? '')
 }
 
 /**

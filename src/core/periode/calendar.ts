@@ -1,3 +1,4 @@
+import { phrase, noteEnglish } from '../../platform/lib/language.ts'
 import { type Jendela, jendelaOf, type WindowedKegiatan, type Perpanjangan, type Place } from './periode.ts'
 import { NAMA_KEGIATAN } from './rezim.ts'
 import { dateOf, isCorrection, lastOf } from './wib.ts'
@@ -52,16 +53,16 @@ function stateOf(jendela: Jendela, at: Date, perpanjangan: readonly Perpanjangan
 
 /** Formats `2026-11` as `November 2026`, and the correction `2026-11.1` as `November 2026, perbaikan 1`. */
 export function formatPeriode(periode: string): string {
-  const bulan = `${BULAN[Number(periode.slice(5, 7)) - 1] ?? periode} ${periode.slice(0, 4)}`
-  return isCorrection(periode) ? `${bulan}, perbaikan ${periode.slice(8)}` : bulan
+  const bulan = `${phrase(BULAN[Number(periode.slice(5, 7)) - 1] ?? periode)} ${periode.slice(0, 4)}`
+  return isCorrection(periode) ? phrase('{bulan}, perbaikan {nomor}', { bulan, nomor: periode.slice(8) }) : noteEnglish(bulan)
 }
 
 /** Formats `2026-11-17` as `17 November 2026`. */
 export function formatTanggal(tanggal: string): string {
-  return `${Number(tanggal.slice(8, 10))} ${formatPeriode(tanggal.slice(0, 7))}`
+  return noteEnglish(`${Number(tanggal.slice(8, 10))} ${formatPeriode(tanggal.slice(0, 7))}`)
 }
 
 /** Formats `2026-11-17` as `17 Nov`, for lists of what happened lately. */
 export function formatShortTanggal(tanggal: string): string {
-  return `${Number(tanggal.slice(8, 10))} ${formatPeriode(tanggal.slice(0, 7)).slice(0, 3)}`
+  return noteEnglish(`${Number(tanggal.slice(8, 10))} ${formatPeriode(tanggal.slice(0, 7)).slice(0, 3)}`)
 }

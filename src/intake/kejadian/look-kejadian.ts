@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Choice, Look, LookLines, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -29,15 +30,15 @@ export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahL
     title: nama,
     sections: [
       {
-        title: 'Kejadian',
+        title: phrase('Kejadian'),
         rows: [
-          ['Jenis', KINDS[jenis_kejadian]],
-          ['Di', wilayah.nama(kode_kabkota)],
-          ['Nomor', nomor_kejadian],
-          ['Dasar', dasar],
-          ['Berlaku sampai', berlaku_sampai],
-          ['Orang terdata', String(jumlah)],
-          ['Terdaftar hanya karena kejadian ini', String(listed.size)],
+          [phrase('Jenis'), phrase(KINDS[jenis_kejadian])],
+          [phrase('Di'), wilayah.nama(kode_kabkota)],
+          [phrase('Nomor'), nomor_kejadian],
+          [phrase('Dasar'), dasar],
+          [phrase('Berlaku sampai'), berlaku_sampai],
+          [phrase('Orang terdata'), String(jumlah)],
+          [phrase('Terdaftar hanya karena kejadian ini'), String(listed.size)],
         ],
       },
       ...(people ? [people] : []),
@@ -49,7 +50,7 @@ export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahL
 export const lineKejadian: LookLines = async (act, perkara_ids) => {
   const events = [...(await readKejadian(act, perkara_ids))]
   const lines = events.map(([perkara_id, { nama, jumlah }]) => {
-    return [perkara_id, { title: nama, note: `${jumlah} orang terdata`, cells: [] }] as const
+    return [perkara_id, { title: nama, note: phrase('{jumlah} orang terdata', { jumlah }), cells: [] }] as const
   })
   return { columns: [], lines: new Map(lines) }
 }
@@ -62,11 +63,11 @@ async function lookPeople(act: Act, kejadian_id: string, wilayah: WilayahList): 
     where o.kejadian_id = ${kejadian_id} group by 1, 2 order by 1, 3 desc`.execute(act.tx)
   const list = rows.map((row) => [
     wilayah.path(row.kode_desa).slice(-2).toReversed().join(', '),
-    row.status.replaceAll('_', ' '),
+    phrase(row.status.replaceAll('_', ' ')),
     String(row.jumlah),
   ])
   if (list.length === 0) return null
-  return { title: 'Sampai mana orangnya', columns: ['Desa', 'Keadaan', 'Orang'], rows: list }
+  return { title: phrase('Sampai mana orangnya'), columns: [phrase('Desa'), phrase('Keadaan'), phrase('Orang')], rows: list }
 }
 
 /** The events of the officer's region, the open ones first, each with the number of its people. */
@@ -98,6 +99,6 @@ export async function chooseKejadian(act: Act): Promise<Choice[]> {
   )
   return rows.map(({ perkara_id: value, nama, berlaku_sampai }) => ({
     value,
-    text: `${nama}, berlaku sampai ${formatTanggal(berlaku_sampai)}`,
+    text: phrase('{nama}, berlaku sampai {hari}', { nama, hari: formatTanggal(berlaku_sampai) }),
   }))
 }

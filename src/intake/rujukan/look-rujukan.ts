@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { birthOf } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look } from '../../core/perkara/look.ts'
@@ -28,36 +29,36 @@ const PAPERS: Readonly<Record<Bukti, string>> = {
 export async function lookRujukan(act: Act, perkara: Perkara, wilayah: WilayahList): Promise<Look> {
   const fakta = await openIndividu(act, subjectOf(rujukan, perkara), PURPOSE, perkara.perkara_id)
   const { bukti_kode, tingkat_bukti } = perkara.rinci as Rujukan
-  const unknown = 'belum diketahui'
+  const unknown = phrase('belum diketahui')
   const isKnown = await hasUsableNik(act, perkara.individu_id)
   return {
     title: fakta.nama_lengkap,
     sections: [
       {
-        title: isKnown ? 'Orang yang tidak ingat NIK-nya' : 'Orang tanpa NIK',
+        title: isKnown ? phrase('Orang yang tidak ingat NIK-nya') : phrase('Orang tanpa NIK'),
         rows: [
-          ['Nama', fakta.nama_lengkap],
-          ['Lahir', birthOf(fakta) ?? unknown],
-          ['Jenis kelamin', { L: 'Laki-laki', P: 'Perempuan', '': unknown }[fakta.jenis_kelamin ?? '']],
-          ['Nama ibu kandung', fakta.nama_ibu_kandung ?? unknown],
+          [phrase('Nama'), fakta.nama_lengkap],
+          [phrase('Lahir'), birthOf(fakta) ?? unknown],
+          [phrase('Jenis kelamin'), { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? '']],
+          [phrase('Nama ibu kandung'), fakta.nama_ibu_kandung ?? unknown],
           [
-            'Tinggal di',
+            phrase('Tinggal di'),
             [fakta.alamat, ...wilayah.path(perkara.kode_desa).slice(-2).toReversed()]
               .filter(Boolean)
               .join(', '),
           ],
-          ['Telepon', fakta.telepon ?? unknown],
-          [isKnown ? 'NIK' : 'NIK yang pernah disebut', fakta.nik ?? 'tidak ada'],
+          [phrase('Telepon'), fakta.telepon ?? unknown],
+          [isKnown ? phrase('NIK') : phrase('NIK yang pernah disebut'), fakta.nik ?? phrase('tidak ada')],
           [
-            'Bukti',
-            `${bukti_kode.map((one) => PAPERS[one]).join(', ') || PAPERS.belum_ada} (${tingkat_bukti})`,
+            phrase('Bukti'),
+            `${bukti_kode.map((one) => phrase(PAPERS[one])).join(', ') || phrase(PAPERS.belum_ada)} (${tingkat_bukti})`,
           ],
         ],
       },
       {
-        title: 'Yang dilakukan',
+        title: phrase('Yang dilakukan'),
         rows: (isKnown ? KNOWN : [perkara.jalur === 'khusus' ? QUIETLY : BY_VILLAGE, ...STEPS]).map(
-          (text, n) => [String(n + 1), text],
+          (text, n) => [String(n + 1), phrase(text)],
         ),
       },
     ],

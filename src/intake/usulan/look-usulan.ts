@@ -4,6 +4,7 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk, findFaktaRiwayat, openIndividu } from '../../core/penduduk/open-individu.ts'
@@ -50,8 +51,8 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
   const listed = isOffice && rinci.jenis_usulan === 'masuk_dtks' ? await findListed(act, perkara) : null
   const nik = (await findMergedNik(act, fakta.individu_id)) ?? fakta.nik
   const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
-  if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(NIK_ELSEWHERE)
-  if (perkara.jalur === 'khusus') person[0]?.rows.push(REACH)
+  if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
+  if (perkara.jalur === 'khusus') person[0]?.rows.push(tellReach())
   const look = { title: fakta.nama_lengkap, words: WORDS }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
   const catatan = await findCatatan(act, usulan, perkara)
@@ -66,22 +67,22 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
  * Somebody who asks to be sealed gets a record of their own, so an earlier one may still show their name. Only whoever decides can
  * bring the two together.
  */
-const NIK_ELSEWHERE: readonly Cell[] = [
-  'NIK ini dipakai juga di catatan lain',
+const tellNikElsewhere = (): Cell[] => [
+  phrase('NIK ini dipakai juga di catatan lain'),
   {
-    text: 'Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.',
+    text: phrase('Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.'),
     href: '/petugas/cari',
-    tag: 'Periksa',
+    tag: phrase('Periksa'),
     tone: 'warn',
   },
 ]
 
 /** The register may have the telephone of somebody from whom the person hides. */
-const REACH: readonly Cell[] = [
-  'Menghubunginya',
+const tellReach = (): Cell[] => [
+  phrase('Menghubunginya'),
   {
-    text: 'Hanya dengan nomor dan cara pada formulirnya. Nomor di atas bisa milik keluarganya.',
-    tag: 'Jalur khusus',
+    text: phrase('Hanya dengan nomor dan cara pada formulirnya. Nomor di atas bisa milik keluarganya.'),
+    tag: phrase('Jalur khusus'),
     tone: 'warn',
   },
 ]
@@ -141,30 +142,30 @@ function tellPerson(
   { jenis_usulan, program, kembaran }: Usulan,
   { isCompared, listed }: { isCompared: boolean; listed: string | null },
 ): Section & { rows: (readonly Cell[])[] } {
-  const unknown = 'belum diketahui'
-  const twin = { text: `Buka ${kodeOf(kembaran ?? '')}`, href: `/petugas/kasus/${kembaran}` }
+  const unknown = phrase('belum diketahui')
+  const twin = { text: phrase('Buka {kode}', { kode: kodeOf(kembaran ?? '') }), href: `/petugas/kasus/${kembaran}` }
   const who = [
-    ['NIK', tellNik(fakta.nik)],
-    ['Lahir', birthOf(fakta) ?? unknown],
-    ['Jenis kelamin', { L: 'Laki-laki', P: 'Perempuan', '': unknown }[fakta.jenis_kelamin ?? '']],
+    [phrase('NIK'), tellNik(fakta.nik)],
+    [phrase('Lahir'), birthOf(fakta) ?? unknown],
+    [phrase('Jenis kelamin'), { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? '']],
   ]
   return {
-    title: 'Orangnya',
+    title: phrase('Orangnya'),
     rows: [
-      ['Diusulkan', [JENIS[jenis_usulan], program].filter(Boolean).join(': ')],
-      ...(listed === null ? [] : [['Sudah terdaftar', `sejak ${formatPeriode(monthOf(listed))}`]]),
+      [phrase('Diusulkan'), [phrase(JENIS[jenis_usulan]), program].filter(Boolean).join(': ')],
+      ...(listed === null ? [] : [[phrase('Sudah terdaftar'), phrase('sejak {kapan}', { kapan: formatPeriode(monthOf(listed)) })]]),
       ...(isCompared ? [] : who),
-      ['Alamat', fakta.alamat ?? unknown],
-      ['Telepon', fakta.telepon ?? unknown],
-      ...(kembaran === null ? [] : [['Usulan lain yang sama dan masih terbuka', twin]]),
+      [phrase('Alamat'), fakta.alamat ?? unknown],
+      [phrase('Telepon'), fakta.telepon ?? unknown],
+      ...(kembaran === null ? [] : [[phrase('Usulan lain yang sama dan masih terbuka'), twin]]),
     ],
   }
 }
 
 /** A NIK that can't be one was stored as it was written. */
 function tellNik(nik: string | null): string {
-  if (nik === null) return 'belum ada'
-  return isWellFormed(nik) ? nik : `belum ada; tertulis ${nik}`
+  if (nik === null) return phrase('belum ada')
+  return isWellFormed(nik) ? nik : phrase('belum ada; tertulis {nik}', { nik })
 }
 
 async function readSaid(
@@ -175,20 +176,20 @@ async function readSaid(
 ): Promise<Section[]> {
   const pesan = await readMessage(act, perkara)
   const said: Cell[][] = [
-    ...(pesan === null ? [] : [['Pesan', pesan]]),
+    ...(pesan === null ? [] : [[phrase('Pesan'), pesan]]),
     ...catatan.flatMap((one) => tellCatatan(one, tell)),
   ]
   const foto = await listFoto(act, perkara.perkara_id)
   return [
-    { title: 'Yang disampaikan', rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)] },
-    { title: 'Foto dari petugas', rows: foto.filter((one) => one.isByPetugas).map(tellFoto) },
+    { title: phrase('Yang disampaikan'), rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)] },
+    { title: phrase('Foto dari petugas'), rows: foto.filter((one) => one.isByPetugas).map(tellFoto) },
   ].filter(({ rows }) => rows.length > 0)
 }
 
 function tellFoto({ foto_id, isAda, hasSmall }: Foto, n: number): Cell[] {
   const href = `/petugas/foto/${foto_id}`
-  const link = { text: 'Lihat', href, ...(hasSmall && { image: `${href}?kecil=ya` }) }
-  return [`Foto ${n + 1}`, isAda ? link : 'gambarnya sudah dihapus']
+  const link = { text: phrase('Lihat'), href, ...(hasSmall && { image: `${href}?kecil=ya` }) }
+  return [phrase('Foto {nomor}', { nomor: n + 1 }), isAda ? link : phrase('gambarnya sudah dihapus')]
 }
 
 async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {
@@ -210,6 +211,6 @@ const JENIS_CATATAN: Readonly<Record<Catatan['jenis'], string>> = {
 }
 
 function tellCatatan({ jenis, isi }: Catatan, tell: ReadPernyataan['tell']): Cell[][] {
-  if (jenis !== 'pernyataan') return [[JENIS_CATATAN[jenis], isi]]
+  if (jenis !== 'pernyataan') return [[phrase(JENIS_CATATAN[jenis]), isi]]
   return tell(isi).map(({ tanya, jawab }) => [tanya, jawab])
 }

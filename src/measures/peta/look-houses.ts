@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
@@ -25,15 +26,15 @@ export async function lookRumah(act: Act, perkara: PerkaraRow): Promise<Section[
   const { lintang, bujur, tanggal } = house.titik
   const batas = await findBatas(act, kode_desa)
   const href = `/petugas/peta/${kode_desa}`
-  const text = 'Peta kunjungan di desa ini'
+  const text = phrase('Peta kunjungan di desa ini')
   return [
     {
-      title: 'Letak rumah',
+      title: phrase('Letak rumah'),
       peta: { batas: batas?.bentuk ?? null, titik: [{ lintang, bujur, text, href, isDue: false }] },
       rows: [
-        ['Di sekitar', tellTitik(house.titik, batas)],
-        ['Dicatat', tanggal],
-        ['Batas desa', tellBatas(batas)],
+        [phrase('Di sekitar'), tellTitik(house.titik, batas)],
+        [phrase('Dicatat'), tanggal],
+        [phrase('Batas desa'), tellBatas(batas)],
       ],
       next: { href, text },
     },
@@ -79,7 +80,7 @@ export async function lookVisits(act: Act, kode_desa: string): Promise<Section[]
       ...(found.length > MOST_HOUSES
         ? [['Tidak semua', `Hanya ${MOST_HOUSES} rumah pertama, yang menunggu dahulu.`]]
         : []),
-      ['Batas desa', tellBatas(batas)],
+      [phrase('Batas desa'), tellBatas(batas)],
     ],
   }
   const rows = placed.map((one): Cell[] => [
@@ -119,12 +120,12 @@ function tellTitik(titik: Titik, batas: Batas | null): Cell {
   const cell = { text: place.join(', '), href: `geo:${place.join()}` }
   return findMetresOutside(batas, titik) === null
     ? cell
-    : { ...cell, tag: 'mungkin di luar desa', tone: 'warn' }
+    : { ...cell, tag: phrase('mungkin di luar desa'), tone: 'warn' }
 }
 
 function tellBatas(batas: Batas | null): string {
-  if (batas === null) return 'Belum dimuat oleh admin.'
+  if (batas === null) return phrase('Belum dimuat oleh admin.')
   return batas.buatan
-    ? 'Bentuk buatan, bukan batas yang sebenarnya.'
-    : `Dari ${batas.sumber}; bukan batas hukum.`
+    ? phrase('Bentuk buatan, bukan batas yang sebenarnya.')
+    : phrase('Dari {sumber}; bukan batas hukum.', { sumber: batas.sumber })
 }

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look, Section } from '../../core/perkara/look.ts'
 import { getRow, type Perkara } from '../../core/perkara/perkara-store.ts'
@@ -51,7 +52,7 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: nama_lengkap,
-    sections: [{ title: SAID_TITLE, rows: said }, ...advice, ...(await readDecision(act, perkara))],
+    sections: [{ title: phrase(SAID_TITLE), rows: said }, ...advice, ...(await readDecision(act, perkara))],
   }
 }
 
@@ -62,9 +63,9 @@ async function readAdvice(act: Act, perkara: Perkara): Promise<Section[]> {
     .filter(({ tindakan }) => tindakan === 'reviewKeberatan')
     .map(({ waktu, alasan }) => [
       formatTanggal(dateOf(waktu)),
-      alasan === 'kabul' ? 'sarannya dikabulkan' : 'sarannya ditolak',
+      alasan === 'kabul' ? phrase('sarannya dikabulkan') : phrase('sarannya ditolak'),
     ])
-  return rows.length > 0 ? [{ title: 'Hasil telaah', rows }] : []
+  return rows.length > 0 ? [{ title: phrase('Hasil telaah'), rows }] : []
 }
 
 async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
@@ -74,15 +75,15 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
   const steps = await readSteps(act, kindOfDecided(decided), decided)
   const decision = steps.find((step) => step.urutan === atas_urutan)
   const href = `/petugas/kasus/${perkara.akar_id}`
-  const text = `${atas.replaceAll('_', ' ')}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
+  const text = `${phrase(atas.replaceAll('_', ' '))}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
   const rows = [
-    ['Keputusannya', act.actor.ditelaah ? text : { text, href }],
-    ...(decided.urutan > atas_urutan ? [['Kasusnya sekarang', decided.status.replaceAll('_', ' ')]] : []),
-    ...(decision?.alasan ? [['Alasan waktu itu', findAlasan(decision.alasan).kata]] : []),
-    ...(decision?.kata ? [['Penjelasan waktu itu', decision.kata]] : []),
+    [phrase('Keputusannya'), act.actor.ditelaah ? text : { text, href }],
+    ...(decided.urutan > atas_urutan ? [[phrase('Kasusnya sekarang'), phrase(decided.status.replaceAll('_', ' '))]] : []),
+    ...(decision?.alasan ? [[phrase('Alasan waktu itu'), phrase(findAlasan(decision.alasan).kata)]] : []),
+    ...(decision?.kata ? [[phrase('Penjelasan waktu itu'), decision.kata]] : []),
   ]
   const evidence = decided.jenis === usulan.jenis ? await lookVerifikasi(act, usulan, decided) : []
-  return [{ title: 'Keputusan yang dilawan', rows }, ...evidence]
+  return [{ title: phrase('Keputusan yang dilawan'), rows }, ...evidence]
 }
 
 /** What a month decided about a programme for the person or their family. The person's page explains it from today's data. */
@@ -102,13 +103,13 @@ async function readMonth(
     tx,
   )
   const alasan = rows[0]?.alasan
-  const decision = `${nameOfProgram(program)}, ${formatPeriode(periode)}: tidak menerima`
+  const decision = `${nameOfProgram(program)}, ${formatPeriode(periode)}: ${phrase('tidak menerima')}`
   const href = `/petugas/individu/${individu_id}`
   return {
-    title: 'Keputusan yang dilawan',
+    title: phrase('Keputusan yang dilawan'),
     rows: [
-      ['Keputusannya', actor.ditelaah ? decision : { text: decision, href }],
-      ...(alasan ? [['Alasan waktu itu', findAlasan(alasan, program).kata]] : []),
+      [phrase('Keputusannya'), actor.ditelaah ? decision : { text: decision, href }],
+      ...(alasan ? [[phrase('Alasan waktu itu'), phrase(findAlasan(alasan, program).kata)]] : []),
     ],
   }
 }

@@ -4,6 +4,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { findByTicket } from '../../core/perkara/find-by-number.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { Look, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
@@ -45,14 +46,14 @@ export async function lookPengaduan(act: Act, perkara: Perkara): Promise<Look> {
   return {
     sections: [
       {
-        title: 'Yang disampaikan',
+        title: phrase('Yang disampaikan'),
         rows: [
-          ['Tentang', SUBJECTS[row.jenis_pengaduan]],
-          ['Kata-katanya', isi],
+          [phrase('Tentang'), phrase(SUBJECTS[row.jenis_pengaduan])],
+          [phrase('Kata-katanya'), isi],
         ],
       },
       ...named,
-      ...(written.length > 0 ? [{ title: 'Yang sudah ditulis', rows: written }] : []),
+      ...(written.length > 0 ? [{ title: phrase('Yang sudah ditulis'), rows: written }] : []),
     ],
   }
 }
@@ -85,11 +86,11 @@ async function lookNamed(act: Act, isi: string): Promise<Section[]> {
       },
     })
     sections.push({
-      title: `Kasus yang disebut: tiket ${tiket.toUpperCase()}`,
-      columns: ['Tanggal', 'Menjadi', 'Oleh'],
+      title: phrase('Kasus yang disebut: tiket {tiket}', { tiket: tiket.toUpperCase() }),
+      columns: [phrase('Tanggal'), phrase('Menjadi'), phrase('Oleh')],
       rows: rows.map(({ waktu, ke, peran, nama }) => [
-        ...[dateOf(waktu), ke.replaceAll('_', ' ')],
-        [nama, peran.replaceAll('_', ' ')].filter(Boolean).join(', '),
+        ...[dateOf(waktu), phrase(ke.replaceAll('_', ' '))],
+        [nama, phrase(peran.replaceAll('_', ' '))].filter(Boolean).join(', '),
       ]),
     })
   }

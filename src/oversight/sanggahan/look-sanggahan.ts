@@ -4,6 +4,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordShown } from '../../records/ganda/search/search-candidates.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -36,13 +37,13 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
   })
   if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE)
   const alsoSaid = others.flatMap(({ cerita }) =>
-    cerita?.trim() ? [['Disampaikan orang lain', cerita]] : [],
+    cerita?.trim() ? [[phrase('Disampaikan orang lain'), cerita]] : [],
   )
   return {
     title: isi.sasaran.nama_lengkap,
     sections: [
       {
-        title: 'Yang disampaikan',
+        title: phrase('Yang disampaikan'),
         rows: [...sayText(perkara, isi), ...alsoSaid, ...(await warnOfMany(act, perkara))],
       },
     ],
@@ -54,11 +55,11 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
 function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told): Cell[][] {
   const { alasan_sanggahan, jawab_sampai } = rinci as Sanggahan
   return [
-    ['Sebab', alasanOf(alasan_sanggahan).nama],
-    ['Lahir', sasaran.tanggal_lahir ?? 'tidak disebut'],
-    ['Dikenali dalam data', individu_id === null ? 'belum' : 'ya'],
-    ['Cerita', cerita.trim() === '' ? 'Hanya sebabnya yang dipilih.' : cerita],
-    ...(jawab_sampai === null ? [] : [['Boleh menjawab sampai', jawab_sampai]]),
+    [phrase('Sebab'), phrase(alasanOf(alasan_sanggahan).nama)],
+    [phrase('Lahir'), sasaran.tanggal_lahir ?? phrase('tidak disebut')],
+    [phrase('Dikenali dalam data'), individu_id === null ? phrase('belum') : phrase('ya')],
+    [phrase('Cerita'), cerita.trim() === '' ? phrase('Hanya sebabnya yang dipilih.') : cerita],
+    ...(jawab_sampai === null ? [] : [[phrase('Boleh menjawab sampai'), jawab_sampai]]),
   ]
 }
 
@@ -82,8 +83,8 @@ async function warnOfMany(act: Act, { individu_id }: Perkara): Promise<Cell[][]>
     where individu_id = ${individu_id}::uuid and jenis = 'sanggahan'
       and created_at > jam() - make_interval(days => ${SERIES_DAYS}::int)`.execute(act.tx)
   if ((rows[0]?.n ?? 0) < SERIES_COUNT) return []
-  const text = `Orang ini disanggah ${SERIES_COUNT} kali atau lebih dalam ${SERIES_DAYS} hari. Banyaknya bukan bukti.`
-  return [['Perhatian', { text, tag: 'beruntun', tone: 'warn' }]]
+  const text = phrase('Orang ini disanggah {kali} kali atau lebih dalam {hari} hari. Banyaknya bukan bukti.', { kali: SERIES_COUNT, hari: SERIES_DAYS })
+  return [[phrase('Perhatian'), { text, tag: phrase('beruntun'), tone: 'warn' }]]
 }
 
 const MOST_CHOICES = 8
@@ -102,6 +103,6 @@ async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasara
   )
   return rows.map((row) => ({
     value: row.individu_id,
-    text: `${row.nama_lengkap}, lahir ${row.tanggal_lahir ?? 'tidak diketahui'}`,
+    text: phrase('{nama}, lahir {lahir}', { nama: row.nama_lengkap, lahir: row.tanggal_lahir ?? phrase('tidak diketahui') }),
   }))
 }

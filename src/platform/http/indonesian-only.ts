@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { addressOf, BAHASA } from '../web/words/words.ts'
 import { redirectAnswer, sendAnswer } from './answer.ts'
 
-/** For officers' pages, which exist only in Indonesian: redirects the addresses of other languages to them. */
+/** For pages that exist only in Indonesian: redirects the addresses of other languages to them. */
 export function addIndonesianOnly(app: FastifyInstance, path: string): void {
   for (const bahasa of BAHASA) {
     if (bahasa === 'id') continue

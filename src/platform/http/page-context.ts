@@ -2,6 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import { bahasaOf } from '../web/words/words.ts'
 import type { PageContext, Service } from '../web/page.tsx'
 import { hasStyle } from './headers.ts'
+import { chosenBahasa } from './office-language.ts'
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -32,4 +33,9 @@ export function pageContext(request: FastifyRequest): PageContext {
     ...{ bahasa, path, hasStyle: hasStyle(request), isDemo, isPractice },
     ...{ demoDay: demoDay(), service: service(), bench: request.bench },
   }
+}
+
+/** For an officer's page in the public layout, such as signing in: in the language that was chosen for the workbench. */
+export function doorContext(request: FastifyRequest): PageContext {
+  return { ...pageContext(request), bahasa: chosenBahasa(request) }
 }

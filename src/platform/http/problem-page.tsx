@@ -4,13 +4,15 @@ import { wordsIn } from '../web/words/words.ts'
 import { Page, type PageContext, renderPage } from '../web/page.tsx'
 import { type Answer, htmlAnswer } from './answer.ts'
 import { sayProblem } from './problem-words.ts'
-import { pageContext } from './page-context.ts'
+import { isOfficeAddress, showAsChosen } from './office-language.ts'
+import { doorContext, pageContext } from './page-context.ts'
 
 /** A problem as a page for people, or as `application/problem+json` (RFC 9457) for programs. */
 export function problemAnswer(problem: Problem, request: FastifyRequest): Answer {
   if (wantsHtml(request)) {
-    const page = <ProblemPage problem={problem} context={pageContext(request)} nomor={request.id} />
-    return htmlAnswer(renderPage(page), problem.status)
+    const context = isOfficeAddress(request) ? doorContext(request) : pageContext(request)
+    const page = <ProblemPage problem={problem} context={context} nomor={request.id} />
+    return htmlAnswer(showAsChosen(request, () => renderPage(page)), problem.status)
   }
   const body = { ...problemBody(problem), instance: `urn:uuid:${request.id}` }
   const headers = { 'content-type': 'application/problem+json; charset=utf-8', 'cache-control': 'no-store' }
@@ -37,7 +39,7 @@ function wantsHtml(request: FastifyRequest): boolean {
 function ProblemPage(props: { problem: Problem; context: PageContext; nomor: string }) {
   const { problem, context } = props
   const { masalah } = wordsIn(context.bahasa)
-  // Problems that only officers meet exist only in Indonesian. `lang` tells a screen reader to pronounce them
+  // Problems that only officers meet may be Indonesian here. `lang` tells a screen reader to pronounce them
   // correctly.
   const { pesan, langkah, bahasa } = sayProblem(context.bahasa, problem)
   const lang = bahasa === context.bahasa ? undefined : bahasa

@@ -1,3 +1,4 @@
+import { phrase } from '../lib/language.ts'
 import { sayBytes } from '../lib/limits.ts'
 import type { Problem } from '../lib/problem.ts'
 import { type Bahasa, fill, findText, textOf } from '../web/words/words.ts'
@@ -9,7 +10,7 @@ interface ProblemWords {
 
 /**
  * The text of a problem for a page, and in `bahasa` the language that it is in. Problems that the public and
- * companions may meet are translated; officers and users of the command line get Indonesian.
+ * companions may meet are translated; the others are English on an officer's English page, and else Indonesian.
  */
 export function sayProblem(bahasa: Bahasa, problem: Problem): ProblemWords & { bahasa: Bahasa } {
   const pesan = findText(bahasa, `masalah.${problem.code}.pesan`)
@@ -19,5 +20,7 @@ export function sayProblem(bahasa: Bahasa, problem: Problem): ProblemWords & { b
     ? ` ${fill(textOf(bahasa, 'masalah.palingBesar'), { ukuran: sayBytes(Number(most)) })}`
     : ''
   if (pesan && langkah) return { pesan: pesan + limit, langkah, bahasa }
+  const said = { pesan: phrase(problem.pesan), langkah: phrase(problem.langkah) }
+  if (said.pesan !== problem.pesan) return { ...said, bahasa }
   return { pesan: problem.pesan, langkah: problem.langkah, bahasa: 'id' }
 }

@@ -77,7 +77,7 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
 
 /** A reviewer from outside has the appeal, their account and the guides. The database shows them nothing else either. */
 function isForPenelaah(url: string, perkara_id: string): boolean {
-  const [path = ''] = url.split('?')
+  const [path = ''] = url.replace(/^\/(en|jv|su)\//, '/').split('?')
   const own = /^\/petugas(\/(keberatan|akun|keluar|peran)|\/(masuk|undangan|panduan)(\/.*)?)?$/
   return own.test(path) || path === `/petugas/kasus/${perkara_id}`
 }

@@ -4,7 +4,6 @@ import { Type } from 'typebox'
 import type { Database } from '../../platform/db/pool.ts'
 import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { readPage } from '../../platform/http/page-number.ts'
-import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
@@ -38,7 +37,6 @@ const Body = Type.Object({ peristiwa_id: Uuid, kabar: Short })
  */
 export function lintasRoutes(deps: LintasDeps): (app: FastifyInstance) => void {
   return (app) => {
-    addIndonesianOnly(app, LINTAS)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const path = `${LINTAS}/:pasangan_id`
     routes.get(LINTAS, { schema: { querystring: Query } }, async (request, reply) => {

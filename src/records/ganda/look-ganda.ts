@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { PERAN_TELAAH } from './telaah.ts'
@@ -16,8 +17,8 @@ export async function lookGanda(act: Act, { individu_id, kode_kabkota }: Perkara
     order by bobot desc, pasangan_id`.execute(act.tx)
   if (rows.length === 0) return []
   const links = rows.map(({ pasangan_id }, n) => [
-    `Catatan ${n + 1}`,
-    { text: 'Bandingkan', href: `/petugas/telaah/${pasangan_id}` },
+    phrase('Catatan {nomor}', { nomor: n + 1 }),
+    { text: phrase('Bandingkan'), href: `/petugas/telaah/${pasangan_id}` },
   ])
-  return [{ title: 'Mungkin sudah tercatat', rows: links }]
+  return [{ title: phrase('Mungkin sudah tercatat'), rows: links }]
 }

@@ -4,7 +4,6 @@ import { Type } from 'typebox'
 import type { Database } from '../../platform/db/pool.ts'
 import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { readPage } from '../../platform/http/page-number.ts'
-import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
@@ -46,7 +45,6 @@ const UnmergeBody = Type.Object({ peristiwa_id: Uuid })
  */
 export function telaahRoutes(deps: TelaahDeps): (app: FastifyInstance) => void {
   return (app) => {
-    addIndonesianOnly(app, DAFTAR)
     addDaftarRoutes(app, deps)
     addPasanganRoutes(app, deps)
   }

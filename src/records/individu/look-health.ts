@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { mayBeMother } from '../../core/penduduk/kehamilan.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -19,20 +20,20 @@ export async function lookHealth(act: Act, asked: string | null): Promise<Sectio
   const { individu_id } = person
   const fakta = await findFakta(act, individu_id)
   const { disabilitas, hamil_sampai } = fakta
-  const missing = findMissing(fakta).map((name) => FACTS[name])
+  const missing = findMissing(fakta).map((name) => phrase(FACTS[name]))
   const today = dateOf(act.now)
   const link = ({ tindakan }: { tindakan: string }, more = ''): Cell => ({
-    text: 'Tanyakan, lalu catat',
+    text: phrase('Tanyakan, lalu catat'),
     href: `/petugas/individu/${tindakan}?individu_id=${individu_id}${more}`,
   })
   const rows = [
     ...(missing.length > 0
       ? [[missing.join(', '), link(correctIndividu, `&menurut=kunjungan&mulai=${today}`)]]
       : []),
-    ...(disabilitas === null ? [['Apa yang sulit dilakukan', link(recordDisabilitas)]] : []),
+    ...(disabilitas === null ? [[phrase('Apa yang sulit dilakukan'), link(recordDisabilitas)]] : []),
     ...(mayBeMother(person, today) && (hamil_sampai ?? '') < today
-      ? [['Bila sedang hamil', link(recordKehamilan)]]
+      ? [[phrase('Bila sedang hamil'), link(recordKehamilan)]]
       : []),
   ]
-  return rows.length > 0 ? [{ title: 'Belum tercatat tentang orangnya', rows }] : []
+  return rows.length > 0 ? [{ title: phrase('Belum tercatat tentang orangnya'), rows }] : []
 }

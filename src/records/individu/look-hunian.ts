@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Section } from '../../core/perkara/look.ts'
 
@@ -37,17 +38,17 @@ export async function lookHunian(
   const [seen] = rows
   if (!seen) return []
   const tell = (answer: boolean | null) =>
-    KRITERIA_262.filter((kode) => seen[kode] === answer).map((kode) => KRITERIA_WORDS[kode])
+    KRITERIA_262.filter((kode) => seen[kode] === answer).map((kode) => phrase(KRITERIA_WORDS[kode]))
   const met = tell(true)
   const answers = [
-    ['Ya', met.join('\n')],
-    ['Tidak', tell(false).join('\n')],
-    ['Belum ditanyakan', tell(null).join('\n')],
-    ['Dilihat', seen.tanggal_sumber],
+    [phrase('Ya'), met.join('\n')],
+    [phrase('Tidak'), tell(false).join('\n')],
+    [phrase('Belum ditanyakan'), tell(null).join('\n')],
+    [phrase('Dilihat'), seen.tanggal_sumber],
   ]
   return [
     {
-      title: `Kriteria Kepmensos 262: ${met.length} dari ${KRITERIA_262.length}`,
+      title: phrase('Kriteria Kepmensos 262: {jumlah} dari {semua}', { jumlah: met.length, semua: KRITERIA_262.length }),
       rows: answers.filter(([, words]) => words !== ''),
     },
   ]

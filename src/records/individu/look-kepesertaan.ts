@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -41,14 +42,14 @@ export async function lookKepesertaan(
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
   const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
-    if (individu_id === null) return of === keluarga_id ? 'keluarganya' : 'keluarga lain di rumahnya'
-    if (records.includes(individu_id)) return 'orangnya'
-    return facts.get(individu_id)?.nama_lengkap ?? 'keluarga lain di rumahnya'
+    if (individu_id === null) return of === keluarga_id ? phrase('keluarganya') : phrase('keluarga lain di rumahnya')
+    if (records.includes(individu_id)) return phrase('orangnya')
+    return facts.get(individu_id)?.nama_lengkap ?? phrase('keluarga lain di rumahnya')
   }
   return [
     {
-      title: 'Bantuan menurut catatan',
-      columns: COLUMNS,
+      title: phrase('Bantuan menurut catatan'),
+      columns: COLUMNS.map((name) => phrase(name)),
       rows: found.map((row) => tellRow(row, whoOf(row))),
     },
   ]
@@ -73,9 +74,9 @@ function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: str
   return [
     isProgramBantuan(program) ? PROGRAM_BANTUAN[program].nama : program,
     who,
-    { text: '', tag: text, tone },
+    { text: '', tag: phrase(text), tone },
     tellSource(sumber),
-    tanggal_sumber ?? 'belum dipastikan',
+    tanggal_sumber ?? phrase('belum dipastikan'),
   ]
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -59,7 +60,7 @@ export async function readMembers(
   return (isNeighbour ? shown : members).map((one): Cell[] => {
     const fakta = facts.get(one.individu_id)
     const rest = isNeighbour ? ['', ''] : ['', '', '']
-    if (!fakta) return ['Data orang ini dilindungi', tellRelation(one), ...rest]
+    if (!fakta) return [phrase('Data orang ini dilindungi'), tellRelation(one), ...rest]
     const isOther = one.individu_id !== individu_id
     const name = {
       text: fakta.nama_lengkap,
@@ -70,7 +71,7 @@ export async function readMembers(
 }
 
 function tellRelation({ hubungan_keluarga }: Member): string {
-  return tellHubungan(hubungan_keluarga) || 'belum diketahui'
+  return tellHubungan(hubungan_keluarga) || phrase('belum diketahui')
 }
 
 function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighbour: boolean): Cell[] {
@@ -78,9 +79,9 @@ function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighb
   const { terdaftar_sejak } = member
   return [
     tellRelation(member),
-    lahir === null ? 'belum diketahui' : String(ageOn(hari, lahir)),
-    ...(isNeighbour ? [] : [disabilitas?.join(', ').replaceAll('_', ' ') || 'tidak tercatat']),
-    terdaftar_sejak === null ? 'belum' : formatPeriode(terdaftar_sejak),
+    lahir === null ? phrase('belum diketahui') : String(ageOn(hari, lahir)),
+    ...(isNeighbour ? [] : [disabilitas?.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak tercatat')]),
+    terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak),
   ]
 }
 

@@ -1,5 +1,6 @@
 import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -44,10 +45,10 @@ const PRECISION: Readonly<Record<IndividuFakta['presisi_tanggal'], string>> = {
 /** One fact in words. `namaDesa`: a village by its code. */
 export function tellFact(name: FactName, fakta: IndividuFakta, namaDesa: (kode: string) => string): string {
   const value = fakta[name]
-  if (value === null || value === '') return 'belum diketahui'
-  if (Array.isArray(value)) return value.join(', ').replaceAll('_', ' ') || 'tidak ada'
-  if (name === 'tanggal_lahir') return formatTanggal(String(value)) + PRECISION[fakta.presisi_tanggal]
-  if (name === 'jenis_kelamin') return value === 'L' ? 'laki-laki' : 'perempuan'
+  if (value === null || value === '') return phrase('belum diketahui')
+  if (Array.isArray(value)) return value.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak ada')
+  if (name === 'tanggal_lahir') return formatTanggal(String(value)) + phrase(PRECISION[fakta.presisi_tanggal])
+  if (name === 'jenis_kelamin') return value === 'L' ? phrase('laki-laki') : phrase('perempuan')
   if (name === 'kode_desa') return namaDesa(String(value))
   if (name === 'hamil_sampai') return `anaknya kira-kira lahir ${formatTanggal(expectedBirth(String(value)))}`
   if (name in CODE_WORDS)
@@ -74,5 +75,5 @@ const SOURCES: Readonly<Record<string, string>> = {
 }
 
 export function tellSource(sumber: string): string {
-  return SOURCES[sumber] ?? sumber.replaceAll('_', ' ')
+  return phrase(SOURCES[sumber] ?? sumber.replaceAll('_', ' '))
 }

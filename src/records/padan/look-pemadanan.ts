@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -28,9 +29,9 @@ interface Row {
 /** The task that follows from an answer of the civil registry, and the columns that differ. */
 export function tellAnswer({ status, kolom_beda }: Row): string[][] {
   const tugas = TUGAS_PADAN[status]
-  if (tugas === null) return [['Jawaban', 'Datanya sama dengan catatan Dukcapil.']]
-  const beda = kolom_beda.map((kolom) => COLUMN_NAMES[kolom]).join(', ')
-  return [['Tugas', tugas.tugas], ...(beda ? [['Yang berbeda', beda]] : [])]
+  if (tugas === null) return [[phrase('Jawaban'), phrase('Datanya sama dengan catatan Dukcapil.')]]
+  const beda = kolom_beda.map((kolom) => phrase(COLUMN_NAMES[kolom])).join(', ')
+  return [[phrase('Tugas'), phrase(tugas.tugas)], ...(beda ? [[phrase('Yang berbeda'), beda]] : [])]
 }
 
 /** The last answer of the civil registry about the person of a proposal, under the record that theirs was merged into. */
@@ -40,10 +41,10 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
     select status, kolom_beda from pemadanan
     where individu_id = ${await findAkar(act, individu_id)} and kode_kabkota = ${kode_kabkota}
     order by waktu desc, pemadanan_id limit 1`.execute(act.tx)
-  const tell = { text: 'Catat kabarnya', href: `/petugas/individu/tellKematian?individu_id=${individu_id}` }
+  const tell = { text: phrase('Catat kabarnya'), href: `/petugas/individu/tellKematian?individu_id=${individu_id}` }
   const mayTell = tellKematian.oleh.some((peran) => peran === act.actor.peran)
   return rows.map((row) => ({
-    title: 'Catatan sipil',
-    rows: [...tellAnswer(row), ...(row.status === 'meninggal' && mayTell ? [['Kabar duka', tell]] : [])],
+    title: phrase('Catatan sipil'),
+    rows: [...tellAnswer(row), ...(row.status === 'meninggal' && mayTell ? [[phrase('Kabar duka'), tell]] : [])],
   }))
 }

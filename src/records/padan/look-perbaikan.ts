@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -18,19 +19,19 @@ export async function lookPerbaikan(act: Act, perkara: Perkara): Promise<Look> {
   const fakta = await openIndividu(act, subjectOf(perbaikan, perkara), PURPOSE, perkara.perkara_id)
   const jawaban = DIFFERING_ANSWERS.find((one) => one === perkara.jalur)
   const known = [
-    ['NIK', fakta.nik],
-    ['Nama', fakta.nama_lengkap],
-    ['Tanggal lahir', fakta.tanggal_lahir],
-    ['Jenis kelamin', fakta.jenis_kelamin],
-    ['Nama ibu kandung', fakta.nama_ibu_kandung],
+    [phrase('NIK'), fakta.nik],
+    [phrase('Nama'), fakta.nama_lengkap],
+    [phrase('Tanggal lahir'), fakta.tanggal_lahir],
+    [phrase('Jenis kelamin'), fakta.jenis_kelamin && phrase(fakta.jenis_kelamin)],
+    [phrase('Nama ibu kandung'), fakta.nama_ibu_kandung],
   ] as const
   return {
     sections: [
       {
-        title: 'Yang perlu dilakukan',
+        title: phrase('Yang perlu dilakukan'),
         rows: jawaban ? tellAnswer({ status: jawaban, kolom_beda }) : [],
       },
-      { title: 'Data di sini', rows: known.map(([nama, isi]) => [nama, isi ?? 'tidak diketahui']) },
+      { title: phrase('Data di sini'), rows: known.map(([nama, isi]) => [nama, isi ?? phrase('tidak diketahui')]) },
     ],
   }
 }

@@ -1,6 +1,7 @@
+import { phrase, bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
@@ -17,21 +18,31 @@ export interface StatementLine {
 }
 
 /**
- * A form as it was sent, for an officer to read, in Indonesian, without empty answers. `isi` is the text of the
+ * A form as it was sent, for an officer to read, in the page's language, without empty answers. `isi` is the text of the
  * catatan. A form of an unknown kind or version is returned unchanged, so that nothing is lost.
  */
 export function tellStatement(isi: string, wilayah: WilayahList): StatementLine[] {
-  const read = readStatement(isi)
-  if (read && 'usul' in read) return tellUsul(read.usul, wilayah)
-  return read ? tellPaper(read.kertas, wilayah) : [{ tanya: 'Isi', jawab: isi }]
+  const indonesian = tellIn('id', isi, wilayah)
+  if (bahasaShown() === 'id') return indonesian
+  return tellIn('en', isi, wilayah).map(({ tanya, jawab }, n) => ({
+    tanya: noteEnglish(tanya),
+    // what is the same in both languages are the person's own words
+    jawab: jawab === indonesian[n]?.jawab ? jawab : noteEnglish(jawab),
+  }))
 }
 
-function tellUsul(jawaban: Answers, wilayah: WilayahList): StatementLine[] {
-  const usul = sayWishes('id')
+function tellIn(bahasa: Bahasa, isi: string, wilayah: WilayahList): StatementLine[] {
+  const read = readStatement(isi)
+  if (read && 'usul' in read) return tellUsul(bahasa, read.usul, wilayah)
+  return read ? tellPaper(bahasa, read.kertas, wilayah) : [{ tanya: phrase('Isi'), jawab: isi }]
+}
+
+function tellUsul(bahasa: Bahasa, jawaban: Answers, wilayah: WilayahList): StatementLine[] {
+  const usul = sayWishes(bahasa)
   return walkQuestions(USUL, jawaban).jalan.flatMap((pertanyaan) => {
     const tanya = wordsOfQuestion(usul, pertanyaan.nama)
     const jawab = sayAnswer({
-      ...{ bahasa: 'id', tanya, pertanyaan },
+      bahasa, tanya, pertanyaan,
       jawaban: jawaban[pertanyaan.nama] ?? {},
       sayDesa: (kode) => sayDesa(kode, wilayah),
     })
@@ -39,8 +50,8 @@ function tellUsul(jawaban: Answers, wilayah: WilayahList): StatementLine[] {
   })
 }
 
-function tellPaper(jawaban: Partial<TypedSheet>, wilayah: WilayahList): StatementLine[] {
-  const { formulir } = wordsIn('id')
+function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: WilayahList): StatementLine[] {
+  const { formulir } = wordsIn(bahasa)
   const said = (isian: (typeof SHEET_FIELDS)[number]) => jawaban[isian] ?? ''
   const untuk = FOR_WHOM.find((kode) => kode === jawaban.untuk)
   const rows: StatementLine[] = [
@@ -48,11 +59,11 @@ function tellPaper(jawaban: Partial<TypedSheet>, wilayah: WilayahList): Statemen
     { tanya: formulir.desa, jawab: jawaban.kode_desa ? sayDesa(jawaban.kode_desa, wilayah) : '' },
     { tanya: formulir.alamat, jawab: said('alamat') },
     { tanya: formulir.nama, jawab: said('nama_lengkap') },
-    { tanya: formulir.lahir, jawab: sayLahir(jawaban) },
+    { tanya: formulir.lahir, jawab: sayLahir(bahasa, jawaban) },
     { tanya: formulir.nik, jawab: said('nik') },
     { tanya: formulir.ibu, jawab: said('nama_ibu_kandung') },
     { tanya: formulir.keadaan, jawab: tickedOf(KRITERIA_262, jawaban, formulir.keadaanKata) },
-    { tanya: formulir.kesulitan, jawab: tickedOf(RANAH, jawaban, optionsOf('id', 'kesulitan', RANAH)) },
+    { tanya: formulir.kesulitan, jawab: tickedOf(RANAH, jawaban, optionsOf(bahasa, 'kesulitan', RANAH)) },
     { tanya: formulir.hamil, jawab: said('hamil_bulan') },
     { tanya: formulir.caraLain, jawab: tickedOf(WAYS, jawaban, formulir.caraLainKata) },
     { tanya: formulir.telepon, jawab: said('telepon') },
@@ -60,8 +71,8 @@ function tellPaper(jawaban: Partial<TypedSheet>, wilayah: WilayahList): Statemen
   return rows.filter(({ jawab }) => jawab !== '')
 }
 
-function sayLahir({ hari = '', bulan = '', tahun = '', lahir_tidak_tahu }: Partial<TypedSheet>): string {
-  if (lahir_tidak_tahu === YA) return wordsIn('id').formulir.lahirTidakTahu
+function sayLahir(bahasa: Bahasa, { hari = '', bulan = '', tahun = '', lahir_tidak_tahu }: Partial<TypedSheet>): string {
+  if (lahir_tidak_tahu === YA) return wordsIn(bahasa).formulir.lahirTidakTahu
   return [hari, bulan, tahun].filter(Boolean).join('-')
 }
 

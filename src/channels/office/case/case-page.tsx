@@ -1,3 +1,5 @@
+import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
 import type { TakenStep } from '../../../core/perkara/read-steps.ts'
@@ -71,7 +73,7 @@ export function CasePage({
         </span>
       </div>
       <div class="row">
-        <h1>{title}</h1>
+        <h1 lang={langOf(title)}>{title}</h1>
         <span class="tag info">{say(`status.${status}`)}</span>
         <span class="dim">
           {[
@@ -86,7 +88,7 @@ export function CasePage({
           <a href={`/petugas/individu/${perkara.individu_id}?keperluan=diperiksa`}>{say('orang.buka')}</a>
         )}
       </div>
-      {wish && <p class="note warn">{say('yang_diminta', { kata: wish })}</p>}
+      {wish && <p class="note warn">{say('yang_diminta', { kata: '' })}<Marked text={wish} /></p>}
       {others.length > 0 && <p class="note info">{say('juga_dibuka', { nama: others.join(', ') })}</p>}
       {again && <NotTaken sent={again} errors={form.errors} />}
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
@@ -200,7 +202,9 @@ function Steps({ perkara_id, steps }: StepsProps) {
               </td>
               <td>{say(`status.${ke}`)}</td>
               <td class="said">
-                {[alasan && (findWords(`alasan.${alasan}`) ?? alasan), kata].filter(Boolean).join('. ')}
+                {alasan && <Marked text={findWords(`alasan.${alasan}`) ?? alasan} />}
+{alasan && kata && '. '}
+{kata && <Marked text={kata} />}
               </td>
             </tr>
           ))}
@@ -216,7 +220,7 @@ function Recorded({ perkara_id, pencatatan }: { perkara_id: string; pencatatan: 
   const [pertama, kedua] = petugas
   return (
     <>
-      {say('pencatatan.riwayat', { pihak, nomor, hari: formatTanggal('id', tanggal), pertama, kedua })}{' '}
+      {say('pencatatan.riwayat', { pihak, nomor, hari: formatTanggal(bahasaShown(), tanggal), pertama, kedua })}{' '}
       {berkas !== null && <a href={documentHref(perkara_id, pencatatan_id)}>{say('pencatatan.unduh')}</a>}
     </>
   )

@@ -4,6 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { noteEnglish } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Look } from '../../../core/perkara/look.ts'
@@ -69,7 +70,7 @@ export async function readCase(
     options: prepared?.isWaiting ? options.filter(({ step }) => step.peran !== 'luar') : options,
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
-    title: look.title ?? `${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`,
+    title: look.title ?? noteEnglish(`${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`),
     look: { ...look, sections: [...sides, ...look.sections] },
     steps: isNeighbour ? steps.map(hideWords(options)) : steps,
     others: await findOthers(act, perkara),

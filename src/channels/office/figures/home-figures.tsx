@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { bahasaShown } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../platform/web/words/format.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findNilai, findNilaiInside, type Nilai } from '../../../measures/indikator/find-indikator.ts'
 import { CASE_READERS, casesPath, triwulanOf } from '../../../measures/indikator/indikator.ts'
@@ -29,13 +30,14 @@ export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<Ow
   const periode = [...(await findCounted(act)).keys()].toSorted().at(-1) ?? null
   const inside =
     periode === null || kode.length === 4 ? [] : await findNilaiInside(act, periode, kode, COMPARED)
-  const nama = nameCounted('id', wilayah, kode, regenciesOf(inside))
+  const nama = nameCounted(bahasaShown(), wilayah, kode, regenciesOf(inside))
   return { kode, nama, periode, all, inside, nameOf: (one) => wilayah.nama(one) }
 }
 
 /** The same figures as the public sees; here each one leads to the cases behind it. */
 export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFigures) {
-  const { angka } = wordsIn('id')
+  const bahasa = bahasaShown()
+  const { angka } = wordsIn(bahasa)
   if (periode === null)
     return (
       <section class="card">
@@ -44,13 +46,13 @@ export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFig
       </section>
     )
   const hrefOf = (nilai: Nilai) =>
-    casesPath({ ...nilai, kode_wilayah: nilai.kode_wilayah || kode }) ?? '/survei'
-  const shown = { bahasa: 'id', periode, all, hrefOf } as const
-  const placeHref = (one: string) => `/angka/${periode}${one && `/${one}`}`
+    casesPath({ ...nilai, kode_wilayah: nilai.kode_wilayah || kode }) ?? addressOf(bahasa, '/survei')
+  const shown = { bahasa, periode, all, hrefOf }
+  const placeHref = (one: string) => addressOf(bahasa, `/angka/${periode}${one && `/${one}`}`)
   const triwulan = triwulanOf(periode)
   return (
     <Figures>
-      <p class="ukuran__tempat">{`${nama} · ${formatPeriode('id', periode)}`}</p>
+      <p class="ukuran__tempat">{`${nama} · ${formatPeriode(bahasa, periode)}`}</p>
       <LimaT {...shown} />
       <CorongSection {...shown} />
       <Regions {...shown} kode={kode} inside={inside} nameOf={nameOf} placeHref={placeHref} />
@@ -59,7 +61,7 @@ export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFig
           {say('angka.semua')}
         </a>
         <a class="plain" href={`/angka/kajian/${triwulan}/${kode || 'indonesia'}/zip`}>
-          {say('angka.kajian', { triwulan: sayTriwulan('id', triwulan) })}
+          {say('angka.kajian', { triwulan: sayTriwulan(bahasa, triwulan) })}
         </a>
       </p>
     </Figures>

@@ -1,6 +1,7 @@
 import { isOpen, type Place, closeOf } from '../../../core/periode/periode.ts'
 import { dateOf, nextPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { zoneOfReader } from '../../../platform/lib/local-time.ts'
+import { bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
 import { say } from './words.ts'
 
 /** From this number of days on, the deadline is highlighted. */
@@ -29,16 +30,18 @@ export function daysUntil(now: Date, then: Date): number {
 }
 
 const WIB = { timeZone: 'Asia/Jakarta' } as const
-const DAY = new Intl.DateTimeFormat('id', { ...WIB, day: 'numeric', month: 'short' })
+const LOCALES = { id: 'id', en: 'en-GB' } as const
+const DAY = { ...WIB, day: 'numeric', month: 'short' } as const
+const DAYS = { id: new Intl.DateTimeFormat(LOCALES.id, DAY), en: new Intl.DateTimeFormat(LOCALES.en, DAY) }
 const MINUTE = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const
 
 /** "17 Des" */
 export function formatDay(at: Date): string {
-  return DAY.format(at)
+  return noteEnglish(DAYS[bahasaShown()].format(at))
 }
 
 /** "17 Des, 23.59 WIB", or for an officer in Papua "18 Des, 01.59 WIT". */
 export function formatMinute(at: Date): string {
   const { timeZone, label } = zoneOfReader()
-  return `${at.toLocaleString('id', { ...MINUTE, timeZone })} ${label}`
+  return noteEnglish(`${at.toLocaleString(LOCALES[bahasaShown()], { ...MINUTE, timeZone })} ${label}`)
 }

@@ -1,3 +1,5 @@
+import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
+import { contentIn, Marked } from './in-language.tsx'
 import type { Cell, PetaView, Section } from '../../../core/perkara/look.ts'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { say } from './words.ts'
@@ -8,7 +10,7 @@ export function Sections({ sections }: { sections: readonly Section[] }) {
   return sections.map((section) =>
     section.isFolded ? (
       <details class="folded">
-        <summary>{section.title}</summary>
+        <summary lang={langOf(section.title)}>{section.title}</summary>
         <Card {...section} />
       </details>
     ) : (
@@ -17,9 +19,16 @@ export function Sections({ sections }: { sections: readonly Section[] }) {
   )
 }
 
-function Card({ title, columns, rows, next, peta, isFolded }: Section) {
+/** On an English page, a section whose title has no English is Indonesian throughout. */
+function Card(section: Section) {
+  const own = { class: 'card slide', tabIndex: 0, 'aria-label': section.title }
+  const content = <Content {...section} />
+  return langOf(section.title) ? <section {...own} {...contentIn('id', content)} /> : <section {...own}>{content}</section>
+}
+
+function Content({ title, columns, rows, next, peta, isFolded }: Section) {
   return (
-    <section class="card slide" tabIndex={0} aria-label={title}>
+    <>
       {!isFolded && <h2>{title}</h2>}
       {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
@@ -29,7 +38,7 @@ function Card({ title, columns, rows, next, peta, isFolded }: Section) {
             <thead>
               <tr>
                 {columns.map((name) => (
-                  <th scope="col">{name}</th>
+                  <th scope="col" lang={langOf(name)}>{name}</th>
                 ))}
               </tr>
             </thead>
@@ -42,11 +51,11 @@ function Card({ title, columns, rows, next, peta, isFolded }: Section) {
         </table>
       )}
       {next && (
-        <a href={next.href} {...(next.atOnce && { 'data-load': '' })}>
+        <a href={next.href} lang={langOf(next.text)} {...(next.atOnce && { 'data-load': '' })}>
           {next.text}
         </a>
       )}
-    </section>
+    </>
   )
 }
 
@@ -81,8 +90,8 @@ function hasShortHeads(rows: Section['rows']): boolean {
 }
 
 /** Formats a cell that contains a date. */
-function tellDate(text: string): string {
-  return /^\d{4}-\d\d-\d\d$/.test(text) ? formatTanggal('id', text) : text
+function tellDate(text: string) {
+  return /^\d{4}-\d\d-\d\d$/.test(text) ? formatTanggal(bahasaShown(), text) : <Marked text={text} />
 }
 
 /** Without column names, the first cell is the heading of the row. */
@@ -115,8 +124,8 @@ export function CellText({ cell }: { cell: Cell }) {
   const shown = image ? <img src={image} alt={text} loading="lazy" width="120" height="90" /> : text
   return (
     <>
-      {href === undefined ? tellDate(text) : <a href={href}>{shown}</a>}
-      {tag !== undefined && <span class={`tag ${tone}`}>{tag}</span>}
+      {href === undefined ? tellDate(text) : <a href={href} lang={langOf(text)}>{shown}</a>}
+      {tag !== undefined && <span class={`tag ${tone}`} lang={langOf(tag)}>{tag}</span>}
     </>
   )
 }

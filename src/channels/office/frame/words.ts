@@ -1,7 +1,10 @@
+import { addPhrases, bahasaShown, fillText, noteEnglish, phrase, type Values } from '../../../platform/lib/language.ts'
 import { PROBLEMS } from '../../../platform/lib/problem.ts'
+import { listWordKeys, textOf } from '../../../platform/web/words/words.ts'
 import { COLUMNS } from '../../../benefits/penyerahan/columns.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { INPUT_WORDS } from '../../../measures/rencana/inputs.ts'
+import ENGLISH from './words.en.json' with { type: 'json' }
 import WORDS from './words.json' with { type: 'json' }
 
 /** With the name of each programme, as its file has it, of each column of a hand-over, and of the planner's inputs. */
@@ -11,22 +14,29 @@ const words: Readonly<Record<string, string>> = {
   ...INPUT_WORDS,
   ...WORDS,
 }
-type Values = Readonly<Record<string, string | number>>
+const english: Readonly<Record<string, string>> = ENGLISH
+
+// the reasons and problems that citizens read too are translated once, for them
+addPhrases(
+  listWordKeys()
+    .filter((key) => /^(alasan|masalah)\./.test(key))
+    .map((key) => [textOf('id', key), textOf('en', key)]),
+)
 
 /**
  * The text of the first key that has one, so a specific text comes before a general one. Keys are made of names in
  * the program: `verifyUsulan.layak`, `alasan.mampu`, `status.layak`. In a text, `{peran}` is replaced by the text of
- * `peran.<value>`.
+ * `peran.<value>`. On an English page it is the English of the same key, if words.en.json has it.
  */
 export function findWords(keys: string | readonly string[], values: Values = {}): string | undefined {
-  const found = [keys]
-    .flat()
-    .map((key) => words[key])
-    .find((text) => text !== undefined)
-  return found?.replace(
-    /\{(\w+)\}/g,
-    (_, name: string) => words[`${name}.${values[name]}`] ?? String(values[name] ?? ''),
-  )
+  const key = [keys].flat().find((one) => words[one] !== undefined)
+  if (key === undefined) return undefined
+  const translation = bahasaShown() === 'en' ? english[key] : undefined
+  const text = fillText(translation ?? words[key] ?? '', (name) => {
+    const inner = `${name}.${values[name]}`
+    return (translation && english[inner]) ?? words[inner] ?? values[name]
+  })
+  return translation === undefined ? text : noteEnglish(text)
 }
 
 /** The same; when no key has a text, returns the last key. */
@@ -42,5 +52,6 @@ const said: Readonly<Record<string, { pesan: string }>> = PROBLEMS
  */
 export function sayFault(fault: string): string {
   const [key = '', tertulis = '', maksud = ''] = fault.split('=')
-  return said[key.replace(/^masalah\./, '')]?.pesan ?? say(key, { tertulis, maksud })
+  const problem = said[key.replace(/^masalah\./, '')]
+  return problem ? phrase(problem.pesan) : say(key, { tertulis, maksud })
 }

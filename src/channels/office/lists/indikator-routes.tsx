@@ -1,11 +1,13 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { type Static, Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { phrase, bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { runPage } from '../frame/run-page.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/web/words/format.ts'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
@@ -55,10 +57,10 @@ export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void
     .get('/petugas/indikator/:indikator', { schema }, async (request, reply) => {
       const actor = requireActor(request)
       if (!CASE_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-      const html = await runAct(deps, actor, async (act) => {
+      const html = await runPage(deps, request, async (act) => {
         const frame = await readFrame(act, deps, atOf(request))
         const nilai = await readNilai(act, request.params.indikator, request.query)
-        const { nama, arti, cara } = sayIndikator('id', nilai.kode)
+        const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode)
         const behind =
           nilai.kode_wilayah.length < KABKOTA
             ? [await lookInside(act, deps, nilai)]
@@ -106,21 +108,23 @@ async function readNilai(act: Act, typed: string, asked: Static<typeof Asked>): 
 function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
   const { periode, kode_wilayah, program, kelompok } = nilai
   const time = isTriwulan(periode)
-    ? `Triwulan ${periode.slice(-1)} ${periode.slice(0, 4)}`
-    : formatPeriode('id', periode)
+    ? phrase('Triwulan {nomor} {tahun}', { nomor: periode.slice(-1), tahun: periode.slice(0, 4) })
+    : formatPeriode(bahasaShown(), periode)
   const place = kode_wilayah === '' ? say('indikator.semua_daerah') : wilayah.nama(kode_wilayah)
   const rows = [
     [say('indikator.angka'), tellNilai(nilai)],
     ...(program === '' ? [] : [[say('indikator.program'), nameOfProgram(program)]]),
-    ...(kelompok === '' ? [] : [[say('indikator.siapa'), sayLabel('id', kelompok)]]),
+    ...(kelompok === '' ? [] : [[say('indikator.siapa'), noteEnglish(sayLabel(bahasaShown(), kelompok))]]),
   ]
-  return { title: `${place}, ${time}`, rows }
+  return { title: `${place}, ${noteEnglish(time)}`, rows }
 }
 
 function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
-  if (keadaan === 'tidak_diketahui') return sayLabel('id', keadaan)
-  const part = bagian ? bagian.toLocaleString('id') : sayLabel('id', 'di_bawah')
-  return `${part} dari ${dari.toLocaleString('id')}${keadaan === 'ada' ? ` (${persen?.toLocaleString('id')}%)` : ''}`
+  const bahasa = bahasaShown()
+  if (keadaan === 'tidak_diketahui') return noteEnglish(sayLabel(bahasa, keadaan))
+  const part = bagian ? bagian.toLocaleString(bahasa) : sayLabel(bahasa, 'di_bawah')
+  const counts = phrase('{jumlah} dari {semua}', { jumlah: part, semua: dari.toLocaleString(bahasa) })
+  return `${counts}${keadaan === 'ada' ? ` (${persen?.toLocaleString(bahasa)}%)` : ''}`
 }
 
 async function lookInside(
@@ -156,7 +160,7 @@ async function lookCases(
   const page = Number(asked.halaman ?? 1)
   const { rows = [], hasMore = false } = (await findCases(act, key, { side, page })) ?? {}
   const hrefOf = (sisi: Side, halaman: number) => `${casesPath(key)}&sisi=${sisi}&halaman=${halaman}`
-  const titleOf = (sisi: Side) => `${say(`indikator.${sisi}`)}: ${sayIndikator('id', key.kode).nama}`
+  const titleOf = (sisi: Side) => `${say(`indikator.${sisi}`)}: ${sayIndikator(bahasaShown(), key.kode).nama}`
   const other = side === 'bagian' ? 'sisa' : 'bagian'
   const cells = rows.map((row) => [
     personOf(act, row),

@@ -1,3 +1,4 @@
+import { langOf } from '../../../platform/lib/language.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
@@ -166,7 +167,7 @@ function Places({ jenis, query, places }: QueuePageProps) {
         <select name="wilayah" id="wilayah">
           <option value="">{say('semua_wilayah')}</option>
           {places.map(({ value, text }) => (
-            <option value={value} selected={value === wilayah}>
+            <option value={value} selected={value === wilayah} lang={langOf(text)}>
               {text}
             </option>
           ))}

@@ -1,4 +1,6 @@
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { langOf } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Lines } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay } from '../frame/clock.ts'
@@ -44,11 +46,11 @@ export function Rows(props: RowsProps) {
                   </td>
                 )}
                 <td>
-                  <a href={caseHref(perkara_id, query)}>{titleOf(perkara_id)}</a>
+                  <a href={caseHref(perkara_id, query)}><Marked text={titleOf(perkara_id)} /></a>
                   <Note text={lines.get(perkara_id)?.note} />
                 </td>
                 <td>
-                  {villageOf(kode_desa)[0]}
+                  <Marked text={villageOf(kode_desa)[0] ?? ''} />
                   <Note text={villageOf(kode_desa)[1]} />
                 </td>
                 {columns.map((name, n) => (
@@ -93,7 +95,7 @@ function Head(props: { columns: readonly string[]; hasStatus: boolean; hasBoxes:
           <th scope="col">{say(`kolom.${key}`)}</th>
         ))}
         {columns.map((name) => (
-          <th scope="col">{name}</th>
+          <th scope="col" lang={langOf(name)}>{name}</th>
         ))}
         {hasStatus && <th scope="col">{say('kolom.keadaan')}</th>}
         <th scope="col" class="n">
@@ -114,7 +116,7 @@ function Box({ perkara_id, title }: { perkara_id: string; title: string }) {
 }
 
 function Note({ text }: { text: string | undefined }) {
-  return text ? <span class="hint">{text}</span> : null
+  return text ? <span class="hint" lang={langOf(text)}>{text}</span> : null
 }
 
 /** The remaining days, or how late the case is. */

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Problem } from '../../../platform/lib/problem.ts'
+import { phrase, bahasaShown } from '../../../platform/lib/language.ts'
 import type { Typed } from '../../../core/petugas/sign-in.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -9,7 +10,7 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { say } from '../frame/words.ts'
 
-/** Officers' pages before sign-in: in the public layout, and only in Indonesian. */
+/** Officers' pages before sign-in: in the public layout. */
 export function DoorPage(props: {
   context: PageContext
   judul: string
@@ -18,11 +19,11 @@ export function DoorPage(props: {
   children?: ComponentChildren
 }) {
   const { judul, problem, kembali = '/petugas/masuk', children } = props
-  const context = { ...props.context, bahasa: 'id' } as const
+  const context = { ...props.context, bahasa: bahasaShown() }
   const href = problem?.data.isian === undefined ? '#isi' : `#${problem.data.isian}`
   return (
     <Page context={context} judul={judul} hasError={problem !== undefined} kembali={kembali}>
-      {problem && <ErrorSummary title={problem.pesan} list={[{ text: problem.langkah, href }]} />}
+      {problem && <ErrorSummary title={phrase(problem.pesan)} list={[{ text: phrase(problem.langkah), href }]} />}
       <h1 class="govuk-heading-l">{judul}</h1>
       {children}
     </Page>
@@ -115,7 +116,7 @@ export function PasswordPage(props: FieldsProps & { context: PageContext }) {
 export function PasswordFields(props: FieldsProps & { autocomplete: 'current-password' | 'new-password' }) {
   const { problem, typed = {}, autocomplete } = props
   const errorOf = (name: string) =>
-    problem?.data.isian === name ? { text: problem.pesan, prefix: say('masuk.galat') } : undefined
+    problem?.data.isian === name ? { text: phrase(problem.pesan), prefix: say('masuk.galat') } : undefined
   const isNew = autocomplete === 'new-password'
   return (
     <>

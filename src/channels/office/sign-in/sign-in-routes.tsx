@@ -11,6 +11,7 @@ import { readSessionCookie, requireActor, setSessionCookie } from '../../../plat
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { addressForPasskeys, type PasskeyOrigin, readPasskeyBody } from '../../../platform/keys/passkey.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { showAsChosen } from '../../../platform/http/office-language.ts'
 import type { Instansi } from '../../../core/petugas/akun-instansi.ts'
 import { isOwnBrowser } from '../../../core/petugas/akun-store.ts'
 import { type Begun, endSession, switchRole } from '../../../core/petugas/session-store.ts'
@@ -147,5 +148,5 @@ function addRoles(app: FastifyInstance, { db }: SignInDeps): void {
 }
 
 export function sendDoor(reply: FastifyReply, page: VNode, status = 200): FastifyReply {
-  return sendAnswer(reply, htmlAnswer(renderPage(page), status))
+  return sendAnswer(reply, htmlAnswer(showAsChosen(reply.request, () => renderPage(page)), status))
 }

@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { phrase } from '../../../platform/lib/language.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { findInvited, type Invited } from '../../../core/petugas/penelaah-store.ts'
@@ -31,7 +32,7 @@ export async function lookStuck(
   const rows = shown.map((one): Cell[] => [
     tellCases(one),
     wilayah.nama(one.kode_desa),
-    say('buntu.perlu', { siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(' atau ') }),
+    say('buntu.perlu', { siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${phrase('atau')} `) }),
     tellRemedy(
       one,
       invited.find(({ perkara_id }) => perkara_id === one.perkara_id),

@@ -8,7 +8,6 @@ import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
-import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -74,7 +73,6 @@ const RowBody = Type.Object({
  */
 export function imporRoutes(deps: ImporDeps): (app: FastifyInstance) => void {
   return (app) => {
-    addIndonesianOnly(app, IMPOR)
     app.register(async (scope) => {
       scope.addContentTypeParser(UPLOAD_TYPES, (_, payload, done) => done(null, payload))
       acceptFiles(scope)

@@ -63,6 +63,10 @@ export function wordsIn(bahasa: Bahasa): Words {
   return WORDS[bahasa]
 }
 
+export function listWordKeys(): WordKey[] {
+  return Object.keys(ID) as WordKey[]
+}
+
 /** One text by its name. */
 export function textOf(bahasa: Bahasa, key: WordKey): string {
   return CATALOGUES[bahasa][key]

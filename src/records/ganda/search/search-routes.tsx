@@ -3,7 +3,6 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import type { Database } from '../../../platform/db/pool.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
@@ -46,7 +45,6 @@ const EMPTY: CariIsian = { nama: '', lahir: '', wilayah: '', tempat: '' }
 export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
   const desa = new CariDesa(deps.wilayah)
   return (app) => {
-    addIndonesianOnly(app, CARI)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(CARI, async (request, reply) => {
       const props = propsOf(deps, request, EMPTY)

@@ -1,0 +1,65 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
+import ENGLISH from './english.json' with { type: 'json' }
+
+/** The languages of the officers' pages. */
+export type OfficeBahasa = 'id' | 'en'
+export type Values = Readonly<Record<string, string | number>>
+
+/** Only while a page is shown in English: the texts that were translated for it. */
+const translated = new AsyncLocalStorage<Set<string> | undefined>()
+
+/** English for the texts that stand in the code, by their Indonesian words. */
+const PHRASES = new Map<string, string>(Object.entries(ENGLISH))
+
+/** Adds texts that another catalogue has translated already. */
+export function addPhrases(pairs: readonly (readonly [indonesian: string, english: string])[]): void {
+  for (const [text, english] of pairs) if (!PHRASES.has(text)) PHRASES.set(text, english)
+}
+
+/**
+ * Reads and renders a page in a language. Never take an act inside: what it stores, prints or sends is Indonesian, whoever
+ * pressed the button.
+ */
+export function showIn<T>(bahasa: OfficeBahasa, show: () => T): T {
+  if (bahasa === bahasaShown()) return show()
+  return translated.run(bahasa === 'en' ? new Set() : undefined, show)
+}
+
+/** Indonesian, except inside `showIn('en', ...)`. */
+export function bahasaShown(): OfficeBahasa {
+  return translated.getStore() ? 'en' : 'id'
+}
+
+/**
+ * One of the program's own Indonesian texts in the language of the page, or unchanged when english.json lacks it. What
+ * people wrote goes into `values`, never into `text`.
+ */
+export function phrase(text: string, values?: Values): string {
+  const english = translated.getStore() && PHRASES.get(text)
+  if (!english) return values ? fillText(text, (name) => values[name]) : text
+  return noteEnglish(values ? fillText(english, (name) => values[name]) : english)
+}
+
+/** Fills `{nama}`. For English plurals, `{hari|day|days}` is the first word when the value is 1, else the second. */
+export function fillText(text: string, valueOf: (name: string) => string | number | undefined): string {
+  return text.replace(/\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g, (_, name: string, one?: string, many?: string) => {
+    const value = String(valueOf(name) ?? '')
+    return (value === '1' ? one : many) ?? value
+  })
+}
+
+/** Notes that a text is in the language of the page, so that `langOf` does not mark it. */
+export function noteEnglish(text: string): string {
+  translated.getStore()?.add(text)
+  return text
+}
+
+/**
+ * The `lang` attribute of a text on an English page: 'id' unless it, or a part of it between punctuation, was translated.
+ * So names, notes and texts without English are marked.
+ */
+export function langOf(text: string): 'id' | undefined {
+  const known = translated.getStore()
+  if (!known || known.has(text.trim()) || !/\p{L}{2}/u.test(text)) return undefined
+  return text.split(/[.,:;] | · |\n| ?[()]/).some((part) => known.has(part)) ? undefined : 'id'
+}
