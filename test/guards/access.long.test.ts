@@ -69,7 +69,7 @@ const RESCUERS: readonly Role[] = [
 const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 
 /** The same page in another language, which redirects to the page itself. */
-const LANGUAGE = /^\w+ \/(en|jv|su)(\/|$)/
+const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
   /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase, bahasaShown } from '../../platform/lib/language.ts'
+import { bahasaShown, phrase } from '../../platform/lib/language.ts'
 import { NEIGHBOURS } from '../../records/individu/case-team.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -21,7 +21,7 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
   const rows = found
     .slice(0, MOST)
     .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal }) => [
-      ...[nameOfProgram(program), kata_pengirim ?? phrase(tellKeadaan(keadaan)), formatPeriode(periode)],
+      ...[nameOfProgram(program), kata_pengirim ?? tellKeadaan(keadaan), formatPeriode(periode)],
       ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString(bahasaShown())}`, lewat ?? '', tanggal],
     ])
   return [

@@ -3,12 +3,12 @@ import type { VNode } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
-import { runAct } from '../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import { openPerson } from '../../records/individu/open-person.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { showIn } from '../../platform/lib/language.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -39,6 +39,7 @@ import {
 } from './frame/office.ts'
 import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
 import { aloneFields, type FormBody, idOf, takeAlone, takeMarked } from './forms/take-form.ts'
+import { runPage } from './frame/run-page.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 
@@ -208,7 +209,7 @@ async function findMarkable(act: Act, declared: CaseAct, picked: readonly string
 function addNounPage(scope: FastifyInstance, deps: OfficeDeps, noun: string): void {
   scope.get(`/petugas/${noun}`, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
-    const html = await runAct(deps, actor, async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
       const acts = offered.filter((one) => one.noun === noun)
       if (acts.length === 0 && !isReader(noun, deps, act)) throw new Problem('sesi.peran_salah')
@@ -219,7 +220,8 @@ function addNounPage(scope: FastifyInstance, deps: OfficeDeps, noun: string): vo
       const standIns = offered.filter((one) => isStandIn(one, act.luar))
       const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
       const { cari = '' } = request.query
-      const look = (await deps.nouns[noun]?.(act, cari)) ?? { sections: [] }
+      // the tables of a noun have no English
+      const look = (await showIn('id', () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
       // a link to one thing searches for its id, which nobody should read
       const typed = Value.Check(Uuid, cari) ? '' : cari
       const find = cari !== '' || look.hasMore ? typed : undefined

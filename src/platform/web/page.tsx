@@ -9,7 +9,7 @@ import { DIAL } from './dial.ts'
 import { VERSI } from '../lib/version.ts'
 import { OFFLINE } from './client/offline.ts'
 import { formatTanggal } from './words/format.ts'
-import { addressOf, BAHASA, type Bahasa, fill, wordsIn } from './words/words.ts'
+import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from './words/words.ts'
 
 /** Who runs the service, and how people reach them. */
 export interface Service {
@@ -128,7 +128,7 @@ function Header({ context }: { context: PageContext }) {
   const languages = BAHASA.map((bahasa) => ({
     text: wordsIn(bahasa).bahasa,
     lang: bahasa,
-    href: bahasa === context.bahasa ? undefined : addressOf(bahasa, context.path),
+    href: bahasa === context.bahasa ? undefined : choiceAddress(bahasa, context.path),
   }))
   return (
     <header class="kepala">

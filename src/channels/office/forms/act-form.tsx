@@ -1,4 +1,6 @@
 import { type TProperties, Type } from 'typebox'
+import { phrase } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
@@ -101,7 +103,7 @@ function CaseSteps({
     <fieldset class="steps" id={`${at}langkah`}>
       {title !== undefined ? (
         <legend class="title">
-          <a href={`/petugas/kasus/${perkara.perkara_id}`}>{title}</a>
+          <a href={`/petugas/kasus/${perkara.perkara_id}`}><Marked text={title} /></a>
         </legend>
       ) : (
         <legend class="skip">{say('putuskan')}</legend>
@@ -189,7 +191,7 @@ function tellClosed(options: CaseRow['options']) {
       ? [
           {
             text: say([langkah, step.tindakan]),
-            why: findWords(`halangan.${problem.code}`, problem.data) ?? problem.message,
+            why: findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.message),
           },
         ]
       : [],

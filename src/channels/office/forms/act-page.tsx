@@ -1,4 +1,6 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { showIn } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { RINCIAN } from '../../../core/perkara/tell-table.ts'
@@ -10,7 +12,7 @@ import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { findWords, say } from '../frame/words.ts'
+import { findWords, say, sayValue } from '../frame/words.ts'
 
 /** The page of one act: for the cases that wait for it, for a new case, or for something that is not a case. */
 export function ActPage(props: {
@@ -130,7 +132,7 @@ export function tellUsul({ tindakan, waktu }: Pick<Usul, 'tindakan' | 'waktu'>):
 export function UsulCard(props: UsulView) {
   const { usul_id, noun, tindakan, isi, isMine, isOwn, page, sebab_penolakan } = props
   const said = Object.entries(isi).filter(([, value]) => !NOT_SAID.test(String(value)))
-  const rows: Cell[][] = said.map(([name, value]) => [say(name), say([`${name}.${value}`, String(value)])])
+  const rows: Cell[][] = said.map(([name, value]) => [say(name), sayValue(name, String(value))])
   if ('berkas_dokumen' in isi)
     rows.push([say('berkas_dokumen'), { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }])
   return (
@@ -143,7 +145,7 @@ export function UsulCard(props: UsulView) {
         </p>
       )}
       {sebab_penolakan !== null ? (
-        <p class="note warn">{say('usul_ditolak', { sebab: sebab_penolakan })}</p>
+        <p class="note warn">{say('usul_ditolak', { sebab: '' })}<Marked text={sebab_penolakan} /></p>
       ) : (
         <>
           {isMine ? <button class="send">{say('ambil')}</button> : <p class="dim">{say('menunggu_kedua')}</p>}
@@ -171,7 +173,7 @@ export function tellBody(
   return Object.entries(body).flatMap(([name, sent]): [string, string][] => {
     const told = [sent]
       .flat()
-      .map((one) => choices[name]?.find(({ value }) => value === one)?.text ?? say([`${name}.${one}`, one]))
+      .map((one) => choices[name]?.find(({ value }) => value === one)?.text ?? sayValue(name, one))
       .filter((text) => text !== '' && !NOT_SAID.test(text))
     return told.length > 0 && name !== 'tindakan' ? [[say(name), told.join(', ')]] : []
   })
@@ -205,7 +207,7 @@ export function DonePage(props: {
       {list && (
         <p>
           {say(`${list}.serahkan`)}{' '}
-          <a download={`${say(list)}.csv`} href={csvAddress(handed)}>
+          <a download={`${showIn('id', () => say(list))}.csv`} href={csvAddress(handed)}>
             {say('unduh_csv')}
           </a>
         </p>
@@ -217,7 +219,7 @@ export function DonePage(props: {
             return (
               <>
                 <dt class="dim">{say([`hasil.${name}`, name])}</dt>
-                <dd class="code">{say([`${name}.${value}`, value])}</dd>
+                <dd class="code"><Marked text={sayValue(name, value)} /></dd>
                 {hint && <dd>{hint}</dd>}
               </>
             )

@@ -1,7 +1,9 @@
 import type { Problem } from '../../../platform/lib/problem.ts'
+import { phrase } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
-import { findWords, say, sayFault } from '../frame/words.ts'
+import { findWords, say, sayFault, sayValue } from '../frame/words.ts'
 
 /** A form that was sent but could not be processed; the page shows all its values again. */
 export interface Sent {
@@ -30,11 +32,11 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
         {Object.entries(errors).map(([name, key]) => (
           <li>
             <a href={`#${anchorOf(name, body)}`}>{tellPlace(name, body)}</a>
-            {`: ${sayFault(key)}`}
+            : <Marked text={sayFault(key)} />
           </li>
         ))}
         {(problems.has('perkara.berubah') || problems.has('perkara.isi_lain')) &&
-          typed.map(([name, value]) => <li>{`${tellPlace(name, body)}: ${say([String(value)])}`}</li>)}
+          typed.map(([name, value]) => <li>{`${tellPlace(name, body)}: `}<Marked text={sayValue(name.split('.').at(-1) ?? '', String(value))} /></li>)}
       </ul>
     </div>
   )
@@ -43,8 +45,8 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
 function Said({ problem, more }: { problem: Problem; more: readonly Problem[] }) {
   return (
     <p>
-      <strong>{problem.pesan}</strong> {more.length > 0 && `(${more.length + 1}) `}
-      {problem.langkah}
+      <strong><Marked text={phrase(problem.pesan)} /></strong> {more.length > 0 && `(${more.length + 1}) `}
+      <Marked text={phrase(problem.langkah)} />
     </p>
   )
 }

@@ -1,10 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { isFileForm, readForm } from '../../../platform/http/upload.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { bahasaShown } from '../../../platform/lib/language.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
-import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
+import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { sendDoor } from '../sign-in/sign-in-routes.tsx'
 import type { SentBody } from './take-form.ts'
 import { say } from '../frame/words.ts'
 
@@ -21,7 +23,7 @@ export function addGate(scope: FastifyInstance): void {
     if (request.actor !== null) return
     if (request.routeOptions.url === HOME) return sendAnswer(reply, redirectAnswer(`${HOME}/masuk`))
     if (request.method === 'GET' && wantsPage(request))
-      return sendAnswer(reply, htmlAnswer(renderPage(<FirstPage context={pageContext(request)} />), 401))
+      return sendDoor(reply, <FirstPage context={pageContext(request)} />, 401)
     // checked before the body is read, so that only officers can upload files
     if (!isShortForm(request)) throw new Problem('sesi.tidak_ada')
   })
@@ -29,7 +31,7 @@ export function addGate(scope: FastifyInstance): void {
     if (request.actor !== null) return
     const body = await readSent(request)
     const page = <ExpiredPage context={pageContext(request)} path={request.url} body={body} />
-    return sendAnswer(reply, htmlAnswer(renderPage(page), 401))
+    return sendDoor(reply, page, 401)
   })
 }
 
@@ -55,7 +57,7 @@ async function readSent(request: FastifyRequest): Promise<SentBody> {
 /** For somebody who opens an officer's page without a session. */
 function FirstPage({ context }: { context: PageContext }) {
   return (
-    <Page context={{ ...context, bahasa: 'id' }} judul={say('masuk.perlu')}>
+    <Page context={{ ...context, bahasa: bahasaShown() }} judul={say('masuk.perlu')}>
       <h1 class="govuk-heading-l">{say('masuk.perlu')}</h1>
       <p class="govuk-body">{say('masuk.perlu_kata')}</p>
       <Button href={`${HOME}/masuk`}>{say('masuk.tombol')}</Button>
@@ -73,7 +75,7 @@ function ExpiredPage({ context, path, body }: { context: PageContext; path: stri
   )
   const files = Object.keys(body).filter((name) => Buffer.isBuffer(body[name]))
   return (
-    <Page context={{ ...context, bahasa: 'id' }} judul={say('masuk.berakhir')} hasError>
+    <Page context={{ ...context, bahasa: bahasaShown() }} judul={say('masuk.berakhir')} hasError>
       <h1 class="govuk-heading-l">{say('masuk.berakhir')}</h1>
       <p class="govuk-body">{say('masuk.berakhir_kata')}</p>
       <ol class="govuk-list govuk-list--number">

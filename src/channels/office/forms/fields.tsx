@@ -2,6 +2,8 @@ import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { langOf } from '../../../platform/lib/language.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { isUuid } from '../frame/office.ts'
 import { findWords, say, sayFault } from '../frame/words.ts'
@@ -106,7 +108,7 @@ function Field(props: FieldProps) {
       )}
       {error && (
         <strong class="galat" id={`${name}-galat`}>
-          {sayFault(error)}
+          <Marked text={sayFault(error)} />
         </strong>
       )}
     </>
@@ -159,7 +161,7 @@ function Chosen({ name, value, text }: { name: string; value: string; text: stri
   return (
     <>
       <input type="hidden" name={name} value={value} />
-      <output id={name}>{text ?? kodeOf(value)}</output>
+      <output id={name}><Marked text={text ?? kodeOf(value)} /></output>
     </>
   )
 }
@@ -201,7 +203,7 @@ function Group({ field, name, schema, form }: FieldProps): ComponentChildren {
   const typed = [form.body[name] ?? []].flat()
   return choicesOf(field, items, form).map(({ value, text }) => (
     <label class="pilih">
-      <input type="checkbox" name={name} value={value} checked={typed.includes(value)} /> {text}
+      <input type="checkbox" name={name} value={value} checked={typed.includes(value)} /> <Marked text={text} />
     </label>
   ))
 }
@@ -266,6 +268,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
           <option
             value={value}
             selected={typed === value}
+lang={langOf(text)}
             {...(field === 'alasan' && { 'data-kata': form.words?.[value] })}
           >
             {text}
@@ -278,7 +281,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
   if (format === 'date') return <input {...same} type="date" value={typed} />
   if (maxLength > ONE_LINE)
     return (
-      <textarea {...same} rows={maxLength > ONE_TEXT ? 12 : 3} maxLength={maxLength}>
+      <textarea {...same} rows={maxLength > ONE_TEXT ? 12 : 3} maxLength={maxLength} lang={langOf(typed ?? '')}>
         {typed}
       </textarea>
     )

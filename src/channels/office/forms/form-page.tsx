@@ -6,6 +6,8 @@ import { problemOfDatabase } from '../../../platform/db/constraint.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { showIn } from '../../../platform/lib/language.ts'
+import { showAsChosen, chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { findUsul } from '../../../core/perkara/usul-store.ts'
@@ -16,6 +18,7 @@ import type { Sent } from './again.tsx'
 import { readChoices } from './choices.ts'
 import { type OfficeFrame, readFrame } from '../frame/frame-store.ts'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
+import { runPage } from '../frame/run-page.ts'
 import type { Beside } from './sides.ts'
 import { PreviewPage, SignPage, type Told } from './sign-page.tsx'
 import {
@@ -98,12 +101,12 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
     const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
     const done = <DonePage {...{ frame, verdicts, next, list: slips }} />
-    return sendAnswer(reply, htmlAnswer(renderPage(done)))
+    return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(done))))
   })
 
   async function show(request: FormRequest, reply: FastifyReply, again?: Sent): Promise<FastifyReply> {
     const asked = (await page.ask?.(request)) ?? null
-    const html = await runAct(deps, requireActor(request), async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const frame = await readFrame(act, deps, atOf(request))
       return renderPage(await page.show(act, { request, frame, again, asked }))
     })
@@ -120,7 +123,7 @@ async function askToSign(
   { masalah }: Verdict,
 ): Promise<string> {
   const asked = await askTanda(deps, requireActor(request), String(masalah?.data['sidik']))
-  return runAct(deps, requireActor(request), async (act) => {
+  return runPage(deps, request, async (act) => {
     const frame = await readFrame(act, deps, atOf(request))
     const told = await tellSent(act, deps, page.acts, body)
     return renderPage(<SignPage frame={frame} body={body} asked={asked} {...told} />)
@@ -148,7 +151,7 @@ function againOf(body: FormBody, verdicts: readonly Verdict[], foto: string | un
 
 /** A list that was sent, where nothing is signed: the officer sees it before anything is done. */
 function previewList(deps: OfficeDeps, request: FormRequest, body: FormBody, list: AnyAct): Promise<string> {
-  return runAct(deps, requireActor(request), async (act) => {
+  return runPage(deps, request, async (act) => {
     requirePart(act, list)
     const frame = await readFrame(act, deps, atOf(request))
     const told = await tellSent(act, deps, [list], body)
@@ -161,7 +164,8 @@ async function tellSent(act: Act, deps: OfficeDeps, acts: readonly AnyAct[], bod
   const said = { ...(await readProposed(act, acts, body)), ...body }
   const choices = await readChoices(act, deps, acts.map(aloneFields), said)
   const [declared] = acts
-  const list = declared?.preview ? await declared.preview(act, readAlone(declared, body)) : []
+  // an act's own tables have no English
+  const list = await showIn('id', async () => (declared?.preview ? declared.preview(act, readAlone(declared, body)) : []))
   const own = Object.entries(said).filter(([, value]) => list.length === 0 || !String(value).includes('\n'))
   return { rows: tellBody(Object.fromEntries(own), choices), list }
 }
@@ -189,5 +193,6 @@ function refusalOf(error: unknown): { verdicts: Verdict[]; next: () => Promise<s
 /** What the frame of a page needs to know about the request. */
 export function atOf(request: FormRequest | FastifyRequest) {
   const path = request.url.split('?')[0] ?? '/petugas'
-  return { officer: requireActor(request), path, isDemo: request.server.isDemo }
+  const language = { bahasa: chosenBahasa(request), switchHref: switchAddress(request) }
+  return { officer: requireActor(request), path, isDemo: request.server.isDemo, language }
 }

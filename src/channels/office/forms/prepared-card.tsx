@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { Marked } from '../frame/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
@@ -7,7 +8,7 @@ import { isWaiting, type Prepared } from '../../../core/perkara/prepared-store.t
 import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { findWords, say } from '../frame/words.ts'
+import { say, sayValue } from '../frame/words.ts'
 
 /** The newest record that was prepared for a case and is not confirmed. */
 export interface PreparedView extends Prepared {
@@ -65,9 +66,8 @@ export function PreparedCard({ view, choices }: { view: PreparedView; choices: F
       )}
       {!view.isWaiting && (
         <p class="note warn">
-          {sebab_penolakan === null
-            ? say('pencatatan.usang')
-            : say('usul_ditolak', { sebab: sebab_penolakan })}
+          {say(sebab_penolakan === null ? 'pencatatan.usang' : 'usul_ditolak', { sebab: '' })}
+<Marked text={sebab_penolakan ?? ''} />
         </p>
       )}
     </form>
@@ -97,7 +97,7 @@ function tellValue(name: string, value: unknown, choices: FormState['choices']):
       .join(', ')
   const text = String(value)
   if (typeof value === 'boolean') return say(text)
-  return choices[name]?.find((choice) => choice.value === text)?.text ?? findWords(`${name}.${text}`) ?? text
+  return choices[name]?.find((choice) => choice.value === text)?.text ?? sayValue(name, text)
 }
 
 /** Where the document of a case's record is downloaded. */

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
 import { compareSides, type Side } from '../../../records/padan/compare-sides.ts'
 import { findLastAnswer, type LastAnswer } from '../../../records/padan/last-answer.ts'
 import { findOrangById } from '../../../records/padan/pemadanan-store.ts'
@@ -28,7 +29,7 @@ export function nikSide(nik: string | null, keadaan: DukcapilAnswer['keadaan']) 
 
 /** A value of a side in words. */
 export function tellValue(kolom: string, value: string): string {
-  if (kolom === 'tanggal_lahir') return value.length === 4 ? value : formatTanggal('id', value)
+  if (kolom === 'tanggal_lahir') return value.length === 4 ? value : noteEnglish(formatTanggal(bahasaShown(), value))
   return kolom === 'jenis_kelamin' ? say(`jenis_kelamin.${value}`) : value
 }
 

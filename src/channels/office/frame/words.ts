@@ -44,6 +44,16 @@ export function say(keys: string | readonly string[], values: Values = {}): stri
   return findWords(keys, values) ?? [keys].flat().at(-1) ?? ''
 }
 
+/** What a name in the program looks like, and no text of a person: `true`, `agak_sulit`, `verifyUsulan.layak`. */
+const CODE = /^(true|false|[a-z]+([A-Z]|[_.]\w)[\w.]*)$/
+const NOT_OPTIONS: readonly string[] = ['petunjuk', 'kosong', 'serahkan', 'tombol']
+
+/** The value of a field as its form showed it: an option in words, and what somebody typed as it is. */
+export function sayValue(name: string, value: string): string {
+  if (NOT_OPTIONS.includes(value)) return value
+  return findWords([`${name}.${value}`, ...(CODE.test(value) ? [value] : [])]) ?? value
+}
+
 const said: Readonly<Record<string, { pesan: string }>> = PROBLEMS
 
 /**

@@ -5,6 +5,7 @@ import { pageContext } from '../../../platform/http/page-context.ts'
 import { readCookie, setCookie } from '../../../platform/http/cookie.ts'
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { showAsChosen } from '../../../platform/http/office-language.ts'
 import { BACK_PATH, type Instansi, linkAkun, signInWithAkun } from '../../../core/petugas/akun-instansi.ts'
 import { getUndangan } from '../../../core/petugas/sign-in.ts'
 import { undanganPath } from '../../../core/petugas/undangan-store.ts'
@@ -47,7 +48,7 @@ export function instansiRoutes(deps: SignInDeps): (app: FastifyInstance) => void
       const begun = await (kode === ''
         ? signInWithAkun(deps, akun, device)
         : linkAkun(deps, kode, akun, device))
-      return sendOnward(request, reply, say('masuk.sudah_masuk'), await enter(deps.db, request, reply, begun))
+      return sendOnward(request, reply, showAsChosen(request, () => say('masuk.sudah_masuk')), await enter(deps.db, request, reply, begun))
     })
   }
 }
@@ -62,7 +63,7 @@ async function sendAway(
   const kirim = [takeRandom(RANDOM_BYTES).toString('base64url'), kode].filter(Boolean).join('.')
   const address = await instansi.ask(kirim)
   setCookie(request, reply, [COOKIE, kirim], FROM_THERE)
-  return sendOnward(request, reply, say('masuk.instansi', { nama: instansi.nama }), address)
+  return sendOnward(request, reply, showAsChosen(request, () => say('masuk.instansi', { nama: instansi.nama })), address)
 }
 
 /**

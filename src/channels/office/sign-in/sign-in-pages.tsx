@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { phrase, bahasaShown } from '../../../platform/lib/language.ts'
+import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
 import type { Typed } from '../../../core/petugas/sign-in.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -8,6 +8,7 @@ import { ErrorSummary } from '../../../platform/web/components/error-summary/err
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { addressOf } from '../../../platform/web/words/words.ts'
 import { say } from '../frame/words.ts'
 
 /** Officers' pages before sign-in: in the public layout. */
@@ -19,10 +20,11 @@ export function DoorPage(props: {
   children?: ComponentChildren
 }) {
   const { judul, problem, kembali = '/petugas/masuk', children } = props
-  const context = { ...props.context, bahasa: bahasaShown() }
+  // the switch of languages opens this page again, which signing out has no address for
+  const context = { ...props.context, bahasa: bahasaShown(), path: props.context.path.replace(/keluar$/, 'masuk') }
   const href = problem?.data.isian === undefined ? '#isi' : `#${problem.data.isian}`
   return (
-    <Page context={context} judul={judul} hasError={problem !== undefined} kembali={kembali}>
+    <Page context={context} judul={judul} hasError={problem !== undefined} kembali={addressOf(context.bahasa, kembali)}>
       {problem && <ErrorSummary title={phrase(problem.pesan)} list={[{ text: phrase(problem.langkah), href }]} />}
       <h1 class="govuk-heading-l">{judul}</h1>
       {children}

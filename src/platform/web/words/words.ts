@@ -93,6 +93,11 @@ export function addressOf(bahasa: Bahasa, path: string): string {
   return path === '/' ? `/${bahasa}` : `/${bahasa}${path}`
 }
 
+/** The address that chooses a language. Officers' pages keep the choice, so there Indonesian needs a prefix too. */
+export function choiceAddress(bahasa: Bahasa, path: string): string {
+  return path.startsWith('/petugas') ? `/${bahasa}${path}` : addressOf(bahasa, path)
+}
+
 /** The language of a path. */
 export function bahasaOf(path: string): Bahasa {
   const first = path.split(/[/?]/)[1]
