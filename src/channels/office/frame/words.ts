@@ -29,7 +29,7 @@ addPhrases(
  * `peran.<value>`. On an English page it is the English of the same key, if words.en.json has it.
  */
 export function findWords(keys: string | readonly string[], values: Values = {}): string | undefined {
-  const key = [keys].flat().find((one) => words[one] !== undefined)
+  const key = [keys].flat().find((one) => Object.hasOwn(words, one))
   if (key === undefined) return undefined
   const translation = bahasaShown() === 'en' ? english[key] : undefined
   const text = fillText(translation ?? words[key] ?? '', (name) => {

@@ -1,9 +1,8 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { type Static, Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { isHourly } from '../../../core/perkara/due.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
@@ -24,6 +23,7 @@ import {
   type OfficeDeps,
   sectionsOf,
 } from '../frame/office.ts'
+import { runPage } from '../frame/run-page.ts'
 import { hrefOf } from './queue-address.ts'
 import { ORDER_NAMES, readSorted } from './queue-order.ts'
 import { QueuePage } from './queue-page.tsx'
@@ -61,7 +61,7 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
     const { jenis } = of.kind
     typed.get(`/petugas/${jenis}`, { schema: { querystring: QUEUE_QUERY } }, async (request, reply) => {
       const { query } = request
-      const html = await runAct(deps, requireActor(request), async (act) => {
+      const html = await runPage(deps, request, async (act) => {
         const frame = await readFrame(act, deps, atOf(request))
         const waiting = frame.waiting.filter((one) => one.jenis === jenis)
         const { rows, last, marks } = await findPage(act, of, query, waiting)
@@ -173,7 +173,7 @@ function readKey(text: string) {
 
 function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
   scope.get('/petugas', async (request, reply) => {
-    const html = await runAct(deps, requireActor(request), async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const frame = await readFrame(act, deps, atOf(request))
       const turns = findTurns(
         act,

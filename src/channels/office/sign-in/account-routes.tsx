@@ -9,6 +9,8 @@ import { readSessionCookie, requireActor } from '../../../platform/http/session.
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { showAsChosen } from '../../../platform/http/office-language.ts'
+import { runPage } from '../frame/run-page.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import {
   confirmDevices,
@@ -54,7 +56,7 @@ export function addAccountPage(scope: FastifyInstance, deps: OfficeDeps): void {
     const devices = await listNewDevices(db, petugas_id)
     const sessions = await listSessions(db, petugas_id, cookie)
     const keys = await listKunci(db, petugas_id, cookie)
-    const html = await runAct(deps, requireActor(request), async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const frame = await readFrame(act, deps, atOf(request))
       const surel = await findSurel(act, petugas_id)
       return renderPage(<AccountPage {...{ frame, devices, sessions, keys, surel }} />)
@@ -103,11 +105,11 @@ async function sendNewDevice(
   const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
   if (kode instanceof Problem) {
     const asked = await askTanda(deps, actor, String(kode.data['sidik']))
-    const rows = [[say('akun'), say('akun.tambah')]] as const
+    const rows = () => [[say('akun'), say('akun.tambah')]] as const
     const body = { aksi: 'tambah', peristiwa_id }
-    return sendAnswer(reply, htmlAnswer(renderPage(<SignPage {...{ frame, body, rows, asked }} />)))
+    return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(<SignPage frame={frame} body={body} rows={rows()} asked={asked} />))))
   }
   const link = `${deps.asal?.origin ?? ''}${undanganPath(kode)}`
   const picture = await qrcode.toDataURL(link, { margin: 2 })
-  return sendAnswer(reply, htmlAnswer(renderPage(<AddDevicePage {...{ frame, link, picture }} />)))
+  return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(<AddDevicePage {...{ frame, link, picture }} />))))
 }

@@ -48,7 +48,7 @@ export function instansiRoutes(deps: SignInDeps): (app: FastifyInstance) => void
       const begun = await (kode === ''
         ? signInWithAkun(deps, akun, device)
         : linkAkun(deps, kode, akun, device))
-      return sendOnward(request, reply, showAsChosen(request, () => say('masuk.sudah_masuk')), await enter(deps.db, request, reply, begun))
+      return sendOnward(request, reply, 'masuk.sudah_masuk', await enter(deps.db, request, reply, begun))
     })
   }
 }
@@ -63,14 +63,15 @@ async function sendAway(
   const kirim = [takeRandom(RANDOM_BYTES).toString('base64url'), kode].filter(Boolean).join('.')
   const address = await instansi.ask(kirim)
   setCookie(request, reply, [COOKIE, kirim], FROM_THERE)
-  return sendOnward(request, reply, showAsChosen(request, () => say('masuk.instansi', { nama: instansi.nama })), address)
+  return sendOnward(request, reply, 'masuk.instansi', address, instansi.nama)
 }
 
 /**
  * A page that opens the next one by itself. After a redirect, browsers would still count the other site as the sender:
  * they would not follow our form there, and not send our session cookie on the way back.
  */
-function sendOnward(request: FastifyRequest, reply: FastifyReply, judul: string, href: string): FastifyReply {
+function sendOnward(request: FastifyRequest, reply: FastifyReply, key: string, href: string, nama = ''): FastifyReply {
+  const judul = showAsChosen(request, () => say(key, { nama }))
   reply.header('refresh', `0; url=${href}`)
   return sendDoor(reply, <OnwardPage context={pageContext(request)} {...{ judul, href }} />)
 }

@@ -1,0 +1,46 @@
+import OFFICE_EN from '../../src/channels/office/frame/words.en.json' with { type: 'json' }
+import OFFICE_ID from '../../src/channels/office/frame/words.json' with { type: 'json' }
+import PHRASES from '../../src/platform/lib/english.json' with { type: 'json' }
+import PUBLIC_EN from '../../src/platform/web/words/en.json' with { type: 'json' }
+import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json' }
+
+/** Placeholders, and what is typed as it stands: quoted values, the columns of a file, a command. */
+const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara)\b.*/gi
+
+function wordsOf(text: string): string[] {
+  return text.replace(LITERAL, ' ').toLowerCase().match(/\p{L}{2,}/gu) ?? []
+}
+
+/** The public's English pages keep some nouns of the law, so only their figures and forms count as English here. */
+const SHARED = Object.entries(PUBLIC_EN).flatMap(([key, text]) =>
+  /^(angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key) ? text : [],
+)
+const ENGLISH = new Set([...Object.values(OFFICE_EN), ...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
+const INDONESIAN = new Set(
+  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)].flatMap(wordsOf),
+).difference(ENGLISH)
+
+const VOID = /^(br|hr|img|input|link|meta)$/
+const SPOKEN = /\s(?:aria-label|placeholder|alt|title|data-tombol|data-kolom)="([^"]*)"/g
+
+/** The texts of a page, also those that only screen readers and scripts show, each with the language that it is marked with. */
+export function readTexts(html: string): { text: string; lang: string }[] {
+  const texts: { text: string; lang: string }[] = []
+  const open: string[] = []
+  const body = html.replace(/<(script|style)\b[^]*?<\/\1>|<!doctype html>/g, '')
+  for (const [, slash, name = '', rest = '', after = ''] of body.matchAll(/<(\/?)(\w+)([^>]*)>([^<]*)/g)) {
+    const lang = /\slang="(\w+)"/.exec(rest)?.[1] ?? open.at(-1) ?? ''
+    if (slash) open.pop()
+    else if (!VOID.test(name) && !rest.endsWith('/')) open.push(lang)
+    for (const [, text = ''] of rest.matchAll(SPOKEN)) texts.push({ text, lang })
+    if (after.trim() !== '') texts.push({ text: after.trim(), lang: open.at(-1) ?? '' })
+  }
+  return texts.map(({ text, lang }) => ({ text: text.replaceAll('&quot;', '"'), lang }))
+}
+
+/** The texts that have an Indonesian word and are not marked as Indonesian. `names`: people and places, which have no language. */
+export function findIndonesian(html: string, names: RegExp): string[] {
+  return readTexts(html)
+    .filter(({ text, lang }) => lang !== 'id' && wordsOf(text.replace(names, '')).some((word) => INDONESIAN.has(word)))
+    .map(({ text }) => text)
+}
