@@ -12,7 +12,7 @@ import { COLUMNS } from '../../benefits/penyerahan/columns.ts'
 import { INPUT_WORDS } from '../../measures/rencana/inputs.ts'
 import { ALASAN_SANGGAHAN } from '../../oversight/sanggahan/alasan.ts'
 import { TUGAS_PADAN } from '../../records/padan/tasks.ts'
-import { SECTIONS } from './features.ts'
+import { OFFICE_SECTIONS } from './features.ts'
 import { root } from './setara.ts'
 
 /** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
@@ -41,7 +41,7 @@ test('words.en.json has every text of words.json, and no other', () => {
 test('english.json has every problem, menu entry, reason and task', () => {
   const texts = [
     ...Object.values(PROBLEMS).flatMap(({ pesan, langkah }) => [pesan, langkah]),
-    ...SECTIONS.flatMap(({ nama, keterangan }) => [nama, keterangan]),
+    ...OFFICE_SECTIONS.flatMap(({ nama, keterangan }) => [nama, keterangan]),
     ...Object.values(ALASAN_SANGGAHAN).map(({ nama }) => nama),
     ...Object.values(TUGAS_PADAN).flatMap((one) => one?.tugas ?? []),
   ]
