@@ -17,8 +17,8 @@ const SHARED = Object.entries(PUBLIC_EN).flatMap(([key, text]) =>
 )
 const ENGLISH = new Set([...Object.values(OFFICE_EN), ...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
 const INDONESIAN = new Set(
-  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)].flatMap(wordsOf),
-).difference(ENGLISH)
+  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)].flatMap(wordsOf).filter((word) => !ENGLISH.has(word)),
+)
 
 const VOID = /^(br|hr|img|input|link|meta)$/
 const SPOKEN = /\s(?:aria-label|placeholder|alt|title|data-tombol|data-kolom)="([^"]*)"/g

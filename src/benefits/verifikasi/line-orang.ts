@@ -5,12 +5,12 @@ import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
 import { phrase } from '../../platform/lib/language.ts'
 import { findListedFakta } from '../../core/penduduk/list-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import type { Cell, Lines, LookLines } from '../../core/perkara/look.ts'
+import type { Lines, LookLines, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findMarks, type Mark } from './marks.ts'
 
 /** How a list tells a mark. The special path is not told: who reads over a shoulder need not know it. */
-export const TAGS: Readonly<Record<Exclude<Mark, 'khusus'>, Cell & { tag: string }>> = {
+export const TAGS: Readonly<Record<Exclude<Mark, 'khusus'>, { text: string; tag: string; tone: Tone }>> = {
   disabilitas: { text: '', tag: 'disabilitas', tone: 'info' },
   hamil: { text: '', tag: 'hamil', tone: 'info' },
   lansia: { text: '', tag: 'lansia', tone: 'info' },

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import type { SignedIn } from '../../../platform/http/session.ts'
+import { showIn } from '../../../platform/lib/language.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { tellClock } from './clock.ts'
@@ -16,12 +16,14 @@ export interface OfficeFrame extends Frame {
   usulLinks: readonly MenuLink[]
 }
 
+type At = Pick<Frame, 'officer' | 'path' | 'isDemo' | 'language'>
+
 /** The frame of a page, with the number of cases that wait for the officer, by kind and status. */
-export async function readFrame(
-  act: Act,
-  deps: OfficeDeps,
-  { officer, path, isDemo }: { officer: SignedIn; path: string; isDemo: boolean },
-): Promise<OfficeFrame> {
+export function readFrame(act: Act, deps: OfficeDeps, at: At): Promise<OfficeFrame> {
+  return showIn(at.language.bahasa, () => readParts(act, deps, at))
+}
+
+async function readParts(act: Act, deps: OfficeDeps, { officer, path, isDemo, language }: At): Promise<OfficeFrame> {
   const { kabkota } = act.actor
   const kinds = kindsOf(deps.acts)
   const turns = findTurns(
@@ -37,8 +39,8 @@ export async function readFrame(
   ]
   const menu = arrangeMenu(listPages(act, deps).map((page) => withCount(page, counts)))
   const place = placeOf(act.actor.tugas, deps)
-  const coach = await deps.findCoach?.(act.actor)
-  return { officer, place, clock: tellClock(act.now, tempat), menu, path, isDemo, coach, waiting, usulLinks }
+  const coach = await showIn('id', () => deps.findCoach?.(act.actor))
+  return { officer, place, clock: tellClock(act.now, tempat), menu, path, isDemo, language, coach, waiting, usulLinks }
 }
 
 function withCount(page: MenuLink, counts: readonly Omit<MenuLink, 'text'>[]): MenuLink {

@@ -1,9 +1,12 @@
 import type { ComponentChildren } from 'preact'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import type { SignedIn } from '../../../platform/http/session.ts'
+import { bahasaShown, langOf, type OfficeBahasa } from '../../../platform/lib/language.ts'
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import { textOf } from '../../../platform/web/words/words.ts'
 import { findGuide } from './guides.ts'
+import { contentIn, Marked } from './in-language.tsx'
 import { MOST_COUNTED } from './queue-store.ts'
 import { say } from './words.ts'
 
@@ -39,18 +42,43 @@ export interface Frame {
   /** The path of the page, to mark it in the menu. */
   path: string
   isDemo: boolean
+  /** The language that the officer chose, and the address of this page in the other one. */
+  language: { bahasa: OfficeBahasa; switchHref: string }
   /** Only in a practice register; null before the first exercise. */
   coach: Coach | null | undefined
 }
 
-/** The workbench: who is signed in, how long the month is open, the waiting work, and the page. */
-export function OfficePage(props: { frame: Frame; title: string; children: ComponentChildren }) {
+interface PageProps {
+  frame: Frame
+  title: string
+  children: ComponentChildren
+}
+
+/** A page in the workbench. The frame is in the chosen language, also around a page that exists only in Indonesian. */
+export function OfficePage({ frame, title, children }: PageProps) {
+  const { bahasa } = frame.language
+  const isTranslated = bahasa === bahasaShown()
+  const page = (
+    <Workbench frame={frame} title={title}>
+      {bahasa === 'en' && <LanguageNote isTranslated={isTranslated} />}
+      {isTranslated ? children : <div {...contentIn('id', children)} />}
+    </Workbench>
+  )
+  return isTranslated ? <html lang={bahasa}>{page}</html> : <html {...contentIn(bahasa, page)} />
+}
+
+function LanguageNote({ isTranslated }: { isTranslated: boolean }) {
+  return <p class="hint language-note">{say(isTranslated ? 'bahasa.sebagian' : 'bahasa.hanya')}</p>
+}
+
+/** Who is signed in, how long the month is open, the waiting work, and the page. */
+function Workbench(props: PageProps) {
   const { frame, title } = props
   return (
-    <html lang="id">
+    <>
       <head>
         <meta charset="utf-8" />
-        <title>{`${title} - Setara`}</title>
+        <title lang={langOf(title)}>{`${title} - Setara`}</title>
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta name="color-scheme" content="light dark" />
         <link rel="stylesheet" href={OFFICE_STYLE.path} />
@@ -66,6 +94,7 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
           <a class="help" href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>
             {say('panduan')}
           </a>
+          <OtherLanguage {...frame.language} />
           <span class={`clock ${frame.clock.isSoon ? 'warn' : 'info'}`}>{frame.clock.text}</span>
           <Who {...frame} />
         </header>
@@ -93,7 +122,17 @@ export function OfficePage(props: { frame: Frame; title: string; children: Compo
           </main>
         </div>
       </body>
-    </html>
+    </>
+  )
+}
+
+/** Named in its own language, for a reader who can't read this one. */
+function OtherLanguage({ bahasa, switchHref }: Frame['language']) {
+  const other = bahasa === 'en' ? 'id' : 'en'
+  return (
+    <a class="help" href={switchHref} hreflang={other} lang={other}>
+      {textOf(other, 'bahasa')}
+    </a>
   )
 }
 
@@ -159,16 +198,16 @@ function CoachBar({ coach }: { coach: Coach | null }) {
       </p>
       {coach?.isDone && (
         <p role="status">
-          <span class="tag good">{say('selesai')}</span> {coach.judul}.{' '}
+          <span class="tag good">{say('selesai')}</span> <Marked text={coach.judul} />.{' '}
           <a href="/petugas/latihan">{say('latihan.berikutnya')}</a>
         </p>
       )}
       {coach && !coach.isDone && (
         <details>
           <summary>
-            <strong>{coach.judul}.</strong> {coach.tugas} <u>{say('latihan.petunjuk')}</u>
+            <strong><Marked text={coach.judul} />.</strong> <Marked text={coach.tugas} /> <u>{say('latihan.petunjuk')}</u>
           </summary>
-          <p>{coach.petunjuk}</p>
+          <p lang={langOf(coach.petunjuk)}>{coach.petunjuk}</p>
         </details>
       )}
       {coach?.isReading && !coach.isDone && (
@@ -245,9 +284,7 @@ function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefine
   )
 }
 
-const NUMBER = new Intl.NumberFormat('id')
-
-/** "312", or "1.000+" when counting stopped there. */
+/** "312", or "400+" when counting stopped there. */
 export function tellCount(jumlah: number): string {
-  return jumlah >= MOST_COUNTED ? `${NUMBER.format(MOST_COUNTED)}+` : NUMBER.format(jumlah)
+  return jumlah >= MOST_COUNTED ? `${MOST_COUNTED}+` : String(jumlah)
 }

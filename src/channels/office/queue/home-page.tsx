@@ -1,3 +1,4 @@
+import { phrase } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
 import { HomeFigures, type OwnFigures } from '../figures/home-figures.tsx'
@@ -89,8 +90,8 @@ export function HomePage({
 function Pages({ sections }: Pick<HomePageProps, 'sections'>) {
   return sections.map(({ path, nama, jumlah, keterangan }) => (
     <p>
-      <a href={path}>{nama}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
-      <span class="dim">{keterangan}</span>
+      <a href={path}>{phrase(nama)}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
+      <span class="dim">{phrase(keterangan)}</span>
     </p>
   ))
 }
