@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { phrase } from '../../../platform/lib/language.ts'
 import type { MenuLink } from './frame.tsx'
 import {
   hasOwnPage,
@@ -24,11 +25,11 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
   const pages = [
     ...sections
       .filter(({ path }) => !path.includes('#'))
-      .map(({ path, nama }) => ({ href: path, text: nama })),
+      .map(({ path, nama }) => ({ href: path, text: phrase(nama) })),
     ...queues.map(({ kind }) => ({ href: `/petugas/${kind.jenis}`, text: say(`jenis.${kind.jenis}`) })),
     ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
     // a section with a fragment names some work on a page, and the page itself only for those who just read it
-    ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: nama })),
+    ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: phrase(nama) })),
   ]
   return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
 }
