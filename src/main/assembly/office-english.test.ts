@@ -71,7 +71,7 @@ test('a text without English stays Indonesian, and is marked so', () => {
     for (const text of [say('surat_tanya.desa'), phrase('Kalimat yang baru saja ditulis')]) assert.equal(langOf(text), 'id')
     assert.equal(say('surat_tanya.desa'), WORDS['surat_tanya.desa'])
     assert.equal(phrase('Kalimat baru tentang {nama}', { nama: 'Siti' }), 'Kalimat baru tentang Siti')
-    assert.equal(langOf(say('simpan')), undefined)
+    assert.equal(langOf(say('keluar')), undefined)
   })
 })
 

@@ -35,7 +35,7 @@ export function pageContext(request: FastifyRequest): PageContext {
   }
 }
 
-/** For an officer's page in the public layout, such as signing in: in the language that was chosen for the workbench. */
-export function doorContext(request: FastifyRequest): PageContext {
+/** For an officer's page that has English: in the language that was chosen for the workbench. */
+export function officeContext(request: FastifyRequest): PageContext {
   return { ...pageContext(request), bahasa: chosenBahasa(request) }
 }

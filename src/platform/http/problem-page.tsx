@@ -5,12 +5,12 @@ import { Page, type PageContext, renderPage } from '../web/page.tsx'
 import { type Answer, htmlAnswer } from './answer.ts'
 import { sayProblem } from './problem-words.ts'
 import { isOfficeAddress, showAsChosen } from './office-language.ts'
-import { doorContext, pageContext } from './page-context.ts'
+import { officeContext, pageContext } from './page-context.ts'
 
 /** A problem as a page for people, or as `application/problem+json` (RFC 9457) for programs. */
 export function problemAnswer(problem: Problem, request: FastifyRequest): Answer {
   if (wantsHtml(request)) {
-    const context = isOfficeAddress(request) ? doorContext(request) : pageContext(request)
+    const context = isOfficeAddress(request) ? officeContext(request) : pageContext(request)
     const page = <ProblemPage problem={problem} context={context} nomor={request.id} />
     return htmlAnswer(showAsChosen(request, () => renderPage(page)), problem.status)
   }

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { runAct } from '../../../platform/audit/act.ts'
+import { bahasaShown } from '../../../platform/lib/language.ts'
 import type { PageProps } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/web/words/words.ts'
 import { addGate } from './expired.tsx'
@@ -7,8 +8,6 @@ import { atOf } from './form-page.tsx'
 import { OfficePage } from '../frame/frame.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-
-const { umum } = wordsIn('id')
 
 type Routes = (app: FastifyInstance) => void
 
@@ -30,7 +29,9 @@ async function prepareBench(request: FastifyRequest, deps: OfficeDeps): Promise<
   const { actor, headers } = request
   if (actor === null || !headers.accept?.includes('text/html')) return
   const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
-  request.bench = ({ judul, hasError, kembali, children }: PageProps) => (
+  request.bench = ({ judul, hasError, kembali, children }: PageProps) => {
+    const { umum } = wordsIn(bahasaShown())
+    return (
     <OfficePage frame={frame} title={hasError ? `${umum.galat}: ${judul}` : judul}>
       <div class="plain-page">
         {kembali && kembali !== '/petugas' && <a href={kembali}>{`‹ ${umum.kembali}`}</a>}
@@ -38,4 +39,5 @@ async function prepareBench(request: FastifyRequest, deps: OfficeDeps): Promise<
       </div>
     </OfficePage>
   )
+}
 }

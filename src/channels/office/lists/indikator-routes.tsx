@@ -6,7 +6,7 @@ import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { phrase, bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, phrase } from '../../../platform/lib/language.ts'
 import { runPage } from '../frame/run-page.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/web/words/format.ts'
@@ -66,7 +66,7 @@ export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void
             ? [await lookInside(act, deps, nilai)]
             : await lookCases(act, deps, nilai, request.query)
         return renderPage(
-          <OfficePage frame={frame} title={nama}>
+          <OfficePage frame={frame} title={noteEnglish(nama)}>
             <h1>{nama}</h1>
             <p>{arti}</p>
             <Sections sections={[lookFigure(deps, nilai)]} />

@@ -1,3 +1,4 @@
+import { phrase } from '../../../platform/lib/language.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
@@ -30,22 +31,19 @@ interface CariProps {
  */
 export function CariPage(props: CariProps) {
   const { context, galat = {}, hasil, tasks = [] } = props
-  const judul = tasks.length > 0 ? 'Hasil pencarian' : 'Cari orang'
+  const judul = tasks.length > 0 ? phrase('Hasil pencarian') : phrase('Cari orang')
   const isTaskOnly = tasks.length > 0 && !hasil?.temuan.length
-  const list = Object.entries(galat).map(([name, text]) => ({ text, href: `#${name}` }))
+  const list = Object.entries(galat).map(([name, text]) => ({ text: phrase(text), href: `#${name}` }))
   return (
     <Page context={context} judul={judul} kembali="/petugas" hasError={list.length > 0}>
-      {list.length > 0 && <ErrorSummary title="Ada yang perlu diperbaiki" list={list} />}
+      {list.length > 0 && <ErrorSummary title={phrase('Ada yang perlu diperbaiki')} list={list} />}
       <h1 class="govuk-heading-l">{judul}</h1>
       {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
-      {isTaskOnly && <h2 class="govuk-heading-m">Cari orang</h2>}
-      {isTaskOnly && hasil && <p class="govuk-body">Tidak ditemukan orang dengan nama yang mirip.</p>}
-      <p class="govuk-body">
-        Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak
-        apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.
-      </p>
+      {isTaskOnly && <h2 class="govuk-heading-m">{phrase('Cari orang')}</h2>}
+      {isTaskOnly && hasil && <p class="govuk-body">{phrase('Tidak ditemukan orang dengan nama yang mirip.')}</p>}
+      <p class="govuk-body">{phrase('Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.')}</p>
       <CariForm {...props} />
     </Page>
   )
@@ -54,15 +52,12 @@ export function CariPage(props: CariProps) {
 /** What the search box answers to a role that searches for no people. */
 export function TasksPage({ context, tasks }: { context: PageContext; tasks: readonly FoundTask[] }) {
   return (
-    <Page context={context} judul="Hasil pencarian" kembali="/petugas">
-      <h1 class="govuk-heading-l">Hasil pencarian</h1>
+    <Page context={context} judul={phrase('Hasil pencarian')} kembali="/petugas">
+      <h1 class="govuk-heading-l">{phrase('Hasil pencarian')}</h1>
       {tasks.length > 0 ? (
         <Tasks tasks={tasks} />
       ) : (
-        <p class="govuk-body">
-          Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang
-          dan tiket tidak dicari.
-        </p>
+        <p class="govuk-body">{phrase('Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan tiket tidak dicari.')}</p>
       )}
     </Page>
   )
@@ -71,7 +66,7 @@ export function TasksPage({ context, tasks }: { context: PageContext; tasks: rea
 function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   return (
     <section id="tugas">
-      <h2 class="govuk-heading-m">Tugas</h2>
+      <h2 class="govuk-heading-m">{phrase('Tugas')}</h2>
       <ul class="govuk-list">
         {tasks.map(({ href, text, hint }) => (
           <li>
@@ -89,21 +84,21 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
 function CariForm({ isian, kabkota, galat = {} }: CariProps) {
   const errorOf = (name: keyof CariIsian) => {
     const text = galat[name]
-    return text === undefined ? undefined : { text, prefix: 'Kesalahan' }
+    return text === undefined ? undefined : { text: phrase(text), prefix: phrase('Kesalahan') }
   }
   return (
     <form method="post" action={CARI} novalidate autocomplete="off">
       <Input
         name="nama"
-        label={{ children: 'Nama atau sebagian nama, NIK, atau nomor sementara', classes: 'govuk-label--m' }}
+        label={{ children: phrase('Nama atau sebagian nama, NIK, atau nomor sementara'), classes: 'govuk-label--m' }}
         value={isian.nama}
         spellcheck={false}
         error={errorOf('nama')}
       />
       <Input
         name="lahir"
-        label={{ children: 'Tahun atau tanggal lahir (boleh kosong)', classes: 'govuk-label--m' }}
-        hint={{ text: 'Misalnya: 1961, atau 17-8-1961. Dengan tanggal lahir, hasilnya jauh lebih tepat.' }}
+        label={{ children: phrase('Tahun atau tanggal lahir (boleh kosong)'), classes: 'govuk-label--m' }}
+        hint={{ text: phrase('Misalnya: 1961, atau 17-8-1961. Dengan tanggal lahir, hasilnya jauh lebih tepat.') }}
         value={isian.lahir}
         classes="govuk-input--width-10"
         error={errorOf('lahir')}
@@ -113,9 +108,9 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
       ) : (
         <Select
           name="wilayah"
-          label={{ children: 'Kabupaten atau kota', classes: 'govuk-label--m' }}
+          label={{ children: phrase('Kabupaten atau kota'), classes: 'govuk-label--m' }}
           items={[
-            { value: '', text: 'Pilih satu' },
+            { value: '', text: phrase('Pilih satu') },
             ...kabkota.map(({ kode, nama }) => ({
               value: kode,
               text: nama,
@@ -127,13 +122,13 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
       )}
       <Input
         name="tempat"
-        label={{ children: 'Desa, kelurahan, atau kecamatan (boleh kosong)', classes: 'govuk-label--m' }}
-        hint={{ text: 'Bila tidak tahu tanggal lahirnya, ini yang paling membantu.' }}
+        label={{ children: phrase('Desa, kelurahan, atau kecamatan (boleh kosong)'), classes: 'govuk-label--m' }}
+        hint={{ text: phrase('Bila tidak tahu tanggal lahirnya, ini yang paling membantu.') }}
         value={isian.tempat}
         spellcheck={false}
         error={errorOf('tempat')}
       />
-      <Button>Cari</Button>
+      <Button>{phrase('Cari')}</Button>
     </form>
   )
 }
@@ -141,7 +136,7 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
 function Places({ places = [], namaDesa }: CariProps) {
   return places.map((kode) => (
     <p class="govuk-body">
-      <a class="govuk-link" href={`/petugas/usulan?wilayah=${kode}`}>{`Usulan dari ${namaDesa(kode)}`}</a>
+      <a class="govuk-link" href={`/petugas/usulan?wilayah=${kode}`}>{phrase('Usulan dari {desa}', { desa: namaDesa(kode) })}</a>
     </p>
   ))
 }
@@ -151,26 +146,22 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
   if (temuan.length === 0)
     return (
       <section id="hasil">
-        <h2 class="govuk-heading-m">Belum ditemukan</h2>
-        <p class="govuk-body">Di wilayah Anda belum ada orang dengan nama yang mirip. Coba:</p>
+        <h2 class="govuk-heading-m">{phrase('Belum ditemukan')}</h2>
+        <p class="govuk-body">{phrase('Di wilayah Anda belum ada orang dengan nama yang mirip. Coba:')}</p>
         <ul class="govuk-list govuk-list--bullet">
-          <li>satu kata saja dari namanya, yang paling jarang dipakai orang;</li>
-          <li>nama panggilan, atau nama seperti di kartu;</li>
-          <li>tahun lahir yang lain, atau tanpa tahun lahir;</li>
-          <li>tanpa nama desa: orangnya mungkin tercatat di desa lain.</li>
+          <li>{phrase('satu kata saja dari namanya, yang paling jarang dipakai orang;')}</li>
+          <li>{phrase('nama panggilan, atau nama seperti di kartu;')}</li>
+          <li>{phrase('tahun lahir yang lain, atau tanpa tahun lahir;')}</li>
+          <li>{phrase('tanpa nama desa: orangnya mungkin tercatat di desa lain.')}</li>
         </ul>
-        <p class="govuk-body">
-          Tidak ditemukan bukan berarti tidak berhak. Orang yang datanya disegel tidak tampil di sini.
-        </p>
+        <p class="govuk-body">{phrase('Tidak ditemukan bukan berarti tidak berhak. Orang yang datanya disegel tidak tampil di sini.')}</p>
       </section>
     )
   return (
     <section id="hasil">
-      <h2 class="govuk-heading-m">{`Yang paling mirip: ${temuan.length} orang`}</h2>
+      <h2 class="govuk-heading-m">{phrase('Yang paling mirip: {jumlah} orang', { jumlah: temuan.length })}</h2>
       {isTooMany && (
-        <InsetText>
-          Banyak orang bernama mirip. Tambahkan kata lain dari namanya, tahun lahirnya, atau desanya.
-        </InsetText>
+        <InsetText>{phrase('Banyak orang bernama mirip. Tambahkan kata lain dari namanya, tahun lahirnya, atau desanya.')}</InsetText>
       )}
       <FoundTable temuan={temuan} namaDesa={namaDesa} />
     </section>
@@ -179,10 +170,10 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
 
 function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: (kode: string) => string }) {
   return (
-    <section class="geser" tabIndex={0} aria-label="Hasil pencarian, bisa digeser">
+    <section class="geser" tabIndex={0} aria-label={phrase('Hasil pencarian, bisa digeser')}>
       <Table
-        caption="Yang paling mirip lebih dulu"
-        head={['Nama', 'Desa', 'Lahir'].map((text) => ({ text }))}
+        caption={phrase('Yang paling mirip lebih dulu')}
+        head={[phrase('Nama'), phrase('Desa'), phrase('Lahir')].map((text) => ({ text }))}
         firstCellIsHeader
         rows={temuan.map(({ individu_id, nama_lengkap, kode_desa, tanggal_lahir, presisi_tanggal }) => [
           {
@@ -205,7 +196,7 @@ function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: 
  * date.
  */
 function sayLahir(tanggal_lahir: string | null, presisi_tanggal: string): string {
-  if (tanggal_lahir === null) return 'tidak diketahui'
+  if (tanggal_lahir === null) return phrase('tidak diketahui')
   const tahun = tanggal_lahir.slice(0, 4)
-  return presisi_tanggal === 'perkiraan' ? `sekitar ${tahun}` : tahun
+  return presisi_tanggal === 'perkiraan' ? phrase('sekitar {tahun}', { tahun }) : tahun
 }

@@ -1,13 +1,15 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import type { Database } from '../../../platform/db/pool.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { pageContext } from '../../../platform/http/page-context.ts'
+import { officeContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { showAsChosen } from '../../../platform/http/office-language.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
@@ -48,17 +50,14 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(CARI, async (request, reply) => {
       const props = propsOf(deps, request, EMPTY)
-      return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} />)))
+      return sendPage(reply, <CariPage {...props} />)
     })
     routes.post(CARI, { schema: { body: Body } }, async (request, reply) => {
       const actor = requireActor(request)
       const { nama = '' } = request.body
-      const tasks = isJson(request) ? [] : await runAct(deps, actor, async (act) => deps.findTasks(act, nama))
+      const tasks = isJson(request) ? [] : await runAct(deps, actor, async (act) => showAsChosen(request, () => deps.findTasks(act, nama)))
       if (!PERAN_CARI.includes(actor.peran) && !isJson(request))
-        return sendAnswer(
-          reply,
-          htmlAnswer(renderPage(<TasksPage context={pageContext(request)} tasks={tasks} />)),
-        )
+        return sendPage(reply, <TasksPage context={officeContext(request)} tasks={tasks} />)
       const props = { ...propsOf(deps, request, { ...EMPTY, ...request.body }), tasks }
       const only = isJson(request)
         ? null
@@ -73,16 +72,20 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
         if (isJson(request)) throw new Problem('masukan.tidak_sah', { isian: Object.keys(read.galat).join() })
         // the box at the top asks for no regency, and a task needs none
         if (tasks.length > 0 && request.body.wilayah === undefined)
-          return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} />)))
-        return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} galat={read.galat} />), 422))
+          return sendPage(reply, <CariPage {...props} />)
+        return sendPage(reply, <CariPage {...props} galat={read.galat} />, 422)
       }
       const hasil = await runAct(deps, props.actor, (act) => cariIndividu(act, deps.padan(), read))
       const named = desa.findWithin(read.kode_kabkota, props.isian.nama)
       if (isJson(request)) return sendAnswer(reply, jsonAnswer(hasil))
       const places = named.length <= MAX_PLACES ? named : []
-      return sendAnswer(reply, htmlAnswer(renderPage(<CariPage {...props} hasil={hasil} places={places} />)))
+      return sendPage(reply, <CariPage {...props} hasil={hasil} places={places} />)
     })
   }
+}
+
+function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply {
+  return sendAnswer(reply, htmlAnswer(showAsChosen(reply.request, () => renderPage(page)), status))
 }
 
 /** The page of the only case or person that a typed ticket or number can mean. */
@@ -101,7 +104,7 @@ function propsOf(deps: SearchDeps, request: FastifyRequest, typed: CariIsian) {
   const isian = { ...typed, wilayah: typed.wilayah || (kabkota.length === 1 ? (kabkota[0]?.kode ?? '') : '') }
   return {
     actor,
-    context: pageContext(request),
+    context: officeContext(request),
     isian,
     kabkota,
     namaDesa: (kode: string) => deps.wilayah.nama(kode),
