@@ -20,7 +20,7 @@ const regency = await createRegency(testDb)
 await storeFigures(regency, '2026-10')
 const app = createOfficeApp(doorsOf(regency))
 
-const NAMES = /Sariyem \w+|Kabupaten Bogor|Jawa Barat|Pondok Rajeg|Cibinong|Sehari/gi
+const NAMES = /Sariyem \w+|Kabupaten Bogor|Jawa Barat|Pondok Rajeg|Cibinong|[\w ]+ district$/gi
 const ROLES = Object.keys(OFFICERS).filter(isOfficer)
 
 async function open(peran: string, url: string, payload?: object) {

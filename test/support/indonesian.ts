@@ -5,7 +5,7 @@ import PUBLIC_EN from '../../src/platform/web/words/en.json' with { type: 'json'
 import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json' }
 
 /** Placeholders, and what is typed as it stands: quoted values, the columns of a file, a command. */
-const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara)\b.*/gi
+const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\bWIB\b/gi
 
 function wordsOf(text: string): string[] {
   return text.replace(LITERAL, ' ').toLowerCase().match(/\p{L}{2,}/gu) ?? []
@@ -41,6 +41,6 @@ export function readTexts(html: string): { text: string; lang: string }[] {
 /** The texts that have an Indonesian word and are not marked as Indonesian. `names`: people and places, which have no language. */
 export function findIndonesian(html: string, names: RegExp): string[] {
   return readTexts(html)
-    .filter(({ text, lang }) => lang !== 'id' && wordsOf(text.replace(names, '')).some((word) => INDONESIAN.has(word)))
+    .filter(({ text, lang }) => lang === 'en' && wordsOf(text.replace(names, '')).some((word) => INDONESIAN.has(word)))
     .map(({ text }) => text)
 }

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { addDays } from '../../platform/lib/date.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import type { Cell, FindChoices, Look } from '../../core/perkara/look.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -111,4 +112,4 @@ export const chooseProgramMitra: FindChoices = async () =>
   SERVED.map(({ program: value, nama: text }) => ({ value, text }))
 
 export const chooseKolomMitra: FindChoices = async () =>
-  Object.entries(KOLOM_MITRA).map(([value, text]) => ({ value, text }))
+  Object.entries(KOLOM_MITRA).map(([value, text]) => ({ value, text: phrase(text) }))

@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { linkCases } from '../../core/perkara/case-names.ts'
 import { kodeOf, uuidFrom } from '../../platform/lib/uuid.ts'
+import { phrase, bahasaShown } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
@@ -67,7 +68,7 @@ export async function chooseBerkasBpjs(act: Act): Promise<Choice[]> {
     where ${isUndelivered} group by f.berkas_id, f.waktu order by f.waktu, f.berkas_id`.execute(act.tx)
   return rows.map(({ berkas_id, waktu, jumlah }) => ({
     value: berkas_id,
-    text: `Berkas ${kodeOf(berkas_id)}, ${formatTanggal(dateOf(waktu))}: ${jumlah.toLocaleString('id')} kasus`,
+    text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', { kode: kodeOf(berkas_id), hari: formatTanggal(dateOf(waktu)), jumlah: jumlah.toLocaleString(bahasaShown()) }),
   }))
 }
 

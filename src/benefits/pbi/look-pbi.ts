@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { birthOf } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
@@ -46,15 +47,15 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
   // a hospital has the patient there; who only typed a NIK must not learn whose it is, nor that this person is protected
   if (act.actor.peran === 'petugas_faskes') return { sections: [await lookNotes(act, perkara)] }
   const fakta = await openIndividu(act, subjectOf(pbi, perkara), PURPOSE)
-  const unknown = 'belum diketahui'
+  const unknown = phrase('belum diketahui')
   const person: Section = {
-    title: 'Orangnya',
+    title: phrase('Orangnya'),
     rows: [
-      ['Diminta', ASKED[perkara.jalur] ?? perkara.jalur],
-      ['NIK', fakta.nik ?? 'belum ada'],
-      ['Lahir', birthOf(fakta) ?? unknown],
-      ['Alamat', fakta.alamat ?? unknown],
-      ['Telepon', fakta.telepon ?? unknown],
+      [phrase('Diminta'), phrase(ASKED[perkara.jalur] ?? perkara.jalur)],
+      [phrase('NIK'), fakta.nik ?? phrase('belum ada')],
+      [phrase('Lahir'), birthOf(fakta) ?? unknown],
+      [phrase('Alamat'), fakta.alamat ?? unknown],
+      [phrase('Telepon'), fakta.telepon ?? unknown],
     ],
   }
   return {
@@ -75,25 +76,25 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
   const insured = await findInsured(act, kode_kabkota, [individu_id ?? ''])
   const since = insured.get(individu_id ?? '')
   const now: Cell = since
-    ? { text: '', tag: `aktif sejak ${formatTanggal(since)}`, tone: 'good' }
-    : { text: '', tag: insured.size > 0 ? 'sedang didaftarkan' : 'tidak aktif', tone: 'warn' }
+    ? { text: '', tag: phrase('aktif sejak {hari}', { hari: formatTanggal(since) }), tone: 'good' }
+    : { text: '', tag: insured.size > 0 ? phrase('sedang didaftarkan') : phrase('tidak aktif'), tone: 'warn' }
   const { sumber_pbi, pasangan_id, sampai_pada, dirawat_sampai } = rinci
   return {
-    title: 'Jaminan kesehatannya',
+    title: phrase('Jaminan kesehatannya'),
     rows: [
-      ['Sekarang', now],
+      [phrase('Sekarang'), now],
       ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
-        ? [['Disampaikan ke BPJS', rinci.isDelivered ? 'sudah, dan dicatat dua petugas' : 'belum']]
+        ? [[phrase('Disampaikan ke BPJS'), rinci.isDelivered ? phrase('sudah, dan dicatat dua petugas') : phrase('belum')]]
         : []),
-      ...(sumber_pbi ? [['Sebab diusulkan', SUMBER[sumber_pbi]]] : []),
+      ...(sumber_pbi ? [[phrase('Sebab diusulkan'), phrase(SUMBER[sumber_pbi])]] : []),
       ...(pasangan_id
-        ? [['Berpasangan', jalur === 'hapus' ? 'Ada penggantinya' : 'Menggantikan seorang peserta']]
+        ? [[phrase('Berpasangan'), jalur === 'hapus' ? phrase('Ada penggantinya') : phrase('Menggantikan seorang peserta')]]
         : []),
-      ...(dirawat_sampai ? [['Dalam perawatan sampai', dirawat_sampai]] : []),
+      ...(dirawat_sampai ? [[phrase('Dalam perawatan sampai'), dirawat_sampai]] : []),
       ...(jalur === 'hapus'
         ? [
-            ['Kabarnya sampai pada', sampai_pada ?? 'belum sampai'],
-            ['Paling cepat bisa diakhiri', endableFrom(rinci) ?? '14 hari sesudah kabarnya sampai'],
+            [phrase('Kabarnya sampai pada'), sampai_pada ?? phrase('belum sampai')],
+            [phrase('Paling cepat bisa diakhiri'), endableFrom(rinci) ?? phrase('14 hari sesudah kabarnya sampai')],
           ]
         : []),
     ],
@@ -102,7 +103,7 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section> {
   const notes = await findCatatan(act, pbi, perkara)
-  return { title: 'Keterangannya', rows: notes.map(({ waktu, isi }) => [dateOf(waktu), isi]) }
+  return { title: phrase('Keterangannya'), rows: notes.map(({ waktu, isi }) => [dateOf(waktu), isi]) }
 }
 
 /** What BPJS could not use, and where to mend it; what came with the request; what the person answered. */
@@ -114,14 +115,14 @@ async function lookSaid(act: Act, perkara: Perkara): Promise<Section[]> {
   const mend = `/petugas/individu/correctIndividu?individu_id=${perkara.individu_id}`
   return [
     {
-      title: 'Yang tidak diterima BPJS',
+      title: phrase('Yang tidak diterima BPJS'),
       rows: refused.map(([hari = '', kata = '']): Cell[] => [
         hari,
         kata,
-        { text: 'Perbaiki datanya', href: mend },
+        { text: phrase('Perbaiki datanya'), href: mend },
       ]),
     },
     await lookNotes(act, perkara),
-    { title: 'Jawaban orangnya', rows: saidIn('answerPbi') },
+    { title: phrase('Jawaban orangnya'), rows: saidIn('answerPbi') },
   ].filter(({ rows }) => rows.length > 0)
 }

@@ -8,6 +8,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Dasar, KodeKabkota, Periode } from '../../core/perkara/fields.ts'
 import type { FindChoices } from '../../core/perkara/look.ts'
@@ -144,5 +145,5 @@ export const chooseList: FindChoices = async (act) => {
     select kode as value, nama as text from wilayah
     where kode in (select kode_kabkota from penetapan_kabkota where left(periode, 7) = ${await findLastDecided(act)})
     order by nama`.execute(act.tx)
-  return rows.length > 1 ? [{ value: EVERY, text: `Semua ${rows.length} kabupaten dan kota` }, ...rows] : rows
+  return rows.length > 1 ? [{ value: EVERY, text: phrase('Semua {jumlah} kabupaten dan kota', { jumlah: rows.length }) }, ...rows] : rows
 }

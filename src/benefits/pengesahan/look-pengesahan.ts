@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase, bahasaShown, noteEnglish } from '../../platform/lib/language.ts'
 import { lookLeaving } from '../kelayakan/look-leaving.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
@@ -85,7 +86,7 @@ export async function choosePengesahan(act: Act): Promise<Choice[]> {
   const open = (await findBatches(act)).filter(({ status }) => status === 'beku')
   return open.map(({ pengesahan_id, periode, kegiatan, jumlah }) => ({
     value: pengesahan_id,
-    text: `${formatPeriode(periode)}: ${KEGIATAN[kegiatan].nama}, ${jumlah.toLocaleString('id')} ${KEGIATAN[kegiatan].satuan}`,
+    text: noteEnglish(`${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah.toLocaleString(bahasaShown())} ${phrase(KEGIATAN[kegiatan].satuan)}`),
   }))
 }
 
@@ -129,6 +130,6 @@ export async function choosePenandatangan(act: Act): Promise<Choice[]> {
   const inOffice = (await findSignatories(act)).filter((one) => isInOffice(one, today))
   return inOffice.map(({ penandatangan_id, nama, jabatan }) => ({
     value: penandatangan_id,
-    text: `${nama}, ${OFFICES[jabatan]}`,
+    text: noteEnglish(`${nama}, ${phrase(OFFICES[jabatan])}`),
   }))
 }

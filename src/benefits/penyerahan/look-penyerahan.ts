@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { linkCases } from '../../core/perkara/case-names.ts'
+import { phrase, bahasaShown } from '../../platform/lib/language.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -87,6 +88,6 @@ export async function countPenyerahan(act: Act): Promise<number> {
 export async function choosePenyerahan(act: Act): Promise<Choice[]> {
   return (await findPrepared(act)).map(({ penyerahan_id, kegiatan, jumlah, waktu }) => ({
     value: penyerahan_id,
-    text: `${KEGIATAN[kegiatan].nama}: ${jumlah.toLocaleString('id')} kasus, disiapkan ${formatTanggal(dateOf(waktu))}`,
+    text: phrase('{daftar}: {jumlah} kasus, disiapkan {hari}', { daftar: phrase(KEGIATAN[kegiatan].nama), jumlah: jumlah.toLocaleString(bahasaShown()), hari: formatTanggal(dateOf(waktu)) }),
   }))
 }

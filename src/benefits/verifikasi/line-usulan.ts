@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { noteEnglish, phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, LookLines } from '../../core/perkara/look.ts'
@@ -74,7 +74,7 @@ function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
   const tag = { text: '', tag: isMet ? phrase('ditemui') : phrase('tidak ditemukan'), tone: isMet ? 'good' : 'warn' } as const
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
-  return [[tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', '), tag]
+  return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), tag]
 }
 
 function tellCriteria({ tanpa_rumah, kriteria }: Row): string {

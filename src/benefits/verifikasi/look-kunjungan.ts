@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import { findVisitVillages } from './visit-villages.ts'
@@ -35,6 +36,6 @@ export async function choosePengunjung({ tx, actor, now }: Act): Promise<Choice[
 export async function chooseVisitVillages(act: Act): Promise<Choice[]> {
   return (await findVisitVillages(act)).map(({ kode_desa, nama, kecamatan, jumlah, pengunjung }) => ({
     value: kode_desa,
-    text: `${nama}, ${kecamatan}: ${jumlah} menunggu${pengunjung === null ? '' : `, sekarang ${pengunjung}`}`,
+    text: pengunjung === null ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', { nama, kecamatan, jumlah }) : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', { nama, kecamatan, jumlah, pengunjung }),
   }))
 }

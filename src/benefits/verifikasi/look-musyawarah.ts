@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { RECORDERS } from '../../core/perkara/steps.ts'
@@ -135,7 +136,7 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
   return rows.flatMap(({ musyawarah_id, nomor, tanggal, desa, kuorum_inklusi, keterangan }) => {
     const isWaiting = !kuorum_inklusi && keterangan === null
     if (isAllowing(act) && !isWaiting) return []
-    const text = [nomor, formatTanggal(tanggal), desa, ...(isWaiting ? ['menunggu izin camat'] : [])].join(
+    const text = [nomor, formatTanggal(tanggal), desa, ...(isWaiting ? [phrase('menunggu izin camat')] : [])].join(
       ', ',
     )
     return [{ value: musyawarah_id, text }]

@@ -56,10 +56,12 @@ export function noteEnglish(text: string): string {
 
 /**
  * The `lang` attribute of a text on an English page: 'id' unless it, or a part of it between punctuation, was translated.
- * So names, notes and texts without English are marked.
+ * So names, notes and texts without English are marked. An English date or number does not make the words beside it English.
  */
 export function langOf(text: string): 'id' | undefined {
   const known = translated.getStore()
-  if (!known || known.has(text.trim()) || !/\p{L}{2}/u.test(text)) return undefined
-  return text.split(/[.,:;] | · |\n| ?[()]/).some((part) => known.has(part)) ? undefined : 'id'
+  if (!known || known.has(text.trim())) return undefined
+  const parts = text.split(/[.,:;] | · |\n| ?[()]/).filter((part) => /\p{L}{2}/u.test(part))
+  const english = parts.filter((part) => known.has(part))
+  return english.length === parts.length || english.some((part) => !/\d/.test(part)) ? undefined : 'id'
 }

@@ -72,7 +72,7 @@ async function findOthers(
 function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
   const { text, tone } = STATUS[status]
   return [
-    isProgramBantuan(program) ? PROGRAM_BANTUAN[program].nama : program,
+    isProgramBantuan(program) ? phrase(PROGRAM_BANTUAN[program].nama) : program,
     who,
     { text: '', tag: phrase(text), tone },
     tellSource(sumber),
@@ -81,4 +81,4 @@ function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: str
 }
 
 export const chooseProgram: FindChoices = async () =>
-  Object.entries(PROGRAM_BANTUAN).map(([value, { nama: text }]) => ({ value, text }))
+  Object.entries(PROGRAM_BANTUAN).map(([value, { nama }]) => ({ value, text: phrase(nama) }))

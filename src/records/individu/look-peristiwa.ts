@@ -1,5 +1,6 @@
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { Cell, FindChoices, Section } from '../../core/perkara/look.ts'
@@ -92,6 +93,6 @@ export const choosePeristiwa: FindChoices = async (act, _chosen, { individu_id }
   return events
     .filter((one) => one.jenis !== 'pembatalan' && !one.dibatalkan && mayRead(act, one))
     .map(({ peristiwa_penting_id: value, jenis, mulai }) => {
-      return { value, text: `${WORDS[jenis]}, ${formatTanggal(mulai)}` }
+      return { value, text: `${phrase(WORDS[jenis])}, ${formatTanggal(mulai)}` }
     })
 }

@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { type FamilyMember, findMembers } from '../../core/penduduk/head-keluarga.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { relationsTo } from '../../core/penduduk/new-head.ts'
@@ -61,7 +62,7 @@ export const chooseFamily: FindChoices = async (act, _chosen, { individu_id } = 
     return [
       {
         value,
-        text: tanggal_lahir ? `${nama_lengkap}, lahir ${formatTanggal(tanggal_lahir)}` : nama_lengkap,
+        text: tanggal_lahir ? phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: formatTanggal(tanggal_lahir) }) : nama_lengkap,
       },
     ]
   })

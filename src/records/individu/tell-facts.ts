@@ -52,7 +52,7 @@ export function tellFact(name: FactName, fakta: IndividuFakta, namaDesa: (kode: 
   if (name === 'kode_desa') return namaDesa(String(value))
   if (name === 'hamil_sampai') return `anaknya kira-kira lahir ${formatTanggal(expectedBirth(String(value)))}`
   if (name in CODE_WORDS)
-    return CODE_WORDS[name as keyof typeof CODE_WORDS][Number(value) - 1] ?? String(value)
+    return phrase(CODE_WORDS[name as keyof typeof CODE_WORDS][Number(value) - 1] ?? String(value))
   return String(value)
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createCase } from '../../../../test/support/cases.ts'
+import { createCase, readCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { findIndonesian, readTexts } from '../../../../test/support/indonesian.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
@@ -40,8 +40,8 @@ test('the address chooses the language, the browser keeps it, and the switch lea
 test('names and notes stay as they were written, also where they are words of the program', async () => {
   const { perkara_id } = await createCase(regency, 'Selesai', 'terverifikasi_lapangan')
   const url = `/petugas/kasus/${perkara_id}`
-  const kata = 'Belum menerima bantuan'
-  const step = { [`${perkara_id}.langkah`]: 'requestCompletion.perlu_dilengkapi', [`${perkara_id}.kata`]: kata }
+  const kata = 'Belum ada di antara 1.000 kasus yang paling mendesak.'
+  const step = { [`${perkara_id}.langkah`]: 'requestCompletion.perlu_dilengkapi', [`${perkara_id}.kata`]: kata, [`${perkara_id}.urutan`]: String((await readCase(regency, perkara_id)).urutan) }
   assert.equal((await open('budi', 'en', url, { peristiwa_id: uuidFrom('minta'), ...step })).statusCode, 303)
   const { body } = await open('budi', 'en', url)
   assert.deepEqual([langOfText(body, 'Selesai'), langOfText(body, kata)], ['id', 'id'])

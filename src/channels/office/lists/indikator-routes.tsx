@@ -116,7 +116,7 @@ function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
     ...(program === '' ? [] : [[say('indikator.program'), nameOfProgram(program)]]),
     ...(kelompok === '' ? [] : [[say('indikator.siapa'), noteEnglish(sayLabel(bahasaShown(), kelompok))]]),
   ]
-  return { title: `${place}, ${noteEnglish(time)}`, rows }
+  return { title: noteEnglish(`${place}, ${time}`), rows }
 }
 
 function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
