@@ -45,12 +45,12 @@ export async function openEveryRole(settings: Readonly<Record<string, string>> =
   let asked = 0
 
   /** Opens a page, or sends a form. Each request comes from another network, so that no rate limit applies. */
-  function ask(peran: PeranPetugas, url: string, payload?: object) {
+  function ask(peran: PeranPetugas, url: string, payload?: object, cookie = '') {
     asked += 1
     return app.inject({
       method: payload ? 'POST' : 'GET',
       url,
-      headers: { accept: 'text/html', authorization: `Bearer ${tokens.get(peran)}` },
+      headers: { accept: 'text/html', authorization: `Bearer ${tokens.get(peran)}`, cookie },
       remoteAddress: `10.${Math.floor(asked / 250)}.${asked % 250}.1`,
       ...(payload && { payload }),
     })
