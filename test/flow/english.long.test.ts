@@ -77,7 +77,9 @@ for (const { kind, acts } of kindsOf(ACTS).filter((one) => one.kind.jenis !== 'a
       const url = `/petugas/kasus/${await beginCase(regency, kind, step, `Sariyem ${kind.jenis}_${step.jalur}`)}`
       for (const peran of roles) {
         const { body } = await open(peran, url)
-        const marked = [...body.matchAll(/<section[^>]* aria-label="([^"]*)" lang="id"/g)].map(([, title = '']) => title)
+        const marked = [...body.matchAll(/<section[^>]* aria-label="([^"]*)" lang="id"/g)].map(
+          ([, title = '']) => title,
+        )
         found.push(...check(peran, body), ...marked.filter((title) => !INDONESIAN_SECTIONS.includes(title)))
       }
     }
@@ -88,7 +90,9 @@ for (const { kind, acts } of kindsOf(ACTS).filter((one) => one.kind.jenis !== 'a
 test('every derived form is English, also when it comes back with errors', async () => {
   const forms = [
     ...kindsOf(ACTS).flatMap(({ kind, acts }) =>
-      acts.filter((one) => one.begin ?? one.bulk).map((one) => ({ one, url: `/petugas/${kind.jenis}/${one.tindakan}` })),
+      acts
+        .filter((one) => one.begin ?? one.bulk)
+        .map((one) => ({ one, url: `/petugas/${kind.jenis}/${one.tindakan}` })),
     ),
     ...officeActsOf(ACTS).map((one) => ({ one, url: `/petugas/${one.noun}/${one.tindakan}` })),
   ]
@@ -100,7 +104,10 @@ test('every derived form is English, also when it comes back with errors', async
     const sent = await open(peran, url, { peristiwa_id: uuidFrom('kosong', url) })
     if (sent.statusCode === 303) continue
     const alert = /<div class="card problem".*?<\/div>/.exec(sent.body)?.[0] ?? ''
-    found.push(...check(url, sent.body), ...readTexts(alert).flatMap(({ text, lang }) => (lang === 'id' ? text : [])))
+    found.push(
+      ...check(url, sent.body),
+      ...readTexts(alert).flatMap(({ text, lang }) => (lang === 'id' ? text : [])),
+    )
   }
   assert.ok(forms.length > 100)
   assert.deepEqual([...new Set(found)], [])

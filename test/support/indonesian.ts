@@ -8,16 +8,25 @@ import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json'
 const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\bWIB\b/gi
 
 function wordsOf(text: string): string[] {
-  return text.replace(LITERAL, ' ').toLowerCase().match(/\p{L}{2,}/gu) ?? []
+  return (
+    text
+      .replace(LITERAL, ' ')
+      .toLowerCase()
+      .match(/\p{L}{2,}/gu) ?? []
+  )
 }
 
 /** The public's English pages keep some nouns of the law, so only their figures and forms count as English here. */
 const SHARED = Object.entries(PUBLIC_EN).flatMap(([key, text]) =>
-  /^(angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key) ? text : [],
+  /^(angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
+    ? text
+    : [],
 )
 const ENGLISH = new Set([...Object.values(OFFICE_EN), ...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
 const INDONESIAN = new Set(
-  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)].flatMap(wordsOf).filter((word) => !ENGLISH.has(word)),
+  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)]
+    .flatMap(wordsOf)
+    .filter((word) => !ENGLISH.has(word)),
 )
 
 const VOID = /^(br|hr|img|input|link|meta)$/
@@ -41,6 +50,9 @@ export function readTexts(html: string): { text: string; lang: string }[] {
 /** The texts that have an Indonesian word and are not marked as Indonesian. `names`: people and places, which have no language. */
 export function findIndonesian(html: string, names: RegExp): string[] {
   return readTexts(html)
-    .filter(({ text, lang }) => lang === 'en' && wordsOf(text.replace(names, '')).some((word) => INDONESIAN.has(word)))
+    .filter(
+      ({ text, lang }) =>
+        lang === 'en' && wordsOf(text.replace(names, '')).some((word) => INDONESIAN.has(word)),
+    )
     .map(({ text }) => text)
 }

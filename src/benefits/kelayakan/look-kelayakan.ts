@@ -61,7 +61,12 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       [phrase('Apakah masih layak untuk'), nameOfTarget(rinci.program)],
       // the village office does not read who is pregnant or disabled
       ...(rinci.komponen !== null && isReader
-        ? [[phrase('Dihitung sebagai'), phrase('{bagian}; bagian lain tetap jalan', { bagian: phrase(PARTS[rinci.komponen]) })]]
+        ? [
+            [
+              phrase('Dihitung sebagai'),
+              phrase('{bagian}; bagian lain tetap jalan', { bagian: phrase(PARTS[rinci.komponen]) }),
+            ],
+          ]
         : []),
       [phrase('Diperiksa karena'), rule?.why ?? phrase(SUMBER[rinci.sumber_kelayakan])],
       [phrase('Bantuannya sekarang'), await tellPlace(act, perkara, rinci)],
@@ -124,7 +129,11 @@ function tellNotice({ usul_urutan, hari_tahu, jawab_sampai }: Kelayakan): Cell[]
     return [
       [
         phrase('Suratnya'),
-        { text: phrase('Waktu menjawab {hari} hari sejak sampai.', { hari: ANSWER_DAYS }), tag: phrase('belum sampai'), tone: 'warn' },
+        {
+          text: phrase('Waktu menjawab {hari} hari sejak sampai.', { hari: ANSWER_DAYS }),
+          tag: phrase('belum sampai'),
+          tone: 'warn',
+        },
       ],
     ]
   return [
@@ -144,6 +153,9 @@ export async function tellOwed(
       and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
   return rows.map(({ program, dari, sampai }) => {
     const until = sampai === null ? phrase('penetapan berikutnya') : formatPeriode(sampai)
-    return [`${phrase('Terutang')}: ${nameOfTarget(program)}`, phrase('{dari} sampai {until}', { dari: formatPeriode(dari), until })]
+    return [
+      `${phrase('Terutang')}: ${nameOfTarget(program)}`,
+      phrase('{dari} sampai {until}', { dari: formatPeriode(dari), until }),
+    ]
   })
 }

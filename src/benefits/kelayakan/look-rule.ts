@@ -71,10 +71,13 @@ async function findPlace(
 
 /** The rule first, because it says the most. Data that were corrected since then no longer say no. */
 function tellWhy(answer: Answer, place: Place | null): string {
-  if (answer.jawaban === 'tidak') return `${phrase('Aturannya sekarang berkata tidak')}: ${phrase(answer.tidak.kata)}`
+  if (answer.jawaban === 'tidak')
+    return `${phrase('Aturannya sekarang berkata tidak')}: ${phrase(answer.tidak.kata)}`
   if (answer.jawaban === 'ya' && answer.pertanyaan.length > 0) return answer.pertanyaan.join(' ')
   if (place?.isSplit)
-    return phrase('Keluarganya berpisah dari keluarga yang menerima. Keduanya tetap menerima; yang baru belum pernah diperiksa.')
+    return phrase(
+      'Keluarganya berpisah dari keluarga yang menerima. Keduanya tetap menerima; yang baru belum pernah diperiksa.',
+    )
   if (place?.isOver)
     return phrase('Penerimanya lebih banyak daripada kuotanya. Aturannya sendiri tidak berkata tidak.')
   return phrase('Datanya sudah berubah sejak penetapan. Aturannya sekarang tidak berkata tidak.')

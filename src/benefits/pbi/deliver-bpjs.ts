@@ -68,7 +68,11 @@ export async function chooseBerkasBpjs(act: Act): Promise<Choice[]> {
     where ${isUndelivered} group by f.berkas_id, f.waktu order by f.waktu, f.berkas_id`.execute(act.tx)
   return rows.map(({ berkas_id, waktu, jumlah }) => ({
     value: berkas_id,
-    text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', { kode: kodeOf(berkas_id), hari: formatTanggal(dateOf(waktu)), jumlah: jumlah.toLocaleString(bahasaShown()) }),
+    text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', {
+      kode: kodeOf(berkas_id),
+      hari: formatTanggal(dateOf(waktu)),
+      jumlah: jumlah.toLocaleString(bahasaShown()),
+    }),
   }))
 }
 

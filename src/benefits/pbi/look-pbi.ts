@@ -84,17 +84,30 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
     rows: [
       [phrase('Sekarang'), now],
       ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
-        ? [[phrase('Disampaikan ke BPJS'), rinci.isDelivered ? phrase('sudah, dan dicatat dua petugas') : phrase('belum')]]
+        ? [
+            [
+              phrase('Disampaikan ke BPJS'),
+              rinci.isDelivered ? phrase('sudah, dan dicatat dua petugas') : phrase('belum'),
+            ],
+          ]
         : []),
       ...(sumber_pbi ? [[phrase('Sebab diusulkan'), phrase(SUMBER[sumber_pbi])]] : []),
       ...(pasangan_id
-        ? [[phrase('Berpasangan'), jalur === 'hapus' ? phrase('Ada penggantinya') : phrase('Menggantikan seorang peserta')]]
+        ? [
+            [
+              phrase('Berpasangan'),
+              jalur === 'hapus' ? phrase('Ada penggantinya') : phrase('Menggantikan seorang peserta'),
+            ],
+          ]
         : []),
       ...(dirawat_sampai ? [[phrase('Dalam perawatan sampai'), dirawat_sampai]] : []),
       ...(jalur === 'hapus'
         ? [
             [phrase('Kabarnya sampai pada'), sampai_pada ?? phrase('belum sampai')],
-            [phrase('Paling cepat bisa diakhiri'), endableFrom(rinci) ?? phrase('14 hari sesudah kabarnya sampai')],
+            [
+              phrase('Paling cepat bisa diakhiri'),
+              endableFrom(rinci) ?? phrase('14 hari sesudah kabarnya sampai'),
+            ],
           ]
         : []),
     ],

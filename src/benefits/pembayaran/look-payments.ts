@@ -25,6 +25,17 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
       ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString(bahasaShown())}`, lewat ?? '', tanggal],
     ])
   return [
-    { title: phrase('Kabar pembayaran'), columns: [phrase('Program'), phrase('Keadaan'), phrase('Untuk'), phrase('Jumlah'), phrase('Lewat'), phrase('Pada')], rows },
+    {
+      title: phrase('Kabar pembayaran'),
+      columns: [
+        phrase('Program'),
+        phrase('Keadaan'),
+        phrase('Untuk'),
+        phrase('Jumlah'),
+        phrase('Lewat'),
+        phrase('Pada'),
+      ],
+      rows,
+    },
   ]
 }

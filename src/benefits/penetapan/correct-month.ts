@@ -145,5 +145,7 @@ export const chooseList: FindChoices = async (act) => {
     select kode as value, nama as text from wilayah
     where kode in (select kode_kabkota from penetapan_kabkota where left(periode, 7) = ${await findLastDecided(act)})
     order by nama`.execute(act.tx)
-  return rows.length > 1 ? [{ value: EVERY, text: phrase('Semua {jumlah} kabupaten dan kota', { jumlah: rows.length }) }, ...rows] : rows
+  return rows.length > 1
+    ? [{ value: EVERY, text: phrase('Semua {jumlah} kabupaten dan kota', { jumlah: rows.length }) }, ...rows]
+    : rows
 }

@@ -21,9 +21,15 @@ export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[
     status === 'ikut' ? program : [],
   )
   const aid =
-    programs.length === 0 ? phrase('belum menerima bantuan') : phrase('menerima {program}', { program: [...new Set(programs)].join(', ') })
+    programs.length === 0
+      ? phrase('belum menerima bantuan')
+      : phrase('menerima {program}', { program: [...new Set(programs)].join(', ') })
   return [
-    { title: phrase('Keluarga: {jumlah} orang, {aid}', { jumlah: rows.length, aid }), columns: MEMBER_COLUMNS.map((name) => phrase(name)), rows },
+    {
+      title: phrase('Keluarga: {jumlah} orang, {aid}', { jumlah: rows.length, aid }),
+      columns: MEMBER_COLUMNS.map((name) => phrase(name)),
+      rows,
+    },
     ...(await lookKepesertaan(act, { records, keluarga_id, serumah: [], kode_kabkota })),
   ]
 }

@@ -86,7 +86,9 @@ export async function choosePengesahan(act: Act): Promise<Choice[]> {
   const open = (await findBatches(act)).filter(({ status }) => status === 'beku')
   return open.map(({ pengesahan_id, periode, kegiatan, jumlah }) => ({
     value: pengesahan_id,
-    text: noteEnglish(`${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah.toLocaleString(bahasaShown())} ${phrase(KEGIATAN[kegiatan].satuan)}`),
+    text: noteEnglish(
+      `${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah.toLocaleString(bahasaShown())} ${phrase(KEGIATAN[kegiatan].satuan)}`,
+    ),
   }))
 }
 

@@ -88,6 +88,10 @@ export async function countPenyerahan(act: Act): Promise<number> {
 export async function choosePenyerahan(act: Act): Promise<Choice[]> {
   return (await findPrepared(act)).map(({ penyerahan_id, kegiatan, jumlah, waktu }) => ({
     value: penyerahan_id,
-    text: phrase('{daftar}: {jumlah} kasus, disiapkan {hari}', { daftar: phrase(KEGIATAN[kegiatan].nama), jumlah: jumlah.toLocaleString(bahasaShown()), hari: formatTanggal(dateOf(waktu)) }),
+    text: phrase('{daftar}: {jumlah} kasus, disiapkan {hari}', {
+      daftar: phrase(KEGIATAN[kegiatan].nama),
+      jumlah: jumlah.toLocaleString(bahasaShown()),
+      hari: formatTanggal(dateOf(waktu)),
+    }),
   }))
 }

@@ -57,9 +57,18 @@ export async function readLines(
     const { nama_lengkap: title, jenis_kelamin, tanggal_lahir } = fakta
     const age = tanggal_lahir && phrase('{umur} th', { umur: yearsBetween(fromIso(tanggal_lahir), today) })
     const own = marks.get(perkara_id)
-    const cells = Object.entries(TAGS).flatMap(([mark, cell]) => (own?.has(mark as Mark) ? [{ ...cell, tag: phrase(cell.tag) }] : []))
+    const cells = Object.entries(TAGS).flatMap(([mark, cell]) =>
+      own?.has(mark as Mark) ? [{ ...cell, tag: phrase(cell.tag) }] : [],
+    )
     return [
-      [perkara_id, { title, note: [jenis_kelamin && phrase(jenis_kelamin), age].filter(Boolean).join(', '), cells: [cells] }] as const,
+      [
+        perkara_id,
+        {
+          title,
+          note: [jenis_kelamin && phrase(jenis_kelamin), age].filter(Boolean).join(', '),
+          cells: [cells],
+        },
+      ] as const,
     ]
   })
   return { columns: [phrase('Perlu dilihat')], lines: new Map(lines) }

@@ -34,7 +34,10 @@ export const lineUsulan: LookLines = async (act, perkara_ids) => {
     const cells = [[row.program ?? 'DTKS'], tellVisit(row), [tellCriteria(row)], marks]
     return [[row.perkara_id, { title: line.title, note, cells }] as const]
   })
-  return { columns: [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns], lines: new Map(lines) }
+  return {
+    columns: [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns],
+    lines: new Map(lines),
+  }
 }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
@@ -71,7 +74,11 @@ function tellFamily({ anggota }: Row): string {
 function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
   if (hasil === null) return [phrase('belum')]
   const isMet = hasil === 'ditemui'
-  const tag = { text: '', tag: isMet ? phrase('ditemui') : phrase('tidak ditemukan'), tone: isMet ? 'good' : 'warn' } as const
+  const tag = {
+    text: '',
+    tag: isMet ? phrase('ditemui') : phrase('tidak ditemukan'),
+    tone: isMet ? 'good' : 'warn',
+  } as const
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
   return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), tag]
@@ -79,5 +86,7 @@ function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
 
 function tellCriteria({ tanpa_rumah, kriteria }: Row): string {
   if (tanpa_rumah) return phrase('tanpa rumah')
-  return kriteria === null ? phrase('belum') : phrase('{jumlah} dari {semua}', { jumlah: kriteria, semua: KRITERIA_262.length })
+  return kriteria === null
+    ? phrase('belum')
+    : phrase('{jumlah} dari {semua}', { jumlah: kriteria, semua: KRITERIA_262.length })
 }

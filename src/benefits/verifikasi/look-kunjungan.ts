@@ -36,6 +36,14 @@ export async function choosePengunjung({ tx, actor, now }: Act): Promise<Choice[
 export async function chooseVisitVillages(act: Act): Promise<Choice[]> {
   return (await findVisitVillages(act)).map(({ kode_desa, nama, kecamatan, jumlah, pengunjung }) => ({
     value: kode_desa,
-    text: pengunjung === null ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', { nama, kecamatan, jumlah }) : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', { nama, kecamatan, jumlah, pengunjung }),
+    text:
+      pengunjung === null
+        ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', { nama, kecamatan, jumlah })
+        : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', {
+            nama,
+            kecamatan,
+            jumlah,
+            pengunjung,
+          }),
   }))
 }

@@ -136,9 +136,12 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
   return rows.flatMap(({ musyawarah_id, nomor, tanggal, desa, kuorum_inklusi, keterangan }) => {
     const isWaiting = !kuorum_inklusi && keterangan === null
     if (isAllowing(act) && !isWaiting) return []
-    const text = [nomor, formatTanggal(tanggal), desa, ...(isWaiting ? [phrase('menunggu izin camat')] : [])].join(
-      ', ',
-    )
+    const text = [
+      nomor,
+      formatTanggal(tanggal),
+      desa,
+      ...(isWaiting ? [phrase('menunggu izin camat')] : []),
+    ].join(', ')
     return [{ value: musyawarah_id, text }]
   })
 }

@@ -42,7 +42,15 @@ export async function lookFotoKiriman(
     if (isAda) return [label, { text: label, href, image: `${href}?kecil=ya` }]
     return [label, rusak ? phrase('yang sampai bukan gambar') : phrase('gambarnya sudah dihapus')]
   })
-  return announced === 0 ? pictures : [[phrase('Foto'), phrase('{jumlah} dari {semua} sudah sampai', { jumlah: rows.length, semua: announced })], ...pictures]
+  return announced === 0
+    ? pictures
+    : [
+        [
+          phrase('Foto'),
+          phrase('{jumlah} dari {semua} sudah sampai', { jumlah: rows.length, semua: announced }),
+        ],
+        ...pictures,
+      ]
 }
 
 function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Cell[][] {

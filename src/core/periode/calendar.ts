@@ -54,7 +54,9 @@ function stateOf(jendela: Jendela, at: Date, perpanjangan: readonly Perpanjangan
 /** Formats `2026-11` as `November 2026`, and the correction `2026-11.1` as `November 2026, perbaikan 1`. */
 export function formatPeriode(periode: string): string {
   const bulan = `${phrase(BULAN[Number(periode.slice(5, 7)) - 1] ?? periode)} ${periode.slice(0, 4)}`
-  return isCorrection(periode) ? phrase('{bulan}, perbaikan {nomor}', { bulan, nomor: periode.slice(8) }) : noteEnglish(bulan)
+  return isCorrection(periode)
+    ? phrase('{bulan}, perbaikan {nomor}', { bulan, nomor: periode.slice(8) })
+    : noteEnglish(bulan)
 }
 
 /** Formats `2026-11-17` as `17 November 2026`. */

@@ -50,7 +50,10 @@ export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahL
 export const lineKejadian: LookLines = async (act, perkara_ids) => {
   const events = [...(await readKejadian(act, perkara_ids))]
   const lines = events.map(([perkara_id, { nama, jumlah }]) => {
-    return [perkara_id, { title: nama, note: phrase('{jumlah} orang terdata', { jumlah }), cells: [] }] as const
+    return [
+      perkara_id,
+      { title: nama, note: phrase('{jumlah} orang terdata', { jumlah }), cells: [] },
+    ] as const
   })
   return { columns: [], lines: new Map(lines) }
 }
@@ -67,7 +70,11 @@ async function lookPeople(act: Act, kejadian_id: string, wilayah: WilayahList): 
     String(row.jumlah),
   ])
   if (list.length === 0) return null
-  return { title: phrase('Sampai mana orangnya'), columns: [phrase('Desa'), phrase('Keadaan'), phrase('Orang')], rows: list }
+  return {
+    title: phrase('Sampai mana orangnya'),
+    columns: [phrase('Desa'), phrase('Keadaan'), phrase('Orang')],
+    rows: list,
+  }
 }
 
 /** The events of the officer's region, the open ones first, each with the number of its people. */

@@ -39,7 +39,10 @@ export async function lookRujukan(act: Act, perkara: Perkara, wilayah: WilayahLi
         rows: [
           [phrase('Nama'), fakta.nama_lengkap],
           [phrase('Lahir'), birthOf(fakta) ?? unknown],
-          [phrase('Jenis kelamin'), { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? '']],
+          [
+            phrase('Jenis kelamin'),
+            { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
+          ],
           [phrase('Nama ibu kandung'), fakta.nama_ibu_kandung ?? unknown],
           [
             phrase('Tinggal di'),

@@ -70,7 +70,9 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
 const tellNikElsewhere = (): Cell[] => [
   phrase('NIK ini dipakai juga di catatan lain'),
   {
-    text: phrase('Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.'),
+    text: phrase(
+      'Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.',
+    ),
     href: '/petugas/cari',
     tag: phrase('Periksa'),
     tone: 'warn',
@@ -143,17 +145,25 @@ function tellPerson(
   { isCompared, listed }: { isCompared: boolean; listed: string | null },
 ): Section & { rows: (readonly Cell[])[] } {
   const unknown = phrase('belum diketahui')
-  const twin = { text: phrase('Buka {kode}', { kode: kodeOf(kembaran ?? '') }), href: `/petugas/kasus/${kembaran}` }
+  const twin = {
+    text: phrase('Buka {kode}', { kode: kodeOf(kembaran ?? '') }),
+    href: `/petugas/kasus/${kembaran}`,
+  }
   const who = [
     [phrase('NIK'), tellNik(fakta.nik)],
     [phrase('Lahir'), birthOf(fakta) ?? unknown],
-    [phrase('Jenis kelamin'), { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? '']],
+    [
+      phrase('Jenis kelamin'),
+      { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
+    ],
   ]
   return {
     title: phrase('Orangnya'),
     rows: [
       [phrase('Diusulkan'), [phrase(JENIS[jenis_usulan]), program].filter(Boolean).join(': ')],
-      ...(listed === null ? [] : [[phrase('Sudah terdaftar'), phrase('sejak {kapan}', { kapan: formatPeriode(monthOf(listed)) })]]),
+      ...(listed === null
+        ? []
+        : [[phrase('Sudah terdaftar'), phrase('sejak {kapan}', { kapan: formatPeriode(monthOf(listed)) })]]),
       ...(isCompared ? [] : who),
       [phrase('Alamat'), fakta.alamat ?? unknown],
       [phrase('Telepon'), fakta.telepon ?? unknown],
@@ -181,7 +191,10 @@ async function readSaid(
   ]
   const foto = await listFoto(act, perkara.perkara_id)
   return [
-    { title: phrase('Yang disampaikan'), rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)] },
+    {
+      title: phrase('Yang disampaikan'),
+      rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)],
+    },
     { title: phrase('Foto dari petugas'), rows: foto.filter((one) => one.isByPetugas).map(tellFoto) },
   ].filter(({ rows }) => rows.length > 0)
 }

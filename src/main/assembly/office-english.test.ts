@@ -16,7 +16,8 @@ import { OFFICE_SECTIONS } from './features.ts'
 import { root } from './setara.ts'
 
 /** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
-const INDONESIAN_ONLY = /^(api\.|surel\.(undangan|ingat|darurat|uji)|surat_netral|surat_tanya|galat\.berkas_ditolak)/
+const INDONESIAN_ONLY =
+  /^(api\.|surel\.(undangan|ingat|darurat|uji)|surat_netral|surat_tanya|galat\.berkas_ditolak)/
 
 const words: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.entries(COLUMNS).map(([name, text]) => [`isi_kolom.${name}`, text])),
@@ -25,7 +26,9 @@ const words: Readonly<Record<string, string>> = {
 }
 
 function withoutEnglish(texts: readonly string[]): string[] {
-  return [...new Set(texts)].filter((text) => showIn('en', () => langOf(phrase(text)) && phrase(text) === text))
+  return [...new Set(texts)].filter((text) =>
+    showIn('en', () => langOf(phrase(text)) && phrase(text) === text),
+  )
 }
 
 // office-words.test.ts shows that words.json has every act, button, field, option, hint, kind, status and role
@@ -51,7 +54,9 @@ test('english.json has every problem, menu entry, reason and task', () => {
 test('english.json has every text that the code gives to phrase()', () => {
   const cwd = join(root, 'src')
   const texts = globSync('**/*.{ts,tsx}', { cwd, exclude: ['**/*.test.*'] }).flatMap((file) =>
-    [...readFileSync(join(cwd, file), 'utf8').matchAll(/\bphrase\(\s*'([^']+)'/g)].map(([, text = '']) => text),
+    [...readFileSync(join(cwd, file), 'utf8').matchAll(/\bphrase\(\s*'([^']+)'/g)].map(
+      ([, text = '']) => text,
+    ),
   )
   assert.ok(texts.length > 100)
   assert.deepEqual(withoutEnglish(texts), [])
@@ -59,7 +64,10 @@ test('english.json has every text that the code gives to phrase()', () => {
 
 test('an English text has the placeholders of the Indonesian one', () => {
   const placesOf = (text = '') => [...new Set(text.match(/(?<=\{)\w+/g))].toSorted().join()
-  const pairs = [...Object.entries(ENGLISH).map(([key, text]) => [words[key], text]), ...Object.entries(PHRASES)]
+  const pairs = [
+    ...Object.entries(ENGLISH).map(([key, text]) => [words[key], text]),
+    ...Object.entries(PHRASES),
+  ]
   assert.deepEqual(
     pairs.filter(([indonesian, english]) => !english || placesOf(indonesian) !== placesOf(english)),
     [],
@@ -68,7 +76,8 @@ test('an English text has the placeholders of the Indonesian one', () => {
 
 test('a text without English stays Indonesian, and is marked so', () => {
   showIn('en', () => {
-    for (const text of [say('surat_tanya.desa'), phrase('Kalimat yang baru saja ditulis')]) assert.equal(langOf(text), 'id')
+    for (const text of [say('surat_tanya.desa'), phrase('Kalimat yang baru saja ditulis')])
+      assert.equal(langOf(text), 'id')
     assert.equal(say('surat_tanya.desa'), WORDS['surat_tanya.desa'])
     assert.equal(phrase('Kalimat baru tentang {nama}', { nama: 'Siti' }), 'Kalimat baru tentang Siti')
     assert.equal(langOf(say('keluar')), undefined)
@@ -86,7 +95,8 @@ test('English counts one and many', () => {
 
 test('what somebody typed is never taken for the name of a text', () => {
   showIn('en', () => {
-    for (const typed of ['miskin', 'selesai', 'petunjuk', 'constructor', '{nama}']) assert.equal(sayValue('kata', typed), typed)
+    for (const typed of ['miskin', 'selesai', 'petunjuk', 'constructor', '{nama}'])
+      assert.equal(sayValue('kata', typed), typed)
     assert.deepEqual([sayValue('alasan', 'meninggal'), sayValue('miskin', 'true')], ['Has died', 'Yes'])
     assert.equal(say('pilih', { nama: '{hari|a|b} $& Simpan' }), 'Select {hari|a|b} $& Simpan')
   })

@@ -78,7 +78,9 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
   const text = `${phrase(atas.replaceAll('_', ' '))}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
   const rows = [
     [phrase('Keputusannya'), act.actor.ditelaah ? text : { text, href }],
-    ...(decided.urutan > atas_urutan ? [[phrase('Kasusnya sekarang'), phrase(decided.status.replaceAll('_', ' '))]] : []),
+    ...(decided.urutan > atas_urutan
+      ? [[phrase('Kasusnya sekarang'), phrase(decided.status.replaceAll('_', ' '))]]
+      : []),
     ...(decision?.alasan ? [[phrase('Alasan waktu itu'), phrase(findAlasan(decision.alasan).kata)]] : []),
     ...(decision?.kata ? [[phrase('Penjelasan waktu itu'), decision.kata]] : []),
   ]

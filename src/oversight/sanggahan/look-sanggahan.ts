@@ -83,7 +83,10 @@ async function warnOfMany(act: Act, { individu_id }: Perkara): Promise<Cell[][]>
     where individu_id = ${individu_id}::uuid and jenis = 'sanggahan'
       and created_at > jam() - make_interval(days => ${SERIES_DAYS}::int)`.execute(act.tx)
   if ((rows[0]?.n ?? 0) < SERIES_COUNT) return []
-  const text = phrase('Orang ini disanggah {kali} kali atau lebih dalam {hari} hari. Banyaknya bukan bukti.', { kali: SERIES_COUNT, hari: SERIES_DAYS })
+  const text = phrase(
+    'Orang ini disanggah {kali} kali atau lebih dalam {hari} hari. Banyaknya bukan bukti.',
+    { kali: SERIES_COUNT, hari: SERIES_DAYS },
+  )
   return [[phrase('Perhatian'), { text, tag: phrase('beruntun'), tone: 'warn' }]]
 }
 
@@ -103,6 +106,9 @@ async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasara
   )
   return rows.map((row) => ({
     value: row.individu_id,
-    text: phrase('{nama}, lahir {lahir}', { nama: row.nama_lengkap, lahir: row.tanggal_lahir ?? phrase('tidak diketahui') }),
+    text: phrase('{nama}, lahir {lahir}', {
+      nama: row.nama_lengkap,
+      lahir: row.tanggal_lahir ?? phrase('tidak diketahui'),
+    }),
   }))
 }

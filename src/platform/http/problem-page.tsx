@@ -12,7 +12,10 @@ export function problemAnswer(problem: Problem, request: FastifyRequest): Answer
   if (wantsHtml(request)) {
     const context = isOfficeAddress(request) ? officeContext(request) : pageContext(request)
     const page = <ProblemPage problem={problem} context={context} nomor={request.id} />
-    return htmlAnswer(showAsChosen(request, () => renderPage(page)), problem.status)
+    return htmlAnswer(
+      showAsChosen(request, () => renderPage(page)),
+      problem.status,
+    )
   }
   const body = { ...problemBody(problem), instance: `urn:uuid:${request.id}` }
   const headers = { 'content-type': 'application/problem+json; charset=utf-8', 'cache-control': 'no-store' }

@@ -42,10 +42,13 @@ export function phrase(text: string, values?: Values): string {
 
 /** Fills `{nama}`. For English plurals, `{hari|day|days}` is the first word when the value is 1, else the second. */
 export function fillText(text: string, valueOf: (name: string) => string | number | undefined): string {
-  return text.replace(/\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g, (_, name: string, one?: string, many?: string) => {
-    const value = String(valueOf(name) ?? '')
-    return (value === '1' ? one : many) ?? value
-  })
+  return text.replace(
+    /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g,
+    (_, name: string, one?: string, many?: string) => {
+      const value = String(valueOf(name) ?? '')
+      return (value === '1' ? one : many) ?? value
+    },
+  )
 }
 
 /** Notes that a text is in the language of the page, so that `langOf` does not mark it. */

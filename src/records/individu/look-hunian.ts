@@ -48,7 +48,10 @@ export async function lookHunian(
   ]
   return [
     {
-      title: phrase('Kriteria Kepmensos 262: {jumlah} dari {semua}', { jumlah: met.length, semua: KRITERIA_262.length }),
+      title: phrase('Kriteria Kepmensos 262: {jumlah} dari {semua}', {
+        jumlah: met.length,
+        semua: KRITERIA_262.length,
+      }),
       rows: answers.filter(([, words]) => words !== ''),
     },
   ]

@@ -42,7 +42,8 @@ export async function lookKepesertaan(
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
   const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
-    if (individu_id === null) return of === keluarga_id ? phrase('keluarganya') : phrase('keluarga lain di rumahnya')
+    if (individu_id === null)
+      return of === keluarga_id ? phrase('keluarganya') : phrase('keluarga lain di rumahnya')
     if (records.includes(individu_id)) return phrase('orangnya')
     return facts.get(individu_id)?.nama_lengkap ?? phrase('keluarga lain di rumahnya')
   }

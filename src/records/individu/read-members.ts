@@ -80,7 +80,9 @@ function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighb
   return [
     tellRelation(member),
     lahir === null ? phrase('belum diketahui') : String(ageOn(hari, lahir)),
-    ...(isNeighbour ? [] : [disabilitas?.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak tercatat')]),
+    ...(isNeighbour
+      ? []
+      : [disabilitas?.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak tercatat')]),
     terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak),
   ]
 }

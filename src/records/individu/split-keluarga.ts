@@ -62,7 +62,9 @@ export const chooseFamily: FindChoices = async (act, _chosen, { individu_id } = 
     return [
       {
         value,
-        text: tanggal_lahir ? phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: formatTanggal(tanggal_lahir) }) : nama_lengkap,
+        text: tanggal_lahir
+          ? phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: formatTanggal(tanggal_lahir) })
+          : nama_lengkap,
       },
     ]
   })

@@ -46,7 +46,8 @@ const PRECISION: Readonly<Record<IndividuFakta['presisi_tanggal'], string>> = {
 export function tellFact(name: FactName, fakta: IndividuFakta, namaDesa: (kode: string) => string): string {
   const value = fakta[name]
   if (value === null || value === '') return phrase('belum diketahui')
-  if (Array.isArray(value)) return value.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak ada')
+  if (Array.isArray(value))
+    return value.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak ada')
   if (name === 'tanggal_lahir') return formatTanggal(String(value)) + phrase(PRECISION[fakta.presisi_tanggal])
   if (name === 'jenis_kelamin') return value === 'L' ? phrase('laki-laki') : phrase('perempuan')
   if (name === 'kode_desa') return namaDesa(String(value))

@@ -41,10 +41,16 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
     select status, kolom_beda from pemadanan
     where individu_id = ${await findAkar(act, individu_id)} and kode_kabkota = ${kode_kabkota}
     order by waktu desc, pemadanan_id limit 1`.execute(act.tx)
-  const tell = { text: phrase('Catat kabarnya'), href: `/petugas/individu/tellKematian?individu_id=${individu_id}` }
+  const tell = {
+    text: phrase('Catat kabarnya'),
+    href: `/petugas/individu/tellKematian?individu_id=${individu_id}`,
+  }
   const mayTell = tellKematian.oleh.some((peran) => peran === act.actor.peran)
   return rows.map((row) => ({
     title: phrase('Catatan sipil'),
-    rows: [...tellAnswer(row), ...(row.status === 'meninggal' && mayTell ? [[phrase('Kabar duka'), tell]] : [])],
+    rows: [
+      ...tellAnswer(row),
+      ...(row.status === 'meninggal' && mayTell ? [[phrase('Kabar duka'), tell]] : []),
+    ],
   }))
 }

@@ -31,7 +31,10 @@ export async function lookPerbaikan(act: Act, perkara: Perkara): Promise<Look> {
         title: phrase('Yang perlu dilakukan'),
         rows: jawaban ? tellAnswer({ status: jawaban, kolom_beda }) : [],
       },
-      { title: phrase('Data di sini'), rows: known.map(([nama, isi]) => [nama, isi ?? phrase('tidak diketahui')]) },
+      {
+        title: phrase('Data di sini'),
+        rows: known.map(([nama, isi]) => [nama, isi ?? phrase('tidak diketahui')]),
+      },
     ],
   }
 }

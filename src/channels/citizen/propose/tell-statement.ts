@@ -42,7 +42,9 @@ function tellUsul(bahasa: Bahasa, jawaban: Answers, wilayah: WilayahList): State
   return walkQuestions(USUL, jawaban).jalan.flatMap((pertanyaan) => {
     const tanya = wordsOfQuestion(usul, pertanyaan.nama)
     const jawab = sayAnswer({
-      bahasa, tanya, pertanyaan,
+      bahasa,
+      tanya,
+      pertanyaan,
       jawaban: jawaban[pertanyaan.nama] ?? {},
       sayDesa: (kode) => sayDesa(kode, wilayah),
     })
@@ -71,7 +73,10 @@ function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: Wilaya
   return rows.filter(({ jawab }) => jawab !== '')
 }
 
-function sayLahir(bahasa: Bahasa, { hari = '', bulan = '', tahun = '', lahir_tidak_tahu }: Partial<TypedSheet>): string {
+function sayLahir(
+  bahasa: Bahasa,
+  { hari = '', bulan = '', tahun = '', lahir_tidak_tahu }: Partial<TypedSheet>,
+): string {
   if (lahir_tidak_tahu === YA) return wordsIn(bahasa).formulir.lahirTidakTahu
   return [hari, bulan, tahun].filter(Boolean).join('-')
 }

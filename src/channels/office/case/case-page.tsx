@@ -88,7 +88,12 @@ export function CasePage({
           <a href={`/petugas/individu/${perkara.individu_id}?keperluan=diperiksa`}>{say('orang.buka')}</a>
         )}
       </div>
-      {wish && <p class="note warn">{say('yang_diminta', { kata: '' })}<Marked text={wish} /></p>}
+      {wish && (
+        <p class="note warn">
+          {say('yang_diminta', { kata: '' })}
+          <Marked text={wish} />
+        </p>
+      )}
       {others.length > 0 && <p class="note info">{say('juga_dibuka', { nama: others.join(', ') })}</p>}
       {again && <NotTaken sent={again} errors={form.errors} />}
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
@@ -203,8 +208,8 @@ function Steps({ perkara_id, steps }: StepsProps) {
               <td>{say(`status.${ke}`)}</td>
               <td class="said">
                 {alasan && <Marked text={findWords(`alasan.${alasan}`) ?? alasan} />}
-{alasan && kata && '. '}
-{kata && <Marked text={kata} />}
+                {alasan && kata && '. '}
+                {kata && <Marked text={kata} />}
               </td>
             </tr>
           ))}
@@ -220,7 +225,13 @@ function Recorded({ perkara_id, pencatatan }: { perkara_id: string; pencatatan: 
   const [pertama, kedua] = petugas
   return (
     <>
-      {say('pencatatan.riwayat', { pihak, nomor, hari: formatTanggal(bahasaShown(), tanggal), pertama, kedua })}{' '}
+      {say('pencatatan.riwayat', {
+        pihak,
+        nomor,
+        hari: formatTanggal(bahasaShown(), tanggal),
+        pertama,
+        kedua,
+      })}{' '}
       {berkas !== null && <a href={documentHref(perkara_id, pencatatan_id)}>{say('pencatatan.unduh')}</a>}
     </>
   )

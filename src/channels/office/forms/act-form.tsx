@@ -103,7 +103,9 @@ function CaseSteps({
     <fieldset class="steps" id={`${at}langkah`}>
       {title !== undefined ? (
         <legend class="title">
-          <a href={`/petugas/kasus/${perkara.perkara_id}`}><Marked text={title} /></a>
+          <a href={`/petugas/kasus/${perkara.perkara_id}`}>
+            <Marked text={title} />
+          </a>
         </legend>
       ) : (
         <legend class="skip">{say('putuskan')}</legend>

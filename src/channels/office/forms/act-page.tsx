@@ -145,7 +145,10 @@ export function UsulCard(props: UsulView) {
         </p>
       )}
       {sebab_penolakan !== null ? (
-        <p class="note warn">{say('usul_ditolak', { sebab: '' })}<Marked text={sebab_penolakan} /></p>
+        <p class="note warn">
+          {say('usul_ditolak', { sebab: '' })}
+          <Marked text={sebab_penolakan} />
+        </p>
       ) : (
         <>
           {isMine ? <button class="send">{say('ambil')}</button> : <p class="dim">{say('menunggu_kedua')}</p>}
@@ -219,7 +222,9 @@ export function DonePage(props: {
             return (
               <>
                 <dt class="dim">{say([`hasil.${name}`, name])}</dt>
-                <dd class="code"><Marked text={sayValue(name, value)} /></dd>
+                <dd class="code">
+                  <Marked text={sayValue(name, value)} />
+                </dd>
                 {hint && <dd>{hint}</dd>}
               </>
             )

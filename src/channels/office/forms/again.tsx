@@ -31,12 +31,16 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
       <ul>
         {Object.entries(errors).map(([name, key]) => (
           <li>
-            <a href={`#${anchorOf(name, body)}`}>{tellPlace(name, body)}</a>
-            : <Marked text={sayFault(key)} />
+            <a href={`#${anchorOf(name, body)}`}>{tellPlace(name, body)}</a>: <Marked text={sayFault(key)} />
           </li>
         ))}
         {(problems.has('perkara.berubah') || problems.has('perkara.isi_lain')) &&
-          typed.map(([name, value]) => <li>{`${tellPlace(name, body)}: `}<Marked text={sayValue(name.split('.').at(-1) ?? '', String(value))} /></li>)}
+          typed.map(([name, value]) => (
+            <li>
+              {`${tellPlace(name, body)}: `}
+              <Marked text={sayValue(name.split('.').at(-1) ?? '', String(value))} />
+            </li>
+          ))}
       </ul>
     </div>
   )
@@ -45,7 +49,10 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
 function Said({ problem, more }: { problem: Problem; more: readonly Problem[] }) {
   return (
     <p>
-      <strong><Marked text={phrase(problem.pesan)} /></strong> {more.length > 0 && `(${more.length + 1}) `}
+      <strong>
+        <Marked text={phrase(problem.pesan)} />
+      </strong>{' '}
+      {more.length > 0 && `(${more.length + 1}) `}
       <Marked text={phrase(problem.langkah)} />
     </p>
   )

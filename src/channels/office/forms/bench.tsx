@@ -32,12 +32,12 @@ async function prepareBench(request: FastifyRequest, deps: OfficeDeps): Promise<
   request.bench = ({ judul, hasError, kembali, children }: PageProps) => {
     const { umum } = wordsIn(bahasaShown())
     return (
-    <OfficePage frame={frame} title={hasError ? `${umum.galat}: ${judul}` : judul}>
-      <div class="plain-page">
-        {kembali && kembali !== '/petugas' && <a href={kembali}>{`‹ ${umum.kembali}`}</a>}
-        {children}
-      </div>
-    </OfficePage>
-  )
-}
+      <OfficePage frame={frame} title={hasError ? `${umum.galat}: ${judul}` : judul}>
+        <div class="plain-page">
+          {kembali && kembali !== '/petugas' && <a href={kembali}>{`‹ ${umum.kembali}`}</a>}
+          {children}
+        </div>
+      </OfficePage>
+    )
+  }
 }

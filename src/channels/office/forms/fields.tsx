@@ -161,7 +161,9 @@ function Chosen({ name, value, text }: { name: string; value: string; text: stri
   return (
     <>
       <input type="hidden" name={name} value={value} />
-      <output id={name}><Marked text={text ?? kodeOf(value)} /></output>
+      <output id={name}>
+        <Marked text={text ?? kodeOf(value)} />
+      </output>
     </>
   )
 }
@@ -203,7 +205,8 @@ function Group({ field, name, schema, form }: FieldProps): ComponentChildren {
   const typed = [form.body[name] ?? []].flat()
   return choicesOf(field, items, form).map(({ value, text }) => (
     <label class="pilih">
-      <input type="checkbox" name={name} value={value} checked={typed.includes(value)} /> <Marked text={text} />
+      <input type="checkbox" name={name} value={value} checked={typed.includes(value)} />{' '}
+      <Marked text={text} />
     </label>
   ))
 }
@@ -268,7 +271,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
           <option
             value={value}
             selected={typed === value}
-lang={langOf(text)}
+            lang={langOf(text)}
             {...(field === 'alasan' && { 'data-kata': form.words?.[value] })}
           >
             {text}
@@ -281,7 +284,12 @@ lang={langOf(text)}
   if (format === 'date') return <input {...same} type="date" value={typed} />
   if (maxLength > ONE_LINE)
     return (
-      <textarea {...same} rows={maxLength > ONE_TEXT ? 12 : 3} maxLength={maxLength} lang={langOf(typed ?? '')}>
+      <textarea
+        {...same}
+        rows={maxLength > ONE_TEXT ? 12 : 3}
+        maxLength={maxLength}
+        lang={langOf(typed ?? '')}
+      >
         {typed}
       </textarea>
     )

@@ -165,7 +165,9 @@ async function tellSent(act: Act, deps: OfficeDeps, acts: readonly AnyAct[], bod
   const choices = await readChoices(act, deps, acts.map(aloneFields), said)
   const [declared] = acts
   // an act's own tables have no English
-  const list = await showIn('id', async () => (declared?.preview ? declared.preview(act, readAlone(declared, body)) : []))
+  const list = await showIn('id', async () =>
+    declared?.preview ? declared.preview(act, readAlone(declared, body)) : [],
+  )
   const own = Object.entries(said).filter(([, value]) => list.length === 0 || !String(value).includes('\n'))
   return { rows: tellBody(Object.fromEntries(own), choices), list }
 }

@@ -67,7 +67,7 @@ export function PreparedCard({ view, choices }: { view: PreparedView; choices: F
       {!view.isWaiting && (
         <p class="note warn">
           {say(sebab_penolakan === null ? 'pencatatan.usang' : 'usul_ditolak', { sebab: '' })}
-<Marked text={sebab_penolakan ?? ''} />
+          <Marked text={sebab_penolakan ?? ''} />
         </p>
       )}
     </form>

@@ -29,7 +29,8 @@ export function nikSide(nik: string | null, keadaan: DukcapilAnswer['keadaan']) 
 
 /** A value of a side in words. */
 export function tellValue(kolom: string, value: string): string {
-  if (kolom === 'tanggal_lahir') return value.length === 4 ? value : noteEnglish(formatTanggal(bahasaShown(), value))
+  if (kolom === 'tanggal_lahir')
+    return value.length === 4 ? value : noteEnglish(formatTanggal(bahasaShown(), value))
   return kolom === 'jenis_kelamin' ? say(`jenis_kelamin.${value}`) : value
 }
 

@@ -26,14 +26,23 @@ function langOfText(html: string, text: string): string | undefined {
 
 test('the address chooses the language, the browser keeps it, and the switch leads back to the same page', async () => {
   const before = await open('budi', '', '/petugas/usulan?urut=desa')
-  assert.match(before.body, /<html lang="id".*href="\/en\/petugas\/usulan\?urut=desa"[^>]* lang="en"[^>]*>English</)
+  assert.match(
+    before.body,
+    /<html lang="id".*href="\/en\/petugas\/usulan\?urut=desa"[^>]* lang="en"[^>]*>English</,
+  )
   const { headers } = await open('budi', '', '/en/petugas/usulan?urut=desa')
   assert.equal(headers.location, '/petugas/usulan?urut=desa')
   assert.match(String(headers['set-cookie']), /^bahasa=en;.*Max-Age=31536000/)
   const { body } = await open('budi', 'en', '/petugas/usulan?urut=desa')
-  assert.match(body, /<html lang="en".*href="\/id\/petugas\/usulan\?urut=desa"[^>]* lang="id".*<h1>Proposals</)
+  assert.match(
+    body,
+    /<html lang="en".*href="\/id\/petugas\/usulan\?urut=desa"[^>]* lang="id".*<h1>Proposals</,
+  )
   for (const other of ['id', 'jv'])
-    assert.match(String((await open('budi', 'en', `/${other}/petugas`)).headers['set-cookie']), /^bahasa=;.*Max-Age=0/)
+    assert.match(
+      String((await open('budi', 'en', `/${other}/petugas`)).headers['set-cookie']),
+      /^bahasa=;.*Max-Age=0/,
+    )
   assert.match((await open('budi', 'fr', '/petugas')).body, /<html lang="id"/)
 })
 
@@ -41,7 +50,11 @@ test('names and notes stay as they were written, also where they are words of th
   const { perkara_id } = await createCase(regency, 'Selesai', 'terverifikasi_lapangan')
   const url = `/petugas/kasus/${perkara_id}`
   const kata = 'Belum ada di antara 1.000 kasus yang paling mendesak.'
-  const step = { [`${perkara_id}.langkah`]: 'requestCompletion.perlu_dilengkapi', [`${perkara_id}.kata`]: kata, [`${perkara_id}.urutan`]: String((await readCase(regency, perkara_id)).urutan) }
+  const step = {
+    [`${perkara_id}.langkah`]: 'requestCompletion.perlu_dilengkapi',
+    [`${perkara_id}.kata`]: kata,
+    [`${perkara_id}.urutan`]: String((await readCase(regency, perkara_id)).urutan),
+  }
   assert.equal((await open('budi', 'en', url, { peristiwa_id: uuidFrom('minta'), ...step })).statusCode, 303)
   const { body } = await open('budi', 'en', url)
   assert.deepEqual([langOfText(body, 'Selesai'), langOfText(body, kata)], ['id', 'id'])
@@ -57,14 +70,17 @@ test('the words that are prepared for the person, and the API, are the same in b
   assert.ok((await prepared('en'))?.length)
   assert.deepEqual(await prepared('en'), await prepared(''))
   for (const url of [`/api/v1/perkara/${perkara_id}`, '/api/openapi.json']) {
-    const ask = (cookie: string) => app.inject({ url, headers: { authorization: `Bearer ${tokenOf('budi')}`, cookie } })
+    const ask = (cookie: string) =>
+      app.inject({ url, headers: { authorization: `Bearer ${tokenOf('budi')}`, cookie } })
     const english = await ask('bahasa=en')
     assert.deepEqual([english.statusCode, english.body], [200, (await ask('')).body])
   }
 })
 
 test('a file that an English page hands out is the Indonesian one', async () => {
-  const [english, indonesian] = await Promise.all(['en', ''].map((one) => open('hendra', one, '/petugas/kemajuan.csv')))
+  const [english, indonesian] = await Promise.all(
+    ['en', ''].map((one) => open('hendra', one, '/petugas/kemajuan.csv')),
+  )
   assert.match(String(english?.headers['content-type']), /text\/csv/)
   assert.equal(english?.body, indonesian?.body)
 })
@@ -88,7 +104,10 @@ test('a refusal is English, and so is the page for who has not signed in', async
   const refused = await open('rina', 'en', '/petugas/pengaduan')
   assert.equal(refused.statusCode, 403)
   assert.equal(langOfText(refused.body, 'This task is not for your role.'), 'en')
-  const { body } = await app.inject({ url: '/petugas/usulan', headers: { cookie: 'bahasa=en', accept: 'text/html' } })
+  const { body } = await app.inject({
+    url: '/petugas/usulan',
+    headers: { cookie: 'bahasa=en', accept: 'text/html' },
+  })
   assert.equal(langOfText(body, 'Sign in first'), 'en')
   assert.match(body, /href="\/id\/petugas\/usulan"/)
 })

@@ -23,7 +23,11 @@ export function readFrame(act: Act, deps: OfficeDeps, at: At): Promise<OfficeFra
   return showIn(at.language.bahasa, () => readParts(act, deps, at))
 }
 
-async function readParts(act: Act, deps: OfficeDeps, { officer, path, isDemo, language }: At): Promise<OfficeFrame> {
+async function readParts(
+  act: Act,
+  deps: OfficeDeps,
+  { officer, path, isDemo, language }: At,
+): Promise<OfficeFrame> {
   const { kabkota } = act.actor
   const kinds = kindsOf(deps.acts)
   const turns = findTurns(
@@ -40,7 +44,18 @@ async function readParts(act: Act, deps: OfficeDeps, { officer, path, isDemo, la
   const menu = arrangeMenu(listPages(act, deps).map((page) => withCount(page, counts)))
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
-  return { officer, place, clock: tellClock(act.now, tempat), menu, path, isDemo, language, coach, waiting, usulLinks }
+  return {
+    officer,
+    place,
+    clock: tellClock(act.now, tempat),
+    menu,
+    path,
+    isDemo,
+    language,
+    coach,
+    waiting,
+    usulLinks,
+  }
 }
 
 function withCount(page: MenuLink, counts: readonly Omit<MenuLink, 'text'>[]): MenuLink {

@@ -205,7 +205,10 @@ function CoachBar({ coach }: { coach: Coach | null }) {
       {coach && !coach.isDone && (
         <details>
           <summary>
-            <strong><Marked text={coach.judul} />.</strong> <Marked text={coach.tugas} /> <u>{say('latihan.petunjuk')}</u>
+            <strong>
+              <Marked text={coach.judul} />.
+            </strong>{' '}
+            <Marked text={coach.tugas} /> <u>{say('latihan.petunjuk')}</u>
           </summary>
           <p lang={langOf(coach.petunjuk)}>{coach.petunjuk}</p>
         </details>

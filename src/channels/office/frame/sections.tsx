@@ -23,7 +23,11 @@ export function Sections({ sections }: { sections: readonly Section[] }) {
 function Card(section: Section) {
   const own = { class: 'card slide', tabIndex: 0, 'aria-label': section.title }
   const content = <Content {...section} />
-  return langOf(section.title) ? <section {...own} {...contentIn('id', content)} /> : <section {...own}>{content}</section>
+  return langOf(section.title) ? (
+    <section {...own} {...contentIn('id', content)} />
+  ) : (
+    <section {...own}>{content}</section>
+  )
 }
 
 function Content({ title, columns, rows, next, peta, isFolded }: Section) {
@@ -38,7 +42,9 @@ function Content({ title, columns, rows, next, peta, isFolded }: Section) {
             <thead>
               <tr>
                 {columns.map((name) => (
-                  <th scope="col" lang={langOf(name)}>{name}</th>
+                  <th scope="col" lang={langOf(name)}>
+                    {name}
+                  </th>
                 ))}
               </tr>
             </thead>
@@ -124,8 +130,18 @@ export function CellText({ cell }: { cell: Cell }) {
   const shown = image ? <img src={image} alt={text} loading="lazy" width="120" height="90" /> : text
   return (
     <>
-      {href === undefined ? tellDate(text) : <a href={href} lang={langOf(text)}>{shown}</a>}
-      {tag !== undefined && <span class={`tag ${tone}`} lang={langOf(tag)}>{tag}</span>}
+      {href === undefined ? (
+        tellDate(text)
+      ) : (
+        <a href={href} lang={langOf(text)}>
+          {shown}
+        </a>
+      )}
+      {tag !== undefined && (
+        <span class={`tag ${tone}`} lang={langOf(tag)}>
+          {tag}
+        </span>
+      )}
     </>
   )
 }

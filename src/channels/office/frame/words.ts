@@ -1,4 +1,11 @@
-import { addPhrases, bahasaShown, fillText, noteEnglish, phrase, type Values } from '../../../platform/lib/language.ts'
+import {
+  addPhrases,
+  bahasaShown,
+  fillText,
+  noteEnglish,
+  phrase,
+  type Values,
+} from '../../../platform/lib/language.ts'
 import { PROBLEMS } from '../../../platform/lib/problem.ts'
 import { listWordKeys, textOf } from '../../../platform/web/words/words.ts'
 import { COLUMNS } from '../../../benefits/penyerahan/columns.ts'

@@ -46,7 +46,9 @@ export function Rows(props: RowsProps) {
                   </td>
                 )}
                 <td>
-                  <a href={caseHref(perkara_id, query)}><Marked text={titleOf(perkara_id)} /></a>
+                  <a href={caseHref(perkara_id, query)}>
+                    <Marked text={titleOf(perkara_id)} />
+                  </a>
                   <Note text={lines.get(perkara_id)?.note} />
                 </td>
                 <td>
@@ -95,7 +97,9 @@ function Head(props: { columns: readonly string[]; hasStatus: boolean; hasBoxes:
           <th scope="col">{say(`kolom.${key}`)}</th>
         ))}
         {columns.map((name) => (
-          <th scope="col" lang={langOf(name)}>{name}</th>
+          <th scope="col" lang={langOf(name)}>
+            {name}
+          </th>
         ))}
         {hasStatus && <th scope="col">{say('kolom.keadaan')}</th>}
         <th scope="col" class="n">
@@ -116,7 +120,11 @@ function Box({ perkara_id, title }: { perkara_id: string; title: string }) {
 }
 
 function Note({ text }: { text: string | undefined }) {
-  return text ? <span class="hint" lang={langOf(text)}>{text}</span> : null
+  return text ? (
+    <span class="hint" lang={langOf(text)}>
+      {text}
+    </span>
+  ) : null
 }
 
 /** The remaining days, or how late the case is. */

@@ -107,9 +107,19 @@ async function sendNewDevice(
     const asked = await askTanda(deps, actor, String(kode.data['sidik']))
     const rows = () => [[say('akun'), say('akun.tambah')]] as const
     const body = { aksi: 'tambah', peristiwa_id }
-    return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(<SignPage frame={frame} body={body} rows={rows()} asked={asked} />))))
+    return sendAnswer(
+      reply,
+      htmlAnswer(
+        showAsChosen(request, () =>
+          renderPage(<SignPage frame={frame} body={body} rows={rows()} asked={asked} />),
+        ),
+      ),
+    )
   }
   const link = `${deps.asal?.origin ?? ''}${undanganPath(kode)}`
   const picture = await qrcode.toDataURL(link, { margin: 2 })
-  return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(<AddDevicePage {...{ frame, link, picture }} />))))
+  return sendAnswer(
+    reply,
+    htmlAnswer(showAsChosen(request, () => renderPage(<AddDevicePage {...{ frame, link, picture }} />))),
+  )
 }

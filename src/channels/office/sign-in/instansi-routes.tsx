@@ -70,7 +70,13 @@ async function sendAway(
  * A page that opens the next one by itself. After a redirect, browsers would still count the other site as the sender:
  * they would not follow our form there, and not send our session cookie on the way back.
  */
-function sendOnward(request: FastifyRequest, reply: FastifyReply, key: string, href: string, nama = ''): FastifyReply {
+function sendOnward(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  key: string,
+  href: string,
+  nama = '',
+): FastifyReply {
   const judul = showAsChosen(request, () => say(key, { nama }))
   reply.header('refresh', `0; url=${href}`)
   return sendDoor(reply, <OnwardPage context={pageContext(request)} {...{ judul, href }} />)

@@ -21,11 +21,22 @@ export function DoorPage(props: {
 }) {
   const { judul, problem, kembali = '/petugas/masuk', children } = props
   // the switch of languages opens this page again, which signing out has no address for
-  const context = { ...props.context, bahasa: bahasaShown(), path: props.context.path.replace(/keluar$/, 'masuk') }
+  const context = {
+    ...props.context,
+    bahasa: bahasaShown(),
+    path: props.context.path.replace(/keluar$/, 'masuk'),
+  }
   const href = problem?.data.isian === undefined ? '#isi' : `#${problem.data.isian}`
   return (
-    <Page context={context} judul={judul} hasError={problem !== undefined} kembali={addressOf(context.bahasa, kembali)}>
-      {problem && <ErrorSummary title={phrase(problem.pesan)} list={[{ text: phrase(problem.langkah), href }]} />}
+    <Page
+      context={context}
+      judul={judul}
+      hasError={problem !== undefined}
+      kembali={addressOf(context.bahasa, kembali)}
+    >
+      {problem && (
+        <ErrorSummary title={phrase(problem.pesan)} list={[{ text: phrase(problem.langkah), href }]} />
+      )}
       <h1 class="govuk-heading-l">{judul}</h1>
       {children}
     </Page>

@@ -148,5 +148,11 @@ function addRoles(app: FastifyInstance, { db }: SignInDeps): void {
 }
 
 export function sendDoor(reply: FastifyReply, page: VNode, status = 200): FastifyReply {
-  return sendAnswer(reply, htmlAnswer(showAsChosen(reply.request, () => renderPage(page)), status))
+  return sendAnswer(
+    reply,
+    htmlAnswer(
+      showAsChosen(reply.request, () => renderPage(page)),
+      status,
+    ),
+  )
 }

@@ -32,7 +32,9 @@ export async function lookStuck(
   const rows = shown.map((one): Cell[] => [
     tellCases(one),
     wilayah.nama(one.kode_desa),
-    say('buntu.perlu', { siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${phrase('atau')} `) }),
+    say('buntu.perlu', {
+      siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${phrase('atau')} `),
+    }),
     tellRemedy(
       one,
       invited.find(({ perkara_id }) => perkara_id === one.perkara_id),

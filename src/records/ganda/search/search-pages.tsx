@@ -42,8 +42,14 @@ export function CariPage(props: CariProps) {
       <Places {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
       {isTaskOnly && <h2 class="govuk-heading-m">{phrase('Cari orang')}</h2>}
-      {isTaskOnly && hasil && <p class="govuk-body">{phrase('Tidak ditemukan orang dengan nama yang mirip.')}</p>}
-      <p class="govuk-body">{phrase('Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.')}</p>
+      {isTaskOnly && hasil && (
+        <p class="govuk-body">{phrase('Tidak ditemukan orang dengan nama yang mirip.')}</p>
+      )}
+      <p class="govuk-body">
+        {phrase(
+          'Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.',
+        )}
+      </p>
       <CariForm {...props} />
     </Page>
   )
@@ -57,7 +63,11 @@ export function TasksPage({ context, tasks }: { context: PageContext; tasks: rea
       {tasks.length > 0 ? (
         <Tasks tasks={tasks} />
       ) : (
-        <p class="govuk-body">{phrase('Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan tiket tidak dicari.')}</p>
+        <p class="govuk-body">
+          {phrase(
+            'Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan tiket tidak dicari.',
+          )}
+        </p>
       )}
     </Page>
   )
@@ -90,7 +100,10 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
     <form method="post" action={CARI} novalidate autocomplete="off">
       <Input
         name="nama"
-        label={{ children: phrase('Nama atau sebagian nama, NIK, atau nomor sementara'), classes: 'govuk-label--m' }}
+        label={{
+          children: phrase('Nama atau sebagian nama, NIK, atau nomor sementara'),
+          classes: 'govuk-label--m',
+        }}
         value={isian.nama}
         spellcheck={false}
         error={errorOf('nama')}
@@ -98,7 +111,9 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
       <Input
         name="lahir"
         label={{ children: phrase('Tahun atau tanggal lahir (boleh kosong)'), classes: 'govuk-label--m' }}
-        hint={{ text: phrase('Misalnya: 1961, atau 17-8-1961. Dengan tanggal lahir, hasilnya jauh lebih tepat.') }}
+        hint={{
+          text: phrase('Misalnya: 1961, atau 17-8-1961. Dengan tanggal lahir, hasilnya jauh lebih tepat.'),
+        }}
         value={isian.lahir}
         classes="govuk-input--width-10"
         error={errorOf('lahir')}
@@ -122,7 +137,10 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
       )}
       <Input
         name="tempat"
-        label={{ children: phrase('Desa, kelurahan, atau kecamatan (boleh kosong)'), classes: 'govuk-label--m' }}
+        label={{
+          children: phrase('Desa, kelurahan, atau kecamatan (boleh kosong)'),
+          classes: 'govuk-label--m',
+        }}
         hint={{ text: phrase('Bila tidak tahu tanggal lahirnya, ini yang paling membantu.') }}
         value={isian.tempat}
         spellcheck={false}
@@ -136,7 +154,9 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
 function Places({ places = [], namaDesa }: CariProps) {
   return places.map((kode) => (
     <p class="govuk-body">
-      <a class="govuk-link" href={`/petugas/usulan?wilayah=${kode}`}>{phrase('Usulan dari {desa}', { desa: namaDesa(kode) })}</a>
+      <a class="govuk-link" href={`/petugas/usulan?wilayah=${kode}`}>
+        {phrase('Usulan dari {desa}', { desa: namaDesa(kode) })}
+      </a>
     </p>
   ))
 }
@@ -154,14 +174,24 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
           <li>{phrase('tahun lahir yang lain, atau tanpa tahun lahir;')}</li>
           <li>{phrase('tanpa nama desa: orangnya mungkin tercatat di desa lain.')}</li>
         </ul>
-        <p class="govuk-body">{phrase('Tidak ditemukan bukan berarti tidak berhak. Orang yang datanya disegel tidak tampil di sini.')}</p>
+        <p class="govuk-body">
+          {phrase(
+            'Tidak ditemukan bukan berarti tidak berhak. Orang yang datanya disegel tidak tampil di sini.',
+          )}
+        </p>
       </section>
     )
   return (
     <section id="hasil">
-      <h2 class="govuk-heading-m">{phrase('Yang paling mirip: {jumlah} orang', { jumlah: temuan.length })}</h2>
+      <h2 class="govuk-heading-m">
+        {phrase('Yang paling mirip: {jumlah} orang', { jumlah: temuan.length })}
+      </h2>
       {isTooMany && (
-        <InsetText>{phrase('Banyak orang bernama mirip. Tambahkan kata lain dari namanya, tahun lahirnya, atau desanya.')}</InsetText>
+        <InsetText>
+          {phrase(
+            'Banyak orang bernama mirip. Tambahkan kata lain dari namanya, tahun lahirnya, atau desanya.',
+          )}
+        </InsetText>
       )}
       <FoundTable temuan={temuan} namaDesa={namaDesa} />
     </section>

@@ -55,7 +55,9 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
     routes.post(CARI, { schema: { body: Body } }, async (request, reply) => {
       const actor = requireActor(request)
       const { nama = '' } = request.body
-      const tasks = isJson(request) ? [] : await runAct(deps, actor, async (act) => showAsChosen(request, () => deps.findTasks(act, nama)))
+      const tasks = isJson(request)
+        ? []
+        : await runAct(deps, actor, async (act) => showAsChosen(request, () => deps.findTasks(act, nama)))
       if (!PERAN_CARI.includes(actor.peran) && !isJson(request))
         return sendPage(reply, <TasksPage context={officeContext(request)} tasks={tasks} />)
       const props = { ...propsOf(deps, request, { ...EMPTY, ...request.body }), tasks }
@@ -85,7 +87,13 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
 }
 
 function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply {
-  return sendAnswer(reply, htmlAnswer(showAsChosen(reply.request, () => renderPage(page)), status))
+  return sendAnswer(
+    reply,
+    htmlAnswer(
+      showAsChosen(reply.request, () => renderPage(page)),
+      status,
+    ),
+  )
 }
 
 /** The page of the only case or person that a typed ticket or number can mean. */
