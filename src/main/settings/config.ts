@@ -47,7 +47,7 @@ const SETTINGS = {
   latihan: textSetting(
     'SETARA_LATIHAN',
     '',
-    'Alamat register latihan (`npm run setara -- latihan`) yang ditawarkan di menu petugas. Kosong: tidak ditawarkan.',
+    'Alamat register latihan (`npm run setara -- latihan`) yang ditawarkan di beranda petugas. Kosong: tidak ditawarkan.',
   ),
   log: choiceSetting(
     'SETARA_LOG',

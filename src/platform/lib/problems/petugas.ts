@@ -50,7 +50,7 @@ export const petugas = {
     status: 429,
     pesan: 'Anda sudah mencari banyak orang dalam satu jam ini.',
     langkah:
-      'Buka "Pantau kerja" di menu, lalu "Data yang dibuka petugas", pilih sebabnya, lalu ulangi. Kasus yang menunggu Anda tetap bisa dibuka.',
+      'Buka "Data yang dibuka petugas" (di menu, atau di dalam "Pantau kerja"), pilih sebabnya, lalu ulangi. Kasus yang menunggu Anda tetap bisa dibuka.',
   },
   'bukaan.belum_habis': {
     status: 409,

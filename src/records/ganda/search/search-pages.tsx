@@ -83,7 +83,7 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
             <a class="govuk-link" href={href}>
               {text}
             </a>{' '}
-            <span class="dim">{hint}</span>
+            <span class="hint">{hint}</span>
           </li>
         ))}
       </ul>
