@@ -85,7 +85,7 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
 
 /** Finds somebody by name, and opens their page. */
 export async function openPerson(clerk: Clerk, nama: string): Promise<void> {
-  await clerk.go('Cari orang')
+  await clerk.go('Layani warga', 'Cari orang')
   await clerk.enter({ nama })
   await clerk.go('Cari', nama, 'Orangnya datang atau menelepon')
 }
@@ -100,7 +100,7 @@ export async function readTicket(clerk: Clerk): Promise<Ticket> {
 /** Rina prints the letters that wait, and records that they were handed over. Returns their bold words. */
 export async function handLetters(site: Site): Promise<string[]> {
   const rina = await at(site, 'Rina')
-  await rina.go('Surat untuk diserahkan')
+  await rina.go('Layani warga', 'Surat untuk diserahkan')
   const letters = readBoldText(await rina.download('Cetak'))
   await rina.go('Catat surat yang sudah diserahkan')
   for (const box of await rina.page.locator('[name=kabar_id]').all()) await box.check()
@@ -118,7 +118,7 @@ export function findTicket(letters: readonly string[], nama: string): Ticket {
 /** Hendra opens a step of the month's page. */
 export async function openStep(site: Site, nama: string): Promise<Clerk> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bulan ini')
+  await hendra.go('Sahkan daftar', 'Bulan ini')
   await hendra.press(hendra.page.locator('main td a', { hasText: nama }))
   return hendra
 }
@@ -160,14 +160,14 @@ export async function takeHandOver(site: Site, daftar: string): Promise<string> 
 /** Sri copies the ministry's receipt for a list. It counts once `agree` has followed. */
 export async function copyReceipt(site: Site, daftar: string, dokumen: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Penyerahan ke kementerian', daftar, 'Catat penyerahan ke kementerian')
+  await sri.go('Sahkan daftar', 'Penyerahan ke kementerian', daftar, 'Catat penyerahan ke kementerian')
   await sri.send(dokumen)
 }
 
 /** Sri sends a file of the ministry, and stands on the page of its differences. */
 export async function compareAnswer(site: Site, file: string, about: Fields): Promise<Clerk> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Jawaban kementerian', 'Kirim berkas jawaban')
+  await sri.go('Sahkan daftar', 'Jawaban kementerian', 'Kirim berkas jawaban')
   await sri.attach('berkas_jawaban', 'jawaban.csv', file)
   await sri.send({ ...about, wilayah: '3201' })
   await site.work()
@@ -195,9 +195,9 @@ export async function recordAnswer(site: Site, verifikator: Clerk, nomor_dokumen
 /** Sri copies an outside party's document onto one case of a queue, and Nining agrees on the case's page. */
 export async function recordOnCase(site: Site, queue: string, nama: string, fields: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go(queue, nama)
+  await sri.go('Layani warga', queue, nama)
   await sri.send(fields)
   const nining = await at(site, 'Nining')
-  await nining.go(queue, nama, 'Setujui dan simpan')
+  await nining.go('Layani warga', queue, nama, 'Setujui dan simpan')
   await site.work()
 }

@@ -90,13 +90,13 @@ test('the administrator comes in by the link of `pasang`, and invites the office
     ['Rina', 'operator_desa', DESA],
   ] as const) {
     const lilis = await at(site, 'Lilis')
-    await lilis.go('Pengelolaan kantor', 'Undang petugas')
+    await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Undang petugas')
     await lilis.send({ nama, peran, kode_wilayah, dasar: DASAR })
     await useLink(site, nama, await lilis.read())
   }
   for (const nama of ['Budi', 'Sri']) {
     const lilis = await at(site, 'Lilis')
-    await lilis.go('Pengelolaan kantor', 'Beri peran')
+    await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Beri peran')
     const petugas_id = `${nama}, verifikator, Kabupaten Bogor`
     await lilis.send({ petugas_id, peran: 'petugas_lapangan', kode_wilayah: '3201', dasar: DASAR })
   }
@@ -117,17 +117,17 @@ test('the administrator comes in by the link of `pasang`, and invites the office
 test('the command line confirms the head, the head everybody else, and the signatory is recorded', async () => {
   await site.command('petugas', 'akui', 'Hendra')
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Akun yang belum diakui', 'Akui akun')
+  await hendra.go('Kelola kantor', 'Akun yang belum diakui', 'Akui akun')
   for (const nama of ['Nining', 'Budi', 'Sri', 'Rina']) await hendra.tick(`${nama},`)
   await hendra.send()
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Pengelolaan kantor', 'Catat penandatangan')
+  await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Catat penandatangan')
   await lilis.send({ nama: 'Rahmat Hidayat', jabatan: 'kepala_daerah', dasar: 'Kepmendagri 131/2025' })
 })
 
 test('the existing register comes in, and who receives aid by it is found', async () => {
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Register yang sudah ada')
+  await lilis.go('Rapikan data', 'Register yang sudah ada')
   await lilis.enter({ asal: 'SIKS-NG' })
   await lilis.attach('berkas', 'siks.csv', REGISTER)
   await lilis.go('Kirim dan periksa')
@@ -141,20 +141,20 @@ test('the existing register comes in, and who receives aid by it is found', asyn
 
 test('the village sends its file and holds its meeting, and Maryam gets her ticket there', async () => {
   const rina = await at(site, 'Rina')
-  await rina.go('Impor usulan')
+  await rina.go('Urus usulan', 'Impor usulan')
   await rina.attach('berkas', 'desa.csv', VILLAGE_FILE)
   await rina.go('Kirim berkas')
   await site.work()
   await rina.page.reload()
   const [, tiket = ''] = /"(3201\w{8})"/.exec(String(await rina.download('unduh CSV'))) ?? []
   await at(site, 'Rina')
-  await rina.go('Tiket dan PIN', 'Buat PIN baru')
+  await rina.go('Menunggu Anda', 'Buat PIN baru')
   await rina.send({ tiket })
   maryam = await readTicket(rina)
-  await rina.go('Usulan', 'Masukkan daftar awal desa')
+  await rina.go('Urus usulan', 'Usulan', 'Masukkan daftar awal desa')
   await rina.page.getByText('Tandai semua').click()
   await rina.send()
-  await rina.go('Musyawarah desa', 'Catat siapa yang hadir')
+  await rina.go('Urus usulan', 'Musyawarah desa', 'Catat siapa yang hadir')
   for (const n of [0, 1, 2, 3])
     await rina.enter({ [`kehadiran.${n}.hadir`]: 'Ya', [`kehadiran.${n}.keterangan`]: 'Dua orang hadir.' })
   await rina.send({
@@ -163,7 +163,7 @@ test('the village sends its file and holds its meeting, and Maryam gets her tick
     hadir_perempuan: '11',
     hadir_laki_laki: '19',
   })
-  await rina.go('Usulan desa', 'Maryam')
+  await rina.go('Urus usulan', 'Usulan desa', 'Maryam')
   await rina.tick('Disepakati')
   await rina.send()
   await reads(site, maryam, 'Status sekarang Disepakati musyawarah desa', 'Petugas akan datang berkunjung.')
@@ -178,24 +178,24 @@ test('three people propose themselves: one without a NIK, one for the regency’
 
 test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Slamet', async () => {
   const budi = await at(site, 'Budi', 'petugas_lapangan')
-  await budi.go('Kunjungan hari ini')
+  await budi.go('Kunjungi warga', 'Kunjungan hari ini')
   for (const _ of ['Maryam', 'Slamet', 'Yohana', 'Inah']) {
     await budi.go('Catat hasil')
     const home = { tanpa_tempat_tinggal: 'false', lantai_tanah: 'true' }
     await budi.send({ hasil: 'ditemui', setuju: 'true', ...home, rekomendasi: 'layak' })
-    await budi.go('Kunjungan hari ini')
+    await budi.go('Kunjungi warga', 'Kunjungan hari ini')
   }
   await reads(site, slamet, 'Status sekarang Sudah dikunjungi', 'Dinas Sosial memeriksa hasil kunjungan.')
   const sri = await at(site, 'Sri', 'verifikator')
   for (const nama of ['Maryam', 'Yohana', 'Inah']) {
-    await sri.go('Usulan', nama)
+    await sri.go('Urus usulan', 'Usulan', nama)
     await sri.send({ langkah: 'verifyUsulan.layak' })
   }
   const refusal = { alasan: 'mampu', bukti: 'Rumah tembok.', kata: 'Rumah Anda dinilai layak huni.' }
-  await sri.go('Usulan', 'Slamet')
+  await sri.go('Urus usulan', 'Usulan', 'Slamet')
   await sri.send({ langkah: 'verifyUsulan.usul_tidak_layak', ...refusal })
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Usulan', 'Slamet')
+  await hendra.go('Urus usulan', 'Usulan', 'Slamet')
   await hendra.tick('Tegaskan tidak layak')
   await hendra.send({ bukti: 'Catatan kunjungan.' })
   await site.work()
@@ -209,11 +209,11 @@ test('Slamet reads why and appeals; the two who had no part in the refusal grant
   await warga.go('Ajukan keberatan')
   await warga.sees('Keberatan Anda sudah kami terima.')
   const lilis = await at(site, 'Lilis', 'verifikator')
-  await lilis.go('Keberatan', 'Slamet')
+  await lilis.go('Layani warga', 'Keberatan', 'Slamet')
   await lilis.tick('Telaah')
   await lilis.send({ alasan: 'Sarankan dikabulkan' })
   const nining = await at(site, 'Nining')
-  await nining.go('Keberatan', 'Slamet')
+  await nining.go('Layani warga', 'Keberatan', 'Slamet')
   await nining.tick(/^\s*Kabulkan/)
   await nining.send({ kata: 'Anda benar.' })
   await reads(site, slamet, 'Status sekarang Memenuhi syarat', 'Dikabulkan', 'usulan Anda dibuka lagi.')
@@ -232,9 +232,9 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
   await sri.go('Periksa kelayakannya')
   await sri.send({ program: 'BPNT', sumber_kelayakan: 'lapangan', bukti: 'Tokonya sudah dua.' })
   const lilis = await at(site, 'Lilis', 'verifikator')
-  await lilis.go('Jaminan kesehatan', 'Ujang')
+  await lilis.go('Urus bantuan', 'Jaminan kesehatan', 'Ujang')
   await lilis.send({ langkah: 'verifyPbi.diusulkan' })
-  await lilis.go('Kelayakan', 'Karto')
+  await lilis.go('Urus bantuan', 'Kelayakan', 'Karto')
   await lilis.send({ langkah: 'assessKelayakan.diusulkan_tidak_layak', ...SHOPS })
   await reads(site, ujang, 'Status sekarang Menunggu surat bupati atau wali kota')
   await site.turnTo('2026-11-09')
@@ -244,7 +244,7 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
 
 test('the month’s page leads Hendra to two letters; nobody reads "sent" for a signature', async () => {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bulan ini')
+  await hendra.go('Sahkan daftar', 'Bulan ini')
   await hendra.sees(
     'Berikutnya: Pembekuan daftar',
     'Giliran Anda: Surat pengesahan PBI-JKN',
@@ -280,7 +280,7 @@ test('exactly the endorsed people are handed over, and read "sent" once two offi
 test('Karto’s time to answer ends, and Hendra agrees that he leaves; he still receives', async () => {
   await site.turnTo('2026-11-24')
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Kelayakan', 'Karto')
+  await hendra.go('Urus bantuan', 'Kelayakan', 'Karto')
   await hendra.tick('Setuju ia keluar')
   await hendra.send(SHOPS)
   await reads(site, karto, 'Dua petugas setuju. Masih perlu surat bupati atau wali kota.', '(BPNT) Menerima')
@@ -292,7 +292,7 @@ test('the regent decides the rice by a decree, and Inah receives it', async () =
   await hendra.send()
   await site.work()
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Program daerah', 'Catat keputusannya')
+  await sri.go('Urus bantuan', 'Program daerah', 'Catat keputusannya')
   await sri.send({ nomor_dokumen: '400/7/2026', tanggal_dokumen: '2026-11-24' })
   await agree(site, 'Catat keputusan bupati')
   await reads(site, inah, 'Status sekarang Disetujui bupati atau wali kota', 'Beras untuk lansia Menerima')
@@ -384,7 +384,7 @@ test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its 
     'keberatan sampai 4 Februari 2027',
   )
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bulan ini')
+  await hendra.go('Sahkan daftar', 'Bulan ini')
   await hendra.sees(
     'Penyerahan ke kementerian selesai',
     'Jawaban kementerian selesai 5 jawaban diterapkan bulan ini. 0 kasus menunggu jawaban.',

@@ -133,7 +133,11 @@ export class Typist {
   #named(name: string | RegExp): Locator {
     const exact = typeof name === 'string'
     const { page } = this
-    return page.getByRole('link', { name, exact }).or(page.getByRole('button', { name, exact })).first()
+    const named = page.getByRole('link', { name, exact }).or(page.getByRole('button', { name, exact }))
+    if (!exact) return named.first()
+    // in the menu, a count may follow the words
+    const counted = new RegExp(`^${name.replace(/[^\w\s]/g, '\\$&')} \\d+$`)
+    return named.or(page.locator('nav').getByRole('link', { name: counted })).first()
   }
 
   async #isLost(found: Locator): Promise<never> {

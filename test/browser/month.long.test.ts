@@ -56,6 +56,7 @@ test('Ratna of the ministry appoints the national officers', async () => {
 
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
+  await ratna.press('Urus bantuan')
   await ratna.press('Kuota program')
   await ratna.press('Catat kuota')
   await ratna.type('Program', 'Program Sembako')
@@ -63,6 +64,7 @@ test('Ratna records the quota and commits the seed', async () => {
   await ratna.type('Jumlah', '3')
   await ratna.type('Dasar', 'SK Dirjen 9/2026')
   await ratna.send()
+  await ratna.press('Sahkan daftar')
   await ratna.press('Benih undian')
   await ratna.press('Janjikan benih')
   await ratna.type('Benih', 'padi menguning di sawah')
@@ -71,7 +73,7 @@ test('Ratna records the quota and commits the seed', async () => {
 
 test('Lilis records the regency’s signatory', async () => {
   const lilis = await office.at('Lilis')
-  await lilis.press('Penandatangan surat')
+  await lilis.press('Kelola kantor')
   await lilis.press('Catat penandatangan')
   await lilis.type('Nama', 'Rahmat Hidayat')
   await lilis.type('Jabatan', 'Kepala daerah')
@@ -82,6 +84,7 @@ test('Lilis records the regency’s signatory', async () => {
 
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
+  await siti.press('Urus usulan')
   await siti.press('Impor usulan')
   await siti.attach('Berkas usulan', 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
@@ -124,6 +127,7 @@ test('Siti puts the villagers on the first list, and records the decisions of th
   await siti.send()
   await office.turnTo('05')
   await office.at('Siti')
+  await siti.press('Urus usulan')
   await siti.press('Musyawarah desa')
   await siti.press('Catat siapa yang hadir')
   await siti.type('Dasar', 'Berita acara')
@@ -149,6 +153,7 @@ test('Siti puts the villagers on the first list, and records the decisions of th
 test('Dedi visits the four of them', async () => {
   await office.turnTo('07')
   const dedi = await office.at('Dedi')
+  await dedi.press('Kunjungi warga')
   await dedi.press('Kunjungan hari ini')
   for (const _ of ['Sariyem', 'Maryam', 'Yohana', 'Slamet']) {
     await dedi.press('Catat hasil')
@@ -159,6 +164,7 @@ test('Dedi visits the four of them', async () => {
     await dedi.type(/^Lantai tanah atau plesteran/, 'Ya')
     await dedi.type(/^Rekomendasi Anda/, 'Layak')
     await dedi.send()
+    await dedi.press('Kunjungi warga')
     await dedi.press('Kunjungan hari ini')
   }
   await office.at('Dedi')
@@ -221,6 +227,7 @@ let letter: Buffer
 test('Asep freezes the list, which now includes Slamet again, and prints the letter', async () => {
   await office.turnTo('13')
   const asep = await office.at('Asep')
+  await asep.press('Sahkan daftar')
   await asep.press('Surat pengesahan')
   await asep.press('Bekukan daftar')
   await asep.type('Untuk daftar', 'Usulan daerah')
@@ -238,6 +245,7 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
   await office.turnTo('14')
   const signed = appendSignature(letter, (bytes) => signBytes(REGENT, bytes))
   const maria = await office.at('Maria')
+  await maria.press('Sahkan daftar')
   await maria.press('Surat pengesahan')
   const [kode = ''] = /\S{9}(?=\s+460)/.exec(await maria.read()) ?? []
   await maria.press('Catat surat yang sudah ditandatangani')
@@ -246,6 +254,7 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
   await maria.type('Kode cek pada surat', kode)
   await maria.send()
   const asep = await office.at('Asep')
+  await asep.press('Sahkan daftar')
   await asep.press('Surat pengesahan')
   await asep.press('November 2026')
   assert.match(await asep.read(), /Sah menurut dua program pemeriksa/)
@@ -295,10 +304,12 @@ test('Wahyu of the university asks the other three again', async () => {
 test('Ratna opens the seed and proposes the month; the minister decides it', async () => {
   await office.turnTo('20')
   const ratna = await office.at('Ratna')
+  await ratna.press('Sahkan daftar')
   await ratna.press('Benih undian')
   await ratna.press('Buka benih')
   await ratna.type('Benih', 'padi menguning di sawah')
   await ratna.send()
+  await ratna.press('Sahkan daftar')
   await ratna.press('Penetapan bulanan')
   await ratna.press('Tetapkan bulan')
   await ratna.type('Dasar', 'Kepmensos 200/HUK/2026')
@@ -320,6 +331,7 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
 
 test('Ratna and the minister publish the list, and Pak Slamet reads that he is on it', async () => {
   const ratna = await office.at('Ratna')
+  await ratna.press('Sahkan daftar')
   await ratna.press('Daftar untuk umum')
   await ratna.press('Buka atau tutup untuk umum')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')

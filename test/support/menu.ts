@@ -55,7 +55,7 @@ export async function openEveryRole(settings: Readonly<Record<string, string>> =
       ...(payload && { payload }),
     })
   }
-  return { regency, app, ask }
+  return { regency, app, tokens, ask }
 }
 
 /** The links in a piece of HTML, each without its fragment and its count. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { navOf } from '../../../test/support/menu.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import { setClock } from '../../platform/db/clock.ts'
@@ -94,6 +95,7 @@ test('a verifier practises on a case of their own; only the asked result counts,
   )
   await decide(budi, first, 'verifyUsulan.perlu_verifikasi_ulang')
   assert.match((await ask(budi, '/petugas/latihan')).body, /0 dari 5 selesai/)
+  assert.equal(navOf((await ask(budi, '/petugas')).body).length, 8, 'practice adds no entry to the menu')
   const second = await start(budi, 'verifikator.layak')
   assert.notEqual(second, first)
   await decide(budi, second, 'verifyUsulan.layak')
