@@ -15,7 +15,9 @@ await runWithout(regency)
 for (const width of [1366, 320])
   test(`at ${width} px the whole menu is in view, and a task is found from the box`, async () => {
     const page = await browser.newPage({ baseURL, viewport: { width, height: 640 } })
-    await page.context().addCookies([{ name: 'petugas', value: tokens.get('verifikator') ?? '', url: baseURL }])
+    await page
+      .context()
+      .addCookies([{ name: 'petugas', value: tokens.get('verifikator') ?? '', url: baseURL }])
     await page.goto('/petugas')
     await page.getByRole('link', { name: 'Rapikan data' }).click()
     await page.getByRole('link', { name: 'Pemadanan lewat berkas' }).click()

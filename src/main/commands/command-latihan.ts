@@ -105,7 +105,7 @@ function tellStart(config: Config, address: string, tokens: { admin: string; pus
     sayIn(
       config,
       'Petugas masuk di sana dengan nama dan peran saja. Supaya tampil di beranda register sungguhan, tambahkan',
-      'Officers sign in there with only a name and a role. To offer it in the menu of the real register, add',
+      'Officers sign in there with only a name and a role. To offer it on the home page of the real register, add',
     ),
     sayIn(
       config,
