@@ -96,25 +96,28 @@ const REFUSED: readonly number[] = [403, 429]
  * body.
  */
 function addAccessLog(app: FastifyInstance): void {
-  app.addHook('onRequest', async (request, reply) => {
+  app.addHook('onRequest', (request, reply, done) => {
     reply.header('x-request-id', request.id)
+    done()
   })
-  app.addHook('onResponse', async (request, reply) => {
+  app.addHook('onResponse', (request, reply, done) => {
     const rute = `${request.method} ${request.routeOptions.url ?? '(tidak ada)'}`
     const { statusCode: status, elapsedTime } = reply
     const petugas = REFUSED.includes(status) ? request.actor?.samaran : undefined
     request.log.info({ rute, status, lama_ms: Math.round(elapsedTime), petugas }, 'permintaan')
+    done()
   })
 }
 
 /** A partner has a limit of its own, so what its key opened does not count for its network; wrong keys do. */
 function addNetworkLimit(app: FastifyInstance, perMinute: number): void {
   const batas = new RateLimit({ most: perMinute, window_ms: 60_000 })
-  app.addHook('onRequest', async (request) => {
-    if (request.routeOptions.url === '/sehat') return
-    takeOrRefuse(batas, request.ip)
+  app.addHook('onRequest', (request, _reply, done) => {
+    if (request.routeOptions.url !== '/sehat') takeOrRefuse(batas, request.ip)
+    done()
   })
-  app.addHook('onSend', async ({ routeOptions, ip }, { statusCode }) => {
-    if (routeOptions.config.isForMitra && statusCode < 400) batas.giveBack(networkOf(ip))
+  app.addHook('onSend', (request, { statusCode }, _payload, done) => {
+    if (request.routeOptions.config.isForMitra && statusCode < 400) batas.giveBack(networkOf(request.ip))
+    done()
   })
 }

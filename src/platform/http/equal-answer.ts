@@ -40,8 +40,8 @@ export function packPage(html: string, isGzip: boolean): Pack {
 }
 
 /**
- * Packs the two sides of a page once. The returned function puts a text between them, so that only this text is
- * compressed for a request.
+ * Packs the two sides of a page once. The returned function puts a short text between them. That text is not
+ * compressed, which would take as long as the rest of a request, so it adds the same bytes to every page.
  */
 export function packAround(before: string, after: string, isGzip: boolean): (middle: string) => Pack {
   if (!isGzip) {
@@ -49,7 +49,7 @@ export function packAround(before: string, after: string, isGzip: boolean): (mid
     return (middle) => packPlain([first, Buffer.from(middle), last])
   }
   const [first, last] = [squeeze(before, false), squeeze(after, true)]
-  return (middle) => packGzip([first, squeeze(middle, false), last])
+  return (middle) => packGzip([first, store(middle), last])
 }
 
 function packPlain(parts: readonly Buffer[]): Pack {
@@ -69,15 +69,27 @@ function squeeze(html: string, isLast: boolean): Squeezed {
   return { text, deflated: deflateRawSync(text, { level: 9, finishFlush }) }
 }
 
+/** A part as a stored block (RFC 1951, 3.2.4), which holds at most 65,535 bytes. */
+function store(html: string): Squeezed {
+  const text = Buffer.from(html)
+  const deflated = Buffer.allocUnsafe(5 + text.length)
+  deflated.writeUInt8(0, 0)
+  deflated.writeUInt16LE(text.length, 1)
+  deflated.writeUInt16LE(text.length ^ 0xffff, 3)
+  text.copy(deflated, 5)
+  return { text, deflated }
+}
+
 /** Header of 10 bytes, the zero that ends its comment, checksum and length of 4 bytes each (RFC 1952). */
 const GZIP_FRAME_BYTES = 19
 const HEADER = Buffer.from([0x1f, 0x8b, 8, 0x10, 0, 0, 0, 0, 2, 0xff])
+const ZERO = Buffer.from([0])
 
 /** Pads with the comment field of the gzip header, which every reader skips. */
 function packGzip(parts: readonly Squeezed[]): Pack {
   const deflated = parts.map((part) => part.deflated)
   const least = lengthOf(deflated) + GZIP_FRAME_BYTES
-  const tail = Buffer.alloc(8)
+  const tail = Buffer.allocUnsafe(8)
   tail.writeUInt32LE(
     parts.reduce((sum, { text }) => crc32(text, sum), 0),
     0,
@@ -86,7 +98,7 @@ function packGzip(parts: readonly Squeezed[]): Pack {
   return {
     least,
     to: (size) =>
-      Buffer.concat([HEADER, Buffer.alloc(size - least, ' '), Buffer.from([0]), ...deflated, tail]),
+      Buffer.concat([HEADER, Buffer.allocUnsafe(size - least).fill(' '), ZERO, ...deflated, tail]),
   }
 }
 

@@ -1,11 +1,8 @@
-import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT } from '../web/client/offline.ts'
 import { FIGURES_STYLE, STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
 import { PETA_FILES } from '../web/client/peta.ts'
-
-const gzipAsync = promisify(gzip)
 
 const CSP = [
   "default-src 'none'",
@@ -45,16 +42,17 @@ const SMALLEST_GZIP_BYTES = 1024
  * texts.
  */
 export function addHeaders(app: FastifyInstance): void {
-  app.addHook('onRequest', async (request, reply) => {
+  app.addHook('onRequest', (request, reply, done) => {
     reply.headers(HEADERS)
     if (request.protocol === 'https') reply.header('strict-transport-security', `max-age=${YEAR_S}`)
+    done()
   })
-  app.addHook<string | Buffer>('onSend', async (request, reply, payload) => {
-    if (typeof payload !== 'string' || reply.hasHeader('content-encoding')) return payload
+  app.addHook<string | Buffer>('onSend', (request, reply, payload, done) => {
+    if (typeof payload !== 'string' || reply.hasHeader('content-encoding')) return done()
     reply.header('vary', VARY)
-    if (payload.length < SMALLEST_GZIP_BYTES || !acceptsGzip(request)) return payload
+    if (payload.length < SMALLEST_GZIP_BYTES || !acceptsGzip(request)) return done()
     reply.header('content-encoding', 'gzip').removeHeader('content-length')
-    return gzipAsync(payload)
+    gzip(payload, done)
   })
 }
 

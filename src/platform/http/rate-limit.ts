@@ -134,9 +134,7 @@ export function takeOrRefuse(batas: RateLimit, ip: string): void {
 
 /** The network of an address: /24 of IPv4, /48 of IPv6. Limits count networks, not people. */
 export function networkOf(ip: string): string {
-  const v4 = ip.replace(/^::ffff:(?=\d+\.)/i, '')
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(v4)) return v4.split('.').slice(0, 3).join('.')
-  return expandV6(ip).slice(0, 3).join(':')
+  return /^(?:::ffff:)?(\d+\.\d+\.\d+)\.\d+$/i.exec(ip)?.[1] ?? expandV6(ip).slice(0, 3).join(':')
 }
 
 function expandV6(ip: string): string[] {

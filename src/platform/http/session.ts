@@ -65,9 +65,10 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
     const session = isOfficers && from !== 'elsewhere' ? readSessionCookie(request) : undefined
     if (session !== undefined) request.actor = await findActor(session)
   })
-  app.addHook('onRequest', async ({ actor, url }) => {
+  app.addHook('onRequest', ({ actor, url }, _reply, done) => {
     if (actor?.ditelaah && !isForPenelaah(url, actor.ditelaah.perkara_id))
       throw new Problem('sesi.peran_salah')
+    done()
   })
   app.addHook('preHandler', ({ actor }, _reply, done) => {
     if (actor === null) done()

@@ -36,18 +36,19 @@ export function addUploadLimit(
     else underway.set(network, count)
   }
   let total = 0
-  app.addHook('onRequest', async (request, reply) => {
+  app.addHook('onRequest', (request, reply, done) => {
     const { 'content-length': length, 'transfer-encoding': encoding } = request.headers
-    if (encoding === undefined && Number(length ?? 0) <= largeBytes) return
+    if (encoding === undefined && Number(length ?? 0) <= largeBytes) return done()
     const network = networkOf(request.ip)
     if (total >= limits.most || (underway.get(network) ?? 0) >= limits.mostOfNetwork)
-      throw new Problem('masukan.ramai')
+      return done(new Problem('masukan.ramai'))
     total += 1
     add(network, 1)
     reply.raw.once('close', () => {
       total -= 1
       add(network, -1)
     })
+    done()
   })
   app.server.prependListener('request', (request) => {
     const { 'content-length': length, 'transfer-encoding': encoding } = request.headers

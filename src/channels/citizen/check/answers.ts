@@ -9,7 +9,13 @@ const CLASS_BYTES = 256
 /** Each language with and without style sheet and compression, and one change of what all pages show. */
 const MOST_KEPT = 32
 
-type Packed = ReadonlyMap<CheckAnswer, ReturnType<typeof packAround>>
+/** An answer without the question, and the bytes that it lacks to the longest of the four. */
+interface PackedAnswer {
+  around: ReturnType<typeof packAround>
+  shorter: number
+}
+
+type Packed = ReadonlyMap<CheckAnswer, PackedAnswer>
 
 /**
  * The answers of the public check as they are sent. For one question, language and encoding all four have the same
@@ -21,11 +27,10 @@ export class AnswerList {
 
   /** `asked` is the HTML that repeats the question. */
   get(context: PageContext, jawaban: CheckAnswer, isGzip: boolean, asked: string): Answer {
-    const kept = this.#find(context, isGzip)
-    const packs = CHECK_ANSWERS.map((one) => ({ one, pack: kept.get(one)?.(asked) }))
-    const pack = packs.find(({ one }) => one === jawaban)?.pack
-    if (!pack) throw new Error(`no page for ${jawaban}`)
-    const largest = Math.max(...packs.map((other) => other.pack?.least ?? 0))
+    const kept = this.#find(context, isGzip).get(jawaban)
+    if (!kept) throw new Error(`no page for ${jawaban}`)
+    const pack = kept.around(asked)
+    const largest = pack.least + kept.shorter
     const headers = {
       'content-type': 'text/html; charset=utf-8',
       'cache-control': 'no-store',
@@ -52,10 +57,11 @@ export class AnswerList {
 }
 
 function packAnswers(context: PageContext, isGzip: boolean): Packed {
-  return new Map(
-    CHECK_ANSWERS.map((jawaban) => {
-      const [before = '', after = ''] = renderAnswer(context, jawaban).split(ASKED)
-      return [jawaban, packAround(before, after, isGzip)]
-    }),
-  )
+  const list = CHECK_ANSWERS.map((jawaban) => {
+    const [before = '', after = ''] = renderAnswer(context, jawaban).split(ASKED)
+    const around = packAround(before, after, isGzip)
+    return { jawaban, around, least: around('').least }
+  })
+  const largest = Math.max(...list.map(({ least }) => least))
+  return new Map(list.map(({ jawaban, around, least }) => [jawaban, { around, shorter: largest - least }]))
 }

@@ -17,7 +17,7 @@ import { type TypedCheck, type CheckQuestion, type CheckAnswer, readCheck } from
 import type { CheckLimits } from './check-limits.ts'
 import { CheckPage } from './check-pages.tsx'
 import type { StatusCheck } from './check-store.ts'
-import { renderAsked } from './answer-page.tsx'
+import { renderAsked } from './asked.tsx'
 import { AnswerList } from './answers.ts'
 import { bitsOf, ProofOfWork } from './proof-of-work.ts'
 import { WorkPage } from './proof-of-work-pages.tsx'

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type pg from 'pg'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
@@ -5,6 +6,8 @@ import type { CheckQuestion } from './check.ts'
 
 const IN_FLIGHT = 2
 const MOST_AT_ONCE = 64
+/** Reading a row that exists takes some microseconds more than finding none. No answer comes sooner than this. */
+const LEAST_MS = 2
 
 interface Waiting {
   tanya: CheckQuestion
@@ -16,7 +19,7 @@ interface Waiting {
 /**
  * Is a person with this village, name and birth date in the register? The name may be spelled in another way that
  * sounds the same; CheckLimits counts all these spellings as one name. The role of this connection can read
- * no table; it calls a function of the owner (migration 0007). For sealed people, dead people and those not in the
+ * no table; it calls a function of the owner (`cek_status`). For sealed people, dead people and those not in the
  * register, the function returns false by the same code path.
  *
  * Questions that arrive while a query is running are sent together in the next one, because the round trip costs
@@ -54,8 +57,9 @@ export class StatusCheck {
 
   async #answer(batch: readonly Waiting[]): Promise<void> {
     try {
+      const due = sleep(LEAST_MS)
       const terdaftar = await this.#look(batch)
-      for (const [at, { resolve }] of batch.entries()) resolve(terdaftar[at] === true)
+      void due.then(() => batch.forEach(({ resolve }, at) => resolve(terdaftar[at] === true)))
     } catch (error) {
       for (const { reject } of batch) reject(error)
     }
