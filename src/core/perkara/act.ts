@@ -11,6 +11,7 @@ import type { Section } from './look.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
 import { readOffice, renameFields } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
+import type { Roots } from './roots.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, requireAsProposed } from './same-answers.ts'
@@ -39,7 +40,7 @@ export interface Case<P = Perkara, I = CaseInput> {
 
 interface Rules<P, I, R> {
   /** Only for acts that start from `belum_ada`: the data of the new case. */
-  begin?(act: Act, input: I): Begun | Promise<Begun>
+  begin?(act: Act, input: I, roots: Roots): Begun | Promise<Begun>
   /** The new status when nobody chooses one, for example the status before the last step. */
   follow?(perkara: P): string | undefined
   /** The record that the step refers to, when it follows from the case or the input. */

@@ -4,6 +4,7 @@ import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { requireServed } from '../wilayah/require-served.ts'
 import type { CaseAct, CaseInput } from './act.ts'
+import type { Roots } from './roots.ts'
 import type { Kind } from './steps.ts'
 
 export type Kanal = 'web' | 'kertas' | 'sms' | 'loket' | 'suara' | 'impor' | 'pendamping' | 'sistem'
@@ -154,23 +155,16 @@ async function withDetails<D>(
 }
 
 /** The data for a case that does not exist yet, if the act can create one. */
-export async function beginPerkara(act: Act, { begin, kind }: CaseAct, input: CaseInput): Promise<Perkara> {
+export async function beginPerkara(act: Act, { begin, kind }: CaseAct, input: CaseInput, roots: Roots): Promise<Perkara> {
   if (!begin) throw new Problem('perkara.tidak_ada')
-  const begun = await begin(act, input)
+  const begun = await begin(act, input, roots)
   if (begun.akar_id === undefined) requireServed(act, begun.kode_desa)
   const { perkara_id } = input
   const kode_kabkota = begun.kode_desa.slice(0, 4)
-  const pelaku = begun.akar_id === undefined ? {} : await findPelaku(act, begun.akar_id)
+  const pelaku = begun.akar_id === undefined ? {} : await roots.findPelaku(begun.akar_id)
   const empty = { pelaku, paraf: [], langkah_saya: [], jendela: [], rinci: null }
   const fresh = { status: 'belum_ada', asal: 'belum_ada', urutan: 0, tenggat: null, created_at: act.now }
   return { akar_id: perkara_id, ...begun, ...fresh, ...empty, perkara_id, jenis: kind.jenis, kode_kabkota }
-}
-
-/** The class in which each officer has acted on a case. Related cases with the same root count too. */
-async function findPelaku(act: Act, akar_id: string): Promise<Perkara['pelaku']> {
-  const { rows } = await sql<{ petugas_id: string; kelas: string }>`
-    select petugas_id, kelas from pelaku where akar_id = ${akar_id}`.execute(act.tx)
-  return Object.fromEntries(rows.map((row) => [row.petugas_id, row.kelas]))
 }
 
 /**

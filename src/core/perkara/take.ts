@@ -5,6 +5,7 @@ import type { Case, CaseAct, CaseInput } from './act.ts'
 import { findOptions, type Option } from './options.ts'
 import { beginPerkara, findTaken, lockPerkara, type Perkara } from './perkara-store.ts'
 import { readInput } from './read-input.ts'
+import { Roots } from './roots.ts'
 import { writeSteps } from './write-steps.ts'
 import { keepAnswers, requireSameAnswers, type SentAct } from './same-answers.ts'
 
@@ -82,6 +83,7 @@ async function decideAll<R>(
   const valid = inputs.flatMap((input) => (input instanceof Problem ? [] : [input]))
   const locked = await lockPerkara(act, declared.kind, valid, declared.begin !== undefined)
   const taken = await findTaken(act, declared, valid, locked)
+  const roots = new Roots(act, valid)
   const seen = new Set<string>()
   const passed: Passed[] = []
   const known: Case[] = []
@@ -92,7 +94,7 @@ async function decideAll<R>(
       if (input instanceof Problem) throw input
       if (seen.has(perkara_id)) throw new Problem('perkara.langkah_salah')
       seen.add(perkara_id)
-      const found = locked.get(perkara_id) ?? (await beginPerkara(act, declared, input))
+      const found = locked.get(perkara_id) ?? (await beginPerkara(act, declared, input, roots))
       const perkara = placePerkara(found, input)
       const before = taken.get(input.peristiwa_id)
       if (sent && before !== undefined) await requireSameAnswers(act, sentOf(declared, { perkara, input }))

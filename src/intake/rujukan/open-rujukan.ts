@@ -27,10 +27,10 @@ export const openRujukan = defineAct(rujukan, 'openRujukan', {
     akar_id: Type.Optional(Uuid),
   },
   admit: requirePlain,
-  async begin(act, { individu_id, akar_id }) {
+  async begin(act, { individu_id, akar_id }, roots) {
     const begun = { individu_id, keluarga_id: null, periode: periodeOf(act.now), kanal: 'sistem' } as const
     if (akar_id === undefined) return { ...begun, kode_desa: await findDesa(act, individu_id), jalur: 'umum' }
-    const root = await findRoot(act, akar_id)
+    const root = await roots.findPlace(akar_id)
     // a village officer who typed a proposal of the special path can't see it afterwards
     const kode_desa = root?.kode_desa ?? (await findDesa(act, individu_id))
     return { ...begun, akar_id, kode_desa, jalur: root && root.jalur !== 'khusus' ? 'umum' : 'khusus' }
@@ -46,12 +46,6 @@ export const openRujukan = defineAct(rujukan, 'openRujukan', {
     await insertRows(act.tx, 'rujukan', rows)
   },
 })
-
-async function findRoot(act: Act, akar_id: string) {
-  const { rows } = await sql<{ kode_desa: string; jalur: string }>`
-    select kode_desa, jalur from perkara where perkara_id = ${akar_id}`.execute(act.tx)
-  return rows[0]
-}
 
 async function findDesa(act: Act, individu_id: string): Promise<string> {
   const { rows } = await sql<{ kode_desa: string }>`

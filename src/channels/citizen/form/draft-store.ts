@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import type { Keystore } from '../../../platform/keys/keys.ts'
+import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import type { Answers } from './journey.ts'
@@ -15,6 +15,9 @@ export interface Draft {
   id: string
   /** The resume code that opens the form. */
   code: string
+  /** What the code gives, which is costly to derive: the form's key, and the hash by which it is found. */
+  key: SubjectKey
+  hash: Buffer
   /** Increases with each answer, so that two open pages can't overwrite each other's answers. */
   version: number
   answers: Answers
@@ -32,9 +35,10 @@ interface Row {
 
 /** Creates a form with the resume code `code`. Returns false when there is one already. */
 export async function createDraft(act: Act, kind: FormKind, code: string): Promise<boolean> {
-  const [kode_bi] = await enter(act, [code])
+  const kode_bi = hashOf(act, code)
+  await enterDrafts(act, [kode_bi])
   const isian_id = uuid7(act.now)
-  const isi_enc = sealJson(act.keystore, code, isian_id, 'isi_enc', {})
+  const isi_enc = sealJson(act.keystore, keyOf(act, code), isian_id, 'isi_enc', {})
   return (
     (await insertRows(act.tx, 'isian', [{ kode_bi, isian_id, jenis: kind, isi_enc }], sql`do nothing`)) === 1
   )
@@ -42,25 +46,27 @@ export async function createDraft(act: Act, kind: FormKind, code: string): Promi
 
 /** The forms with these codes, in any order. */
 export async function findDrafts(act: Act, kind: FormKind, codes: readonly string[]): Promise<Draft[]> {
-  const hashes = await enter(act, codes)
+  const hashes = codes.map((code) => hashOf(act, code))
+  await enterDrafts(act, hashes)
   const codeOf = new Map(hashes.map((hash, at) => [hash.toString('hex'), codes[at] ?? '']))
   const { rows } = await sql<Row>`select isian_id, kode_bi, versi, isi_enc, tanda_terima_enc from isian
     where kode_bi = any(${hashes}::bytea[]) and jenis = ${kind}`.execute(act.tx)
   return rows.map(({ isian_id: id, kode_bi, versi: version, isi_enc, tanda_terima_enc }) => {
     const code = codeOf.get(kode_bi.toString('hex')) ?? ''
-    const answers: Answers = openJson(act.keystore, code, id, 'isi_enc', isi_enc)
+    const key = keyOf(act, code)
+    const answers: Answers = openJson(act.keystore, key, id, 'isi_enc', isi_enc)
     const receipt: Receipt | null =
-      tanda_terima_enc && openJson(act.keystore, code, id, 'tanda_terima_enc', tanda_terima_enc)
-    return { id, code, version, answers, receipt }
+      tanda_terima_enc && openJson(act.keystore, key, id, 'tanda_terima_enc', tanda_terima_enc)
+    return { id, code, key, hash: kode_bi, version, answers, receipt }
   })
 }
 
 /** Saves the answers given so far. Returns false when another page saved first. */
 export async function saveAnswers(act: Act, draft: Draft, answers: Answers): Promise<boolean> {
-  const isi_enc = sealJson(act.keystore, draft.code, draft.id, 'isi_enc', answers)
+  const isi_enc = sealJson(act.keystore, draft.key, draft.id, 'isi_enc', answers)
   const { numAffectedRows } = await sql`
     update isian set isi_enc = ${isi_enc}, versi = versi + 1, disentuh = jam()
-    where kode_bi = ${hashOf(act, draft.code)} and versi = ${draft.version}`.execute(act.tx)
+    where kode_bi = ${draft.hash} and versi = ${draft.version}`.execute(act.tx)
   return numAffectedRows === 1n
 }
 
@@ -73,12 +79,12 @@ export async function saveReceipts(
   list: readonly (Draft & { receipt: Receipt })[],
 ): Promise<boolean> {
   const column = <T>(pick: (draft: (typeof list)[number]) => T) => list.map(pick)
-  const seal = ({ code, id }: Draft, name: string, value: unknown) =>
-    sealJson(act.keystore, code, id, name, value)
+  const seal = ({ key, id }: Draft, name: string, value: unknown) =>
+    sealJson(act.keystore, key, id, name, value)
   const { numAffectedRows } = await sql`
     update isian i set tanda_terima_enc = t.tanda_terima_enc, isi_enc = t.isi_enc, versi = i.versi + 1, dikirim = jam(),
       disentuh = jam()
-    from unnest(${column(({ code }) => hashOf(act, code))}::bytea[], ${column(({ version }) => version)}::int[],
+    from unnest(${column(({ hash }) => hash)}::bytea[], ${column(({ version }) => version)}::int[],
       ${column((draft) => seal(draft, 'tanda_terima_enc', draft.receipt))}::bytea[],
       ${column((draft) => seal(draft, 'isi_enc', keptOf(draft)))}::bytea[]) as t (kode_bi, versi, tanda_terima_enc, isi_enc)
     where i.kode_bi = t.kode_bi and i.versi = t.versi`.execute(act.tx)
@@ -99,28 +105,23 @@ export async function deleteOldDrafts(act: Act): Promise<number> {
   return Number(numAffectedRows ?? 0n)
 }
 
-/** Limits this transaction to the forms with these codes (row-level security). */
-async function enter(act: Act, codes: readonly string[]): Promise<Buffer[]> {
-  const hashes = codes.map((code) => hashOf(act, code))
-  const scope = hashes.map((hash) => hash.toString('hex')).join()
-  await setLocal(act.tx, { 'app.isian': scope })
-  return hashes
+/** Limits this transaction to the forms with these hashes (row-level security). */
+export async function enterDrafts(act: Act, hashes: readonly Buffer[]): Promise<void> {
+  await setLocal(act.tx, { 'app.isian': hashes.map((hash) => hash.toString('hex')).join() })
 }
 
 function hashOf({ keystore }: Act, code: string): Buffer {
   return keystore.blindIndex('isian', code)
 }
 
-function sealJson(keystore: Keystore, code: string, id: string, column: string, value: unknown): Buffer {
-  return keystore.encryptField(
-    keystore.sharedKey('isian', code),
-    { table: 'isian', column, id },
-    JSON.stringify(value),
-  )
+function keyOf({ keystore }: Act, code: string): SubjectKey {
+  return keystore.sharedKey('isian', code)
 }
 
-function openJson(keystore: Keystore, code: string, id: string, column: string, sealed: Buffer) {
-  return JSON.parse(
-    keystore.decryptField(keystore.sharedKey('isian', code), { table: 'isian', column, id }, sealed),
-  )
+function sealJson(keystore: Keystore, key: SubjectKey, id: string, column: string, value: unknown): Buffer {
+  return keystore.encryptField(key, { table: 'isian', column, id }, JSON.stringify(value))
+}
+
+function openJson(keystore: Keystore, key: SubjectKey, id: string, column: string, sealed: Buffer) {
+  return JSON.parse(keystore.decryptField(key, { table: 'isian', column, id }, sealed))
 }

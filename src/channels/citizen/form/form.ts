@@ -7,6 +7,7 @@ import { type LogReceipt, promiseTicket } from '../../../oversight/log/receipt-s
 import {
   createDraft,
   type Draft,
+  enterDrafts,
   findDrafts,
   type FormKind,
   saveAnswers,
@@ -105,16 +106,19 @@ export class Form {
   }
 
   /**
-   * The session's scope depends on the villages in the forms, so they are read once before it; inside the transaction
-   * they are read again.
+   * The session's scope depends on the villages in the forms, so they are read before it. A form that has changed
+   * since then fails the transaction, and the next try reads them again.
    */
   async #sendDue(known: readonly Draft[]): Promise<Draft[]> {
     if (known.length === 0) return []
     const { kind, questions, desaOf, send } = this.spec
     const villages = known.map(({ answers }) => desaOf(answers))
+    const [codes, hashes] = [known.map(({ code }) => code), known.map(({ hash }) => hash)]
+    let tries = 0
     return runAct(this.#deps, makerOf(known, villages), async (act) => {
-      const codes = known.map(({ code }) => code)
-      const drafts = await findDrafts(act, kind, codes)
+      tries += 1
+      if (tries === 1) await enterDrafts(act, hashes)
+      const drafts = tries === 1 ? known : await findDrafts(act, kind, codes)
       const due = drafts.flatMap((draft) => {
         const journey = walkQuestions(questions, draft.answers)
         if (draft.receipt || journey.berikut || !villages.includes(desaOf(draft.answers))) return []
