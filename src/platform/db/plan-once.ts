@@ -20,6 +20,13 @@ export const PLAN_ONCE = sql.raw('/* plan once */')
 export const isMarked = (text: string) => text.startsWith('/* plan once */')
 
 /**
+ * Settings for a transaction whose statements all find their rows by keys. PostgreSQL would go on planning those that
+ * take an array, because it expects longer arrays than it gets. A plan made while a table is small must not read all
+ * of it. Not for Citus, which can keep only some plans.
+ */
+export const KEEP_PLANS = { plan_cache_mode: 'force_generic_plan', enable_seqscan: 'off', jit: 'off' } as const
+
+/**
  * Wraps a pool so that statements with parameters are named (prepared): PostgreSQL parses each one once per
  * connection, and soon reuses its plan. Use it only for statements that always read few rows, because a plan made for
  * few rows would also be used for many.

@@ -202,11 +202,13 @@ export class FormPages {
     return sendPage(reply, 200, <ReviewPage {...context} rows={rows} />)
   }
 
-  async send(request: FastifyRequest, reply: FastifyReply) {
+  /** `turnAway` may answer for a form that stayed unsent. */
+  async send(request: FastifyRequest, reply: FastifyReply, turnAway: () => Promise<FastifyReply | undefined>) {
     const kode = readFormCookie(request, this.#deps.form.spec.kind)
     if (kode === null) return this.#lost(request, reply)
     const receipt = await this.#deps.form.send(kode)
-    return this.#go(request, reply, receipt ? '/tanda-terima' : '/periksa')
+    if (!receipt) await turnAway()
+    return reply.sent ? reply : this.#go(request, reply, receipt ? '/tanda-terima' : '/periksa')
   }
 
   async showReceipt(request: FastifyRequest, reply: FastifyReply) {

@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { isCitus, setLocal } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { KEEP_PLANS } from '../../../platform/db/plan-once.ts'
 import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
@@ -107,7 +108,8 @@ export async function deleteOldDrafts(act: Act): Promise<number> {
 
 /** Limits this transaction to the forms with these hashes (row-level security). */
 export async function enterDrafts(act: Act, hashes: readonly Buffer[]): Promise<void> {
-  await setLocal(act.tx, { 'app.isian': hashes.map((hash) => hash.toString('hex')).join() })
+  const scope = hashes.map((hash) => hash.toString('hex')).join()
+  await setLocal(act.tx, { 'app.isian': scope, ...(!(await isCitus(act.tx)) && KEEP_PLANS) })
 }
 
 function hashOf({ keystore }: Act, code: string): Buffer {

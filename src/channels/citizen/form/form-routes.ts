@@ -52,7 +52,10 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
     routes.get(to('/simpan'), (request, reply) => pages.showSave(request, reply))
     routes.post(to('/keluar'), (request, reply) => pages.leave(request, reply))
     routes.get(to('/periksa'), whole, (request, reply) => pages.showCheck(request, reply))
-    routes.post(to('/kirim'), whole, (request, reply) => pages.send(request, reply))
+    // A form for a place that is not served is not sent in any case, so only one that stays unsent is read again.
+    routes.post(to('/kirim'), deps.findClosed ? whole : {}, (request, reply) =>
+      pages.send(request, reply, () => turnDraftAway(deps, request, reply)),
+    )
     routes.get(to('/tanda-terima'), (request, reply) => pages.showReceipt(request, reply))
     routes.post(to('/tempat/desa'), { schema: { body: SearchBody } }, (request, reply) =>
       pages.searchDesa(request, reply, request.body),
