@@ -14,18 +14,19 @@ const SECONDS = 5
 const WARM_UP_S = 4
 const CONNECTIONS = 64
 const ASKED = 2_000
+const LEAST_RATIO = 0.1
 const HOOK = pathToFileURL(join(import.meta.dirname, '..', 'bin', 'tsx-hook.mjs')).href
 
 /**
- * The public check with the whole HTML page, on as many server processes as cores; for comparison, the same SQL
- * alone.
+ * The public check with the whole HTML page, on as many server processes as cores; for comparison, pgbench's
+ * read by primary key.
  */
 export async function measureCheck(testDb: TestDatabase, jumlah: number): Promise<BenchRow> {
   const servers: ChildProcess[] = []
   try {
     const asked = await pickAsked(testDb)
     const url = testDb.url('setara_publik')
-    const lantai = await measureFloor(url, asked, SECONDS)
+    const lantai = await measureFloor(testDb.url('setara_migrasi'), jumlah, SECONDS)
     const ports = await Promise.all(
       Array.from({ length: availableParallelism() }, () => startServer(url, servers)),
     )
@@ -36,14 +37,18 @@ export async function measureCheck(testDb: TestDatabase, jumlah: number): Promis
       { connections: CONNECTIONS, warmUpS: WARM_UP_S, seconds: SECONDS },
       next,
     )
-    const ratio = perSecond / lantai.perSecond
-    const isMet = ratio >= 0.2 && p95 <= 150 && p99 <= 300
-    return {
+    const measured = {
       nama: `Public check, ${printCount(jumlah)} people`,
       hasil: `${printCount(perSecond)}/s; p95 ${p95.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms`,
-      lantai: `its SQL by ${lantai.oleh}: ${printCount(lantai.perSecond)}/s`,
+    }
+    if (lantai === null) return { ...measured, lantai: 'none: pgbench is not installed' }
+    const ratio = perSecond / lantai
+    const isMet = ratio >= LEAST_RATIO && p95 <= 150 && p99 <= 300
+    return {
+      ...measured,
+      lantai: `pgbench, read by primary key: ${printCount(lantai)}/s`,
       ratio,
-      allowance: printTarget('ratio ≥ 0.2, p95 ≤ 150 ms, p99 ≤ 300 ms', isMet),
+      allowance: printTarget(`ratio ≥ ${LEAST_RATIO}, p95 ≤ 150 ms, p99 ≤ 300 ms`, isMet),
     }
   } finally {
     for (const server of servers) server.disconnect()

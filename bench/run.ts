@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { startEmbedded } from '../src/platform/db/embedded.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 import { remove, root } from '../test/support/cluster.ts'
+import { compareRows, findCommit, runAt } from './beside.ts'
 import { describeMachine, findStanding, printReport, printRows } from './report.ts'
 import type { BenchRow } from './row.ts'
 
@@ -40,8 +41,15 @@ export function findBenches(name: string): string[] {
 /**
  * Runs one benchmark, with `jumlah` people where it takes a number, or all of them; prints the results and replaces
  * their rows in docs/reference/benchmarks.md. Uses its own PostgreSQL server, which is deleted at the end.
+ * `beside`: a commit whose own bench runs just before each, for the ratios of their rates.
  */
-export async function runBenches(only?: string, jumlah?: number, sets?: string): Promise<void> {
+export async function runBenches(
+  only?: string,
+  jumlah?: number,
+  sets?: string,
+  beside?: string,
+): Promise<void> {
+  const commit = beside === undefined ? null : findCommit(beside)
   const home = join(root, '.setara', `uji-${process.pid}`)
   process.env['SETARA_UJI'] = home
   process.env['SETARA_UJI_TAHAN'] = 'ya'
@@ -49,9 +57,11 @@ export async function runBenches(only?: string, jumlah?: number, sets?: string):
   try {
     for (const [name, load] of Object.entries(BENCHES)) {
       if (only !== undefined && !findBenches(only).includes(name)) continue
-      console.log(`${name} ...`)
+      const printed = commit === null ? '' : runAt(commit, name, jumlah)
+      console.log(commit === null ? `${name} ...` : `At ${commit}: ${printed}\nHere: ${name} ...`)
       const { bench } = await load()
       const measured = await bench(jumlah, sets)
+      if (commit !== null) measured.push(...compareRows(measured, printed, commit))
       console.log(printRows(measured))
       await writeReport(cluster.adminUrl, measured)
     }

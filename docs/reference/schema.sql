@@ -5383,42 +5383,42 @@ end $$;
 
 create or replace function cek_status(desa text, nama text, lahir date, bunyi bytea default null::bytea,
     depan boolean default false) returns boolean language plpgsql stable security definer set search_path to 'pg_catalog',
-      'public' as $$
+      'public' set plan_cache_mode to 'force_generic_plan' as $$
 declare
   kabkota text := left(desa, 4);
-  nobody uuid := '00000000-0000-0000-0000-000000000000';
+  -- '!' follows the space: up to it stand the name, and the longer names whose first word it is
+  akhir text := nama || case when depan then '!' else ' ' end;
+  vokal text := substring(nama from '[aiueo]');
+  dieja uuid[];
+  didengar uuid[];
+  asal uuid;
+  seorang uuid[];
+  atas uuid[];
+  bawah uuid[];
+  ada boolean;
+  terdaftar boolean := false;
 begin
-  return (
-    with recursive cocok as materialized (
-      select i.individu_id from public.individu i
-      where i.kode_kabkota = kabkota and i.kode_desa = desa and i.nama_norm collate "C" = nama and i.tanggal_lahir = lahir
-      union
-      select i.individu_id from public.individu i
-      where i.lahir_nama_bi = bunyi and i.kode_kabkota = kabkota and i.kode_desa = desa
-        and right(i.nama_norm, 1) = right(nama, 1)
-        and substring(i.nama_norm from '[aiueo]') is not distinct from substring(nama from '[aiueo]')
-      union
-      select i.individu_id from public.individu i
-      where depan and i.kode_kabkota = kabkota and i.kode_desa = desa and i.tanggal_lahir = lahir
-        and i.nama_norm collate "C" > nama || ' ' and i.nama_norm collate "C" < nama || '!'),
-    naik (asal, individu_id) as (
-      select c.individu_id, c.individu_id from (
-        select individu_id from cocok union all select nobody where not exists (select from cocok)) c
-      union
-      select n.asal, i.digabung_ke from naik n
-      join public.individu i on i.individu_id = n.individu_id and i.kode_kabkota = kabkota
-      where i.digabung_ke is not null),
-    semua (asal, individu_id) as (
-      select n.asal, n.individu_id from naik n
-      union
-      select s.asal, i.individu_id from semua s
-      join public.individu i on i.digabung_ke = s.individu_id and i.kode_kabkota = kabkota)
-    select coalesce(bool_or(o.ada), false) from (
-      select bool_or(i.terdaftar_sejak is not null)
-        and bool_and(i.status_hidup = 'hidup' and i.protection_level = 'biasa') as ada
-      from semua s
-      left join public.individu i on i.individu_id = s.individu_id and i.kode_kabkota = kabkota
-      group by s.asal) o);
+  select coalesce(array_agg(i.individu_id), '{}') into dieja from public.individu i
+  where i.kode_kabkota = kabkota and i.kode_desa = desa and i.tanggal_lahir = lahir
+    and i.nama_norm collate "C" >= nama and i.nama_norm collate "C" < akhir;
+  select array_agg(i.individu_id) into didengar from public.individu i
+  where i.lahir_nama_bi = bunyi and i.kode_kabkota = kabkota and i.kode_desa = desa and i.individu_id <> all (dieja)
+    and right(i.nama_norm, 1) = right(nama, 1) and substring(i.nama_norm from '[aiueo]') is not distinct from vokal;
+  foreach asal in array coalesce(nullif(dieja || didengar, '{}'), '{00000000-0000-0000-0000-000000000000}') loop
+    seorang := array[asal];
+    loop
+      select array_remove(array_agg(i.digabung_ke), null),
+        bool_or(i.terdaftar_sejak is not null) and bool_and(i.status_hidup = 'hidup' and i.protection_level = 'biasa')
+      into atas, ada from public.individu i
+      where i.kode_kabkota = kabkota and i.individu_id = any (seorang);
+      select array_agg(i.individu_id) into bawah from public.individu i
+      where i.kode_kabkota = kabkota and i.digabung_ke = any (seorang);
+      exit when (atas || bawah <@ seorang) is not false;
+      seorang := seorang || atas || bawah;
+    end loop;
+    terdaftar := terdaftar or ada is true;
+  end loop;
+  return terdaftar;
 end $$;
 -- may call it: setara_publik
 

@@ -155,7 +155,12 @@ async function withDetails<D>(
 }
 
 /** The data for a case that does not exist yet, if the act can create one. */
-export async function beginPerkara(act: Act, { begin, kind }: CaseAct, input: CaseInput, roots: Roots): Promise<Perkara> {
+export async function beginPerkara(
+  act: Act,
+  { begin, kind }: CaseAct,
+  input: CaseInput,
+  roots: Roots,
+): Promise<Perkara> {
   if (!begin) throw new Problem('perkara.tidak_ada')
   const begun = await begin(act, input, roots)
   if (begun.akar_id === undefined) requireServed(act, begun.kode_desa)

@@ -25,7 +25,9 @@ export class Roots {
   constructor(act: Act, inputs: readonly object[]) {
     this.#act = act
     this.#ids = new Set(
-      inputs.flatMap((input) => ('akar_id' in input && typeof input.akar_id === 'string' ? input.akar_id : [])),
+      inputs.flatMap((input) =>
+        'akar_id' in input && typeof input.akar_id === 'string' ? input.akar_id : [],
+      ),
     )
   }
 
@@ -45,12 +47,16 @@ export class Roots {
     const known = this.#ids.has(akar_id)
       ? (this.#pelaku ??= await this.#readPelaku([...this.#ids]))
       : await this.#readPelaku([akar_id])
-    return Object.fromEntries((known.get(akar_id.toLowerCase()) ?? []).map((row) => [row.petugas_id, row.kelas]))
+    return Object.fromEntries(
+      (known.get(akar_id.toLowerCase()) ?? []).map((row) => [row.petugas_id, row.kelas]),
+    )
   }
 
   async #readPelaku(ids: readonly string[]): Promise<ReadonlyMap<string, readonly PelakuRow[]>> {
     const { rows } = await sql<PelakuRow>`
-      select akar_id, petugas_id, kelas from pelaku where akar_id = any (${ids}::uuid[])`.execute(this.#act.tx)
+      select akar_id, petugas_id, kelas from pelaku where akar_id = any (${ids}::uuid[])`.execute(
+      this.#act.tx,
+    )
     return Map.groupBy(rows, (row) => row.akar_id)
   }
 }

@@ -6,6 +6,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     nama: 'pemadanan ukur',
     ringkas: 'Latih dan ukur mesin pemadanan pada satu set yang kebenarannya diketahui.',
     opsi: {
+      banding: { nilai: 'COMMIT', arti: 'Ukur juga commit ini, tepat sebelumnya, dan cetak rasionya' },
       set: { nilai: 'BERKAS', wajib: true, arti: 'Keterangan set: BERKAS.set.json (data/README.md)' },
       json: { arti: 'Cetak satu baris JSON' },
       model: { nilai: 'BERKAS', arti: 'Tulis model ke berkas ini' },

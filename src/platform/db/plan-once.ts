@@ -24,7 +24,11 @@ export const isMarked = (text: string) => text.startsWith('/* plan once */')
  * take an array, because it expects longer arrays than it gets. A plan made while a table is small must not read all
  * of it. Not for Citus, which can keep only some plans.
  */
-export const KEEP_PLANS = { plan_cache_mode: 'force_generic_plan', enable_seqscan: 'off', jit: 'off' } as const
+export const KEEP_PLANS = {
+  plan_cache_mode: 'force_generic_plan',
+  enable_seqscan: 'off',
+  jit: 'off',
+} as const
 
 /**
  * Wraps a pool so that statements with parameters are named (prepared): PostgreSQL parses each one once per

@@ -26,7 +26,15 @@ export function renderAsked(
   templates.set(bahasa, template)
   const { kode_desa, nama_lengkap, hari, bulan, tahun } = isian
   const lahir = tanggal_lahir.split('-').map(Number).toReversed().join('-')
-  const asked: Readonly<Record<string, string>> = { kode_desa, nama_lengkap, hari, bulan, tahun, tempat, lahir }
+  const asked: Readonly<Record<string, string>> = {
+    kode_desa,
+    nama_lengkap,
+    hari,
+    bulan,
+    tahun,
+    tempat,
+    lahir,
+  }
   let html = ''
   for (const [at, part] of template.entries()) html += at % 2 === 0 ? part : escapeHtml(asked[part] ?? '')
   return html
@@ -46,7 +54,11 @@ function renderTemplate(bahasa: Bahasa): string {
         rows={[
           { key: cek.nama, value: slot('nama_lengkap') },
           { key: cek.lahir, value: slot('lahir') },
-          { key: cek.desa, value: slot('tempat'), actions: [{ href: office, text: bantuan.kantorDesa.judul }] },
+          {
+            key: cek.desa,
+            value: slot('tempat'),
+            actions: [{ href: office, text: bantuan.kantorDesa.judul }],
+          },
         ]}
       />
       <form method="post" action={addressOf(bahasa, '/cek')}>

@@ -203,7 +203,11 @@ export class FormPages {
   }
 
   /** `turnAway` may answer for a form that stayed unsent. */
-  async send(request: FastifyRequest, reply: FastifyReply, turnAway: () => Promise<FastifyReply | undefined>) {
+  async send(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    turnAway: () => Promise<FastifyReply | undefined>,
+  ) {
     const kode = readFormCookie(request, this.#deps.form.spec.kind)
     if (kode === null) return this.#lost(request, reply)
     const receipt = await this.#deps.form.send(kode)

@@ -1,0 +1,78 @@
+import pg from 'pg'
+
+/** What the database did. These counts do not depend on the machine or its load. */
+export interface Work {
+  /** Round trips from the program. */
+  statements: number
+  /** Plans that were made, also inside functions. */
+  plans: number
+  /** Pages of tables and indexes that were looked at. */
+  buffers: number
+}
+
+/** A kept plan is used from a statement's sixth run at the latest. */
+const WARM_UP = 7
+
+/** Analyses the tables and ends autovacuum, which would add reads and replace plans at a time of its own. */
+export async function settle(owner: pg.Client): Promise<void> {
+  await owner.query(`do $$ declare t regclass; begin
+    for t in select relid from pg_stat_user_tables join pg_class on oid = relid
+      where relkind = 'r' and relowner = current_user::regrole
+    loop execute format('alter table %s set (autovacuum_enabled = false); analyze %1$s', t); end loop; end $$`)
+}
+
+/** Calls `run` several times, with the number of the call, and counts the work of one when plans have settled. */
+export async function countWork(owner: pg.Client, run: (call: number) => Promise<unknown>): Promise<Work> {
+  const warm = await watchClients(async () => {
+    for (let call = 0; call < WARM_UP; call += 1) await run(call)
+  })
+  const clients = [...new Set(warm)]
+  // Changes to other databases of the server can make it drop all plans once.
+  const first = await countOnce(owner, clients, () => run(WARM_UP))
+  const second = await countOnce(owner, clients, () => run(WARM_UP + 1))
+  return first.plans < second.plans ? first : second
+}
+
+async function countOnce(
+  owner: pg.Client,
+  clients: readonly pg.Client[],
+  run: () => Promise<unknown>,
+): Promise<Work> {
+  let plans = 0
+  const hear = ({ message }: { message: string | undefined }) => {
+    if (message === 'plan:') plans += 1
+  }
+  for (const client of clients) client.on('notice', hear)
+  const before = await readBuffers(owner, clients)
+  for (const client of clients) await client.query('set debug_print_plan = on; set client_min_messages = log')
+  const { length: statements } = await watchClients(run)
+  for (const client of clients) await client.query('reset debug_print_plan; reset client_min_messages')
+  for (const client of clients) client.off('notice', hear)
+  return { statements, plans, buffers: (await readBuffers(owner, clients)) - before }
+}
+
+/** The connection of each statement that is sent while `run` runs. */
+async function watchClients(run: () => Promise<unknown>): Promise<pg.Client[]> {
+  const used: pg.Client[] = []
+  const { prototype } = pg.Client
+  const query: (...given: unknown[]) => unknown = Reflect.get(prototype, 'query')
+  Reflect.set(prototype, 'query', function (this: pg.Client, ...given: unknown[]) {
+    used.push(this)
+    return query.apply(this, given)
+  })
+  try {
+    await run()
+    return used
+  } finally {
+    Reflect.set(prototype, 'query', query)
+  }
+}
+
+async function readBuffers(owner: pg.Client, clients: readonly pg.Client[]): Promise<number> {
+  for (const client of [owner, ...clients]) await client.query('select pg_stat_force_next_flush()')
+  const { rows } = await owner.query<{ buffers: string }>(
+    `select sum(heap_blks_read + heap_blks_hit + coalesce(idx_blks_read + idx_blks_hit, 0)) as buffers
+     from pg_statio_user_tables`,
+  )
+  return Number(rows[0]?.buffers)
+}
