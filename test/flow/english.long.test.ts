@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { isOffered, kindsOf, officeActsOf, rolesOf } from '../../src/channels/office/frame/office.ts'
+import { countProgress } from '../../src/channels/office/progress/count-progress.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createCase } from '../support/cases.ts'
@@ -49,6 +50,15 @@ test('home, its figures and every queue are English for every role', async () =>
     }
   }
   assert.deepEqual([...new Set(found)], [])
+})
+
+test('the village’s proposals, the month and its progress are English', async () => {
+  await countProgress(regency.setara, actor('sistem'))
+  const pages = { operator_desa: '/petugas/desa', verifikator: '/petugas/bulan', kepala_opd: '/petugas/kemajuan' }
+  for (const [peran, url] of Object.entries(pages)) {
+    const { statusCode, body } = await open(peran, url)
+    assert.deepEqual([statusCode, check(url, body)], [200, []])
+  }
 })
 
 test('each figure leads to an English page of what is behind it', async () => {

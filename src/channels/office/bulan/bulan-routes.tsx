@@ -1,11 +1,12 @@
 import type { FastifyInstance } from 'fastify'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
+import { runPage } from '../frame/run-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { tellAidSteps } from './aid-steps.ts'
 import { BULAN_SECTION, type MonthStep } from './bulan.ts'
@@ -20,7 +21,7 @@ export function addBulanPage(scope: FastifyInstance, deps: OfficeDeps): void {
   scope.get(BULAN_SECTION.path, async (request, reply) => {
     const actor = requireActor(request)
     if (!BULAN_SECTION.peran.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-    const html = await runAct(deps, actor, async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const frame = await readFrame(act, deps, atOf(request))
       const regencies = []
       for (const kode of actor.kabkota.split(','))

@@ -2,6 +2,7 @@ import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { formatDay } from '../frame/clock.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Marked } from '../frame/in-language.tsx'
 import { say } from '../frame/words.ts'
 import { type DesaQuery, type findOwnKantor, PAGE, STAGES, type UsulanRow } from './desa-store.ts'
 
@@ -113,7 +114,7 @@ function Rows({ rows }: Pick<DesaPageProps, 'rows'>) {
             <tr>
               <td>
                 <a href={`/petugas/kasus/${perkara_id}`}>
-                  {[nama_lengkap, lahir].filter(Boolean).join(', ')}
+                  <Marked text={[nama_lengkap, lahir].filter(Boolean).join(', ')} />
                 </a>
               </td>
               <td>{say([`jadinya.${status}.${jalur}`, `jadinya.${status}`])}</td>

@@ -11,6 +11,7 @@ import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
+import { runPage } from '../frame/run-page.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import { DESA, DesaPage } from './desa-page.tsx'
 import { type DesaQuery, findOwnKantor, listUsulanDesa, type Stage, STAGES } from './desa-store.ts'
@@ -34,7 +35,7 @@ export function addDesaPages(scope: FastifyInstance, deps: OfficeDeps): void {
     const actor = requireActor(request)
     if (actor.peran !== 'operator_desa') throw new Problem('sesi.peran_salah')
     const query = Object.fromEntries(Object.entries(request.query).filter(([, value]) => value)) as DesaQuery
-    const html = await runAct(deps, actor, async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const rows = await listUsulanDesa(act, query)
       const months = Array.from({ length: MONTHS + 1 }, (_, n) => {
         const value = addPeriode(periodeOf(act.now), 1 - n)

@@ -1,4 +1,5 @@
 import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { bahasaShown } from '../../../platform/lib/language.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
@@ -179,8 +180,8 @@ function Table({ title, first, rows, nameOf }: TableProps) {
   )
 }
 
-const NUMBER = new Intl.NumberFormat('id')
+const NUMBER = { id: new Intl.NumberFormat('id'), en: new Intl.NumberFormat('en') }
 
 function tellCount(count: number | null): string {
-  return count === null ? say('kemajuan.sedikit') : NUMBER.format(count)
+  return count === null ? say('kemajuan.sedikit') : NUMBER[bahasaShown()].format(count)
 }

@@ -14,6 +14,7 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { runPage } from '../frame/run-page.ts'
 import { say } from '../frame/words.ts'
 import { progressCsv, progressXlsx } from './progress-files.ts'
 import { PROGRESS, ProgressPage } from './progress-page.tsx'
@@ -41,7 +42,7 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
 
   typed.get(PROGRESS, { schema }, async (request, reply) => {
     const actor = requireReader(request)
-    const html = await runAct(deps, actor, async (act) => {
+    const html = await runPage(deps, request, async (act) => {
       const progress = await readProgress(act, request.query.wilayah)
       const frame = await readFrame(act, deps, atOf(request))
       const { kode, isPublicRule } = progress
