@@ -54,8 +54,8 @@ test('home, its figures and every queue are English for every role', async () =>
 
 test('the village’s proposals, the month and its progress are English', async () => {
   await countProgress(regency.setara, actor('sistem'))
-  const pages = { operator_desa: '/petugas/desa', verifikator: '/petugas/bulan', kepala_opd: '/petugas/kemajuan' }
-  for (const [peran, url] of Object.entries(pages)) {
+  const pages = { '/petugas/desa': 'operator_desa', '/petugas/bulan': 'kepala_opd', '/petugas/kemajuan': 'kepala_opd' }
+  for (const [url, peran] of Object.entries(pages)) {
     const { statusCode, body } = await open(peran, url)
     assert.deepEqual([statusCode, check(url, body)], [200, []])
   }

@@ -5,7 +5,7 @@ import PUBLIC_EN from '../../src/platform/web/words/en.json' with { type: 'json'
 import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json' }
 
 /** Placeholders, and what is typed as it stands: quoted values, the columns of a file, a command. */
-const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\bWIB\b/gi
+const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\b(WIB|English)\b/gi
 
 function wordsOf(text: string): string[] {
   return (

@@ -91,10 +91,8 @@ function Workbench(props: PageProps) {
         <header class="top">
           <a href="/petugas">Setara</a>
           {!frame.officer.ditelaah && <Search peran={frame.officer.peran} />}
-          <a class="help" href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>
-            {say('panduan')}
-          </a>
-          <OtherLanguage {...frame.language} />
+<div class="help"><a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
+<OtherLanguage {...frame.language} /></div>
           <span class={`clock ${frame.clock.isSoon ? 'warn' : 'info'}`}>{frame.clock.text}</span>
           <Who {...frame} />
         </header>
@@ -130,7 +128,7 @@ function Workbench(props: PageProps) {
 function OtherLanguage({ bahasa, switchHref }: Frame['language']) {
   const other = bahasa === 'en' ? 'id' : 'en'
   return (
-    <a class="help" href={switchHref} hreflang={other} lang={other}>
+    <a href={switchHref} hreflang={other} lang={other}>
       {textOf(other, 'bahasa')}
     </a>
   )
