@@ -54,7 +54,11 @@ test('home, its figures and every queue are English for every role', async () =>
 
 test('the village’s proposals, the month and its progress are English', async () => {
   await countProgress(regency.setara, actor('sistem'))
-  const pages = { '/petugas/desa': 'operator_desa', '/petugas/bulan': 'kepala_opd', '/petugas/kemajuan': 'kepala_opd' }
+  const pages = {
+    '/petugas/desa': 'operator_desa',
+    '/petugas/bulan': 'kepala_opd',
+    '/petugas/kemajuan': 'kepala_opd',
+  }
   for (const [url, peran] of Object.entries(pages)) {
     const { statusCode, body } = await open(peran, url)
     assert.deepEqual([statusCode, check(url, body)], [200, []])

@@ -91,8 +91,10 @@ function Workbench(props: PageProps) {
         <header class="top">
           <a href="/petugas">Setara</a>
           {!frame.officer.ditelaah && <Search peran={frame.officer.peran} />}
-<div class="help"><a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
-<OtherLanguage {...frame.language} /></div>
+          <div class="help">
+            <a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
+            <OtherLanguage {...frame.language} />
+          </div>
           <span class={`clock ${frame.clock.isSoon ? 'warn' : 'info'}`}>{frame.clock.text}</span>
           <Who {...frame} />
         </header>
