@@ -96,7 +96,6 @@ const CHANGEABLE = [
   'update anomali', // explained or corrected
   'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
-  'update temuan_bukaan', // closed, once
   'update bukaan', // the number of people whom an officer opened within the hour
   'update daftar_daerah', // the programme's last month, when its file gets one
   'update fakta_keluarga',
@@ -164,6 +163,7 @@ const CHANGEABLE = [
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
   'update tawaran', // its result, once
+  'update temuan_bukaan', // closed, once
   'update tiket', // another PIN; when it was opened
   'update tugas_lintas', // the judgement of a pair across two regencies
   'update usul_daerah', // its preview, counted again
