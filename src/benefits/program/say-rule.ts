@@ -56,7 +56,7 @@ type Joined = Extract<Tree, { parts: readonly Tree[] }>
 const isJoined = (tree: Tree): tree is Joined => tree.kind === 'and' || tree.kind === 'or'
 
 /** "6 atau lebih dan 21 atau kurang" is said as "6 sampai 21"; parts with the same word are one list. */
-function mergeRange({ kind, parts }: Joined): readonly Tree[] {
+export function mergeRange({ kind, parts }: Joined): readonly Tree[] {
   const flat = parts.flatMap((part) => (part.kind === kind ? mergeRange(part) : [part]))
   const [low, high] = flat
   if (kind !== 'and' || low?.kind !== 'compare' || high?.kind !== 'compare') return flat

@@ -14,6 +14,22 @@ export const feature: Feature<unknown, CitizenDeps> = {
       peran: ['operator_desa'],
       count: null,
     },
+    {
+      rank: 371,
+      path: '/petugas/formulir/sanggahan',
+      nama: 'Masukkan sanggahan kertas',
+      keterangan: 'Penyanggah mendapat tiket dan PIN.',
+      peran: ['operator_desa', 'verifikator'],
+      count: null,
+    },
+    {
+      rank: 372,
+      path: '/petugas/formulir/keberatan',
+      nama: 'Masukkan keberatan kertas',
+      keterangan: 'Dengan tiket orangnya, tanpa PIN.',
+      peran: ['operator_desa', 'verifikator'],
+      count: null,
+    },
   ],
   jobs: (deps, sistem) => ({
     [DRAFTS_DELETE]: { rank: 140, cron: '30 17 * * *', run: () => deleteDrafts(deps, sistem) },
@@ -21,8 +37,10 @@ export const feature: Feature<unknown, CitizenDeps> = {
   routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
   officePages: async () => {
     const { addEntryRoutes } = await import('./paper/entry-routes.tsx')
+    const { addContestRoutes } = await import('./paper/contest-routes.tsx')
     return ({ db, keystore, wilayah, sms, openModel }) => [
       (app) => addEntryRoutes(app, { db, keystore, wilayah, sms, padan: openModel }),
+      (app) => addContestRoutes(app, { db, keystore, wilayah, sms, padan: openModel }),
     ]
   },
 }

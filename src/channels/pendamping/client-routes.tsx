@@ -11,12 +11,13 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../platform/web/words/words.ts'
 import { renderPage } from '../../platform/web/page.tsx'
-import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { KOLOM_PERUBAHAN } from '../../records/perubahan/kolom.ts'
 import { answerClient } from './answer-client.ts'
 import type { TypedAnswer } from './answer-section.tsx'
+import { findContestable } from './contest-client.ts'
+import { addKeberatan, addSanggahan } from './contest-routes.tsx'
 import { correctClient } from './correct-client.ts'
 import { CORRECTION_FIELDS, CorrectPage, HandOverPage, type TypedCorrection } from './correct-pages.tsx'
 import { readFormulir } from './read-form.ts'
@@ -24,7 +25,7 @@ import { readIsian } from './form.ts'
 import { showBirthBack } from '../../platform/web/words/say-birth.ts'
 import { IsianPage } from './form-pages.tsx'
 import { getClientCase, listClientCases } from './client-store.ts'
-import type { Pendamping } from './pendamping.ts'
+import { desaOf } from './pendamping.ts'
 import { ClientCasePage, ClientListPage } from './pendamping-pages.tsx'
 import type { PendampingDeps } from './pendamping-routes.tsx'
 import { renewClientPin } from './renew-client-pin.ts'
@@ -56,6 +57,8 @@ export function addDampinganRoutes(app: FastifyInstance, deps: PendampingDeps): 
     for (const bahasa of BAHASA) {
       addCaseRoutes(scope, deps, bahasa)
       addCorrection(scope, deps, bahasa)
+      addSanggahan(scope, deps, bahasa)
+      addKeberatan(scope, deps, bahasa)
       addUsulan(scope, deps, bahasa)
     }
   })
@@ -74,8 +77,14 @@ function addCaseRoutes(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
     tiket: string,
     answer: TypedAnswer,
   ) => {
-    const kasus = await runPendamping(deps, requirePendamping(request), (act) => getClientCase(act, tiket))
-    const page = <ClientCasePage context={pageContext(request)} kasus={kasus} answer={answer} />
+    const own = await runPendamping(deps, requirePendamping(request), async (act) => {
+      const kasus = await getClientCase(act, tiket)
+      return {
+        kasus,
+        mayContest: kasus.mayComplete && (await findContestable(act, tiket)).choices.length > 0,
+      }
+    })
+    const page = <ClientCasePage context={pageContext(request)} {...own} answer={answer} />
     return sendPage(reply, page, answer.galat ? 422 : 200)
   }
   typed.get(`${path}/:tiket`, { schema: { params: Tiket } }, (request, reply) =>
@@ -133,8 +142,14 @@ function addCorrection(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
     if (findSensitive([salah, benar, bukti].join('\n')).length > 0) return refuse('peka')
     const wish = { id, kolom, salah, benar, bukti }
     const receipt = await correctClient(deps, requirePendamping(request), tiket, wish)
-    const { terimaJudul: judul, terimaLangkah: langkah } = wordsIn(context.bahasa).usul.koreksi
-    return sendPage(reply, <HandOverPage {...{ context, judul, receipt, langkah }} />)
+    const { usul, kasus } = wordsIn(context.bahasa)
+    const judul = usul.koreksi.terimaJudul
+    const langkah = kolom === 'hapus' ? kasus.hapus.langkah : usul.koreksi.terimaLangkah
+    const logged = { receipt: await promiseTicket(deps, receipt.tiket), alamat: deps.asal.origin }
+    return sendPage(
+      reply,
+      <HandOverPage context={context} judul={judul} receipt={receipt} langkah={langkah} logged={logged} />,
+    )
   })
 }
 
@@ -177,17 +192,6 @@ async function takeUsulan(
   const { persetujuan } = read.input
   const logged = { receipt: await promiseTicket(deps, receipt.tiket), alamat: deps.asal.origin }
   return sendPage(reply, <ReceiptPage {...{ context, receipt, pendamping, persetujuan, alamat, logged }} />)
-}
-
-/** The villages where the organisation is accredited, by name. */
-function desaOf(wilayah: WilayahList, { kecamatan }: Pendamping): { kode: string; nama: string }[] {
-  return kecamatan
-    .flatMap((kode) =>
-      wilayah
-        .children(kode)
-        .map((desa) => ({ kode: desa.kode, nama: `${desa.nama}, ${wilayah.find(kode)?.nama ?? ''}` })),
-    )
-    .toSorted((a, b) => a.nama.localeCompare(b.nama, 'id'))
 }
 
 function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply {

@@ -7,6 +7,7 @@ import { SummaryList } from '../../platform/web/components/summary-list/summary-
 import { Textarea } from '../../platform/web/components/textarea/textarea.tsx'
 import { addressOf, wordsIn } from '../../platform/web/words/words.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
+import { LogReceiptSection, type ShownReceipt } from '../../oversight/log/receipt-section.tsx'
 import type { Receipt } from '../../core/perkara/tiket.ts'
 
 export const CORRECTION_FIELDS = ['id', 'kolom', 'salah', 'benar', 'bukti'] as const
@@ -84,6 +85,7 @@ export function HandOverPage(props: {
   receipt: Receipt
   /** What happens next. */
   langkah?: readonly string[]
+  logged?: ShownReceipt
 }) {
   const { context, judul, receipt, langkah = [] } = props
   const { pendamping: kata, kasus, usul } = wordsIn(context.bahasa)
@@ -111,6 +113,7 @@ export function HandOverPage(props: {
           </ol>
         </>
       )}
+      {props.logged && <LogReceiptSection context={context} {...props.logged} />}
     </Page>
   )
 }

@@ -212,7 +212,7 @@ function ConsentSection(props: Section) {
         items={(['mengusulkan', 'semua'] as const).map((value) => ({
           value,
           text: setuju.keperluanKata[value],
-          isChecked: value === (isian?.keperluan ?? 'semua'),
+          isChecked: value === (isian?.keperluan ?? 'mengusulkan'),
         }))}
       />
       <Select name="bahasa" label={small(setuju.bahasa)} items={languageItems(context, isian)} />

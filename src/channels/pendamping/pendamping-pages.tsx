@@ -30,6 +30,11 @@ export function FrontPage({ context, pendamping }: { context: PageContext; penda
           {kata.kasus.tautan}
         </a>
       </p>
+      <p class="govuk-body">
+        <a class="govuk-link" href={to('/pendamping/sanggahan')}>
+          {wordsIn(context.bahasa).sanggah.judul}
+        </a>
+      </p>
       <InsetText>{kata.gratis}</InsetText>
       <form method="post" action={to('/pendamping/keluar')}>
         <Button>{kata.keluar}</Button>
@@ -142,7 +147,12 @@ export function ClientListPage({ context, list }: { context: PageContext; list: 
   )
 }
 
-export function ClientCasePage(props: { context: PageContext; kasus: OpenClientCase; answer: TypedAnswer }) {
+export function ClientCasePage(props: {
+  context: PageContext
+  kasus: OpenClientCase
+  answer: TypedAnswer
+  mayContest?: boolean
+}) {
   const { context, kasus, answer } = props
   const fault = sayFault(context, answer)
   const { pendamping: kata, kasus: umum, bulan } = wordsIn(context.bahasa)
@@ -204,7 +214,7 @@ export function ClientCasePage(props: { context: PageContext; kasus: OpenClientC
 }
 
 /** What comes next and until when; and what an officer asks, with the answer. */
-function NextStep({ context, kasus, answer }: Parameters<typeof ClientCasePage>[0]) {
+function NextStep({ context, kasus, answer, mayContest }: Parameters<typeof ClientCasePage>[0]) {
   const { pendamping: kata, kasus: umum } = wordsIn(context.bahasa)
   return (
     <>
@@ -214,6 +224,11 @@ function NextStep({ context, kasus, answer }: Parameters<typeof ClientCasePage>[
         <p class="govuk-body">
           {umum.perkara.tenggat}: <strong>{formatTanggalOf(context.bahasa, lastOf(kasus.tenggat))}</strong>.
         </p>
+      )}
+      {mayContest && (
+        <Button href={addressOf(context.bahasa, `/pendamping/kasus/${kasus.tiket}/keberatan`)}>
+          {umum.tindakan.aksi.submitKeberatan.judul}
+        </Button>
       )}
       {kasus.diminta && (
         <>

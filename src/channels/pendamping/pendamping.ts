@@ -1,3 +1,5 @@
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+
 /** Forms of consent; each leaves evidence that can be shown later. */
 export const WAYS = ['tanda_tangan', 'cap_jempol', 'rekaman_suara', 'video_isyarat', 'dua_saksi'] as const
 export type Way = (typeof WAYS)[number]
@@ -86,4 +88,15 @@ export interface NewPersetujuan {
 export function hasBukti({ cara, saksi, bukti }: NewPersetujuan): boolean {
   if (cara === 'dua_saksi') return saksi.length === 2 && saksi.every((nama) => nama.trim() !== '')
   return bukti !== null && bukti.length > 0
+}
+
+/** The villages where the organisation is accredited, by name. */
+export function desaOf(wilayah: WilayahList, { kecamatan }: Pendamping): { kode: string; nama: string }[] {
+  return kecamatan
+    .flatMap((kode) =>
+      wilayah
+        .children(kode)
+        .map((desa) => ({ kode: desa.kode, nama: `${desa.nama}, ${wilayah.find(kode)?.nama ?? ''}` })),
+    )
+    .toSorted((a, b) => a.nama.localeCompare(b.nama, 'id'))
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import { type Pencatatan, readPencatatan } from './read-pencatatan.ts'
 import type { Kind } from './steps.ts'
@@ -31,11 +31,14 @@ export async function readSteps(
   >`
     select urutan, tindakan, ke, peran, waktu, alasan, kata_enc, pencatatan_id from peristiwa
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
-  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  const subject = subjectOf(kind, perkara)
+  // the steps of an erased person stay, without their texts
+  const key = (await openSubjectKeys(act, [subject])).get(subject)
   const records = await readPencatatan(act, kode_kabkota, rows)
   return rows.map(({ kata_enc, pencatatan_id, ...row }) => ({
     ...row,
     ...(pencatatan_id !== null && { pencatatan: records.get(pencatatan_id) }),
-    kata: kata_enc && act.keystore.decryptField(key, wordsCell(perkara_id, row.urutan), kata_enc),
+    kata:
+      key && kata_enc ? act.keystore.decryptField(key, wordsCell(perkara_id, row.urutan), kata_enc) : null,
   }))
 }

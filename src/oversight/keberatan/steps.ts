@@ -28,7 +28,11 @@ export const keberatan = defineKind('keberatan', {
   },
   // biome-ignore format: one row of the table, one line
   table: [
-    { dari: ['belum_ada'], tindakan: 'submitKeberatan', oleh: { ...MAKER, operator_desa: 'pengisi' }, ke: { diajukan: '' } },
+    { dari: ['belum_ada'], tindakan: 'submitKeberatan', oleh: { ...MAKER, operator_desa: 'pengisi', verifikator: 'pengisi' }, ke: { diajukan: '' } },
+    // who has refused may still type in the paper, so that a small office keeps its other verifikator for the review
+    { dari: ['belum_ada'], tindakan: 'submitKeberatan', oleh: { verifikator: 'pemeriksa' }, ke: { diajukan: '' } },
+    { dari: ['belum_ada'], tindakan: 'submitKeberatan', oleh: { verifikator: 'penilai' }, ke: { diajukan: '' } },
+    { dari: ['belum_ada'], tindakan: 'submitKeberatan', oleh: { verifikator: 'verifikator' }, ke: { diajukan: '' } },
     { dari: ['diajukan', 'ditelaah'], tindakan: 'reviewKeberatan', oleh: { verifikator: 'penelaah' }, ke: { ditelaah: 'alasan' }, jalur: DAERAH, syarat: 'sekali' },
     { dari: ['diajukan', 'ditelaah', 'diteruskan'], tindakan: 'reviewKeberatan', oleh: { pusdatin: 'penelaah' }, ke: { ditelaah: 'alasan' }, jalur: KEMENTERIAN, syarat: 'sekali' },
     { dari: ['ditelaah'], tindakan: 'decideKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: PUTUSAN, jalur: DAERAH },

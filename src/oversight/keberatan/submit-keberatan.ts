@@ -10,7 +10,8 @@ import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
-import { findProgramsOf } from '../../benefits/program/daerah.ts'
+import type { Program } from '../../benefits/program/program.ts'
+import { findProgramsOf, kabkotaOf } from '../../benefits/program/daerah.ts'
 import { isDecidedMonthly, SERVED } from '../../benefits/program/load-programs.ts'
 import { findLastDay, findRefused } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
@@ -18,6 +19,13 @@ import { keberatan } from './steps.ts'
 
 /** Programmes about which a month decides. */
 const DECIDED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
+
+/** Those that the people of some regencies, given by their codes with commas, can be refused. */
+export function programsToContest(kabkota: string): string[] {
+  const isHere = (one: Program) =>
+    kabkotaOf(one) === null || kabkota.split(',').includes(kabkotaOf(one) ?? '')
+  return SERVED.filter((one) => isDecidedMonthly(one) && isHere(one)).map(({ program }) => program)
+}
 
 /**
  * The person contests the current decision of their case, or that the newest month did not give them a programme, through any

@@ -26,7 +26,7 @@ export const sanggahan = defineKind('sanggahan', {
   },
   // biome-ignore format: one row of the table, one line
   table: [
-    { dari: ['belum_ada'], tindakan: 'submitSanggahan', oleh: { pembuat: 'pengisi', operator_desa: 'pengisi' }, ke: { diajukan: '' } },
+    { dari: ['belum_ada'], tindakan: 'submitSanggahan', oleh: { pembuat: 'pengisi', operator_desa: 'pengisi', verifikator: 'pengisi' }, ke: { diajukan: '' } },
     { dari: ['diajukan'], tindakan: 'screenSanggahan', oleh: SCREENING, ke: { disaring: '' } },
     { dari: ['diajukan', 'mengikuti', 'disaring'], tindakan: 'divertSanggahan', oleh: SCREENING, ke: { dialihkan: '' } },
     { dari: ['diajukan', 'disaring'], tindakan: 'closeSanggahan', oleh: SCREENING, ke: { tidak_cukup_bukti: 'kata' } },

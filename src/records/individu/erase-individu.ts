@@ -28,6 +28,11 @@ export async function eraseIndividu(act: Act, individu_id: string): Promise<{ ku
       nomor_sementara = null, rentan_enc = null
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await releaseNikBulk(act, rows)
+  // nobody could tell to whom a waiting letter goes
+  await sql`update kabar set status = 'batal'
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(
+    act.tx,
+  )
   let kunci = 0
   const surveyed = await findSurveyed(act, records)
   const sent = await findSent(act, records)

@@ -5,7 +5,13 @@ export const FACT_BRANCHES = ['desa', 'langsung', 'khusus'] as const
 /** A matter that is put right elsewhere in the register. */
 export const REPORT_BRANCHES = ['laporan', 'laporan_khusus'] as const
 /** The village office does not see a branch whose name ends in `khusus`. */
-export const BRANCHES = [...FACT_BRANCHES, ...REPORT_BRANCHES, 'pindah_khusus', 'desil_khusus'] as const
+export const BRANCHES = [
+  ...FACT_BRANCHES,
+  ...REPORT_BRANCHES,
+  'pindah_khusus',
+  'desil_khusus',
+  'hapus_khusus',
+] as const
 export type Branch = (typeof BRANCHES)[number]
 
 interface Asked {
@@ -22,6 +28,7 @@ export function branchOf(
 ): Branch {
   if (kolom === 'pindah' || (kolom === 'alamat' && hasMoved)) return 'pindah_khusus'
   if (kolom === 'desil') return 'desil_khusus'
+  if (kolom === 'hapus') return 'hapus_khusus'
   const isHidden = person === null || person.isSealed
   // neighbours read nothing about somebody's money, or what they were flagged for
   if (!isFakta(kolom))

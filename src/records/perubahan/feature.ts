@@ -6,11 +6,13 @@ import {
   tracePerubahan,
   withdrawPerubahan,
 } from './acts.ts'
-import { FOLLOW_JOB, followPerubahan, followWaiting } from './follow-perubahan.ts'
+import { carryOutErasure, confirmErasure, weighErasure } from './erase-perubahan.ts'
+import { followPerubahan, followWaiting } from './follow-perubahan.ts'
 import { lookUnranked } from './look-matter.ts'
 import { movePerubahan } from './move-perubahan.ts'
 import { rankPerubahan, visitPerubahan } from './rank-perubahan.ts'
 import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-perubahan.ts'
+import { FOLLOW_JOB } from './steps.ts'
 import { startPerubahan, submitPerubahan } from './submit-perubahan.ts'
 
 /** The acts on a correction of somebody's data. */
@@ -22,6 +24,9 @@ export const PERUBAHAN = {
   rankPerubahan,
   checkPerubahan,
   tracePerubahan,
+  weighErasure,
+  confirmErasure,
+  carryOutErasure,
   resumePerubahan,
   followPerubahan,
   answerPerubahan,

@@ -9,20 +9,18 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import type { Moved } from '../individu/carry-out-pindah.ts'
 import { openWish, saveResult } from './details.ts'
+import { carryOutErasure, findObstacles } from './erase-perubahan.ts'
 import { findFamilyRank, versionOf } from './family-rank.ts'
 import { namePlace, readAddress } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { getSubject } from './subject.ts'
-
-/** Job: corrections go on when the visit, the rank or the answer that they wait for is in the register. */
-export const FOLLOW_JOB = 'perubahan.ikuti'
 
 /** Says what has happened in the register, and decides nothing. */
 export const followPerubahan = defineAct(perubahan, 'followPerubahan', {
   ke: { dikunjungi: {}, diperingkat: {}, diubah: {}, diperiksa: {} },
 })
 
-type Next = 'dikunjungi' | 'diperingkat' | 'diubah' | 'diperiksa'
+type Next = 'dikunjungi' | 'diperingkat' | 'diubah' | 'diperiksa' | 'dihapus'
 
 interface Waiting {
   perkara_id: string
@@ -38,7 +36,13 @@ interface Waiting {
 }
 
 export async function followWaiting(deps: ActDeps, sistem: Actor): Promise<void> {
-  const statuses = ['menunggu_kunjungan', 'menunggu_peringkat', 'menunggu_pindah']
+  const statuses = [
+    'menunggu_kunjungan',
+    'menunggu_peringkat',
+    'menunggu_pindah',
+    'menunggu_keluar',
+    'akan_dihapus',
+  ]
   for (const one of await runAct(deps, sistem, (act) => findWaiting(act, statuses))) {
     try {
       await runAct(deps, sistem, async (act) => {
@@ -99,6 +103,10 @@ async function findNext(act: Act, one: Waiting): Promise<Next | null> {
   if (one.status === 'menunggu_kunjungan')
     return one.kunjungan && (one.kunjungan === 'ditemui' ? 'dikunjungi' : 'diperiksa')
   if (one.status === 'menunggu_pindah') return (await isMoveOff(act, one)) ? 'diperiksa' : null
+  if (one.status === 'menunggu_keluar') return (await findObstacles(act, one)).length > 0 ? null : 'diperiksa'
+  // the person may have been listed again since two officers agreed
+  if (one.status === 'akan_dihapus')
+    return (await findObstacles(act, one)).length > 0 ? 'diperiksa' : 'dihapus'
   const now = await findFamilyRank(act, await getSubject(act, one))
   // a rank from before the visit can't have used it
   const isNew = now.rank?.desil && now.rank.tanggal >= (one.dikunjungi_pada ?? '')
@@ -116,5 +124,6 @@ async function isMoveOff(act: Act, one: Waiting): Promise<boolean> {
 
 async function follow(act: Act, { perkara_id, urutan }: Waiting, ke: Next): Promise<void> {
   const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
-  await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])
+  if (ke === 'dihapus') await carryOutErasure.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])
+  else await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])
 }

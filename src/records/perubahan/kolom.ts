@@ -18,7 +18,7 @@ const KOLOM_FAKTA = [
   ...['nama_lengkap', 'tanggal_lahir', 'jenis_kelamin', 'nik', 'nama_ibu_kandung', 'alamat', 'telepon'],
   ...['status_kawin', 'pendidikan', 'pekerjaan'],
 ] as const satisfies readonly (keyof IndividuFakta)[]
-/** What is no single fact. `ditandai`: flagged as dead, as well off, or for a transaction. */
+/** What is no single fact. `ditandai`: flagged as dead, as well off, or for a transaction. `hapus`: erase me. */
 const KOLOM_LAPORAN = [
   'keluarga',
   'pindah',
@@ -26,6 +26,7 @@ const KOLOM_LAPORAN = [
   'pembayaran',
   'nik_dipakai',
   'ditandai',
+  'hapus',
   'lainnya',
 ] as const
 /** What a person can say is wrong. */

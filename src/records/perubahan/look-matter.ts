@@ -17,12 +17,14 @@ import { findRecord, mayOpen, type Person } from '../individu/open-person.ts'
 import { chooseFamily } from '../individu/split-keluarga.ts'
 import { tellSource } from '../individu/tell-facts.ts'
 import type { Wish } from './details.ts'
+import { findObstacles } from './erase-perubahan.ts'
 import { findFamilyRank } from './family-rank.ts'
 
 /** What an officer needs for a move, a rank or a report, beside the person's facts. */
 export async function lookMatter(act: Act, perkara: Perkara, person: Person): Promise<Look> {
   if (!(await mayOpen(act, person))) return { sections: [] }
   if (perkara.jalur === 'desil_khusus') return { sections: await lookRank(act, person) }
+  if (perkara.jalur === 'hapus_khusus') return { sections: [await lookErasure(act, perkara, person)] }
   if (perkara.jalur !== 'pindah_khusus') return { sections: [] }
   const anggota_ikut = await chooseFamily(act, undefined, { individu_id: person.individu_id })
   const rows = anggota_ikut.map(({ text }) => [text])
@@ -50,6 +52,13 @@ async function lookWaiting(act: Act, { individu_id, records }: Person): Promise<
     ? 'Menunggu jawaban daerah tujuan, atau selesainya kasus lain orang ini.'
     : { text: 'Catat surat pindahnya', href }
   return { title: 'Pindah ke daerah lain', rows: [['Selanjutnya', next]] }
+}
+
+async function lookErasure(act: Act, perkara: Perkara, { individu_id }: Person): Promise<Section> {
+  const obstacles = await findObstacles(act, perkara)
+  const link = { text: 'Buka halaman orangnya untuk mengakhirinya', href: `/petugas/individu/${individu_id}` }
+  const cells: Cell[] = obstacles.length > 0 ? [...obstacles, link] : ['Tidak ada. Datanya bisa dihapus.']
+  return { title: 'Yang harus berakhir sebelum dihapus', rows: cells.map((cell) => [cell]) }
 }
 
 /** All that whoever ranks needs to find the family. */

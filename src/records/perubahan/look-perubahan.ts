@@ -26,6 +26,7 @@ const OTHERS: Readonly<Record<KolomLaporan, string>> = {
   pembayaran: 'Uang bantuan tidak sampai',
   nik_dipakai: 'NIK dipakai orang lain',
   ditandai: 'Keliru ditandai',
+  hapus: 'Minta datanya dihapus',
   lainnya: 'Hal lain',
 }
 const ALONG: Readonly<Record<NonNullable<Wish['ikut']>, string>> = {
@@ -35,12 +36,19 @@ const ALONG: Readonly<Record<NonNullable<Wish['ikut']>, string>> = {
   sebagian: 'sebagian keluarga',
 }
 
+const ERASED: Look = {
+  sections: [
+    { title: 'Sudah dihapus', rows: [['Data orang ini tidak bisa dibaca lagi, juga oleh petugas.']] },
+  ],
+}
+
 function nameOf(kolom: KolomPerubahan): string {
   return isFakta(kolom) ? FACTS[kolom] : OTHERS[kolom]
 }
 
 /** What is wrong, what is right and what shows it, beside what the register says and since when. */
 export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
+  if (perkara.status === 'dihapus') return ERASED
   const { kolom } = perkara.rinci as Perubahan
   const said = await openWish(act, perkara.perkara_id)
   const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text }))

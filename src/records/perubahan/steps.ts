@@ -2,6 +2,9 @@ import { defineKind } from '../../core/perkara/steps.ts'
 import { BRANCHES, FACT_BRANCHES, REPORT_BRANCHES } from './branch.ts'
 import { readPerubahan } from './details.ts'
 
+/** Job: corrections go on when the visit, the rank or the answer that they wait for is in the register. */
+export const FOLLOW_JOB = 'perubahan.ikuti'
+
 const MAKER = { pembuat: 'pengisi', operator_desa: 'pengisi' } as const
 const CHECKER = { verifikator: 'pemeriksa' } as const
 const CHECKED = { diubah: '', menunggu_dukcapil: 'kata', usul_ditolak: 'kata' } as const
@@ -9,12 +12,13 @@ const SYSTEM = { sistem: 'sistem' } as const
 const OWN_WAY = ['pindah_khusus', 'desil_khusus'] as const
 const CHECKABLE = [...FACT_BRANCHES, ...REPORT_BRANCHES] as const
 const MATTERS = [...REPORT_BRANCHES, ...OWN_WAY] as const
+const ERASURE = ['hapus_khusus'] as const
 const EXAMINED = ['diajukan', 'diperiksa', 'ditelusuri'] as const
 
 /**
  * Somebody says that their data are wrong (docs/panduan/perubahan.md). The village settles small differences, on
  * the branch `desa`, and passes on what it doubts. Who is protected, or not found yet, goes to the Dinas Sosial at once.
- * A move, a rank and a report have branches of their own. `diubah` is reached only with a value from the register.
+ * A move, a rank, a report and an erasure have branches of their own. `diubah` is reached only with a value from the register.
  */
 export const perubahan = defineKind('perubahan', {
   jalur: BRANCHES,
@@ -30,6 +34,9 @@ export const perubahan = defineKind('perubahan', {
     menunggu_kunjungan: 14,
     dikunjungi: 7,
     menunggu_peringkat: 90,
+    menunggu_keluar: 60,
+    usul_dihapus: 3,
+    akan_dihapus: 1,
   },
   kabar: {
     diubah: 'perubahan.diubah',
@@ -39,6 +46,8 @@ export const perubahan = defineKind('perubahan', {
     menunggu_pindah: 'perubahan.kabar',
     menunggu_peringkat: 'perubahan.kabar',
     diperingkat: 'perubahan.kabar',
+    menunggu_keluar: 'perubahan.kabar',
+    usul_dihapus: 'perubahan.kabar',
   },
   // biome-ignore format: one row of the table, one line
   table: [
@@ -57,10 +66,18 @@ export const perubahan = defineKind('perubahan', {
     { dari: ['menunggu_pindah'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diubah: '', diperiksa: '' }, jalur: ['pindah_khusus'] },
     { dari: ['menunggu_kunjungan'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { dikunjungi: '', diperiksa: '' }, jalur: ['desil_khusus'] },
     { dari: ['menunggu_peringkat'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diperingkat: '' }, jalur: ['desil_khusus'] },
+    { dari: ['diajukan', 'diperiksa'], tindakan: 'weighErasure', oleh: CHECKER, ke: { usul_dihapus: '', menunggu_keluar: 'kata' }, jalur: ERASURE },
+    { dari: ['diajukan', 'diperiksa'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: { usul_ditolak: 'kata' }, jalur: ERASURE },
+    { dari: ['menunggu_keluar'], tindakan: 'resumePerubahan', oleh: CHECKER, ke: { diperiksa: 'kata' }, jalur: ERASURE },
+    { dari: ['usul_dihapus'], tindakan: 'confirmErasure', oleh: { kepala_opd: 'penegas' }, ke: { akan_dihapus: '', diperiksa: '' }, jalur: ERASURE },
+    { dari: ['menunggu_keluar', 'akan_dihapus'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diperiksa: '' }, jalur: ERASURE },
+    { dari: ['akan_dihapus'], tindakan: 'carryOutErasure', oleh: SYSTEM, ke: { dihapus: '' }, jalur: ERASURE },
     { dari: ['menunggu_dukcapil'], tindakan: 'answerPerubahan', oleh: { dukcapil: 'dukcapil', ...CHECKER }, ke: { diperiksa: 'kata' }, jalur: CHECKABLE },
     { dari: ['usul_ditolak'], tindakan: 'confirmPerubahan', oleh: { kepala_opd: 'penegas' }, ke: { ditolak: 'kata', diperiksa: '' } },
     { dari: ['diajukan', 'diperiksa', 'menunggu_dukcapil'], tindakan: 'withdrawPerubahan', oleh: MAKER, ke: { ditarik: '' } },
     { dari: ['ditelusuri'], tindakan: 'withdrawPerubahan', oleh: MAKER, ke: { ditarik: '' }, jalur: MATTERS },
+    { dari: ['menunggu_keluar', 'usul_dihapus'], tindakan: 'withdrawPerubahan', oleh: MAKER, ke: { ditarik: '' }, jalur: ERASURE },
+    { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diperiksa: '' }, kedua: { verifikator: 'penelaah' }, jalur: ERASURE },
     { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diubah: '' }, kedua: { verifikator: 'penelaah' }, jalur: FACT_BRANCHES },
     { dari: ['ditolak', 'dijawab'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { diperiksa: '' }, kedua: { verifikator: 'penelaah' }, jalur: MATTERS },
   ],

@@ -154,7 +154,7 @@ async function findSubject(
 
 /** Null for nobody who lives in this regency. Who is recorded as dead may say that this is wrong. */
 async function describeSubject(act: Act, subject: string | null, { kolom, fakta }: Koreksi) {
-  const states = kolom === 'ditandai' || kolom === 'pembayaran' ? ['hidup', 'meninggal'] : ['hidup']
+  const states = ['ditandai', 'pembayaran', 'hapus'].includes(kolom) ? ['hidup', 'meninggal'] : ['hidup']
   const { rows } = await sql<{
     individu_id: string
     kode_desa: string

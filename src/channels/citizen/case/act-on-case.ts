@@ -23,6 +23,8 @@ export interface SentForm {
   ke: string
   /** The fields as they were typed, each with the prefix `isi.`. */
   body: Readonly<Record<string, unknown>>
+  /** For an appeal that did not come from the page. */
+  kanal?: 'sms'
 }
 
 /**
@@ -66,7 +68,7 @@ export async function actOnCase(
       const input = { ...ids, isi, program }
       await claimAnswers(act, { tindakan: 'submitKeberatan', input, kode_kabkota: perkara.kode_kabkota })
       await submitKeberatan.take(act, [
-        { ...ids, ke: 'diajukan', kanal: 'web', isi, ...(program && { program }) },
+        { ...ids, ke: 'diajukan', kanal: sent.kanal ?? 'web', isi, ...(program && { program }) },
       ])
       return {}
     }

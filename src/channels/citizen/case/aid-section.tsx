@@ -3,6 +3,7 @@ import { isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import type { Aid } from '../../../benefits/penetapan/find-aid.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { criterionOf } from '../../../benefits/program/criterion.ts'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
@@ -11,7 +12,7 @@ import type { AidPart } from './own-case.ts'
 import { CONTEST, CORRECT, PaymentPart } from './payment-part.tsx'
 import { sayProgram } from './program-name.ts'
 import { REPORT } from './report-section.tsx'
-import { sayAlasan } from './reason-words.ts'
+import { sayAlasan, saySyarat } from './reason-words.ts'
 
 /** Which aid the person and their family get, how much, why or why not, and what they can do about it. */
 export function AidSection(props: { context: PageContext; aid: AidPart; canContest: boolean }) {
@@ -69,6 +70,7 @@ function AidCard(props: { bahasa: Bahasa; aid: AidPart['list'][number]; canConte
   const { bantuan: kata } = wordsIn(bahasa).kasus
   const { program, isReceiving, alasan } = aid
   const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
+  const criterion = isReceiving ? null : criterionOf(program, alasan)
   const advice = aid.nasihat.map((kode) => sayAlasan(bahasa, findAlasan(kode)).ubah)
   return (
     <div class="kartu">
@@ -84,6 +86,7 @@ function AidCard(props: { bahasa: Bahasa; aid: AidPart['list'][number]; canConte
       <p class="govuk-body" lang={words.lang}>
         {words.kata} {alasan !== 'program.masuk_kuota' && advice.length === 0 && words.ubah}
       </p>
+      {criterion && <p class="govuk-body">{saySyarat(bahasa, criterion)}</p>}
       {advice.length > 0 && <p class="govuk-body">{advice.join(' ')}</p>}
       {(isReceiving || aid.payments.length > 0) && (
         <PaymentPart

@@ -1,3 +1,5 @@
+import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
+import { pbi } from '../../../benefits/pbi/steps.ts'
 import type { Holder } from './holder.ts'
 
 /** What the holder of a ticket may know about its case. */
@@ -66,18 +68,15 @@ const OBJECTOR: Audience = {
   hasDue: false,
 }
 
-/** A request is being examined. */
-const EXAMINED: readonly string[] = [
-  ...['diperiksa', 'diusulkan_tidak_layak'],
-  ...['reaktivasi_diusulkan', 'usul_ditolak'],
-]
+/** Somebody still has to act on a request: an officer, the regent, the ministry or BPJS. */
+const UNDER_WAY: readonly string[] = [...Object.keys(kelayakan.tempo), ...Object.keys(pbi.tempo)]
 
 /**
  * Somebody asked in the name of a person to stop the aid, or to have the insurance work again. Until an officer has met
  * or called that person, nobody knows who asked: they see that the request came in, and that it has ended.
  */
 const ASKING: Audience = {
-  status: (status) => (EXAMINED.includes(status) ? 'diterima' : 'selesai'),
+  status: (status) => (UNDER_WAY.includes(status) ? 'diterima' : 'selesai'),
   hears: ({ tindakan }) => ['requestKelayakan', 'stopKelayakan', 'requestReaktivasi'].includes(tindakan),
   hasDue: false,
 }

@@ -13,6 +13,7 @@ import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
+import { readErased } from './erased-case.ts'
 import { type Holder, holderActor } from './holder.ts'
 import { giveOwnSurat } from './own-surat.ts'
 import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
@@ -51,8 +52,10 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
   return {
     read: (holder, isOpening = false) =>
       run(holder, async (act) => {
-        // the page says the same as the notices, so they are marked as received
         const perkara = await getRow(act, holder.akar_id)
+        const erased = await readErased(act, perkara, holder)
+        if (erased) return erased
+        // the page says the same as the notices, so they are marked as received
         if (isPerson(perkara.jenis, holder)) {
           await reachKabar(act, [perkara])
           await recordDiberitahu(act, [perkara.perkara_id])

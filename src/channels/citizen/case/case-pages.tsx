@@ -17,6 +17,7 @@ import { wordsOfAct } from './act-words.ts'
 import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
 import { AidSection } from './aid-section.tsx'
 import { PendampingSection } from './companion-section.tsx'
+import { ErasedPage, ErasureFacts } from './erasure-section.tsx'
 import type { OwnCase } from './own-case.ts'
 import { OpeningsSection } from './openings-section.tsx'
 import { OutsideCase } from './outside-case.tsx'
@@ -143,6 +144,7 @@ export function isWrong({ form, foto, penilaian, report }: Outcome): boolean {
  * can do.
  */
 export function CasePage({ context, own, session, newId, outcome = {}, alamat = '' }: CaseProps) {
+  if (own.status === 'dihapus') return <ErasedPage context={context} />
   const { kasus: kata, bantuan } = wordsIn(context.bahasa)
   const { form, foto, penilaian } = outcome
   const title = titleOf(context.bahasa, own)
@@ -157,6 +159,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <State context={context} own={own} />
       {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
       <ReasonSection context={context} own={own} />
+      {own.perubahan?.kolom === 'hapus' && own.due && <ErasureFacts context={context} />}
       {own.hasSurat && <SuratSection {...shared} />}
       {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
       <PenilaianSection {...shared} own={own} outcome={penilaian} />

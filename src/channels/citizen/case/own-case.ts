@@ -8,6 +8,7 @@ import { REAKTIVASI, SUMBER_USULAN } from '../../../benefits/pbi/details.ts'
 import type { JenisCatatan } from '../../../core/perkara/catatan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { Aid, FamilyAid } from '../../../benefits/penetapan/find-aid.ts'
+import type { Criterion } from '../../../benefits/program/criterion.ts'
 import type { FamilyRank } from '../../../records/perubahan/family-rank.ts'
 import type { KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
@@ -51,6 +52,7 @@ export interface OwnCase {
   isMinistrys?: boolean
   /** The reason for a refusal. */
   reason: (Alasan & { kode: string }) | null
+  criterion?: Criterion | null
   /** What an officer wrote for this person with the last step: the reason, or what is missing. */
   words: string | null
   /** The newest appeal against a decision of this case, or the complaint that an objection was changed into. */

@@ -9,7 +9,7 @@ import { wordsCell, subjectOf } from '../../../core/perkara/write-steps.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { currentKantor, type Kantor } from '../../../core/petugas/kantor-store.ts'
 import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
-import { dateOf, lastOf } from '../../../core/periode/wib.ts'
+import { dateOf, lastOf, periodeOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
 import { openWish, type Perubahan } from '../../../records/perubahan/details.ts'
 import { isFakta } from '../../../records/perubahan/kolom.ts'
@@ -19,6 +19,7 @@ import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
 import { isForwarded } from '../../../oversight/keberatan/steps.ts'
 import { findTold } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { findCriterion } from '../../../benefits/program/criterion.ts'
 import type { Keberatan } from '../../../oversight/keberatan/details.ts'
 import type { Kelayakan } from '../../../benefits/kelayakan/details.ts'
 import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
@@ -95,7 +96,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     ),
     luar: act.luar,
     notes: await findNotes(act, perkara),
-    reason: isLost ? findAlasan('meninggal') : reasonOf(perkara, told),
+    ...(isLost ? { reason: findAlasan('meninggal') } : await readReason(act, perkara, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
     related: child && (await tellChild(act, child, steps, own)),
     forms: [
@@ -157,9 +158,17 @@ async function findOffices(
   }
 }
 
-function reasonOf({ jenis, rinci }: Perkara, told: { alasan: string | null } | null) {
-  if (!WITH_REASONS.includes(jenis) || !told?.alasan) return null
-  return findAlasan(told.alasan, (rinci as Partial<Usulan>).program ?? undefined)
+async function readReason(
+  act: Act,
+  { jenis, rinci, perkara_id, kode_kabkota }: Perkara,
+  told: Step | null,
+): Promise<Pick<OwnCase, 'reason' | 'criterion'>> {
+  if (!WITH_REASONS.includes(jenis) || !told?.alasan) return { reason: null }
+  const { alasan, waktu } = told
+  return {
+    reason: findAlasan(alasan, (rinci as Partial<Usulan>).program ?? undefined),
+    criterion: await findCriterion(act, { perkara_id, kode_kabkota, alasan, periode: periodeOf(waktu) }),
+  }
 }
 
 /** Somebody who says that the proposal is their own, while no officer has made sure of it. */

@@ -10,11 +10,13 @@ export interface Recorded {
   desa: string
   /** Whoever else holds the ticket must not read where somebody hides. */
   isSealed: boolean
+  isListed: boolean
 }
 
 export async function readRecorded(act: Act, { individu_id }: Perkara): Promise<Recorded | null> {
-  const { rows } = await sql<{ individu_id: string; desa: string; isSealed: boolean }>`
-    select i.individu_id, w.nama as desa, i.protection_level = 'tersegel' as "isSealed"
+  const { rows } = await sql<{ individu_id: string; desa: string; isSealed: boolean; isListed: boolean }>`
+    select i.individu_id, w.nama as desa, i.protection_level = 'tersegel' as "isSealed",
+      i.terdaftar_sejak is not null as "isListed"
     from individu i join wilayah w on w.kode = i.kode_desa where i.individu_id = ${individu_id}`.execute(
     act.tx,
   )

@@ -1,9 +1,9 @@
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import type { OwnCase } from './own-case.ts'
-import { sayAlasan } from './reason-words.ts'
+import { sayAlasan, saySyarat } from './reason-words.ts'
 
 /**
  * The reason in the language of the page, from its code, and the officer's own text for this person, in Indonesian.
@@ -30,6 +30,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
             {!isQuoted && <strong>{kata.perkara.penjelasan}:</strong>} <span lang="id">{officer}</span>
           </p>
         )}
+        {own.criterion && <p class="govuk-body">{saySyarat(context.bahasa, own.criterion)}</p>}
         {own.reason && words && (
           <SummaryList
             rows={[
@@ -64,6 +65,11 @@ function KeberatanSection({ context, own }: { context: PageContext; own: OwnCase
           <li>{one}</li>
         ))}
       </ol>
+      <p class="govuk-body">
+        <a class="govuk-link" href={addressOf(context.bahasa, '/formulir.pdf?jenis=keberatan')}>
+          {wordsIn(context.bahasa).kertas.keberatan.unduh}
+        </a>
+      </p>
     </section>
   )
 }

@@ -1,4 +1,5 @@
 import type { KodeAlasanSanggahan } from '../../../oversight/sanggahan/alasan.ts'
+import { type Criterion, sayCriterion } from '../../../benefits/program/criterion.ts'
 import type { Alasan } from '../../../intake/usulan/alasan.ts'
 import { type Bahasa, findText, textOf } from '../../../platform/web/words/words.ts'
 
@@ -16,6 +17,11 @@ export function sayAlasan(bahasa: Bahasa, { kode, kata, ubah }: Said): ReasonWor
   const translated = findText(bahasa, `alasan.${kode}.kata`)
   if (translated === undefined) return { kata, ubah, lang: 'id' }
   return { kata: translated, ubah: findText(bahasa, `alasan.${kode}.ubah`) ?? ubah }
+}
+
+/** The criterion that a refusal found not met. */
+export function saySyarat(bahasa: Bahasa, criterion: Criterion): string {
+  return sayCriterion(criterion, (key) => findText(bahasa, key))
 }
 
 /** The reason of an objection, as the person objected to sees it. */

@@ -1,19 +1,23 @@
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/web/words/words.ts'
+import { ERASE } from './erasure-section.tsx'
 import type { Recorded } from './read-recorded.ts'
 
 /** The reader's own data (UU 27/2022 article 7), and where to have them corrected. */
 export function RecordedSection({ context, recorded }: { context: PageContext; recorded: Recorded }) {
-  const { fakta, desa, isSealed } = recorded
+  const { fakta, desa, isSealed, isListed } = recorded
   const { pertanyaan } = wordsIn(context.bahasa).usul
+  const { status, perkara, hapus } = wordsIn(context.bahasa).kasus
   const { jenis_kelamin, tanggal_lahir, presisi_tanggal } = fakta
   const lahir =
     presisi_tanggal === 'hari' && tanggal_lahir
       ? formatTanggal(context.bahasa, tanggal_lahir)
       : tanggal_lahir?.slice(0, 4)
   const rows = [
+    [{ singkat: status }, isListed ? perkara.terdaftar : perkara.belumTerdaftar],
     [pertanyaan.nama, fakta.nama_lengkap],
     [pertanyaan.lahir, lahir],
     [pertanyaan.kelamin, jenis_kelamin && pertanyaan.kelamin.pilihan[jenis_kelamin].teks],
@@ -25,11 +29,13 @@ export function RecordedSection({ context, recorded }: { context: PageContext; r
   return (
     <>
       <SummaryList rows={rows.flatMap(([{ singkat: key }, value]) => (value ? [{ key, value }] : []))} />
-      <p class="govuk-body">
-        <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, '/usul')}>
-          {pertanyaan.minta.pilihan.perubahan.teks}
-        </a>
-      </p>
+      <LinkList
+        context={context}
+        links={[
+          ['/usul', pertanyaan.minta.pilihan.perubahan.teks],
+          [ERASE, hapus.judul],
+        ]}
+      />
     </>
   )
 }

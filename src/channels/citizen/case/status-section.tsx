@@ -88,7 +88,10 @@ function tellCorrection(bahasa: Bahasa, { kolom, benar, hasil, tujuan }: Correct
   const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
   const said = [right, tujuan].filter(Boolean).join(', ') || (isFakta(kolom) ? kata.perubahanKosong : '')
   return [
-    { key: kata.perubahanKeliru, value: usul.pertanyaan.keliru.pilihan[kolom].teks },
+    {
+      key: kolom === 'hapus' ? kasus.hapus.diminta : kata.perubahanKeliru,
+      value: usul.pertanyaan.keliru.pilihan[kolom].teks,
+    },
     ...(said === '' ? [] : [{ key: kata.perubahanBenar, value: said }]),
     ...(isFakta(kolom) ? [] : [{ key: kata.perubahanOleh, value: kata.perubahanDinas }]),
     ...(hasil === null ? [] : [{ key: kata.perubahanHasil, value: <strong lang="id">{hasil}</strong> }]),

@@ -7,17 +7,19 @@ export interface StatusWords {
   berikutnya: string
 }
 
+type Asked = Partial<Pick<OwnCase, 'perubahan'>>
+
 /** The texts of a status in a language, by the kind of case; a test checks that all exist. */
 export function wordsOfStatus(
   bahasa: Bahasa,
-  { jenis, status, isMinistrys }: Pick<OwnCase, 'jenis' | 'status' | 'isMinistrys'>,
+  { jenis, status, isMinistrys, perubahan }: Pick<OwnCase, 'jenis' | 'status' | 'isMinistrys'> & Asked,
 ): StatusWords {
   const { kasus, sanggah } = wordsIn(bahasa)
   const all: Readonly<Record<string, Readonly<Record<string, StatusWords>>>> = {
     usulan: kasus.statusKata,
     keberatan: kasus.perkara.keberatan,
     pengaduan: kasus.perkara.pengaduan,
-    perubahan: kasus.perkara.perubahan,
+    perubahan: { ...kasus.perkara.perubahan, ...(perubahan?.kolom === 'hapus' && kasus.hapus.keadaan) },
     pbi: kasus.perkara.pbi,
     kelayakan: kasus.perkara.kelayakan,
     akses: kasus.perkara.akses,
@@ -59,10 +61,14 @@ export function toneOf(status: string): string | undefined {
 }
 
 /** The title of the case page. */
-export function titleOf(bahasa: Bahasa, { jenis, sebagai }: Pick<OwnCase, 'jenis' | 'sebagai'>): string {
+export function titleOf(
+  bahasa: Bahasa,
+  { jenis, sebagai, perubahan }: Pick<OwnCase, 'jenis' | 'sebagai'> & Asked,
+): string {
   const { kasus, sanggah } = wordsIn(bahasa)
   if (jenis === 'sanggahan')
     return sebagai === 'subjek' ? sanggah.kasus.sasaranJudul : sanggah.kasus.pembuatJudul
+  if (perubahan?.kolom === 'hapus') return kasus.hapus.kasusJudul
   if (jenis === 'perubahan') return kasus.perkara.perubahanJudul
   if (jenis === 'pbi') return kasus.perkara.pbiJudul
   if (jenis === 'kelayakan') return kasus.perkara.kelayakanJudul

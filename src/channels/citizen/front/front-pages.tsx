@@ -80,10 +80,12 @@ function Choice(props: { lines: string; isWide?: boolean; children: ComponentChi
 
 /** On paper, by SMS, and what everybody may read. */
 function OtherWays({ context }: { context: PageContext }) {
-  const { bantuan, daftar, depan, formulir } = wordsIn(context.bahasa)
+  const { bantuan, daftar, depan, formulir, kertas } = wordsIn(context.bahasa)
   const links = [
     ['/formulir.pdf', formulir.unduh],
     ['/formulir.pdf?besar=ya', formulir.unduhBesar],
+    ['/formulir.pdf?jenis=sanggahan', kertas.sanggahan.unduh],
+    ['/formulir.pdf?jenis=keberatan', kertas.keberatan.unduh],
     ['/bantuan', bantuan.judul],
     ['/bulan', depan.bulan],
     ['/daftar', daftar.judul],

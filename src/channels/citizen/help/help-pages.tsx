@@ -5,6 +5,7 @@ import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type Accessibility, TOPICS, type Topic } from './help.ts'
+import { ERASE, ErasureFacts } from '../case/erasure-section.tsx'
 import { ScheduleSection } from '../front/schedule-pages.tsx'
 import { nameAudio, type Versi } from './audio.ts'
 
@@ -43,7 +44,7 @@ interface TopicProps {
 
 /** One topic, with sections and short lines. */
 export function TopicPage({ context, topik }: TopicProps) {
-  const { bantuan, aduan } = wordsIn(context.bahasa)
+  const { bantuan, aduan, kasus } = wordsIn(context.bahasa)
   const { judul, bagian } = bantuan.topik[topik]
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
@@ -62,11 +63,13 @@ export function TopicPage({ context, topik }: TopicProps) {
           ))}
         </section>
       ))}
+      {topik === 'data' && <ErasureFacts context={context} />}
       <p class="govuk-body">{bantuan.tanya}</p>
       <LinkList
         context={context}
         links={[
           ...(topik === 'hak' ? [['/aduan', aduan.judul] as const] : []),
+          ...(topik === 'data' ? [[ERASE, kasus.hapus.judul] as const] : []),
           ['/bantuan/kantor', bantuan.kantor.judul],
         ]}
       />

@@ -14,6 +14,7 @@ import { NotificationBanner } from '../../../platform/web/components/notificatio
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Select } from '../../../platform/web/components/select/select.tsx'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type EntryFaults, type TypedSheet, isScanned, YA } from './entry.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
@@ -49,7 +50,7 @@ const ERRORS = Object.keys(FIELD) as (keyof typeof FIELD)[]
 /** The page for typing in a paper form: one page in the order of the paper, made for the keyboard. */
 export function EntryPage(props: EntryProps) {
   const { context, galat = {} } = props
-  const { formulir, umum } = wordsIn(context.bahasa)
+  const { formulir, umum, kertas } = wordsIn(context.bahasa)
   const list = ERRORS.filter((kode) => galat[kode]).map((kode) => ({
     text: formulir.entri.galat[kode],
     href: `#${FIELD[kode]}`,
@@ -75,6 +76,13 @@ export function EntryPage(props: EntryProps) {
         <ConditionFields {...props} />
         <Button>{formulir.entri.tombol}</Button>
       </form>
+      <LinkList
+        context={context}
+        links={[
+          ['/petugas/formulir/sanggahan', kertas.sanggahan.masuk],
+          ['/petugas/formulir/keberatan', kertas.keberatan.masuk],
+        ]}
+      />
     </Page>
   )
 }

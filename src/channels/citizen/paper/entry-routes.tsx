@@ -220,7 +220,7 @@ function formAnswer(request: FastifyRequest, isian: TypedSheet, galat?: EntryFau
   return htmlAnswer(renderPage(page), galat ? 422 : 200)
 }
 
-async function receiptAnswer(
+export async function receiptAnswer(
   deps: EntryDeps,
   request: FastifyRequest,
   receipt: Pick<Receipt, 'tiket' | 'pin'>,

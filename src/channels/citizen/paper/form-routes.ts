@@ -9,15 +9,17 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import type { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { isOutside } from '../place/outside-pages.tsx'
+import { CONTESTS, renderContest } from './print-contest.ts'
 import { renderFormulir } from './print-form.ts'
 
 const Query = Type.Object({
   desa: Type.Optional(Type.String({ maxLength: 20 })),
+  jenis: Type.Optional(Type.Enum([...CONTESTS])),
   besar: Type.Optional(Type.String({ maxLength: 4 })),
 })
 const FORMS_PER_HOUR = 60
 
-/** GET /formulir.pdf in each language: an empty form with its own new number on each download. */
+/** GET /formulir.pdf in each language: an empty proposal, objection or appeal with its own new number on each download. */
 export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCounts: SharedCounts): void {
   const batas = sharedCounts.createLimit('formulir', { most: FORMS_PER_HOUR, window_ms: 3_600_000 })
   for (const bahasa of BAHASA)
@@ -25,15 +27,15 @@ export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCo
       .withTypeProvider<TypeBoxTypeProvider>()
       .get(addressOf(bahasa, '/formulir.pdf'), { schema: { querystring: Query } }, async (request, reply) => {
         takeOrRefuse(batas, request.ip)
-        const { desa: typed, besar } = request.query
+        const { desa: typed, besar, jenis } = request.query
         const only = typed === undefined ? null : desa.findOnly(typed)
         if (typed !== undefined && only === null) throw new Problem('masukan.tidak_sah', { isian: 'desa' })
         if (only && isOutside(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
         const { nomorSms = '', hasSms = false } = pageContext(request).service ?? {}
         const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms, hasSms }
-        const pdf = await renderFormulir(form)
+        const pdf = await (jenis ? renderContest(jenis, form) : renderFormulir(form))
         return sendDownload(reply, {
-          name: 'formulir-usulan.pdf',
+          name: `formulir-${jenis ?? 'usulan'}.pdf`,
           type: 'application/pdf',
           body: pdf,
           isInline: true,

@@ -138,7 +138,7 @@
   #bagian[
     == #k.petugas
     #k.tiket
-    #kotakan(11)
+    #kotakan(12)
   ]
 ]
 

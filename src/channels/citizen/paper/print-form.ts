@@ -41,7 +41,8 @@ export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
   return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) })
 }
 
-async function createSheet(bahasa: Bahasa) {
+/** A new number of a sheet, with its QR code. */
+export async function createSheet(bahasa: Bahasa) {
   const nomor = createNomorFormulir()
   const written = writeNomorFormulir(nomor)
   const qr = await qrcode.toString(qrFormulir(nomor), { type: 'svg', errorCorrectionLevel: 'M', margin: 0 })

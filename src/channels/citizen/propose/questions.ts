@@ -53,6 +53,7 @@ const isWrong = (kolom: KolomPerubahan) => (jawaban: Answers) =>
 const ASKED_APART: readonly KolomPerubahan[] = [
   ...(['status_kawin', 'pendidikan', 'pekerjaan', 'keluarga', 'lainnya'] as const),
 ]
+export const isErasure = isWrong('hapus')
 const TOLD: readonly KolomPerubahan[] = ['desil', 'pembayaran', 'nik_dipakai', 'ditandai']
 /** Nothing stands wrong in one place: the person tells what has happened. */
 export const isReport = (jawaban: Answers) => TOLD.some((kolom) => isWrong(kolom)(jawaban))
@@ -76,6 +77,15 @@ function askUsul(daerah: readonly Program[]): Question[] {
 
 const WHO: readonly Question[] = [
   { ...choice('keliru', KOLOM_PERUBAHAN), isAsked: isCorrection },
+  {
+    nama: 'hapus',
+    kendali: [
+      { kendali: 'pilih', isian: 'paham', pilihan: ['ya'] },
+      { kendali: 'panjang', isian: 'sebab' },
+    ],
+    isAsked: isErasure,
+    read: (typed) => together(readPicked(typed, 'paham', ['ya']), readTyped(typed, 'sebab', MAX_STORY)),
+  },
   {
     nama: 'jaminan',
     kendali: [
@@ -192,7 +202,8 @@ const DETAILS: readonly Question[] = [
       { kendali: 'teks', isian: 'salah' },
       { kendali: 'teks', isian: 'tunjuk' },
     ],
-    isAsked: (jawaban) => isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban),
+    isAsked: (jawaban) =>
+      isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban) && !isErasure(jawaban),
     read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
   },
   {

@@ -83,6 +83,7 @@ const RIGHT: Partial<Record<KolomPerubahan, readonly [question: string, field?: 
   alamat: ['tempat', 'alamat'],
   telepon: ['kabar', 'telepon'],
   pindah: ['tujuan', 'alamat_baru'],
+  hapus: ['hapus', 'sebab'],
 }
 
 /** The question whose answer is the right value of the wrong fact. */

@@ -5,7 +5,7 @@ import type { Answers } from '../form/journey.ts'
 import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { isMove } from './move-questions.ts'
-import { FOR_WHOM, isCorrection, isInsurance, isReport, NAMED_PROGRAMS } from './questions.ts'
+import { FOR_WHOM, isCorrection, isErasure, isInsurance, isReport, NAMED_PROGRAMS } from './questions.ts'
 import { questionOf } from './read-answers.ts'
 
 type UsulWords = Omit<Words['usul'], 'pertanyaan'> & Pick<FormWords, 'pertanyaan'>
@@ -37,6 +37,8 @@ export function sayUsul(bahasa: Bahasa, answers: Answers, hasSms = true): FormWo
   const all = hasSms ? sayWishes(bahasa) : withoutSms(bahasa, sayWishes(bahasa), answers)
   const untuk = FOR_WHOM.find((one) => one === answers['untuk']?.['untuk'])
   const usul = untuk === undefined ? all : { ...all, pertanyaan: titledFor(all, untuk) }
+  if (isErasure(answers))
+    return { ...usul, ...usul.koreksi, terimaLangkah: wordsIn(bahasa).kasus.hapus.langkah }
   if (isCorrection(answers)) return correctionWords(usul, answers)
   if (isInsurance(answers)) return { ...usul, terimaKata: usul.koreksi.terimaKata, ...usul.jaminan }
   if (untuk === undefined) return usul

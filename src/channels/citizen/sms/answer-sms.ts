@@ -22,8 +22,19 @@ import { declareUsulan } from '../propose/declare-usulan.ts'
 import { readStatement } from '../propose/read-statement.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
+import { converseContest } from './contest-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
-import { converse, sayAnswer, sayStatus, SMS_START, type SmsStep, type SmsTask } from './sms.ts'
+import {
+  converse,
+  MOST_CHARACTERS,
+  sayAnswer,
+  sayStatus,
+  SMS_START,
+  type SmsContext,
+  type SmsDialog,
+  type SmsStep,
+  type SmsTask,
+} from './sms.ts'
 import { findDialog, saveDialog, type SmsRecord } from './sms-store.ts'
 import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
 
@@ -33,7 +44,7 @@ export interface SmsDeps extends ActDeps {
   status: StatusCheck
   batas: CheckLimits
   lock: TicketLock
-  desk: Pick<CaseDesk, 'read' | 'rate'>
+  desk: Pick<CaseDesk, 'read' | 'rate' | 'act'>
   sharedCounts: SharedCounts
   onError(error: unknown): void
 }
@@ -119,11 +130,8 @@ export class SmsDesk {
     if (again) return again.jawab
     const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
     const dialog = catatan?.dialog ?? SMS_START
-    const { penilaian: _ended, ...others } = dialog
     const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
-    const langkah: SmsStep = wish
-      ? { dialog, jawab: '' }
-      : ((await converseRating(this.#deps, dialog, masuk.text, asal)) ?? converse(others, masuk.text, tahu))
+    const langkah: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
     const ready = await this.#prepare(langkah, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
       const { bahasa } = langkah.dialog
@@ -139,6 +147,20 @@ export class SmsDesk {
         throw new DialogMoved()
       return jawab
     })
+  }
+
+  async #converse(
+    dialog: SmsDialog,
+    { nomor, text }: IncomingSms,
+    asal: string,
+    tahu: SmsContext,
+  ): Promise<SmsStep> {
+    const { penilaian: _rating, contest: _contest, ...others } = dialog
+    return (
+      (await converseRating(this.#deps, dialog, text, asal)) ??
+      (await converseContest(this.#deps, dialog, text.slice(0, MOST_CHARACTERS), { ...tahu, nomor, asal })) ??
+      converse(others, text, tahu)
+    )
   }
 
   #nameOf({ nomor, text, pesan_id }: IncomingSms): string {

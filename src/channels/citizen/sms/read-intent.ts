@@ -1,6 +1,6 @@
 import { FORGOT, NOT, splitWords, wordSet } from '../../../platform/lib/text/everyday.ts'
 
-/** Things that SMS can't do: the answer says where to go. */
+/** Things that a sentence does not start: the answer says where to go, or which word to send. */
 const ERRANDS = [
   'keDarurat',
   'keAduan',

@@ -9,6 +9,7 @@ import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
 import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { wordsOfStatus } from '../case/status-words.ts'
+import type { ContestDraft } from './contest-sms.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
 import { type Intent, isAboutAid, isErrand, isTalk, readIntent } from './read-intent.ts'
 import { readBirthReply, readNameReply, readPlaceReply } from './read-replies.ts'
@@ -24,6 +25,8 @@ export interface SmsDialog {
   isian: SmsDraft | null
   /** A rating of one's aid under way (penilaian-sms.ts). */
   penilaian?: PenilaianDraft
+  /** An objection or an appeal under way (contest-sms.ts). */
+  contest?: ContestDraft
 }
 
 export interface SmsDraft {
@@ -68,7 +71,7 @@ export interface SmsContext {
 
 const MIN_VILLAGE_LETTERS = 3
 /** Eight joined messages. An operator may hand over much more, which no person has typed. */
-const MOST_CHARACTERS = 1_280
+export const MOST_CHARACTERS = 1_280
 
 /** The next step. It ends the form as soon as its village is known not to be served. */
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
@@ -248,7 +251,7 @@ function next({ bahasa }: SmsDialog, isian: SmsDraft, galat?: Saying, desa = '')
 }
 
 /** The code of the village; or what to answer, with the name of a village that is spelled alike. */
-function readDesa(text: string, tahu: SmsContext): string | { galat: Saying; desa?: string } {
+export function readDesa(text: string, tahu: SmsContext): string | { galat: Saying; desa?: string } {
   if (text.replace(/[^\p{L}\p{N}]/gu, '').length < MIN_VILLAGE_LETTERS) return { galat: 'desaKosong' }
   const { hasil, desa } = tahu.findDesa(text)
   const [first] = desa
@@ -277,11 +280,26 @@ export function sayAnswer(bahasa: Bahasa, jawaban: CheckAnswer, lahir?: string):
 /** The status of a case and the next step: no reason, no programme, no name. */
 export function sayStatus(
   bahasa: Bahasa,
-  own: (Pick<OwnCase, 'jenis' | 'status'> & Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside'>>) | null,
+  own:
+    | (Pick<OwnCase, 'jenis' | 'status'> &
+        Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside' | 'recorded' | 'related' | 'perubahan'>>)
+    | null,
 ): string {
   const { sms } = wordsIn(bahasa)
   if (!own) return sms.tidakCocok
   if (own.outside) return sms.desaLuar
+  const { related } = own
+  // an appeal that waits, or that has left the refusal as it was, is the latest news
+  if (
+    related?.jenis === 'keberatan' &&
+    !related.isMoot &&
+    !['ditarik', 'dikabulkan'].includes(related.status)
+  ) {
+    const { nama, berikutnya } = wordsOfStatus(bahasa, related)
+    return toGsm7(`${wordsIn(bahasa).kasus.perkara.keberatanJudul}: ${nama}. ${berikutnya}`)
+  }
+  const { terdaftar, belumTerdaftar } = wordsIn(bahasa).kasus.perkara
+  if (own.recorded) return toGsm7(`${own.recorded.isListed ? terdaftar : belumTerdaftar}.`)
   const short: Readonly<Record<string, string>> = own.jenis === 'usulan' ? sms.status : {}
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
   const text = short[own.status] ?? toGsm7(`${nama}. ${berikutnya}`)

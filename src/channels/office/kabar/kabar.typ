@@ -20,6 +20,8 @@
 
     #if s.alasan != none [Alasannya: #s.alasan #if s.usul != none [#s.usul.kata] Anda boleh menjawab di balik surat ini, atau lisan kepada petugas.]
 
+    #if s.penolakan != none { text(size: 12pt, weight: "bold", s.penolakan) }
+
     #if s.pin != none [Tiket Anda: *#s.tiket*. PIN: *#s.pin*.] else if s.tiket != none [Tiket Anda: *#s.tiket*. PIN-nya yang dulu Anda pilih atau terima.] #if s.tiket != none and s.halaman != none [Buka di #s.halaman.]
 
     #s.tanya Semua layanan ini gratis.

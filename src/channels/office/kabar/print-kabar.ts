@@ -1,18 +1,21 @@
 import { readFileSync } from 'node:fs'
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { KABAR, LETTER_ONLY } from '../../../core/kabar/kabar.ts'
+import { KABAR, type KodeKabar, LETTER_ONLY } from '../../../core/kabar/kabar.ts'
 import { nameOfTarget } from '../../../benefits/kelayakan/look-kelayakan.ts'
 import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { pbi } from '../../../benefits/pbi/steps.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
+import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { readSteps } from '../../../core/perkara/read-steps.ts'
 import { handTiket, issuePin, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { findCriterion, sayCriterion } from '../../../benefits/program/criterion.ts'
+import { findText } from '../../../platform/web/words/words.ts'
+import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { say } from '../frame/words.ts'
 import { findSurat, type Surat } from './surat.ts'
@@ -80,6 +83,34 @@ async function readProposals(
   return found
 }
 
+const REFUSALS: readonly KodeKabar[] = [
+  'usulan.tidak_layak',
+  'pbi.ditolak',
+  'kelayakan.berhenti',
+  'penetapan.hasil',
+]
+
+/** Why a case was refused, and by which criterion: who gets a letter may have no way to open the case's page. */
+async function readRefusals(act: Act, letters: readonly Surat[]): Promise<ReadonlyMap<string, string>> {
+  const found = new Map<string, string>()
+  for (const { kabar_id, kode, perkara_id, kode_kabkota, alasan, created_at, isOpen } of letters) {
+    if (!isOpen || perkara_id === null || alasan === null || !REFUSALS.includes(kode)) continue
+    const criterion = await findCriterion(act, {
+      perkara_id,
+      kode_kabkota,
+      alasan,
+      periode: periodeOf(created_at),
+    })
+    const isOfficers = Object.hasOwn(ALASAN_TIDAK_LAYAK, alasan)
+    const lines = [
+      isOfficers && findAlasan(alasan).kata,
+      criterion && sayCriterion(criterion, (key) => findText('id', key)),
+    ]
+    found.set(kabar_id, lines.filter(Boolean).join(' '))
+  }
+  return found
+}
+
 /**
  * The waiting letters as a PDF, two per sheet, to cut and fold. What a case team brings says neither what it is about nor
  * where the person lives, and never sends anybody to the village office.
@@ -93,6 +124,7 @@ export async function printKabar(act: Act, wilayah: WilayahList): Promise<Buffer
     act,
     letters.filter(({ isOpen }) => isOpen),
   )
+  const refusals = await readRefusals(act, letters)
   const halaman = act.asal ? `${act.asal.origin.replace(/^https?:\/\//, '')}/kasus` : null
   const isi = letters.map(
     ({ individu_id, nama_lengkap, perkara_id, kode_desa, created_at, kode, isOpen, ...one }) => ({
@@ -101,6 +133,7 @@ export async function printKabar(act: Act, wilayah: WilayahList): Promise<Buffer
       ...{ tanggal: formatTanggal(dateOf(created_at)), kata: isOpen ? KABAR[kode] : say('surat_netral') },
       alasan:
         isOpen && LETTER_ONLY.includes(kode) && one.alasan !== null ? findAlasan(one.alasan).kata : null,
+      penolakan: refusals.get(one.kabar_id) || null,
       usul: proposals.get(perkara_id ?? '') ?? null,
       pin: pins.get(one.tiket ?? '') ?? null,
       tiket: one.tiket && `${one.tiket.slice(0, 4)} ${one.tiket.slice(4, 8)} ${one.tiket.slice(8)}`,

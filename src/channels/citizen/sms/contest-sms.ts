@@ -1,0 +1,84 @@
+import { fold } from '../../../platform/lib/text/everyday.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import {
+  type KeberatanDeps,
+  type KeberatanDraft,
+  converseKeberatan,
+  startKeberatan,
+} from './keberatan-sms.ts'
+import {
+  converseSanggahan,
+  type SanggahanDeps,
+  type SanggahanDraft,
+  startSanggahan,
+} from './sanggahan-sms.ts'
+import { readIntent } from './read-intent.ts'
+import { readCommand } from './read-sms.ts'
+import type { SmsContext, SmsDialog, SmsStep } from './sms.ts'
+
+/** An objection or an appeal under way. */
+export type ContestDraft = SanggahanDraft | KeberatanDraft
+
+/** The answer to a message, and what is known so far; null when the conversation has ended. */
+export interface Reply {
+  jawab: string
+  draft: ContestDraft | null
+}
+
+/** Who writes, and in which language they are answered. */
+export interface Talk extends SmsContext {
+  bahasa: Bahasa
+  /** Digits, starting with the country code. */
+  nomor: string
+  /** The keyed hash of the number. */
+  asal: string
+}
+
+// biome-ignore format: one wish, one line
+const KEYWORDS: readonly (readonly [ContestDraft['untuk'], Bahasa | null, string])[] = [
+  ['sanggahan', null, 'sanggah sanggahan menyanggah nyanggah'], ['sanggahan', 'en', 'object objection'],
+  ['keberatan', null, 'keberatan kaberatan banding'], ['keberatan', 'en', 'appeal'],
+  ['alasan', null, 'alasan alesan'], ['alasan', 'en', 'reason'],
+]
+
+/** SANGGAH, KEBERATAN and ALASAN. Null: the message is part of none of them, and ends one that is under way. */
+export async function converseContest(
+  deps: KeberatanDeps & SanggahanDeps,
+  dialog: SmsDialog,
+  text: string,
+  sender: Omit<Talk, 'bahasa'>,
+): Promise<SmsStep | null> {
+  const [, word = '', rest = ''] = /^[^\p{L}\p{N}]*(\p{L}+)[.!?,:;\s]*(.*)$/su.exec(text) ?? []
+  const [untuk, own] = KEYWORDS.find(([, , words]) => words.split(' ').includes(fold(word))) ?? []
+  const { contest: draft, isian } = dialog
+  // "Alasan saya ..." and "Keberatan karena ..." answer the question that was asked
+  const isAnswer = (draft !== undefined || isian !== null) && /^\p{L}/u.test(rest) && !/\d{6}/.test(rest)
+  const isBegun = untuk !== undefined && !isAnswer
+  const bahasa = (isBegun && own) || dialog.bahasa
+  const talk = { ...sender, bahasa }
+  let reply: Reply | null = null
+  if (isBegun)
+    reply = untuk === 'sanggahan' ? startSanggahan(talk) : await startKeberatan(deps, talk, untuk, rest)
+  else if (draft) reply = await goOn(deps, talk, draft, text)
+  if (!reply) return null
+  return { dialog: { bahasa, isian: null, ...(reply.draft && { contest: reply.draft }) }, jawab: reply.jawab }
+}
+
+async function goOn(
+  deps: KeberatanDeps & SanggahanDeps,
+  talk: Talk,
+  draft: ContestDraft,
+  text: string,
+): Promise<Reply | null> {
+  const { sms } = wordsIn(talk.bahasa)
+  const command = readCommand(text, true)?.command
+  if (command === 'stop') return { jawab: sms.batal, draft: null }
+  if (command === 'bantuan') return { jawab: sms.bantuan, draft }
+  if (command !== undefined && command !== 'lupa') return null
+  const reply =
+    draft.untuk === 'sanggahan'
+      ? await converseSanggahan(deps, talk, draft, text)
+      : await converseKeberatan(deps, talk, draft, text)
+  const isUnread = reply.draft === draft
+  return isUnread && readIntent(text) === 'keDarurat' ? { jawab: sms.keDarurat, draft } : reply
+}

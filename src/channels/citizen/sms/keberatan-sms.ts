@@ -1,0 +1,161 @@
+import { randomUUID } from 'node:crypto'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { criterionOf } from '../../../benefits/program/criterion.ts'
+import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
+import { isRefused } from '../../../oversight/keberatan/contest-aid.ts'
+import type { CaseDesk } from '../case/case-desk.ts'
+import type { Holder } from '../case/holder.ts'
+import type { OwnCase } from '../case/own-case.ts'
+import { sayAlasan, saySyarat } from '../case/reason-words.ts'
+import type { TicketLock } from '../case/ticket-lock.ts'
+import type { Reply, Talk } from './contest-sms.ts'
+import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
+import { readProgram } from './read-penilaian.ts'
+import { readStatus } from './read-sms.ts'
+
+export interface KeberatanDeps {
+  lock: TicketLock
+  desk: Pick<CaseDesk, 'read' | 'act'>
+}
+
+/** An appeal, or the question why. The PIN is not kept. */
+export interface KeberatanDraft {
+  untuk: 'keberatan' | 'alasan'
+  /** Set once ticket and PIN have opened a case with something to contest. */
+  opened?: { holder: Holder; id: string }
+  /** The programmes to choose from; one, once it is chosen; none, for the decision of the case. */
+  programs?: readonly string[]
+}
+
+/** A ticket and a PIN may take this many words. */
+const TICKET_WORDS = 8
+
+export function startKeberatan(
+  deps: KeberatanDeps,
+  talk: Talk,
+  untuk: KeberatanDraft['untuk'],
+  rest: string,
+): Promise<Reply> {
+  return converseKeberatan(deps, talk, { untuk }, rest)
+}
+
+/** Ticket and PIN, perhaps the programme, and why. What follows the PIN in its message is taken as the next answer. */
+export async function converseKeberatan(
+  deps: KeberatanDeps,
+  talk: Talk,
+  draft: KeberatanDraft,
+  text: string,
+): Promise<Reply> {
+  const { keberatan: kata } = wordsIn(talk.bahasa).sms
+  const { opened, programs = [] } = draft
+  if (!opened) return open(deps, talk, draft, text)
+  if (programs.length > 1) {
+    const program = chooseProgram(text, programs)
+    return program
+      ? { jawab: kata.isi, draft: { ...draft, programs: [program] } }
+      : { jawab: kata.program, draft }
+  }
+  // one word, or the ticket again, is no reason
+  if (!/\p{L}\S*\s+\S*\p{L}/u.test(text) || readStatus(text)) return { jawab: kata.isi, draft }
+  const { holder, id } = opened
+  const [program] = programs
+  const tindakan = program ? 'contestAid' : 'submitKeberatan'
+  const body = { 'isi.isi': text.trim(), ...(program && { 'isi.program': program }) }
+  try {
+    await deps.desk.act(holder, { id, tindakan, perkara_id: holder.akar_id, ke: '', body, kanal: 'sms' })
+    return { jawab: kata.jadi, draft: null }
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error
+    if (error.code === 'keberatan.lewat_waktu') return { jawab: kata.lewat, draft: null }
+    const isKnown = error.code === 'keberatan.sudah_ada' || error.code === 'perkara.isi_lain'
+    return { jawab: isKnown ? kata.sudah : kata.kosong, draft: null }
+  }
+}
+
+async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text: string): Promise<Reply> {
+  const { sms } = wordsIn(talk.bahasa)
+  const typed = splitTicket(text)
+  if (!typed) return { jawab: sms.keberatan.tiket, draft }
+  let holder: Holder | null
+  try {
+    holder = await deps.lock.open(talk.asal, typed.tiket, typed.pin)
+  } catch (error) {
+    if (error instanceof Problem) return { jawab: sms.cek.coba_lagi, draft: null }
+    throw error
+  }
+  if (!holder) return { jawab: sms.tidakCocok, draft }
+  const own = await deps.desk.read(holder, true)
+  if (own.outside) return { jawab: sms.desaLuar, draft: null }
+  if (draft.untuk === 'alasan') return { jawab: sayWhy(talk.bahasa, own, typed.rest), draft: null }
+  const isDecided = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+  const programs = isDecided ? [] : programsOf(own)
+  if (!isDecided && programs.length === 0) return { jawab: sayNothing(talk.bahasa, own), draft: null }
+  return converseKeberatan(
+    deps,
+    talk,
+    { ...draft, opened: { holder, id: randomUUID() }, programs },
+    typed.rest,
+  )
+}
+
+function splitTicket(text: string): { tiket: string; pin: string; rest: string } | null {
+  const words = text.trim().split(/[\s#]+/)
+  for (let count = 1; count <= TICKET_WORDS; count++) {
+    const found = readStatus(words.slice(0, count).join(' '))
+    if (found) return { ...found, rest: words.slice(count).join(' ') }
+  }
+  return null
+}
+
+function programsOf({ forms }: OwnCase): string[] {
+  const field: { enum?: readonly string[] } =
+    forms.find(({ tindakan }) => tindakan === 'contestAid')?.fields['program'] ?? {}
+  return [...(field.enum ?? [])]
+}
+
+function chooseProgram(text: string, programs: readonly string[]): string | undefined {
+  return readProgram(
+    text,
+    programs.map((program) => ({ program, nama: nameOfProgram(program) })),
+  )?.program
+}
+
+function sayNothing(bahasa: Bahasa, { related, contestUntil }: OwnCase): string {
+  const { sudah, lewat, kosong } = wordsIn(bahasa).sms.keberatan
+  if (contestUntil !== null) return lewat
+  return related?.jenis === 'keberatan' && related.status !== 'ditarik' ? sudah : kosong
+}
+
+/**
+ * Why the case was refused, or a programme that the text names. STATUS never says this, because the telephone may be somebody
+ * else's; here the holder has asked for it.
+ */
+function sayWhy(bahasa: Bahasa, own: OwnCase, text: string): string {
+  const { tanpaAlasan, panjang } = wordsIn(bahasa).sms.keberatan
+  const refused = own.bantuan?.list.filter(isRefused) ?? []
+  const named = chooseProgram(
+    text,
+    refused.map(({ program }) => program.program),
+  )
+  const isOwn = named === undefined && (own.reason !== null || own.words !== null)
+  const aid = isOwn
+    ? undefined
+    : refused.find(({ program }) => named === undefined || program.program === named)
+  const reason = aid ? findAlasan(aid.alasan, aid.program.program) : own.reason
+  const criterion = aid ? criterionOf(aid.program, aid.alasan) : own.criterion
+  const isQuoted = reason?.kode === 'kementerian.beralasan'
+  const lines = [
+    aid && `${aid.program.program}:`,
+    criterion ? saySyarat(bahasa, criterion) : reason && sayAlasan(bahasa, reason).kata,
+    !aid && (isQuoted || !reason) && own.words,
+  ]
+  const whole = toGsm7(lines.filter(Boolean).join(' '))
+  if (whole === '') return tanpaAlasan
+  const fits = (said: string) => (countSeptets(said) ?? Infinity) <= SMS_SEPTETS
+  if (fits(whole)) return whole
+  const words = whole.split(' ').slice(0, SMS_SEPTETS)
+  const cut = words.map((_, at) => toGsm7(`${words.slice(0, at).join(' ')}... ${panjang}`))
+  return cut.findLast(fits) ?? panjang
+}

@@ -1,0 +1,81 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { findReceives } from '../../core/kepesertaan/receives.ts'
+import { defineAct } from '../../core/perkara/act.ts'
+import { recordCatatan } from '../../core/perkara/catatan.ts'
+import { Kata } from '../../core/perkara/fields.ts'
+import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import { findKeluarga } from '../individu/enter-keluarga.ts'
+import { eraseIndividu } from '../individu/erase-individu.ts'
+import { FOLLOW_JOB, perubahan } from './steps.ts'
+import { admitChosen, getSubject, WHO } from './subject.ts'
+
+type Request = Pick<PerkaraRow, 'perkara_id' | 'individu_id'>
+
+/**
+ * The Dinas Sosial has made sure who asks for erasure (`dikenal`: how), and proposes it; or says what has to end first.
+ * Problem individu.masih_dilayani.
+ */
+export const weighErasure = defineAct(perubahan, 'weighErasure', {
+  ke: { usul_dihapus: { dikenal: Kata }, menunggu_keluar: { dikenal: Kata, kata: Kata } },
+  fields: WHO,
+  admit: admitChosen,
+  async check(act, { perkara, input }) {
+    await (input.ke === 'usul_dihapus' ? requireFree(act, perkara) : getSubject(act, perkara))
+  },
+  write: (act, cases) =>
+    recordCatatan(
+      act,
+      perubahan,
+      cases.map(({ perkara, input }) => ({
+        catatan_id: input.peristiwa_id,
+        perkara,
+        jenis: 'pernyataan' as const,
+        isi: `Petugas mengenalinya: ${input.dikenal}`,
+      })),
+    ),
+})
+
+/** Erasure can't be undone, so a second human confirms it. */
+export const confirmErasure = defineAct(perubahan, 'confirmErasure', {
+  ke: { akan_dihapus: {}, diperiksa: {} },
+  async check(act, { perkara, input }) {
+    if (input.ke === 'akan_dihapus') await requireFree(act, perkara)
+  },
+  write: (act) => enqueue(act.tx, { nama: FOLLOW_JOB, isi: {}, key: '' }),
+})
+
+/** Only the system may destroy keys. The request's own key goes with the others. */
+export const carryOutErasure = defineAct(perubahan, 'carryOutErasure', {
+  ke: { dihapus: {} },
+  async write(act, cases) {
+    for (const { perkara } of cases) await eraseIndividu(act, (await getSubject(act, perkara)).individu_id)
+  },
+})
+
+async function requireFree(act: Act, request: Request): Promise<void> {
+  if ((await findObstacles(act, request)).length > 0) throw new Problem('individu.masih_dilayani')
+}
+
+/** What has to end before the person of a request can be erased, in words for officers. */
+export async function findObstacles(act: Act, request: Request): Promise<string[]> {
+  const person = await getSubject(act, request)
+  const { records, kode_kabkota } = person
+  const keluarga_id = await findKeluarga(act, person)
+  const keluargaIds = keluarga_id ? [keluarga_id] : []
+  const aid = await findReceives(act, { kode_kabkota, individuIds: records, keluargaIds })
+  const own = aid.filter(
+    ({ status, individu_id, penerima_id }) =>
+      status === 'ikut' && records.includes(individu_id ?? penerima_id ?? ''),
+  )
+  const { rows: open } = await sql`
+    select from perkara where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and tenggat is not null and perkara_id <> ${request.perkara_id} limit 1`.execute(act.tx)
+  return [
+    ...(person.terdaftar_sejak === null ? [] : ['Masih terdaftar di DTKS']),
+    ...own.map(({ program }) => `Masih menerima ${program}`),
+    ...(open.length === 0 ? [] : ['Masih ada kasus lain yang terbuka']),
+  ]
+}
