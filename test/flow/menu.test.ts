@@ -129,6 +129,7 @@ const TYPED: readonly (readonly [PeranPetugas, string, string])[] = [
   ['operator_desa', 'upload excel', 'Impor usulan'],
   ['operator_desa', 'sktm', 'Buat surat keterangan terdaftar'],
   ['operator_desa', 'mengusulkan warga miskin', 'Usulkan seseorang'],
+  ['operator_desa', 'orang pindah', 'Catat permintaan perbaikan'],
   ['operator_desa', 'ganti password', 'Akun'],
   ['verifikator', 'data dobel', 'Catatan yang mungkin satu orang'],
   ['verifikator', 'verval', 'Verifikasi'],
@@ -154,7 +155,7 @@ test('it finds only what the role may do here, and no task for a name', async ()
   assert.deepEqual(await search('operator_desa', 'undang'), [])
   assert.deepEqual(await search('camat', 'meninggal'), [])
   assert.deepEqual(await search('verifikator', 'templat'), [])
-  for (const nama of ['Siti Aminah', 'Budi Santoso', 'Sariyem', '<b>'.repeat(3) + 'xx'])
+  for (const nama of ['Siti Aminah', 'Budi Santoso', 'Sariyem', '<b>xx</b>'])
     assert.deepEqual(await search('verifikator', nama), [], nama)
   await runWithout(regency)
   assert.equal((await search('verifikator', 'templat'))[0]?.text, 'Unggah templat kementerian')
