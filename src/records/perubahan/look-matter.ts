@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { tellDesil } from '../../core/penduduk/desil.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
@@ -28,7 +29,7 @@ export async function lookMatter(act: Act, perkara: Perkara, person: Person): Pr
   if (perkara.jalur !== 'pindah_khusus') return { sections: [] }
   const anggota_ikut = await chooseFamily(act, undefined, { individu_id: person.individu_id })
   const rows = anggota_ikut.map(({ text }) => [text])
-  const family = rows.length > 0 ? [{ title: 'Anggota keluarganya', rows }] : []
+  const family = rows.length > 0 ? [{ title: phrase('Anggota keluarganya'), rows }] : []
   const waiting = perkara.status === 'menunggu_pindah' ? [await lookWaiting(act, person)] : []
   return { sections: [...waiting, ...family], choices: { anggota_ikut } }
 }
@@ -49,31 +50,31 @@ async function lookWaiting(act: Act, { individu_id, records }: Person): Promise<
   const isStarted = (await findOpenPindah(act)).flat().some((one) => records.includes(one.individu_id))
   const href = `/petugas/individu/recordPindahKeluar?individu_id=${individu_id}`
   const next: Cell = isStarted
-    ? 'Menunggu jawaban daerah tujuan, atau selesainya kasus lain orang ini.'
-    : { text: 'Catat surat pindahnya', href }
-  return { title: 'Pindah ke daerah lain', rows: [['Selanjutnya', next]] }
+    ? phrase('Menunggu jawaban daerah tujuan, atau selesainya kasus lain orang ini.')
+    : { text: phrase('Catat surat pindahnya'), href }
+  return { title: phrase('Pindah ke daerah lain'), rows: [[phrase('Selanjutnya'), next]] }
 }
 
 async function lookErasure(act: Act, perkara: Perkara, { individu_id }: Person): Promise<Section> {
   const obstacles = await findObstacles(act, perkara)
-  const link = { text: 'Buka halaman orangnya untuk mengakhirinya', href: `/petugas/individu/${individu_id}` }
-  const cells: Cell[] = obstacles.length > 0 ? [...obstacles, link] : ['Tidak ada. Datanya bisa dihapus.']
-  return { title: 'Yang harus berakhir sebelum dihapus', rows: cells.map((cell) => [cell]) }
+  const link = { text: phrase('Buka halaman orangnya untuk mengakhirinya'), href: `/petugas/individu/${individu_id}` }
+  const cells: Cell[] = obstacles.length > 0 ? [...obstacles, link] : [phrase('Tidak ada. Datanya bisa dihapus.')]
+  return { title: phrase('Yang harus berakhir sebelum dihapus'), rows: cells.map((cell) => [cell]) }
 }
 
 /** All that whoever ranks needs to find the family. */
 async function lookRank(act: Act, person: Person): Promise<Section[]> {
   const { rank } = await findFamilyRank(act, person)
-  const [no_kk = 'belum ada'] = (await findNoKkBulk(act, person.records)).values()
+  const [no_kk = phrase('belum ada')] = (await findNoKkBulk(act, person.records)).values()
   const told = rank?.desil
-    ? `${tellDesil(rank)}, menurut ${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)}`
-    : 'belum ada'
+    ? phrase('{desil}, menurut {sumber}, {hari}', { desil: tellDesil(rank), sumber: tellSource(rank.sumber), hari: formatTanggal(rank.tanggal) })
+    : phrase('belum ada')
   const home = { keluarga_id: await findKeluarga(act, person), kode_kabkota: person.kode_kabkota }
   const rows = [
-    ['Desil', told],
-    ['No. KK', no_kk],
+    [phrase('Desil'), told],
+    [phrase('No. KK'), no_kk],
   ]
-  return [{ title: 'Peringkat keluarganya', rows }, ...(await lookHunian(act, home))]
+  return [{ title: phrase('Peringkat keluarganya'), rows }, ...(await lookHunian(act, home))]
 }
 
 /** Whose record holds a NIK, if this officer may open it. That person can read that they were named. */
@@ -91,7 +92,7 @@ export async function findHolder(
   const isi = { keperluan: 'perubahan' }
   await recordAuditBulk(act, [{ jenis: 'individu.open', kode_kabkota, perkara_id, subject_id: value, isi }])
   const { nama_lengkap, tanggal_lahir } = await findFakta(act, value)
-  return { value, text: `${nama_lengkap}, lahir ${tanggal_lahir ?? 'tidak diketahui'}` }
+  return { value, text: phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: tanggal_lahir ?? phrase('tidak diketahui') }) }
 }
 
 const MOST_WAITING = 200
@@ -107,7 +108,7 @@ export const lookUnranked: LookNoun = async (act) => {
   for (const { individu_id, perkara_id } of cases) {
     const person = await findRecord(act, individu_id)
     const { rank, hunian } = await findFamilyRank(act, person)
-    const [no_kk = 'belum ada'] = (await findNoKkBulk(act, person.records)).values()
+    const [no_kk = phrase('belum ada')] = (await findNoKkBulk(act, person.records)).values()
     const seen = KRITERIA_262.filter((kode) => hunian?.[kode]).map((kode) => KRITERIA_WORDS[kode])
     const { kode_kabkota, kode_desa } = person
     const isi = { keperluan: 'perubahan' }

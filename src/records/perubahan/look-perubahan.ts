@@ -6,6 +6,7 @@ import { lookUnknown } from '../individu/look-unknown.ts'
 import { findPerson, findRecord } from '../individu/open-person.ts'
 import { FACTS, tellFact, tellSource } from '../individu/tell-facts.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
@@ -36,22 +37,21 @@ const ALONG: Readonly<Record<NonNullable<Wish['ikut']>, string>> = {
   sebagian: 'sebagian keluarga',
 }
 
-const ERASED: Look = {
-  sections: [
-    { title: 'Sudah dihapus', rows: [['Data orang ini tidak bisa dibaca lagi, juga oleh petugas.']] },
-  ],
+function lookErased(): Look {
+  const rows = [[phrase('Data orang ini tidak bisa dibaca lagi, juga oleh petugas.')]]
+  return { sections: [{ title: phrase('Sudah dihapus'), rows }] }
 }
 
 function nameOf(kolom: KolomPerubahan): string {
-  return isFakta(kolom) ? FACTS[kolom] : OTHERS[kolom]
+  return phrase(isFakta(kolom) ? FACTS[kolom] : OTHERS[kolom])
 }
 
 /** What is wrong, what is right and what shows it, beside what the register says and since when. */
 export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
-  if (perkara.status === 'dihapus') return ERASED
+  if (perkara.status === 'dihapus') return lookErased()
   const { kolom } = perkara.rinci as Perubahan
   const said = await openWish(act, perkara.perkara_id)
-  const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text }))
+  const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text: phrase(text) }))
   const holder = perkara.jalur.endsWith('_khusus') ? await findHolder(act, perkara, said.nik) : null
   const asked = await lookAsked(act, perkara, said, [
     ...tellMatter(said, wilayah),
@@ -94,13 +94,13 @@ async function lookKnown(
   const tell = (name: keyof typeof FACTS) =>
     tellFact(name, fakta, (kode) => wilayah.path(kode).slice(-2).toReversed().join(', '))
   const now: Cell[][] = isFakta(kolom)
-    ? [[nameOf(kolom), { text: tell(kolom), tag: 'sekarang', tone: 'info' }]]
+    ? [[nameOf(kolom), { text: tell(kolom), tag: phrase('sekarang'), tone: 'info' }]]
     : []
   const who = (['nama_lengkap', 'tanggal_lahir', 'nik', 'kode_desa', 'telepon'] as const)
     .filter((name) => name !== kolom)
-    .map((name) => [FACTS[name], tell(name)])
-  const source = [['Menurut', `${tellSource(fakta.sumber)}, ${formatTanggal(fakta.tanggal_sumber)}`]]
-  const recorded = { title: 'Yang tercatat', rows: [...now, ...who, ...source] }
+    .map((name) => [phrase(FACTS[name]), tell(name)])
+  const source = [[phrase('Menurut'), `${tellSource(fakta.sumber)}, ${formatTanggal(fakta.tanggal_sumber)}`]]
+  const recorded = { title: phrase('Yang tercatat'), rows: [...now, ...who, ...source] }
   if (['desa', 'langsung', 'khusus'].includes(perkara.jalur))
     return { title: fakta.nama_lengkap, sections: [recorded] }
   const matter = await lookMatter(act, perkara, await findRecord(act, individu_id))
@@ -112,11 +112,11 @@ function tellMatter(said: Wish, wilayah: WilayahList): Cell[][] {
   const { tujuan, asal, desa_lain, ikut, siapa, keadaan, telepon } = said
   const nameVillage = (kode: string | undefined) => kode && wilayah.path(kode).toReversed().join(', ')
   const rows = [
-    ['Tinggal sekarang di', nameVillage(tujuan) ?? desa_lain],
-    ['Sebelumnya di', nameVillage(asal) ?? (tujuan && desa_lain)],
-    ['Yang pindah', ikut && [ALONG[ikut], siapa].filter(Boolean).join(': ')],
-    ['Keadaannya, menurut orangnya', keadaan?.map((kode) => KRITERIA_WORDS[kode]).join('\n')],
-    ['Telepon, menurut orangnya', telepon],
+    [phrase('Tinggal sekarang di'), nameVillage(tujuan) ?? desa_lain],
+    [phrase('Sebelumnya di'), nameVillage(asal) ?? (tujuan && desa_lain)],
+    [phrase('Yang pindah'), ikut && [phrase(ALONG[ikut]), siapa].filter(Boolean).join(': ')],
+    [phrase('Keadaannya, menurut orangnya'), keadaan?.map((kode) => phrase(KRITERIA_WORDS[kode])).join('\n')],
+    [phrase('Telepon, menurut orangnya'), telepon],
   ] as const
   return rows.flatMap(([name, value]) => (value ? [[name, value]] : []))
 }
@@ -125,9 +125,9 @@ function tellHolder({ nik }: Wish, holder: Holder): Cell[][] {
   if (!nik || holder === null) return []
   const cell: Cell =
     holder === 'elsewhere'
-      ? { text: 'orang di kabupaten atau kota lain', href: '/petugas/individu' }
+      ? { text: phrase('orang di kabupaten atau kota lain'), href: '/petugas/individu' }
       : { text: holder.text, href: `/petugas/individu/${holder.value}` }
-  return [[`NIK ${nik} tercatat pada`, cell]]
+  return [[phrase('NIK {nik} tercatat pada', { nik }), cell]]
 }
 
 async function lookAsked(
@@ -140,21 +140,21 @@ async function lookAsked(
   const twins = await findTwins(act, perkara)
   const notes = await findCatatan(act, perubahan, perkara)
   const right = isFakta(kolom)
-    ? ['Yang benar', said.benar || 'dikosongkan: data ini seharusnya tidak ada']
-    : [kolom === 'pindah' ? 'Alamat baru' : 'Kata orangnya', said.benar || 'tidak disebut']
+    ? [phrase('Yang benar'), said.benar || phrase('dikosongkan: data ini seharusnya tidak ada')]
+    : [kolom === 'pindah' ? phrase('Alamat baru') : phrase('Kata orangnya'), said.benar || phrase('tidak disebut')]
   const isTold = !isFakta(kolom) && !said.isReadBack
   return {
-    title: 'Yang diminta',
+    title: phrase('Yang diminta'),
     rows: [
-      ['Yang keliru', nameOf(kolom)],
+      [phrase('Yang keliru'), nameOf(kolom)],
       right,
       ...more,
-      ['Yang tertulis, menurut orangnya', said.salah || 'tidak disebut'],
-      ['Buktinya', said.bukti || 'belum ada'],
-      ...notes.map(({ isi }) => ['Keterangan tambahan', isi]),
-      ...(said.hasil === null ? [] : [[isTold ? 'Jawaban petugas' : 'Sesudah diperbaiki', said.hasil]]),
+      [phrase('Yang tertulis, menurut orangnya'), said.salah || phrase('tidak disebut')],
+      [phrase('Buktinya'), said.bukti || phrase('belum ada')],
+      ...notes.map(({ isi }) => [phrase('Keterangan tambahan'), isi]),
+      ...(said.hasil === null ? [] : [[isTold ? phrase('Jawaban petugas') : phrase('Sesudah diperbaiki'), said.hasil]]),
       ...twins.map((id): Cell[] => [
-        'Permintaan lain yang sama dan masih terbuka',
+        phrase('Permintaan lain yang sama dan masih terbuka'),
         { text: kodeOf(id), href: `/petugas/kasus/${id}` },
       ]),
     ],
