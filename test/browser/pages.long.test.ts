@@ -97,7 +97,7 @@ test('each page in each language: valid HTML; axe finds nothing, A to AAA; sizes
     await page.setViewportSize(ENLARGED)
     assert.ok((await overflowPx(page)) <= 0, `${name} scrolls sideways with enlarged text`)
     await page.setViewportSize(SMALL)
-    if (name === 'petugas') return // officers' pages are in Indonesian only
+    if (name === 'petugas') return // officers' pages keep their language in a cookie
     for (const bahasa of BAHASA.filter((one) => one !== 'id')) {
       const html = await askIn(bahasa, page, answer)
       assert.match(html, new RegExp(`<html lang="${bahasa}"`))

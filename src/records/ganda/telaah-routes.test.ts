@@ -83,7 +83,6 @@ test('the list counts waiting pairs and shows no names; only verifikator and pus
   assert.doesNotMatch(body, /Sariyem|Sarijem/)
   assert.equal((await ask('rina', '/petugas/telaah')).statusCode, 403)
   assert.equal((await app.inject({ url: '/petugas/telaah' })).statusCode, 401)
-  assert.equal((await ask('budi', '/jv/petugas/telaah')).headers.location, '/petugas/telaah')
 })
 
 test('the page of a pair shows both records, masks the NIK, explains the score, and each opening is recorded', async () => {

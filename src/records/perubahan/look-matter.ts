@@ -57,8 +57,12 @@ async function lookWaiting(act: Act, { individu_id, records }: Person): Promise<
 
 async function lookErasure(act: Act, perkara: Perkara, { individu_id }: Person): Promise<Section> {
   const obstacles = await findObstacles(act, perkara)
-  const link = { text: phrase('Buka halaman orangnya untuk mengakhirinya'), href: `/petugas/individu/${individu_id}` }
-  const cells: Cell[] = obstacles.length > 0 ? [...obstacles, link] : [phrase('Tidak ada. Datanya bisa dihapus.')]
+  const link = {
+    text: phrase('Buka halaman orangnya untuk mengakhirinya'),
+    href: `/petugas/individu/${individu_id}`,
+  }
+  const cells: Cell[] =
+    obstacles.length > 0 ? [...obstacles, link] : [phrase('Tidak ada. Datanya bisa dihapus.')]
   return { title: phrase('Yang harus berakhir sebelum dihapus'), rows: cells.map((cell) => [cell]) }
 }
 
@@ -67,7 +71,11 @@ async function lookRank(act: Act, person: Person): Promise<Section[]> {
   const { rank } = await findFamilyRank(act, person)
   const [no_kk = phrase('belum ada')] = (await findNoKkBulk(act, person.records)).values()
   const told = rank?.desil
-    ? phrase('{desil}, menurut {sumber}, {hari}', { desil: tellDesil(rank), sumber: tellSource(rank.sumber), hari: formatTanggal(rank.tanggal) })
+    ? phrase('{desil}, menurut {sumber}, {hari}', {
+        desil: tellDesil(rank),
+        sumber: tellSource(rank.sumber),
+        hari: formatTanggal(rank.tanggal),
+      })
     : phrase('belum ada')
   const home = { keluarga_id: await findKeluarga(act, person), kode_kabkota: person.kode_kabkota }
   const rows = [
@@ -92,7 +100,13 @@ export async function findHolder(
   const isi = { keperluan: 'perubahan' }
   await recordAuditBulk(act, [{ jenis: 'individu.open', kode_kabkota, perkara_id, subject_id: value, isi }])
   const { nama_lengkap, tanggal_lahir } = await findFakta(act, value)
-  return { value, text: phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: tanggal_lahir ?? phrase('tidak diketahui') }) }
+  return {
+    value,
+    text: phrase('{nama}, lahir {lahir}', {
+      nama: nama_lengkap,
+      lahir: tanggal_lahir ?? phrase('tidak diketahui'),
+    }),
+  }
 }
 
 const MOST_WAITING = 200

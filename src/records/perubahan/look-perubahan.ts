@@ -141,7 +141,10 @@ async function lookAsked(
   const notes = await findCatatan(act, perubahan, perkara)
   const right = isFakta(kolom)
     ? [phrase('Yang benar'), said.benar || phrase('dikosongkan: data ini seharusnya tidak ada')]
-    : [kolom === 'pindah' ? phrase('Alamat baru') : phrase('Kata orangnya'), said.benar || phrase('tidak disebut')]
+    : [
+        kolom === 'pindah' ? phrase('Alamat baru') : phrase('Kata orangnya'),
+        said.benar || phrase('tidak disebut'),
+      ]
   const isTold = !isFakta(kolom) && !said.isReadBack
   return {
     title: phrase('Yang diminta'),
@@ -152,7 +155,9 @@ async function lookAsked(
       [phrase('Yang tertulis, menurut orangnya'), said.salah || phrase('tidak disebut')],
       [phrase('Buktinya'), said.bukti || phrase('belum ada')],
       ...notes.map(({ isi }) => [phrase('Keterangan tambahan'), isi]),
-      ...(said.hasil === null ? [] : [[isTold ? phrase('Jawaban petugas') : phrase('Sesudah diperbaiki'), said.hasil]]),
+      ...(said.hasil === null
+        ? []
+        : [[isTold ? phrase('Jawaban petugas') : phrase('Sesudah diperbaiki'), said.hasil]]),
       ...twins.map((id): Cell[] => [
         phrase('Permintaan lain yang sama dan masih terbuka'),
         { text: kodeOf(id), href: `/petugas/kasus/${id}` },

@@ -43,6 +43,7 @@ test('the address chooses the language, the browser keeps it, and the switch lea
       String((await open('budi', 'en', `/${other}/petugas`)).headers['set-cookie']),
       /^bahasa=;.*Max-Age=0/,
     )
+  assert.equal((await open('budi', '', '/jv/petugas/telaah')).headers.location, '/petugas/telaah')
   assert.match((await open('budi', 'fr', '/petugas')).body, /<html lang="id"/)
 })
 
