@@ -10,6 +10,7 @@ tests:
       - { series: 'setara_answers_total{status="5xx"}', values: 0x90 5x90 }
       - { series: setara_jobs_oldest_seconds, values: 1800x180 }
       - { series: setara_jobs_failed, values: 0x180 }
+      - { series: setara_cluster_workers_down, values: 0x180 }
       - { series: setara_dukcapil_up, values: 1x180 }
       - { series: setara_backup_age_seconds, values: 180000x180 }
       - { series: setara_disk_free_bytes, values: 5000000000x180 }
@@ -28,6 +29,7 @@ tests:
       - { series: 'setara_answers_total{status="5xx"}', values: 0+1x180 }
       - { series: setara_jobs_oldest_seconds, values: 1801x180 }
       - { series: setara_jobs_failed, values: 1x180 }
+      - { series: setara_cluster_workers_down, values: 1x180 }
       - { series: setara_surel_up, values: 0x180 }
       - { series: setara_backup_age_seconds, values: 180001x180 }
       - { series: setara_disk_free_bytes, values: 4999999999x180 }
@@ -38,6 +40,7 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 120m
         exp_samples:
+          - { labels: '{alertname="SetaraWorkerDown"}', value: 1 }
           - { labels: '{alertname="SetaraErrors"}', value: 1 }
           - { labels: '{alertname="SetaraJobsWaiting"}', value: 1 }
           - { labels: '{alertname="SetaraJobsFailed"}', value: 1 }

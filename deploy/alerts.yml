@@ -7,6 +7,11 @@ groups:
         for: 2m
         annotations:
           summary: Situs atau basis datanya tidak menjawab. Lihat docs/operasi/gangguan.md, "Situs tidak terbuka".
+      - alert: SetaraWorkerDown
+        expr: setara_cluster_workers_down > 0
+        for: 1m
+        annotations:
+          summary: Ada simpul klaster yang tidak menjawab. Lihat docs/operasi/klaster.md, "Bila satu simpul mati".
       - alert: SetaraErrors
         expr: increase(setara_answers_total{status="5xx"}[10m]) > 5
         annotations:

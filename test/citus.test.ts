@@ -20,10 +20,15 @@ const program = listFiles()
 const LOCAL: Readonly<Record<string, string>> = {
   cadangan: 'backups of the whole database, recorded where they are made',
   installation: 'asked when the program starts',
+  isian: 'found by a hash: spread by it, each regency would need each worker',
   'keys.fingerprint': 'asked when the program starts',
+  'keys.installation_key': 'asked when the program starts; only a cluster has it',
   migrasi: 'asked when the program starts',
+  nik_indeks: 'found by a hash, as isian',
+  pesan_dijawab: 'found by a hash, as isian',
   rate_count: 'rate limits: written by one function, which runs there',
   sambungan: 'how services outside answered: one row for each',
+  sms_dialog: 'found by a hash, as isian',
   tiket_gagal: 'wrong PINs: written by one function, which runs there',
   wilayah_edisi: 'asked when the program starts',
 }

@@ -31,6 +31,8 @@ export function readSpread(statements: readonly Statement[]): ReadonlyMap<string
   )
   const found = new Map<string, string | null>()
   for (let at = 0; at < calls.length; at += 3) found.set(calls[at + 1] ?? '', calls[at + 2] ?? null)
+  for (const { text } of statements)
+    for (const [, table = ''] of text.matchAll(/undistribute_table\('(\w+)'\)/g)) found.delete(table)
   return found
 }
 

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { runUnscoped } from '../../platform/db/citus.ts'
+import { findOnlyRegency, inRegency, runUnscoped } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { type KodeKabar, LETTER_ONLY, type Pembawa, SMS_ONLY } from './kabar.ts'
@@ -30,7 +30,8 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     select i.individu_id, i.protection_level = 'tersegel' as "isSealed", i.status_hidup = 'batal' as "isVoid",
       exists (select from sms_tujuan t where t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota
         and t.berhenti is null) as "hasSms"
-    from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])`.execute(act.tx)
+    from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])
+      and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const known = new Map(rows.map((row) => [row.individu_id, row]))
   const told = list.filter(({ individu_id, kode }) => {
     const one = known.get(individu_id)
@@ -56,7 +57,12 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
 /** Of these people, those with a case on the special path get all their waiting letters from their case team. */
 export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
   if (people.length === 0) return
-  await runUnscoped(act.tx, sql`select kabar_ke_tim(${people}::uuid[])`)
+  const only = findOnlyRegency(act.tx)
+  const call =
+    only === null
+      ? sql`select kabar_ke_tim(${people}::uuid[])`
+      : sql`select kabar_ke_tim_di(${only}, ${people}::uuid[])`
+  await runUnscoped(act.tx, call)
 }
 
 /** The waiting letters of people who are being sealed: from now on their case team brings them. */

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -48,9 +49,8 @@ export function targetCell(individu_id: string) {
 export async function stopOtherTarget(act: Act, individu_id: string, nomor: string | null): Promise<void> {
   const own = nomor === null ? null : senderIndex(act.keystore, nomor)
   await sql`update sms_tujuan set berhenti = ${act.now}
-    where individu_id = ${individu_id} and berhenti is null and pengirim_bi is distinct from ${own}`.execute(
-    act.tx,
-  )
+    where individu_id = ${individu_id} and berhenti is null and pengirim_bi is distinct from ${own}
+      and ${inRegency(act.tx)}`.execute(act.tx)
 }
 
 /** Stops all notices to this number. */

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { strictNama } from '../../platform/lib/text/strict-name.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
@@ -56,7 +57,7 @@ async function followAkar(act: Act, found: readonly (Same | null)[]): Promise<(S
   )
   if (akarOf.size === 0) return [...found]
   const { rows } = await sql<Candidate>`select ${CANDIDATES}
-    where i.individu_id = any(${[...akarOf.values()]}::uuid[])`.execute(act.tx)
+    where i.individu_id = any(${[...akarOf.values()]}::uuid[]) and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const keluargaOf = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
   return found.map((sama) => {
     const akar = sama && akarOf.get(sama.individu_id)
@@ -86,8 +87,8 @@ async function findByNik(act: Act, list: readonly IndividuFakta[]): Promise<Map<
   if (nikList.length === 0) return found
   const owners = await findNikOwners(act, nikList)
   const ids = [...owners.values()].map(({ individu_id }) => individu_id)
-  const { rows } =
-    await sql<Candidate>`select ${CANDIDATES} where i.individu_id = any(${ids}::uuid[])`.execute(act.tx)
+  const { rows } = await sql<Candidate>`select ${CANDIDATES}
+    where i.individu_id = any(${ids}::uuid[]) and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const candidateOf = new Map(rows.map((row) => [row.individu_id, row]))
   for (const fakta of list) {
     const calon = candidateOf.get(owners.get(fakta.nik ?? '')?.individu_id ?? '')
@@ -115,7 +116,7 @@ async function findByNama(act: Act, list: readonly IndividuFakta[]): Promise<(Sa
       ${list.map((fakta) => (isFull(fakta) ? fakta.tanggal_lahir : null))}::date[])
       with ordinality as d (kode_desa, nama, lahir, at)
     join individu i on i.kode_desa = d.kode_desa and i.nama_norm collate "C" = d.nama and i.tanggal_lahir = d.lahir
-      and i.presisi_tanggal = 'hari'
+      and i.presisi_tanggal = 'hari' and ${inRegency(act.tx, 'i')}
     ${KELUARGA}`.execute(act.tx)
   const akarOf = await findRootsOfCandidates(act, rows)
   const perFakta = Map.groupBy(rows, (row) => row.at)
@@ -147,7 +148,7 @@ export async function findNamed(
 ): Promise<Same | null> {
   const { norm } = normalizeNama(foundNamed.nama_lengkap)
   const { rows } = await sql<Candidate>`select ${CANDIDATES}
-    where i.kode_desa = ${foundNamed.kode_desa} and i.nama_norm collate "C" = ${norm}
+    where i.kode_desa = ${foundNamed.kode_desa} and i.nama_norm collate "C" = ${norm} and ${inRegency(act.tx, 'i')}
       and (${foundNamed.tanggal_lahir}::date is null or i.tanggal_lahir = ${foundNamed.tanggal_lahir}::date)
     limit ${MAX_NAMESAKES}`.execute(act.tx)
   const only = onlyOrang(rows, await findRootsOfCandidates(act, rows))

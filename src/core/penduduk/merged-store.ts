@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 
 /**
  * For merged records: the record that each one finally points to. Records that were not merged are missing from the
@@ -12,7 +13,8 @@ export async function findAkarBulk(
   if (individuIds.length === 0) return new Map()
   const { rows } = await sql<{ individu_id: string; digabung_ke: string }>`
     select individu_id, digabung_ke from individu
-    where individu_id = any(${individuIds}::uuid[]) and digabung_ke is not null`.execute(act.tx)
+    where individu_id = any(${individuIds}::uuid[]) and digabung_ke is not null
+      and ${inRegency(act.tx)}`.execute(act.tx)
   // Usually this finds nothing. It recurses once for each merge of an already merged record.
   const further = await findAkarBulk(
     act,

@@ -12,6 +12,7 @@ const LAST = '2035-12'
  */
 export async function loadCalendar(owner: pg.Client, last = LAST): Promise<void> {
   const days = [...openDays(last)]
+  if (await isLoaded(owner, days)) return
   await owner.query('begin')
   await owner.query(
     `delete from jendela_hari where perpanjangan_id is null and hari > (jam() at time zone 'Asia/Jakarta')::date
@@ -28,6 +29,17 @@ export async function loadCalendar(owner: pg.Client, last = LAST): Promise<void>
 }
 
 type Day = readonly [jendela: string, hari: string, periode: string]
+
+/** A write needs each machine of a cluster, and the program has to start while one is down. */
+async function isLoaded(owner: pg.Client, days: readonly Day[]): Promise<boolean> {
+  const { rows } = await owner.query<{ day: string; isAhead: boolean }>(
+    `select concat_ws(' ', jendela, to_char(hari, 'YYYY-MM-DD'), periode) as day,
+       hari > (jam() at time zone 'Asia/Jakarta')::date as "isAhead"
+     from jendela_hari where perpanjangan_id is null`,
+  )
+  const [wanted, stored] = [new Set(days.map((day) => day.join(' '))), new Set(rows.map(({ day }) => day))]
+  return [...wanted].every((day) => stored.has(day)) && rows.every(({ day, isAhead }) => !isAhead || wanted.has(day))
+}
 
 function columns(days: readonly Day[]): string[][] {
   return [0, 1, 2].map((at) => days.map((day) => day[at] ?? ''))

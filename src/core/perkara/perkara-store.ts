@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { requireServed } from '../wilayah/require-served.ts'
@@ -102,7 +103,9 @@ export async function lockPerkara(
   const ids = inputs.map((input) => input.perkara_id)
   const { rows: known } = await sql<Pick<PerkaraRow, 'perkara_id' | 'kode_kabkota'>>`${PLAN_ONCE}
     select perkara_id, kode_kabkota from perkara
-    where perkara_id = any (${ids}::uuid[]) and jenis = ${kind.jenis}`.execute(act.tx)
+    where perkara_id = any (${ids}::uuid[]) and jenis = ${kind.jenis} and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   if (!mayBegin && known.length < new Set(ids).size && inputs.length === 1)
     throw new Problem('perkara.tidak_ada')
   const locked: Omit<Perkara, 'rinci'>[] = []

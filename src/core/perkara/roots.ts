@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 
 /** Where a root case stands. */
 interface RootPlace {
@@ -36,7 +37,9 @@ export class Roots {
     if (!this.#places) {
       const { rows } = await sql<RootPlace>`
         select perkara_id, kode_desa, jalur from perkara
-        where perkara_id = any (${[...this.#ids]}::uuid[])`.execute(this.#act.tx)
+        where perkara_id = any (${[...this.#ids]}::uuid[]) and ${inRegency(this.#act.tx)}`.execute(
+        this.#act.tx,
+      )
       this.#places = new Map(rows.map((row) => [row.perkara_id, row]))
     }
     return this.#places.get(akar_id.toLowerCase())
@@ -54,9 +57,8 @@ export class Roots {
 
   async #readPelaku(ids: readonly string[]): Promise<ReadonlyMap<string, readonly PelakuRow[]>> {
     const { rows } = await sql<PelakuRow>`
-      select akar_id, petugas_id, kelas from pelaku where akar_id = any (${ids}::uuid[])`.execute(
-      this.#act.tx,
-    )
+      select akar_id, petugas_id, kelas from pelaku where akar_id = any (${ids}::uuid[])
+        and ${inRegency(this.#act.tx)}`.execute(this.#act.tx)
     return Map.groupBy(rows, (row) => row.akar_id)
   }
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { jenisOf } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -70,7 +71,9 @@ function keyOf({ kiriman_id, sebagai }: Pick<NewTiket, 'kiriman_id' | 'sebagai'>
 async function findTiket(act: Act, list: readonly NewTiket[]): Promise<Map<string, string>> {
   const { rows } = await sql<{ kiriman_id: string; sebagai: HolderKind; tiket: string }>`
     select kiriman_id, sebagai, tiket from tiket
-    where kiriman_id = any (${list.map((one) => one.kiriman_id)}::uuid[])`.execute(act.tx)
+    where kiriman_id = any (${list.map((one) => one.kiriman_id)}::uuid[]) and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   return new Map(rows.map((row) => [keyOf(row), row.tiket]))
 }
 

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -49,7 +50,9 @@ export const openRujukan = defineAct(rujukan, 'openRujukan', {
 
 async function findDesa(act: Act, individu_id: string): Promise<string> {
   const { rows } = await sql<{ kode_desa: string }>`
-    select kode_desa from individu where individu_id = ${individu_id}`.execute(act.tx)
+    select kode_desa from individu where individu_id = ${individu_id} and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   if (!rows[0]) throw new Problem('individu.tidak_ada')
   return rows[0].kode_desa
 }
@@ -84,7 +87,9 @@ export interface UsulanWithoutNik {
 export async function referUsulan(act: Act, list: readonly UsulanWithoutNik[]): Promise<void> {
   const ids = list.map((one) => uuidFrom('rujukan', one.perkara_id))
   const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from perkara where perkara_id = any (${ids}::uuid[])`.execute(act.tx)
+    select perkara_id from perkara where perkara_id = any (${ids}::uuid[]) and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   const known = new Set(rows.map((row) => row.perkara_id))
   const inputs = list.map(({ perkara_id: akar_id, individu_id, bukti }, n) => ({
     ...{

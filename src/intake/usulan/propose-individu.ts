@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { offerPhone } from '../../core/kabar/offer-phone.ts'
 import { saveTarget, type SmsTarget, stopOtherTarget } from '../../core/kabar/sms-target.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
@@ -61,6 +62,7 @@ async function findSent({ tx, actor }: Act, list: readonly UsulIndividu[]): Prom
   const { rows } = await sql<{ perkara_id: string }>`
     select t.perkara_id from tiket t
     where t.kiriman_id = any (${list.map(submissionOf)}::uuid[]) and perkara_tampak(t.perkara_id)
+      and ${inRegency(tx, 't')}
       and (${actor.petugas_id}::uuid is null or exists (select from pelaku a
         where a.akar_id = t.perkara_id and a.kode_kabkota = t.kode_kabkota and a.petugas_id = ${actor.petugas_id}::uuid))
     `.execute(tx)

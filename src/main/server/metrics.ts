@@ -2,6 +2,8 @@ import { statfs } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { sql } from 'kysely'
+import { isKnownCitus } from '../../platform/db/citus.ts'
+import { outageOf } from '../../platform/db/outage.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { isInner } from '../../benefits/mitra/alamat-balik.ts'
 import { watchCertificate } from '../settings/check-address.ts'
@@ -28,11 +30,13 @@ export function metricsRoute(setara: Pick<Setara, 'db' | 'config' | 'log'>): (ap
       if (!isFromInside(request)) return reply.callNotFound()
       const { bavail, bsize } = await statfs(setara.config.data)
       const work = await Promise.race([readWork(setara), sleep(LIMIT_MS, null, { ref: false })])
+      const down = isKnownCitus() ? outageOf(setara.db.publik).down : null
       const samples: Sample[] = [
         ['setara_info', 'Version of the program.', 1, `version="${VERSI}"`],
         ['setara_disk_free_bytes', 'Free space where the program keeps its data.', bavail * bsize],
         ['setara_certificate_seconds', 'Time until the certificate of the site ends.', certificate()],
         ['setara_database_up', 'Whether the database answers.', work ? 1 : 0],
+        ['setara_cluster_workers_down', 'Workers of the Citus cluster that do not answer.', down],
         ...(work ? [...tellQueue(work.queue), ...work.windows.flatMap(tellWindow)] : []),
         ...[...answers].map(([kind, count]): Sample => {
           return ['setara_answers_total', 'Answers by status since the start.', count, `status="${kind}"`]
@@ -65,7 +69,10 @@ async function readWork(
   setara: Pick<Setara, 'config' | 'db' | 'log'>,
 ): Promise<{ queue: Queue; windows: WindowWork[] } | null> {
   try {
-    return { queue: await readQueue(setara), windows: await readWindows(setara) }
+    const outage = outageOf(setara.db.publik)
+    // A silent worker takes longer than Prometheus waits. The next reading knows of it.
+    await Promise.race([outage.look(), sleep(LIMIT_MS / 4, null, { ref: false })])
+    return { queue: await readQueue(setara), windows: outage.down > 0 ? [] : await readWindows(setara) }
   } catch (err) {
     setara.log.warn({ err }, 'basis_data.gagal')
     return null

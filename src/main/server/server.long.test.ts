@@ -98,10 +98,11 @@ test('a program on this machine reads the numbers for alerts; nobody who comes t
   assert.match(here, /^setara_answers_total\{status="2xx"\} [1-9]/m)
   const names = new Set(here.match(/^setara_\w+/gm))
   const rules = readFileSync(join(root, 'deploy', 'alerts.yml'), 'utf8').match(/setara_[a-z_]+/g) ?? []
-  // there is no backup yet, no service outside was called, and a site on this machine has no certificate
+  // there is no cluster and no backup, no service outside was called, and a site on this machine has no certificate
   assert.deepEqual(
     [...new Set(rules)].filter((name) => !names.has(name)),
     [
+      'setara_cluster_workers_down',
       'setara_dukcapil_up',
       'setara_sms_up',
       'setara_surel_up',

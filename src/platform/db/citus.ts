@@ -10,6 +10,30 @@ export async function isCitus(tx: Tx): Promise<boolean> {
   return citus
 }
 
+/** The same without asking: false until this process has run a transaction. */
+export function isKnownCitus(): boolean {
+  return citus === true
+}
+
+/** On Citus: the value of `app.kabkota` in each transaction. */
+const scopes = new WeakMap<Tx, string>()
+
+/** On Citus: the regency of a session that sees only one. Otherwise null. */
+export function findOnlyRegency(tx: Tx): string | null {
+  const kode = scopes.get(tx) ?? ''
+  return /^\d{4}$/.test(kode) ? kode : null
+}
+
+/**
+ * A condition that says what the policy `dalam_lingkup` holds anyway, when the session is of one regency. Citus reads
+ * no policy, so without it a statement asks each worker, and fails when any is down. `alias`: of a table with that policy.
+ */
+export function inRegency(tx: Tx, alias?: string): RawBuilder<unknown> {
+  const kode = findOnlyRegency(tx)
+  if (kode === null) return sql`true`
+  return sql`${sql.raw(alias ? `${alias}.` : '')}kode_kabkota = ${kode}`
+}
+
 /**
  * Sets session settings for the rest of this transaction. On Citus it uses `set local`, because set_config() does not
  * reach the other machines of the cluster. Also returns the columns `also`, which saves the caller a query.
@@ -28,6 +52,7 @@ export async function setLocal<R extends object = object>(
     const citus_own = `set local citus.propagate_set_commands = 'local'; set local citus.multi_shard_modify_mode = 'sequential';`
     const body = `begin ${citus_own} ${set.join(' ')} end`
     await sql`do ${sql.lit(body)}`.execute(tx)
+    if (settings['app.kabkota'] !== undefined) scopes.set(tx, settings['app.kabkota'])
   }
   const set = isSpread ? [] : list.map(([name, value]) => sql`set_config(${name}, ${value}, true)`)
   const { rows } = await sql<R>`select ${sql.join([...set, also])}`.execute(tx)

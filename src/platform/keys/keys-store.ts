@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { insertRows } from '../db/insert-rows.ts'
+import { inRegency, isCitus } from '../db/citus.ts'
 import type { Tx } from '../db/transaction.ts'
 import type { Keystore, NewKey, SubjectKey, WrappedKey } from './keys.ts'
 
@@ -69,7 +70,7 @@ export async function openSubjectKeys(
   if (unknown.length === 0) return known
   const { rows } = await sql<{ subject_id: string } & WrappedKey>`
     select subject_id, wrapped, kek_version from keys.subject_key where subject_id = any(${unknown}::uuid[])
-  `.execute(act.tx)
+      and ${inRegency(act.tx)}`.execute(act.tx)
   for (const row of rows) known.set(row.subject_id, act.keystore.openSubjectKey(row))
   return known
 }
@@ -91,6 +92,8 @@ const INSTALLATION: Subject = { subject_id: '00000000-0000-0000-0000-00000000000
  */
 export async function getInstallationKey(act: KeyAct): Promise<SubjectKey> {
   const { subject_id } = INSTALLATION
+  const copy = await findInstallationCopy(act.tx)
+  if (copy) return act.keystore.openSubjectKey(copy)
   if (!(await openSubjectKeys(act, [subject_id])).has(subject_id)) {
     const rows = act.keystore.newSubjectKeys(1).map(({ wrapped, kek_version }) => {
       return { ...INSTALLATION, wrapped, kek_version }
@@ -98,7 +101,25 @@ export async function getInstallationKey(act: KeyAct): Promise<SubjectKey> {
     // another process may start at the same time: the first one's key counts
     await insertRows(act.tx, 'keys.subject_key', rows, sql`do nothing`)
   }
+  await copyInstallationKey(act.tx)
   return getSubjectKey(act, subject_id)
+}
+
+async function findInstallationCopy(tx: Tx): Promise<WrappedKey | undefined> {
+  if (!(await isCitus(tx))) return undefined
+  const { rows } = await sql<WrappedKey>`
+    select wrapped, kek_version from keys.installation_key order by kek_version desc limit 1`.execute(tx)
+  return rows[0]
+}
+
+/** On Citus the coordinator keeps a copy, so that the program starts while a worker is down. */
+export async function copyInstallationKey(tx: Tx): Promise<void> {
+  if (!(await isCitus(tx))) return
+  const { rows } = await sql<WrappedKey>`select wrapped, kek_version from keys.subject_key
+    where subject_id = ${INSTALLATION.subject_id} and kode_kabkota = ${INSTALLATION.kode_kabkota}`.execute(tx)
+  for (const { wrapped, kek_version } of rows)
+    await sql`insert into keys.installation_key (kek_version, wrapped) values (${kek_version}, ${wrapped})
+      on conflict do nothing`.execute(tx)
 }
 
 /**

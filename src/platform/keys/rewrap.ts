@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import pg from 'pg'
+import { hasCitus } from '../db/cluster-nodes.ts'
 import type { WrappedKey } from './keys.ts'
-import type { KeyAct } from './keys-store.ts'
+import { copyInstallationKey, type KeyAct } from './keys-store.ts'
 
 /**
  * From now on the database refuses keys that are encrypted with an older key-encryption key than this, also from a
@@ -20,6 +21,8 @@ export async function refuseOldKeks(owner: pg.Client, version: number): Promise<
   await owner.query(
     `delete from keys.fingerprint where name ~ '^kek-' and substr(name, 5)::int < ${limit}::smallint`,
   )
+  if (await hasCitus(owner))
+    await owner.query('delete from keys.installation_key where kek_version < $1', [version])
 }
 
 const AT_ONCE = 5000
@@ -56,5 +59,7 @@ export async function rewrapNext({ tx, keystore }: KeyAct, after: string | null)
         ${changed.map(({ next }) => next.wrapped)}::bytea[], ${changed.map(({ next }) => next.kek_version)}::smallint[])
         as n (subject_id, kode_kabkota, wrapped, kek_version)
       where k.subject_id = n.subject_id and k.kode_kabkota = n.kode_kabkota`.execute(tx)
+  // The installation's key has the lowest id.
+  if (after === null) await copyInstallationKey(tx)
   return { last: rows.length < AT_ONCE ? null : (rows.at(-1)?.subject_id ?? null), jumlah: changed.length }
 }

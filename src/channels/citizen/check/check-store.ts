@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type pg from 'pg'
+import { outageOf } from '../../../platform/db/outage.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
 import type { CheckQuestion } from './check.ts'
@@ -14,6 +16,7 @@ interface Waiting {
   isFirstName: boolean
   resolve: (terdaftar: boolean) => void
   reject: (error: unknown) => void
+  isRepeated?: true
 }
 
 /**
@@ -39,6 +42,7 @@ export class StatusCheck {
 
   /** With `isFirstName`, the typed name may be only the first word of the person's name. */
   ask(tanya: CheckQuestion, isFirstName = false): Promise<boolean> {
+    if (outageOf(this.#pool).isAway(tanya.kode_desa)) return Promise.reject(new Problem('gangguan'))
     return new Promise((resolve, reject) => {
       this.#waiting.push({ tanya, isFirstName, resolve, reject })
       this.#send()
@@ -61,7 +65,13 @@ export class StatusCheck {
       const terdaftar = await this.#look(batch)
       void due.then(() => batch.forEach(({ resolve }, at) => resolve(terdaftar[at] === true)))
     } catch (error) {
-      for (const { reject } of batch) reject(error)
+      // One worker of a cluster is down. Who is asked again depends on the regency alone, never on the person.
+      const outage = outageOf(this.#pool)
+      const isPartial = await outage.explains(error)
+      for (const one of batch)
+        if (isPartial && !one.isRepeated && !outage.isAway(one.tanya.kode_desa))
+          this.#waiting.push({ ...one, isRepeated: true })
+        else one.reject(error)
     }
   }
 

@@ -1,3 +1,6 @@
+import { isKnownCitus } from '../../../platform/db/citus.ts'
+import { outageOf } from '../../../platform/db/outage.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import { isServed } from '../../../platform/db/layanan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
@@ -34,11 +37,17 @@ export interface FormSpec {
   send(act: Act, list: readonly FilledForm[]): Promise<readonly Receipt[]>
 }
 
+/** `isAway`: the worker that holds the form's regency is down. */
+interface Sent {
+  receipt: Receipt | null
+  isAway: boolean
+}
+
 /** The life of a form: created, saved with each answer, sent once. */
 export class Form {
   readonly spec: FormSpec
   readonly #deps: ActDeps
-  readonly #sender: BatchSender<string, { receipt: Receipt | null }>
+  readonly #sender: BatchSender<string, Sent>
 
   constructor(deps: ActDeps, spec: FormSpec) {
     this.#deps = deps
@@ -85,10 +94,12 @@ export class Form {
 
   /**
    * Sends the form. The receipt is returned after the commit. Idempotent: sending again gives the same case and the
-   * same receipt. Null when an answer is missing, or the form is gone.
+   * same receipt. Null when an answer is missing, or the form is gone. Problem: isian.terganggu.
    */
   async send(code: string): Promise<Receipt | null> {
-    return (await this.#sender.send(code)).receipt
+    const { receipt, isAway } = await this.#sender.send(code)
+    if (isAway) throw new Problem('isian.terganggu')
+    return receipt
   }
 
   /** The log's signed promise for the ticket of a sent form. */
@@ -96,13 +107,37 @@ export class Form {
     return promiseTicket(this.#deps, tiket)
   }
 
-  async #sendAll(codes: readonly string[]): Promise<{ receipt: Receipt | null }[]> {
+  async #sendAll(codes: readonly string[]): Promise<Sent[]> {
     const known = await runAct(this.#deps, NOWHERE, (act) =>
       findDrafts(act, this.spec.kind, [...new Set(codes)]),
     )
-    const sent = await this.#sendDue(known.filter(({ receipt }) => receipt === null))
+    const due = known.filter(({ receipt }) => receipt === null)
+    const { sent, away } = isKnownCitus()
+      ? await this.#sendApart(due)
+      : { sent: await this.#sendDue(due), away: [] }
     const all = new Map([...known, ...sent].map((draft) => [draft.code, draft.receipt]))
-    return codes.map((code) => ({ receipt: all.get(code) ?? null }))
+    return codes.map((code) => ({
+      receipt: all.get(code) ?? null,
+      isAway: away.some((one) => one.code === code),
+    }))
+  }
+
+  /** On a cluster each regency has a transaction of its own, which needs no other worker than its own. */
+  async #sendApart(due: readonly Draft[]): Promise<{ sent: Draft[]; away: Draft[] }> {
+    const outage = outageOf(this.#deps.db.publik)
+    const [sent, away]: [Draft[], Draft[]] = [[], []]
+    const byRegency = Map.groupBy(due, ({ answers }) => this.spec.desaOf(answers).slice(0, 4))
+    const tries = [...byRegency].map(async ([kode_kabkota, drafts]) => {
+      try {
+        if (outage.isAway(kode_kabkota)) away.push(...drafts)
+        else sent.push(...(await this.#sendDue(drafts)))
+      } catch (error) {
+        if (!(await outage.explains(error)) || !outage.isAway(kode_kabkota)) throw error
+        away.push(...drafts)
+      }
+    })
+    for (const one of await Promise.allSettled(tries)) if (one.status === 'rejected') throw one.reason
+    return { sent, away }
   }
 
   /**

@@ -26,6 +26,11 @@ export const general = {
     pesan: 'Layanan ini terlalu sering dibuka dari sambungan internet ini.',
     langkah: 'Tunggu beberapa menit, atau datang ke kantor desa.',
   },
+  'isian.terganggu': {
+    status: 503,
+    pesan: 'Layanan untuk kabupaten atau kota ini sedang terganggu. Anda belum mendapat tiket.',
+    langkah: 'Jawaban Anda tetap tersimpan. Kirim lagi nanti. Jika mendesak, datang ke kantor desa.',
+  },
   gangguan: {
     status: 503,
     pesan: 'Layanan sedang terganggu.',
