@@ -79,6 +79,23 @@ export const OPERATOR_COMMANDS: readonly Command[] = [
     load: () => import('../format1/command-konversi.ts'),
   },
   {
+    nama: 'klaster tambah',
+    ringkas:
+      'Tambahkan simpul pada klaster Citus, dan pindahkan sebagian wilayah ke sana selagi situs melayani.',
+    argumen: ['HOST:PORTA...'],
+    load: () => import('./command-klaster-tambah.ts'),
+  },
+  {
+    nama: 'klaster ratakan',
+    ringkas: 'Bagi lagi wilayah di antara simpul, atau teruskan pemindahan yang terputus.',
+    load: () => import('./command-klaster-ratakan.ts'),
+  },
+  {
+    nama: 'klaster keadaan',
+    ringkas: 'Simpul mana yang menjawab, dan wilayah mana yang terganggu.',
+    load: () => import('./command-klaster-keadaan.ts'),
+  },
+  {
     nama: 'siaga ikuti',
     ringkas: 'Jadikan mesin ini siaga: setiap kiriman tersimpan juga di sini sebelum dijawab.',
     argumen: ['HOST:PORTA'],

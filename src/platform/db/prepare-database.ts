@@ -1,10 +1,11 @@
 import pg from 'pg'
 import { explainPooler, requireOwnSessions } from './check-pooler.ts'
+import { hasCitus, knowsLogins, listWorkers, storeLogins, urlInDatabase, urlOnNode } from './cluster-nodes.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { installJobs } from './install-jobs.ts'
 import { type Migration, migrate } from './migrate.ts'
 import { refuseFormat1 } from './old-format.ts'
-import { ensureRoles, nameRoles, type Role, rolePrefix, ROLES } from './roles.ts'
+import { ensureRoles, nameRoles, type Role, type RolePasswords, rolePrefix, ROLES } from './roles.ts'
 
 export interface PrepareOptions {
   /** URL of a role that may create roles and databases, or of the database's owner when the roles already exist. */
@@ -46,10 +47,10 @@ export async function prepareDatabase(options: PrepareOptions): Promise<RoleUrls
   return urls
 }
 
+export type EmptyOptions = Pick<PrepareOptions, 'adminUrl' | 'database' | 'keyDir' | 'prefix'>
+
 /** The roles, and the database without any table if there is none yet. */
-export async function prepareEmpty(
-  options: Pick<PrepareOptions, 'adminUrl' | 'database' | 'keyDir' | 'prefix'>,
-): Promise<RoleUrls> {
+export async function prepareEmpty(options: EmptyOptions): Promise<RoleUrls> {
   const { prefix = rolePrefix(options.database) } = options
   const admin = await connectAdmin(options.adminUrl)
   try {
@@ -65,6 +66,7 @@ export async function prepareEmpty(
     await admin.query('select pg_advisory_lock($1)', [PREPARE_LOCK])
     const passwords = await ensureRoles(admin, options.keyDir, prefix)
     await ensureDatabase(admin, options.adminUrl, options.database, prefix)
+    await prepareCluster(urlInDatabase(options.adminUrl, options.database), passwords, prefix)
     await admin.query('select pg_advisory_unlock($1)', [PREPARE_LOCK])
     return roleUrls((role) => roleUrl(options.adminUrl, role, passwords[role], options.database, prefix))
   } finally {
@@ -168,7 +170,7 @@ async function checkVersion(admin: pg.Client): Promise<void> {
   )
 }
 
-async function ensureDatabase(
+export async function ensureDatabase(
   admin: pg.Client,
   adminUrl: string,
   database: string,
@@ -222,21 +224,37 @@ async function giveToOwner(inside: pg.Client, prefix: string): Promise<void> {
   await inside.query(`revoke connect on database ${here[0]?.nama} from public`)
   await inside.query(`grant connect on database ${here[0]?.nama} to ${serving.join()}`)
   await inside.query(`alter schema public owner to ${owner}`)
-  await prepareCluster(inside, [owner, ...serving])
+  if (await hasCitus(inside)) await giveToOwnerOnWorkers(inside, owner)
 }
 
-/** Additional settings for a Citus cluster. */
-async function prepareCluster(inside: pg.Client, [owner, ...serving]: readonly string[]): Promise<void> {
-  const { rowCount } = await inside.query(`select from pg_extension where extname = 'citus'`)
-  if (!rowCount) return
-  // By default, updating a reference table locks the whole table, which needs more rights than these roles have. Row
-  // locks are enough.
-  for (const role of serving)
-    await inside.query(`alter role ${role} set citus.all_modifications_commutative = on`)
+async function giveToOwnerOnWorkers(inside: pg.Client, owner: string): Promise<void> {
   // Citus copies grants to each machine, but not the owner of a schema.
   const { rows } = await inside.query<{ success: boolean; result: string }>(
     'select success, result from run_command_on_workers($1)',
     [`alter schema public owner to ${owner}`],
   )
   for (const { success, result } of rows) if (!success) throw new Error(result)
+}
+
+/** Additional settings for a Citus cluster. When they are in place, no worker is asked: one may be down. */
+async function prepareCluster(adminUrl: string, passwords: RolePasswords, prefix: string): Promise<void> {
+  await withClient(adminUrl, async (inside) => {
+    if (!(await hasCitus(inside))) return
+    // By default, updating a reference table locks the whole table, which needs more rights than these roles have. Row
+    // locks are enough.
+    const { rows } = await inside.query<{ rolname: string }>(
+      `select rolname from pg_roles where rolname = any ($1)
+         and 'citus.all_modifications_commutative=on' <> all (coalesce(rolconfig, '{}'))`,
+      [ROLES.slice(1).map((role) => nameRoles(role, prefix))],
+    )
+    for (const { rolname } of rows)
+      await inside.query(`alter role ${rolname} set citus.all_modifications_commutative = on`)
+    if (!inside.password) return // the machines trust each other
+    const logins = Object.fromEntries(ROLES.map((role) => [nameRoles(role, prefix), passwords[role]]))
+    logins[inside.user ?? ''] = inside.password
+    if (await knowsLogins(inside, logins)) return
+    for (const node of await listWorkers(inside))
+      await withClient(urlOnNode(adminUrl, node), (worker) => storeLogins(worker, logins))
+    await storeLogins(inside, logins)
+  })
 }
