@@ -20,7 +20,7 @@ import { FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { joinJobs } from './join-features.ts'
 import { openModelIndividu } from './model-individu.ts'
-import { openServer, type Setara } from './setara.ts'
+import { openServer, readOwnMigrations, type Setara } from './setara.ts'
 import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 
@@ -67,7 +67,11 @@ export function createBackupJob({ config, urls }: Pick<Setara, 'config' | 'urls'
       if (!(await isTrialDue(ownerUrl))) return
       const server = await openServer(config)
       try {
-        await tryCadangan(made, ownerUrl, { ...server, keyDir: keyDir(config) })
+        await tryCadangan(made, ownerUrl, {
+          ...server,
+          keyDir: keyDir(config),
+          migrations: readOwnMigrations(),
+        })
       } finally {
         await server.close()
       }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { startEmbedded } from '../../platform/db/embedded.ts'
-import { readMigrations } from '../../platform/db/migrate.ts'
+import { type Migration, readMigrations } from '../../platform/db/migrate.ts'
 import { type Database, openDatabase } from '../../platform/db/pool.ts'
 import {
   prepareDatabase,
@@ -44,7 +44,7 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
       database: server.database,
       keyDir: keyDir(config),
       purpose,
-      migrations: readMigrations(join(root, 'migrations')),
+      migrations: readOwnMigrations(),
       loadReference,
     })
     if (config.database_url !== '') await warnOfServerLog(urls.setara_migrasi, log)
@@ -63,6 +63,10 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
     await server.close()
     throw error
   }
+}
+
+export function readOwnMigrations(): Migration[] {
+  return readMigrations(join(root, 'migrations'))
 }
 
 async function findPurpose(db: Database): Promise<Purpose> {

@@ -10,7 +10,7 @@ import { prepareEmpty } from '../../platform/db/prepare-database.ts'
 import type { CommandInput } from './command.ts'
 import { keyDir, planCadangan } from '../settings/config.ts'
 import { readNamedFile } from './option.ts'
-import { openServer, openSetara } from '../assembly/setara.ts'
+import { openServer, openSetara, readOwnMigrations } from '../assembly/setara.ts'
 import { adoptSettings } from '../settings/settings-file.ts'
 import { openTerminal } from '../adapters/terminal.ts'
 import { writeCommand } from './write-command.ts'
@@ -37,7 +37,11 @@ export async function run({ config, options, arguments: files }: CommandInput): 
         `Tulis nama yang sama pada akhir DATABASE_URL: .../${basis_data}. Belum ada yang diubah.`,
       )
     const urls = await prepareEmpty({ ...server, keyDir: keyDir(config) })
-    await restoreCadangan(pair, planCadangan(config, urls.setara_migrasi))
+    await restoreCadangan(pair, {
+      ...planCadangan(config, urls.setara_migrasi),
+      adminUrl: server.adminUrl,
+      migrations: readOwnMigrations(),
+    })
     // opens it as the site does: newer migrations are applied, and the keys must fit
     const setara = await openSetara(config)
     await setara.close()

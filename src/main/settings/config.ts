@@ -300,7 +300,7 @@ export function planCadangan(config: Config, ownerUrl: string): BackupPlan {
   }
   const home = config.data
   const [settings, program] = [settingsIn(home), ownPrograms(home)]
-  return { home, ownerUrl, keyDir: keyDir(config), settings, program, folders }
+  return { home, ownerUrl, adminUrl: config.database_url, keyDir: keyDir(config), settings, program, folders }
 }
 
 /** The settings as a Markdown document. */

@@ -10,11 +10,17 @@ export async function countRows(
      where relnamespace = $1::regnamespace and relkind = 'r' and relpersistence = 'p' order by relname`,
     [schema],
   )
-  const counts = tables.map(
-    ({ nama }) =>
-      `select ${pg.escapeLiteral(nama)} as nama, count(*)::float8 as jumlah
-       from ${pg.escapeIdentifier(schema)}.${pg.escapeIdentifier(nama)}`,
+  const counts: Record<string, number> = {}
+  for (const { nama } of tables) {
+    const jumlah = await countTable(client, schema, nama)
+    if (jumlah > 0) counts[nama] = jumlah
+  }
+  return counts
+}
+
+export async function countTable(client: pg.Client, schema: string, table: string): Promise<number> {
+  const { rows } = await client.query<{ jumlah: number }>(
+    `select count(*)::float8 as jumlah from ${pg.escapeIdentifier(schema)}.${pg.escapeIdentifier(table)}`,
   )
-  const { rows } = await client.query<{ nama: string; jumlah: number }>(counts.join(' union all '))
-  return Object.fromEntries(rows.filter(({ jumlah }) => jumlah > 0).map(({ nama, jumlah }) => [nama, jumlah]))
+  return rows[0]?.jumlah ?? 0
 }

@@ -2,23 +2,24 @@ import type { KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type pg from 'pg'
 import { LaunchProblem } from '../db/launch-problem.ts'
-import { withClient } from '../db/prepare-database.ts'
 import { hasKeyFiles } from '../keys/key-file.ts'
 import { openKeystore } from '../keys/keys.ts'
 import type { FileKey } from './age.ts'
 import type { Entry } from './bundle.ts'
-import { countRows } from './count-rows.ts'
 import { cutChunks } from './cut-chunks.ts'
 import { DUMP, KEY_FILE, type Keterangan, packKeterangan, PROGRAM, SETTINGS_FILE } from './keterangan.ts'
+import { holdMoment } from './moment.ts'
+import type { Dump, Moment } from './snapshot.ts'
 import { startTool } from './pg-tool.ts'
-import { type Opened, type Pair, readSealed, restoreDump, writeSealed } from './sealed-file.ts'
+import { type Opened, type Pair, readSealed, restoreDump, splitDumps, writeSealed } from './sealed-file.ts'
 
 /** Everything that belongs to an installation. */
 export interface Register {
   /** Connects as the owner of the tables. */
   ownerUrl: string
+  /** Connects as the superuser. Only a cluster needs it. */
+  adminUrl?: string
   keyDir: string
   /** The file with its settings, if it has one. */
   settings?: string
@@ -56,23 +57,18 @@ export async function createCadangan(
       `Folder kunci ${register.keyDir} kosong.`,
       'Kembalikan folder itu dulu: npm run setara -- kunci pulihkan BERKAS.kunci',
     )
-  return withClient(register.ownerUrl, async (client) => {
-    // This transaction stays open until both files are written, so that both show its moment.
-    await client.query('begin isolation level repeatable read read only')
-    await client.query('set local idle_in_transaction_session_timeout = 0')
-    const about = await describeRegister(client, register.keyDir)
-    const { rows } = await client.query<{ snapshot: string }>('select pg_export_snapshot() as snapshot')
-    const snapshot = `--snapshot=${rows[0]?.snapshot}`
-    const write = async (said: Keterangan, entriesOf: typeof keyEntries): Promise<Opened> => {
-      const dir = folders[said.isi]
+  return holdMoment(register, async (moment) => {
+    const write = async (isi: keyof BackupFolders, entriesOf: typeof keyEntries): Promise<Opened> => {
+      const about = await describeRegister(moment, isi, register.keyDir)
+      const dir = folders[isi]
       mkdirSync(dir, { recursive: true, mode: 0o700 })
-      const path = join(dir, nameCadangan(about.per, said.isi))
-      const fileKey = await writeChecked(path, recipient, entriesOf(register, said, snapshot))
-      return { path, fileKey, about: said }
+      const path = join(dir, nameCadangan(about.per, isi))
+      const fileKey = await writeChecked(path, recipient, entriesOf(register, about, moment.dumps(isi)))
+      return { path, fileKey, about }
     }
-    const kunci = await write(await about.of('kunci'), keyEntries)
-    const data = await write(await about.of('data'), dataEntries)
-    return { per: about.per, data, kunci, ukuran: (await stat(data.path)).size }
+    const kunci = await write('kunci', keyEntries)
+    const data = await write('data', dataEntries)
+    return { per: moment.about.per, data, kunci, ukuran: (await stat(data.path)).size }
   })
 }
 
@@ -81,26 +77,15 @@ export function nameCadangan(per: string, isi: keyof BackupFolders): string {
   return `setara-${per.slice(0, 19).replaceAll(':', '')}Z.${isi}`
 }
 
-async function describeRegister(client: pg.Client, keyDir: string) {
-  if ((await client.query(`select from pg_extension where extname = 'citus'`)).rowCount)
-    throw new LaunchProblem(
-      'Basis data ini tersebar di beberapa mesin (Citus). Perintah ini hanya mencadangkan satu server.',
-      'Cadangkan tiap mesinnya dengan pg_basebackup, dan folder kunci di tempat lain.',
-    )
-  const { rows } = await client.query<{ per: Date; basis_data: string }>(
-    'select now() as per, current_database() as basis_data',
-  )
-  const [row] = rows
-  if (!row) throw new Error('no moment')
-  const per = row.per.toISOString()
+async function describeRegister(
+  moment: Moment,
+  isi: keyof BackupFolders,
+  keyDir: string,
+): Promise<Keterangan> {
   // Keys with a number are replaced from time to time.
   const lasting = [...openKeystore(keyDir).fingerprints()].filter(([name]) => !/-\d+$/.test(name))
   const sidik_kunci = Object.fromEntries(lasting.map(([name, sidik]) => [name, sidik.toString('hex')]))
-  const of = async (isi: keyof BackupFolders): Promise<Keterangan> => {
-    const jumlah = await countRows(client, isi === 'data' ? 'public' : 'keys')
-    return { versi: 1, isi, per, basis_data: row.basis_data, sidik_kunci, jumlah }
-  }
-  return { per, of }
+  return { ...moment.about, isi, sidik_kunci, jumlah: await moment.count(isi) }
 }
 
 async function writeChecked(
@@ -112,7 +97,8 @@ async function writeChecked(
   await rm(draft, { force: true })
   try {
     const fileKey = await writeSealed(draft, recipient, entries)
-    await restoreDump(readSealed(draft, fileKey), null, async () => {})
+    for await (const dump of splitDumps(readSealed(draft, fileKey), async () => {}))
+      await restoreDump(dump, null, async () => {})
     await rename(draft, path)
     return fileKey
   } catch (error) {
@@ -122,32 +108,32 @@ async function writeChecked(
 }
 
 async function* keyEntries(
-  { ownerUrl, keyDir, settings = '' }: Register,
+  { keyDir, settings = '' }: Register,
   about: Keterangan,
-  snapshot: string,
+  dumps: readonly Dump[],
 ): AsyncGenerator<Entry> {
   yield packKeterangan(about)
   if (existsSync(settings)) yield { nama: SETTINGS_FILE, isi: readFileSync(settings) }
   yield { nama: KEY_FILE, isi: readFileSync(join(keyDir, 'induk')) }
-  yield* dumpEntries(ownerUrl, [snapshot, '--data-only', '--schema=keys'])
+  for (const dump of dumps) yield* dumpEntries(dump)
 }
 
 async function* dataEntries(
-  { ownerUrl, program }: Register,
+  { program }: Register,
   about: Keterangan,
-  snapshot: string,
+  dumps: readonly Dump[],
 ): AsyncGenerator<Entry> {
   yield packKeterangan(about)
   for (const file of existsSync(program) ? readdirSync(program, { withFileTypes: true }) : [])
     if (file.isFile()) yield { nama: `${PROGRAM}${file.name}`, isi: readFileSync(join(program, file.name)) }
-  yield* dumpEntries(ownerUrl, [snapshot, '--exclude-table-data=keys.*', '--no-unlogged-table-data'])
+  for (const dump of dumps) yield* dumpEntries(dump)
 }
 
-async function* dumpEntries(ownerUrl: string, args: readonly string[]): AsyncGenerator<Entry> {
-  const { child, ended } = await startTool('pg_dump', ownerUrl, ['--format=custom', '--compress=1', ...args])
+async function* dumpEntries({ url, args, folder }: Dump): AsyncGenerator<Entry> {
+  const { child, ended } = await startTool('pg_dump', url, ['--format=custom', '--compress=1', ...args])
   ended.catch(() => {}) // awaited below
   let n = 0
   for await (const isi of cutChunks(child.stdout, PART_BYTES))
-    yield { nama: `${DUMP}${String(n++).padStart(6, '0')}`, isi }
+    yield { nama: `${DUMP}${folder}${String(n++).padStart(6, '0')}`, isi }
   await ended
 }

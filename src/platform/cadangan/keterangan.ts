@@ -2,7 +2,8 @@ import type { Entry } from './bundle.ts'
 
 /** What a backup file says about itself. It is the first entry of each. */
 export interface Keterangan {
-  versi: 1
+  /** 2: of a cluster, with rows only, and one dump for each machine. */
+  versi: 1 | 2
   isi: 'data' | 'kunci'
   /** The moment that it shows. The two files of one backup show the same. */
   per: string
@@ -10,6 +11,8 @@ export interface Keterangan {
   basis_data: string
   /** Fingerprints of the keys that never change. They tell two registers apart. */
   sidik_kunci: Readonly<Record<string, string>>
+  /** Of a cluster: the name of this moment in the write-ahead log of each machine. */
+  titik_pulih?: string
   /** Rows by table. */
   jumlah: Readonly<Record<string, number>>
 }
@@ -31,7 +34,7 @@ export function packKeterangan(keterangan: Keterangan): Entry {
 export function readKeterangan({ nama, isi }: Entry): Keterangan | null {
   if (nama !== KETERANGAN) return null
   const read: Keterangan = JSON.parse(isi.toString('utf8'))
-  return read.versi === 1 ? read : null
+  return read.versi === 1 || read.versi === 2 ? read : null
 }
 
 /**

@@ -6,15 +6,15 @@ import { findPostgres } from '../db/find-postgres.mjs'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 
-type Tool = 'pg_dump' | 'pg_restore'
+type Tool = 'pg_dump' | 'pg_restore' | 'psql'
 
 /**
  * Starts a tool of PostgreSQL, connected with `url` unless it is null. `ended` rejects with a LaunchProblem when it
  * fails.
  */
 export async function startTool(tool: Tool, url: string | null, args: readonly string[]) {
-  // A newer tool writes settings that an older server refuses.
-  const major = url === null ? undefined : await readMajor(url)
+  // A newer tool writes settings that an older server refuses. psql must know what the newest pg_restore prints.
+  const major = url === null || tool === 'psql' ? undefined : await readMajor(url)
   const secret = url === null ? null : hidePassword(url)
   const target = secret ? [`--dbname=${secret.url}`] : []
   const child = spawn(join(findPostgres(major)?.bin ?? '', tool), [...target, ...args])
@@ -41,7 +41,8 @@ function hidePassword(text: string) {
   const password = decodeURIComponent(url.password).replace(/[\\:]/g, '\\$&')
   writeFileSync(passfile, `*:*:*:*:${password}\n`, { mode: 0o600 })
   url.password = ''
-  url.searchParams.set('passfile', passfile)
+  // Not by searchParams: that writes each space as +, which PostgreSQL's tools take literally.
+  url.search += `${url.search ? '&' : ''}passfile=${encodeURIComponent(passfile)}`
   return { url: url.href, forget: () => rmSync(dir, { recursive: true, force: true }) }
 }
 

@@ -4,13 +4,16 @@ import { rm } from 'node:fs/promises'
 import { userInfo } from 'node:os'
 import { basename, join } from 'node:path'
 import type pg from 'pg'
+import { hasCitus } from '../db/cluster-nodes.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 import { hasKeyFiles } from '../keys/key-file.ts'
 import { openKeystore, type WrappedKey } from '../keys/keys.ts'
+import type { Entry } from './bundle.ts'
 import { countRows } from './count-rows.ts'
 import type { Register } from './create-cadangan.ts'
 import { findMisfit, KEY_FILE, type Keterangan, PROGRAM, readKeterangan } from './keterangan.ts'
+import { restoreRows, type RowTarget } from './restore-rows.ts'
 import { type Opened, openSealed, type Pair, readSealed, restoreDump } from './sealed-file.ts'
 
 const NOTHING_CHANGED = 'Belum ada yang diubah.'
@@ -65,7 +68,7 @@ async function openFile(path: string, identity: KeyObject): Promise<Opened> {
 }
 
 /** Where a backup is restored to. */
-type Target = Pick<Register, 'ownerUrl' | 'keyDir' | 'program'>
+type Target = Pick<Register, 'keyDir' | 'program'> & RowTarget
 
 /**
  * Fills an empty installation from a backup, compares the number of rows of each table, and opens keys of people. When
@@ -73,6 +76,12 @@ type Target = Pick<Register, 'ownerUrl' | 'keyDir' | 'program'>
  */
 export async function restoreCadangan({ data, kunci }: Pair, target: Target): Promise<void> {
   const { ownerUrl, keyDir, program } = target
+  const writeFile = async ({ nama, isi }: Entry) => {
+    if (nama === KEY_FILE) writeKeys(keyDir, isi)
+    if (!nama.startsWith(PROGRAM)) return
+    mkdirSync(program, { recursive: true })
+    writeFileSync(join(program, basename(nama)), isi)
+  }
   await withClient(ownerUrl, async (owner) => {
     const { rows } = await owner.query<{ isi: boolean }>(
       `select exists (select from pg_class where relkind in ('r', 'p')
@@ -84,14 +93,11 @@ export async function restoreCadangan({ data, kunci }: Pair, target: Target): Pr
         `Pakai SETARA_DATA yang baru, dan dengan DATABASE_URL basis data yang baru. ${NOTHING_CHANGED}`,
       )
     try {
-      await restoreDump(readSealed(data.path, data.fileKey), ownerUrl, async ({ nama, isi }) => {
-        if (!nama.startsWith(PROGRAM)) return
-        mkdirSync(program, { recursive: true })
-        writeFileSync(join(program, basename(nama)), isi)
-      })
-      await restoreDump(readSealed(kunci.path, kunci.fileKey), ownerUrl, async (entry) => {
-        if (entry.nama === KEY_FILE) writeKeys(keyDir, entry.isi)
-      })
+      if (data.about.versi === 2 || kunci.about.versi === 2 || (await hasCitus(owner)))
+        await restoreRows({ data, kunci }, owner, target, writeFile)
+      else
+        for (const { path, fileKey } of [data, kunci])
+          await restoreDump(readSealed(path, fileKey), ownerUrl, writeFile)
       compare(data.about.jumlah, await countRows(owner, 'public'))
       compare(kunci.about.jumlah, await countRows(owner, 'keys'))
       await openSample(owner, keyDir)

@@ -1,6 +1,8 @@
 import type { KeyObject } from 'node:crypto'
 import { createReadStream, createWriteStream } from 'node:fs'
 import { open } from 'node:fs/promises'
+import { posix } from 'node:path'
+import type { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { createHeader, decryptChunks, encryptChunks, type FileKey, HEAD_BYTES, openHeader } from './age.ts'
@@ -20,8 +22,6 @@ export interface Pair {
   data: Opened
   kunci: Opened
 }
-
-const PIPE_CLOSED = ['EPIPE', 'ECONNRESET', 'ERR_STREAM_PREMATURE_CLOSE']
 
 /** Writes entries to a new file that only the owner of `recipient` can open. Returns the key to check this file. */
 export async function writeSealed(
@@ -78,6 +78,28 @@ export async function readText(
 }
 
 /**
+ * The dumps in a file, each as its entries: one, or one for each machine of a cluster. Read each to its end before
+ * the next. All other entries go to `onOther`.
+ */
+export async function* splitDumps(
+  entries: AsyncIterable<Entry>,
+  onOther: (entry: Entry) => Promise<void>,
+): AsyncGenerator<AsyncGenerator<Entry>> {
+  const source = entries[Symbol.asyncIterator]()
+  let next = await source.next()
+  async function* within(folder: string): AsyncGenerator<Entry> {
+    for (; !next.done && posix.dirname(next.value.nama) === folder; next = await source.next())
+      yield next.value
+  }
+  while (!next.done)
+    if (next.value.nama.startsWith(DUMP)) yield within(posix.dirname(next.value.nama))
+    else {
+      await onOther(next.value)
+      next = await source.next()
+    }
+}
+
+/**
  * Gives the dump in these entries to pg_restore, and all others to `onOther`. Without `ownerUrl` the dump is only read
  * from its first to its last row.
  */
@@ -94,9 +116,31 @@ export async function restoreDump(
       if (entry.nama.startsWith(DUMP)) yield entry.isi
       else await onOther(entry)
   }
-  const [fed, done] = await Promise.allSettled([pipeline(dump, child.stdin), ended])
-  // When the tool ended early, its own error says why.
-  if (fed.status === 'rejected' && !PIPE_CLOSED.includes(String(fed.reason?.code))) throw fed.reason
-  if (done.status === 'rejected') throw done.reason
-  if (fed.status === 'rejected') throw fed.reason
+  await feedTool(dump(), child.stdin, ended)
+}
+
+/**
+ * Gives a tool its input, and waits for its end. pg_restore may end as soon as it has its last row. The input is still
+ * read to its end, because only that shows that a file is whole.
+ */
+export async function feedTool(
+  input: AsyncIterable<Buffer | string>,
+  stdin: Writable,
+  ended: Promise<void>,
+): Promise<void> {
+  let hasFailed = false
+  const over = ended.catch(() => {
+    hasFailed = true
+  })
+  try {
+    for await (const chunk of input) {
+      if (hasFailed) break
+      // A closed pipe is no error here: the tool's exit code says why it has ended.
+      await new Promise((resolve) => stdin.write(chunk, resolve))
+    }
+  } finally {
+    stdin.end()
+    await over
+  }
+  await ended
 }

@@ -1,6 +1,9 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
+import { addWorkers } from '../db/add-workers.ts'
+import { listWorkers, urlInDatabase, urlOnNode } from '../db/cluster-nodes.ts'
+import type { Migration } from '../db/migrate.ts'
 import { prepareEmpty, withClient } from '../db/prepare-database.ts'
 import { rolePrefix } from '../db/roles.ts'
 import { recordFailure, recordOutcome } from './record-outcome.ts'
@@ -27,6 +30,8 @@ interface Server {
   keyDir: string
   /** Of the roles; the default comes from the name of the database. */
   prefix?: string
+  /** A cluster's tables are made by these. */
+  migrations?: readonly Migration[]
 }
 
 /**
@@ -34,19 +39,31 @@ interface Server {
  * and records the result.
  */
 export async function tryCadangan(pair: Pair, ownerUrl: string, server: Server): Promise<void> {
-  const { adminUrl, database, keyDir, prefix = rolePrefix(database) } = server
+  const { adminUrl, database, keyDir, prefix = rolePrefix(database), migrations = [] } = server
   const scratch = `${database}_coba`
   // The restored keys stay in the key folder, so that a killed program leaves them nowhere else.
   const dir = join(keyDir, 'coba')
   rmSync(dir, { recursive: true, force: true })
-  const drop = () =>
-    withClient(adminUrl, (admin) =>
-      admin.query(`drop database if exists ${pg.escapeIdentifier(scratch)} with (force)`),
-    )
+  const workers = await withClient(ownerUrl, listWorkers)
+  const drop = async () => {
+    for (const url of [adminUrl, ...workers.map((node) => urlOnNode(adminUrl, node))])
+      await withClient(url, (admin) =>
+        admin.query(`drop database if exists ${pg.escapeIdentifier(scratch)} with (force)`),
+      )
+  }
   try {
     await drop()
-    const urls = await prepareEmpty({ adminUrl, database: scratch, keyDir, prefix })
-    await restoreCadangan(pair, { ownerUrl: urls.setara_migrasi, keyDir: dir, program: join(dir, 'program') })
+    const place = { adminUrl, database: scratch, keyDir, prefix }
+    if (workers.length > 0) await addWorkers(place, workers)
+    const urls = await prepareEmpty(place)
+    await restoreCadangan(pair, {
+      ownerUrl: urls.setara_migrasi,
+      adminUrl: urlInDatabase(adminUrl, scratch),
+      migrations,
+      prefix,
+      keyDir: dir,
+      program: join(dir, 'program'),
+    })
     await recordOutcome(ownerUrl, { jenis: 'dicoba', per: pair.data.about.per })
   } catch (error) {
     await recordFailure(ownerUrl, 'dicoba', error)
