@@ -38,7 +38,10 @@ async function isLoaded(owner: pg.Client, days: readonly Day[]): Promise<boolean
      from jendela_hari where perpanjangan_id is null`,
   )
   const [wanted, stored] = [new Set(days.map((day) => day.join(' '))), new Set(rows.map(({ day }) => day))]
-  return [...wanted].every((day) => stored.has(day)) && rows.every(({ day, isAhead }) => !isAhead || wanted.has(day))
+  return (
+    [...wanted].every((day) => stored.has(day)) &&
+    rows.every(({ day, isAhead }) => !isAhead || wanted.has(day))
+  )
 }
 
 function columns(days: readonly Day[]): string[][] {

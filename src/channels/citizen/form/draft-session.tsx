@@ -221,7 +221,8 @@ export class FormPages {
     if (!draft.receipt) return this.#go(request, reply, '/periksa')
     const { tiket, pin } = draft.receipt
     const kode_desa = draft.answers['tempat']?.['kode_desa'] ?? ''
-    const kantor = (await this.#deps.findKantorDesa?.(kode_desa)) ?? null
+    // The ticket is also shown while the worker that holds the office's address is down.
+    const kantor = (await this.#deps.findKantorDesa?.(kode_desa).catch(() => null)) ?? null
     const logged = {
       receipt: await this.#deps.form.promise(tiket),
       alamat: `${request.protocol}://${request.host}`,
