@@ -154,7 +154,7 @@ async function sms(nomor: string, text: string): Promise<string> {
   return response.body
 }
 
-/** From the front page to the page of a correction's form that asks where they live. */
+/** The rest of the form, from the question where they live to the receipt. */
 async function sayWho(nama_lengkap: string): Promise<Ticket> {
   await answer({ cari: DESA })
   await answer({ wilayah: DESA })
@@ -181,7 +181,9 @@ async function askErasure(nama: string): Promise<Ticket> {
   await citizen.sees('Bantuan dan jaminan kesehatan dari negara harus berakhir dulu.')
   await fits('erasure')
   await answer({ paham: 'ya' })
-  return sayWho(nama)
+  const ticket = await sayWho(nama)
+  await citizen.sees('Dua petugas memutuskan.')
+  return ticket
 }
 
 async function giveTicket({ individu_id }: Citizen): Promise<Ticket> {

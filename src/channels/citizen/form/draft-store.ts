@@ -93,9 +93,14 @@ export async function saveReceipts(
 }
 
 /** Keeps what the receipt needs of a sent form: for whom it was, what it asked for, and the village. */
-function keptOf({ answers: { untuk, minta, tempat } }: Draft): Answers {
+function keptOf({ answers: { untuk, minta, keliru, tempat } }: Draft): Answers {
   const { kode_desa = '' } = tempat ?? {}
-  return { ...(untuk && { untuk }), ...(minta && { minta }), tempat: { kode_desa } }
+  return {
+    ...(untuk && { untuk }),
+    ...(minta && { minta }),
+    ...(keliru && { keliru }),
+    tempat: { kode_desa },
+  }
 }
 
 /**

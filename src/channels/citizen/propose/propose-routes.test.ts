@@ -510,7 +510,7 @@ test('health insurance is asked for again without a ticket; a stranger learns no
     const { body } = await openCase(app, receipt)
     pages.push(/<main[\s\S]*<\/main>/.exec(body)?.[0].replace(/value="[^"]*"/g, ''))
   }
-  assert.match(pages[0] ?? '', /Sudah sampai di petugas/)
+  assert.match(pages[0] ?? '', /Sedang diurus/)
   assert.equal(new Set(pages).size, 1, 'insured, asked for already, or not known at all')
   const { rows } = await testDb.owner.query(
     `select i.nama_lengkap from perkara p join individu i using (individu_id)
