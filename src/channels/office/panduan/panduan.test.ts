@@ -39,8 +39,8 @@ test('a link to another procedure opens it, also when it names a heading; other 
   for (const [, href = ''] of links) assert.ok(findLinkedGuide(href), href)
 })
 
-test('a procedure is printed with its lists, tables and pictures; other files are out of reach', () => {
-  for (const name of ['usulan', 'desa']) {
+test('every procedure is printed, with its lists, tables and pictures; other files are out of reach', () => {
+  for (const name of GUIDES) {
     const pdf = printGuide(readGuide(name) ?? [])
     assert.equal(pdf.subarray(0, 5).toString(), '%PDF-')
   }

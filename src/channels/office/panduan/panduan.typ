@@ -15,6 +15,8 @@
   halaman #counter(page).display() dari #counter(page).final().first()
 ]))
 #set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+// the font has no tick
+#show "✓": "tanda centang"
 #set par(justify: false, leading: 0.6em, spacing: 0.8em)
 #set table(stroke: 0.5pt, inset: 5pt)
 #show heading.where(level: 1): set text(size: 17pt)
