@@ -60,7 +60,8 @@ export async function openPerson(act: Act, individu_id: string, keperluan: Keper
 async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
   const { tx, actor } = act
   if (actor.peran === 'sistem') return true
-  if (NEIGHBOURS.includes(actor.peran)) return false
+  // a citizen is in no team, and Citus refuses these subqueries with a null for the officer
+  if (actor.petugas_id === null || NEIGHBOURS.includes(actor.peran)) return false
   const { rows } = await sql`
     select 1 from individu i
     where i.individu_id = any (${records}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${caresFor(act)}
