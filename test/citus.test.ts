@@ -157,12 +157,20 @@ test('a function that takes arguments and reads tables is written in plpgsql', a
   assertNone(functions, 'language sql: its arguments do not reach the other machines')
 })
 
-test('a function whose body is `return ...` or `begin atomic` reads no table: Citus looks for its text', async () => {
+test('a function reads no table when its body is `return ...`, or when a policy or a check calls it', async () => {
+  const own = `p.pronamespace in ('public'::regnamespace, 'keys'::regnamespace)`
   assertNone(
     await ask(`select distinct p.proname as nama from pg_proc p
       join pg_depend d on d.classid = 'pg_proc'::regclass and d.objid = p.oid and d.refclassid = 'pg_class'::regclass
-      where p.prosqlbody is not null and p.pronamespace in ('public'::regnamespace, 'keys'::regnamespace)`),
-    'write it in plpgsql',
+      where p.prosqlbody is not null and ${own}`),
+    'write it in plpgsql: Citus looks for the text of the body',
+  )
+  assertNone(
+    await ask(`select distinct p.proname as nama from pg_proc p
+      join pg_depend d on d.refclassid = 'pg_proc'::regclass and d.refobjid = p.oid
+        and d.classid in ('pg_policy'::regclass, 'pg_constraint'::regclass)
+      where p.prosrc ~* '\\mfrom\\M' and ${own}`),
+    'copy the value into the row, under a foreign key: the machine that holds a row asks no other table',
   )
 })
 

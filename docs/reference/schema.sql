@@ -556,6 +556,7 @@ create table perpanjangan (
   wilayah_tugas text not null,
   waktu timestamptz default jam() not null,
   pencatatan_id uuid,
+  pihak_luar text default case when (peran_sesi() = 'kepala_opd') then 'kementerian' else null end,
   primary key (perpanjangan_id),
   constraint perpanjangan_hari unique (perpanjangan_id, jendela, kode_wilayah, periode, dari, sampai),
   constraint perpanjangan_satu unique (nomor_surat, jendela, periode, kode_wilayah),
@@ -568,6 +569,7 @@ create table perpanjangan (
       and (sampai <= (make_date((left(periode, 4)), ("right"(periode, 2)), 1) + '2 mons'::interval)))),
   constraint perpanjangan_wilayah check (starts_with(case kode_wilayah when '0000' then '' else kode_wilayah end,
       wilayah_tugas)),
+  constraint perpanjangan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null not valid,
   constraint perpanjangan_oleh foreign key (penugasan_id, petugas_id, peran, wilayah_tugas)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah)
 );
@@ -575,7 +577,7 @@ create policy baca on perpanjangan for select using true;
 create policy buat on perpanjangan for insert with check ((peran_sesi() = 'pusdatin')
     and (petugas_id = petugas_sesi()) and baru_saja(waktu));
 create policy catat on perpanjangan for insert with check ((peran_sesi() = 'kepala_opd') and (peran = 'kepala_opd')
-    and (petugas_id = petugas_sesi()) and baru_saja(waktu) and perpanjangan_dicatat()
+    and (petugas_id = petugas_sesi()) and baru_saja(waktu) and (pihak_luar = 'kementerian')
       and dalam_lingkup(kode_wilayah, null));
 grant select on perpanjangan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on perpanjangan to setara_nasional, setara_petugas;
@@ -5850,13 +5852,6 @@ begin
   return true;
 end $$;
 -- may call it: setara_petugas
-
-create or replace function perpanjangan_dicatat()
-    returns boolean language plpgsql stable set search_path to 'pg_catalog', 'public' as $$
-begin
-  return exists (select from pihak_luar where pihak = 'kementerian');
-end $$;
--- may call it: everybody
 
 create or replace function daftarkan_penerima(orang uuid[], kabkota text)
     returns integer language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$

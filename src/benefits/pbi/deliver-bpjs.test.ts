@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { sql } from 'kysely'
+import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createCase, readCase } from '../../../test/support/cases.ts'
 import { askAgain, createAddition, step } from '../../../test/support/pbi.ts'
 import { createPengesahanTest, upload } from '../../../test/support/pengesahan.ts'
@@ -160,14 +160,17 @@ test('an extension that is recorded from its decree opens the days in this regen
 })
 
 test('the database lets no head open a window once the ministry has joined', async () => {
-  const copy = () =>
+  const { rows } =
+    await testDb.owner.query(`select periode, jendela, dari::text, sampai::text, kode_wilayah, penugasan_id,
+    petugas_id, peran, wilayah_tugas, pencatatan_id from perpanjangan limit 1`)
+  const copy = (change = {}) =>
     act(regency, 'hendra', ({ tx }) =>
-      sql`insert into perpanjangan (perpanjangan_id, nomor_surat, periode, jendela, dari, sampai, kode_wilayah, penugasan_id,
-          petugas_id, peran, wilayah_tugas, pencatatan_id)
-        select gen_random_uuid(), ${randomUUID()}, periode, jendela, dari, sampai, kode_wilayah, penugasan_id, petugas_id,
-          peran, wilayah_tugas, pencatatan_id from perpanjangan limit 1`.execute(tx),
+      insertRows(tx, 'perpanjangan', [
+        { ...rows[0], perpanjangan_id: randomUUID(), nomor_surat: randomUUID(), ...change },
+      ]),
     )
   await copy()
   await runWithout(regency, [])
-  await assert.rejects(copy, { code: '42501' })
+  await assert.rejects(copy(), { constraint: 'perpanjangan_luar' })
+  await assert.rejects(copy({ pihak_luar: null }), { code: '42501' })
 })

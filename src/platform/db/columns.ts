@@ -1813,6 +1813,7 @@ export const COLUMNS = {
     wilayah_tugas: 'text',
     waktu: 'timestamp with time zone',
     pencatatan_id: 'uuid',
+    pihak_luar: 'text',
   },
   persetujuan: {
     perkara_id: 'uuid',

@@ -1966,6 +1966,7 @@ export interface Perpanjangan {
   wilayah_tugas: string
   waktu: Generated<Date>
   pencatatan_id: string | null
+  pihak_luar: Generated<string | null>
 }
 
 export interface Persetujuan {

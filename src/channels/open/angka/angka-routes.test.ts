@@ -50,7 +50,7 @@ test('a month that has not ended is not counted, neither by the job nor by a dir
   }
   await assert.rejects(insert('2026-11', 10), { code: '42501' })
   await insert('2026-10', 10)()
-  await assert.rejects(insert('2026-10', 9), { constraint: 'angka_puluhan' })
+  await assert.rejects(insert('2026-10', 9), /constraint "angka_puluhan/)
 })
 
 test('when the month has ended it is counted once; the page of the only regency says so', async () => {
