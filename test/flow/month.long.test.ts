@@ -10,6 +10,7 @@ import type { DemoNotes } from '../../src/main/demo/demo-notes.ts'
 import { STORIES } from '../../src/demo/simulasi/month/stage.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../src/intake/usulan/alasan.ts'
 import { API, type Daftar, type Ponsel } from '../../src/channels/lapangan/protocol.ts'
+import { crawl } from '../support/crawl.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
@@ -24,13 +25,14 @@ let testDb: TestDatabase
 let played: DemoNotes
 let early = ''
 let app: FastifyInstance
+let routes: readonly string[] = []
 let end = async () => {}
 before(async () => {
   testDb = await createTestDatabase()
-  const { app: made, whole } = createWholeApp(await createRegency(testDb), 'contoh')
-  app = made
+  const made = createWholeApp(await createRegency(testDb), 'contoh')
+  ;({ app, routes } = made)
   const address = await app.listen({ host: '127.0.0.1', port: 0 })
-  const demo: Demo = await startDemo(whole, address, PLAN, () => {})
+  const demo: Demo = await startDemo(made.whole, address, PLAN, () => {})
   early = await enterEarly()
   end = async () => {
     await demo.stop()
@@ -130,9 +132,10 @@ test('each story has come to its end', async () => {
 
 test("the history adds up: each month's register has grown by those who were approved, as far as rounding tells", async () => {
   const { rows } = await testDb.owner.query<{ lebih: number | null }>(`
+    with a as materialized (select * from angka where length(kode_wilayah) = 4)
     select t.jumlah - lag(t.jumlah) over (partition by t.kode_wilayah order by t.periode) - coalesce(d.jumlah, 0) as lebih
-    from angka t left join angka d on (d.periode, d.kode_wilayah, d.hal) = (t.periode, t.kode_wilayah, 'ditetapkan')
-    where t.hal = 'terdaftar' and length(t.kode_wilayah) = 4`)
+    from a t left join a d on (d.periode, d.kode_wilayah, d.hal) = (t.periode, t.kode_wilayah, 'ditetapkan')
+    where t.hal = 'terdaftar'`)
   const gaps = rows.flatMap(({ lebih }) => lebih ?? [])
   assert.equal(gaps.length, 4 * 11)
   assert.ok(
@@ -264,3 +267,28 @@ test('a verifikator finds a normal day: many cases, most of them new and in time
   const { jumlah = 0, terlambat = 0 } = rows[0] ?? {}
   assert.ok(jumlah >= 12 && terlambat * 4 <= jumlah, `${terlambat} of ${jumlah} are late`)
 })
+
+// With a register behind them the pages' statements really run, which is what a cluster may refuse.
+for (const peran of ['publik', ...PERAN_PETUGAS])
+  test(`${peran}: no page fails, nor any that it links to`, async () => {
+    const isPublic = peran === 'publik'
+    const pages = routes.flatMap((route) => /^GET (?!\/(?:en|jv|su)\b)([^:*]+)$/.exec(route)?.[1] ?? [])
+    const own = pages.filter((path) => /^\/(petugas|api\/v1)\b/.test(path) !== isPublic)
+    const { rows: cases } = await testDb.owner.query<{ id: string }>(
+      // a verifikator may open every case
+      `select min(perkara_id::text) as id from perkara where kode_kabkota = '3201'
+       group by jenis ${peran === 'verifikator' ? ', status' : ''}`,
+    )
+    const [cookie] = isPublic ? [] : (await app.inject(doorOf(peran))).cookies
+    const visits = cookie
+      ? await crawl(app, [...own, ...cases.map(({ id }) => `/petugas/kasus/${id}`)], {
+          cookies: { petugas: cookie.value },
+          within: /^\/petugas\b/,
+        })
+      : await crawl(app, own, { cookies: {}, within: /^\/(?!petugas|coba)/ })
+    assert.ok(
+      visits.some(({ url, statusCode }) => url === (isPublic ? '/' : '/petugas') && statusCode === 200),
+    )
+    const failed = visits.flatMap(({ url, statusCode }) => (statusCode >= 500 ? url : []))
+    assert.deepEqual(failed, [])
+  })

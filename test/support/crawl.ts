@@ -1,0 +1,59 @@
+import type { FastifyInstance } from 'fastify'
+
+interface Visitor {
+  cookies: Readonly<Record<string, string>>
+  /** The links that are followed. */
+  within: RegExp
+}
+
+interface Visit {
+  url: string
+  statusCode: number
+  links: string[]
+}
+
+const AT_ONCE = 3
+/** What asks no database: files of the program, the handbook. And the same pages in other languages. */
+const ASIDE = /^\/(en|jv|su|petugas\/panduan)(\/|$)|\.(css|js|png|svg|ico|woff2|webmanifest|mp3|ogg)$/
+
+/** Opens these addresses, and of the links that they lead to one of each shape. Tells how each answered. */
+export async function crawl(
+  app: FastifyInstance,
+  starts: readonly string[],
+  visitor: Visitor,
+): Promise<Visit[]> {
+  const waiting = [...starts]
+  const shapes = new Set(starts.map(shapeOf))
+  const visits: Visit[] = []
+  while (waiting.length > 0) {
+    const next = await Promise.all(waiting.splice(0, AT_ONCE).map((url) => visit(app, url, visitor)))
+    visits.push(...next)
+    for (const link of next.flatMap(({ links }) => links)) {
+      if (!visitor.within.test(link) || ASIDE.test(link) || shapes.has(shapeOf(link))) continue
+      shapes.add(shapeOf(link))
+      waiting.push(link)
+    }
+  }
+  return visits
+}
+
+let asked = 0
+
+async function visit(app: FastifyInstance, url: string, { cookies }: Visitor): Promise<Visit> {
+  asked += 1
+  // each request from another network, so that no rate limit applies
+  const remoteAddress = `10.${asked >> 8}.${asked & 255}.1`
+  const answer = await app.inject({ url, cookies, headers: { accept: 'text/html' }, remoteAddress })
+  const links = [...answer.body.matchAll(/ (?:href|src)="([^"#]+)/g)].map(([, link = '']) =>
+    link.replaceAll('&amp;', '&'),
+  )
+  return { url, statusCode: answer.statusCode, links: [answer.headers.location ?? '', ...links] }
+}
+
+/** An address without its ids and values. The length of a region's code stays: a province's page is not a village's. */
+function shapeOf(url: string): string {
+  return url
+    .replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, ':id')
+    .replaceAll(/=[^&]*/g, '')
+    .replaceAll(/\d/g, '0')
+}
