@@ -200,6 +200,14 @@ function sqlOf(start: RegExp): { path: string; text: string }[] {
   )
 }
 
+test('the program, too, adds a constraint in a statement of its own', () => {
+  const found = sqlOf(/`alter table /g).filter(({ text }) => /, (add|drop) constraint\b/.test(text))
+  assertNone(
+    found.map(({ path }) => path),
+    'two statements in one transaction',
+  )
+})
+
 test('rows made by a function or read from other machines are written by insertRows(): `insert ... select` becomes COPY, which policies forbid', () => {
   // policies don't hold the owner, and the tables of a month's facts have none
   const isFree = (path: string) => /\/load-[\w-]+\.ts$|^src\/platform\/db\/|\/saved-facts\.ts$/.test(path)

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import pg from 'pg'
 import { hasCitus } from '../db/cluster-nodes.ts'
+import { nameConstraint } from '../db/constraint.ts'
 import type { WrappedKey } from './keys.ts'
 import { copyInstallationKey, type KeyAct } from './keys-store.ts'
 
@@ -10,13 +11,22 @@ import { copyInstallationKey, type KeyAct } from './keys-store.ts'
  */
 export async function refuseOldKeks(owner: pg.Client, version: number): Promise<void> {
   const limit = pg.escapeLiteral(String(version))
-  await owner.query(`alter table keys.subject_key drop constraint if exists keys_kek,
-    add constraint keys_kek check (kek_version >= ${limit}::smallint) not valid`)
+  // two statements, because Citus adds a constraint only on its own
+  await owner.query('begin')
+  try {
+    await owner.query('alter table keys.subject_key drop constraint if exists keys_kek')
+    await owner.query(
+      `alter table keys.subject_key add constraint keys_kek check (kek_version >= ${limit}::smallint) not valid`,
+    )
+  } finally {
+    // after an error this rolls back
+    await owner.query('commit')
+  }
   try {
     await owner.query('alter table keys.subject_key validate constraint keys_kek')
   } catch (error) {
     await owner.query('alter table keys.subject_key drop constraint keys_kek')
-    throw error
+    throw nameConstraint(error)
   }
   await owner.query(
     `delete from keys.fingerprint where name ~ '^kek-' and substr(name, 5)::int < ${limit}::smallint`,
