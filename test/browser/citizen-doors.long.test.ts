@@ -230,6 +230,11 @@ for (const [mode, luar, n] of [
   ['with all parties', [], 1],
   ['a regency on its own', PIHAK, 2],
 ] as const) {
+  const testMode = (title: string, body: () => Promise<void>) =>
+    test(`${mode}: ${title}`, async () => {
+      await runWithout(regency, luar)
+      await body()
+    })
   const named = (nama: string) => `${nama} ${n === 1 ? 'Lestari' : 'Wijaya'}`
   const seen = {
     alasan: 'aset',
@@ -238,50 +243,52 @@ for (const [mode, luar, n] of [
     setuju: 'ya',
   }
 
-  test(`${mode}: erasure waits until the person has left the list, takes two officers, and leaves nothing to read`, async () => {
-    await runWithout(regency, luar)
-    const warga = await createCitizen(regency, named('Bu Lupa'))
-    await listCitizen(regency, warga.individu_id, '2026-01')
-    const older = await giveTicket(warga)
-    const ticket = await askErasure(named('Bu Lupa'))
-    await openOwn(ticket)
-    await citizen.sees(
-      'Penghapusan data',
-      'Ditangani oleh Petugas Dinas Sosial',
-      'paling lambat: 13 November 2026',
-    )
-    await fits('erasure case')
-    const { perkara_id, individu_id } = await caseOf(ticket)
-    assert.equal(individu_id, warga.individu_id)
-    await assert.rejects(take('budi', perkara_id, 'weighErasure.usul_dihapus', KNOWN))
-    await officer.sees('Masih terdaftar di DTKS')
-    await take('budi', perkara_id, 'weighErasure.menunggu_keluar', {
-      ...KNOWN,
-      kata: 'Pendataan diakhiri dulu.',
-    })
-    await followWaiting(setara, actor('sistem'))
-    await openOwn(ticket)
-    await citizen.sees('Belum bisa dihapus', 'Pendataan diakhiri dulu.')
-    await listCitizen(regency, individu_id, null)
-    await followWaiting(setara, actor('sistem'))
-    await take('budi', perkara_id, 'weighErasure.usul_dihapus', KNOWN)
-    await take('hendra', perkara_id, 'confirmErasure.akan_dihapus')
-    await followWaiting(setara, actor('sistem'))
-    const { rows } = await testDb.owner.query('select from keys.subject_key where subject_id = any ($1)', [
-      [individu_id, perkara_id],
-    ])
-    assert.equal(rows.length, 0)
-    for (const one of [ticket, older]) {
-      await openOwn(one)
-      await citizen.sees('Sudah dihapus', 'Yang tetap tersimpan')
-    }
-    await fits('erased')
-    await sitAs('budi', `/petugas/kasus/${perkara_id}`)
-    await officer.sees('Data orang ini tidak bisa dibaca lagi')
-    assert.doesNotMatch(await officer.read(), /Bu Lupa/)
-  })
+  testMode(
+    'erasure waits until the person has left the list, takes two officers, and leaves nothing to read',
+    async () => {
+      const warga = await createCitizen(regency, named('Bu Lupa'))
+      await listCitizen(regency, warga.individu_id, '2026-01')
+      const older = await giveTicket(warga)
+      const ticket = await askErasure(named('Bu Lupa'))
+      await openOwn(ticket)
+      await citizen.sees(
+        'Penghapusan data',
+        'Ditangani oleh Petugas Dinas Sosial',
+        'paling lambat: 13 November 2026',
+      )
+      await fits('erasure case')
+      const { perkara_id, individu_id } = await caseOf(ticket)
+      assert.equal(individu_id, warga.individu_id)
+      await assert.rejects(take('budi', perkara_id, 'weighErasure.usul_dihapus', KNOWN))
+      await officer.sees('Masih terdaftar di DTKS')
+      await take('budi', perkara_id, 'weighErasure.menunggu_keluar', {
+        ...KNOWN,
+        kata: 'Pendataan diakhiri dulu.',
+      })
+      await followWaiting(setara, actor('sistem'))
+      await openOwn(ticket)
+      await citizen.sees('Belum bisa dihapus', 'Pendataan diakhiri dulu.')
+      await listCitizen(regency, individu_id, null)
+      await followWaiting(setara, actor('sistem'))
+      await take('budi', perkara_id, 'weighErasure.usul_dihapus', KNOWN)
+      await take('hendra', perkara_id, 'confirmErasure.akan_dihapus')
+      await followWaiting(setara, actor('sistem'))
+      const { rows } = await testDb.owner.query('select from keys.subject_key where subject_id = any ($1)', [
+        [individu_id, perkara_id],
+      ])
+      assert.equal(rows.length, 0)
+      for (const one of [ticket, older]) {
+        await openOwn(one)
+        await citizen.sees('Sudah dihapus', 'Yang tetap tersimpan')
+      }
+      await fits('erased')
+      await sitAs('budi', `/petugas/kasus/${perkara_id}`)
+      await officer.sees('Data orang ini tidak bisa dibaca lagi')
+      assert.doesNotMatch(await officer.read(), /Bu Lupa/)
+    },
+  )
 
-  test(`${mode}: a refused erasure says why, and can be appealed`, async () => {
+  testMode('a refused erasure says why, and can be appealed', async () => {
     const ticket = await askErasure(named('Pak Entah'))
     const { perkara_id } = await caseOf(ticket)
     const kata = 'Kami belum bisa memastikan siapa yang meminta.'
@@ -291,7 +298,7 @@ for (const [mode, luar, n] of [
     await citizen.sees('Tidak dihapus', kata, 'Ajukan keberatan')
   })
 
-  test(`${mode}: an objection by SMS`, async () => {
+  testMode('an objection by SMS', async () => {
     const warga = await createCitizen(regency, named('Pak Kaya'))
     const say = (text: string) => sms(`628111000010${n}`, text)
     assert.match(await say('tetangga sy kaya tp dapat pkh'), /Ketik SANGGAH/)
@@ -308,7 +315,7 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin: '602914' }, warga, 'sms')
   })
 
-  test(`${mode}: an objection on paper is one case, with the log's promise on its receipt`, async () => {
+  testMode("an objection on paper is one case, with the log's promise on its receipt", async () => {
     const warga = await createCitizen(regency, named('Pak Juragan'))
     await printFromFront('Cetak formulir sanggahan', /Formulir sanggahan/)
     const sheet = { ...seen, nomor: createNomorFormulir(), nama_lengkap: named('Pak Juragan') }
@@ -330,7 +337,7 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin }, warga, 'kertas')
   })
 
-  test(`${mode}: an objection through a companion, with the log's promise`, async () => {
+  testMode("an objection through a companion, with the log's promise", async () => {
     const warga = await createCitizen(regency, named('Bu Berada'))
     await citizen.page.goto(`${home}/pendamping`)
     await citizen.go('Sampaikan sanggahan')
@@ -341,32 +348,35 @@ for (const [mode, luar, n] of [
     await assertSanggahan({ tiket, pin }, warga, 'web')
   })
 
-  test(`${mode}: a refusal names the criteria on the page, in the letter and by SMS, and is appealed by SMS`, async () => {
-    const kasus = await refuse(named('Bu Siti'))
-    const unmet =
-      /tidak ditemukan saat kunjungan: lantai rumah dari tanah atau semen kasar; tidak punya WC sendiri\./
-    const letters = await office.inject({
-      url: '/petugas/kabar/surat.pdf',
-      headers: { authorization: `Bearer ${tokenOf('rina')}` },
-    })
-    assert.match(readBoldText(letters.rawPayload).join(' ').replace(/\s+/g, ' '), unmet)
-    await openOwn(kasus)
-    await citizen.sees(unmet)
-    await fits('refusal')
-    const say = (text: string) => sms(`628111000020${n}`, text)
-    const own = `${kasus.tiket} ${kasus.pin}`
-    assert.doesNotMatch(await say(`STATUS ${own}`), /lantai/)
-    assert.match(await say(`ALASAN ${own}`), unmet)
-    assert.match(await say('keberatan'), /Kirim tiket dan PIN/)
-    assert.match(await say(`${kasus.tiket} 908172`), /tidak cocok/)
-    assert.match(await say(own), /Mengapa Anda tidak setuju/)
-    assert.match(await say(`Alasan saya: ${WHY}`), /Keberatan Anda sudah kami terima/)
-    assert.match(await say(`KEBERATAN ${own} sekali lagi`), /sudah tercatat sebelumnya/)
-    assert.match(await say(`STATUS ${own}`), /Keberatan.*Sudah sampai di petugas/)
-    await grant(kasus, 'sms')
-  })
+  testMode(
+    'a refusal names the criteria on the page, in the letter and by SMS, and is appealed by SMS',
+    async () => {
+      const kasus = await refuse(named('Bu Siti'))
+      const unmet =
+        /tidak ditemukan saat kunjungan: lantai rumah dari tanah atau semen kasar; tidak punya WC sendiri\./
+      const letters = await office.inject({
+        url: '/petugas/kabar/surat.pdf',
+        headers: { authorization: `Bearer ${tokenOf('rina')}` },
+      })
+      assert.match(readBoldText(letters.rawPayload).join(' ').replace(/\s+/g, ' '), unmet)
+      await openOwn(kasus)
+      await citizen.sees(unmet)
+      await fits('refusal')
+      const say = (text: string) => sms(`628111000020${n}`, text)
+      const own = `${kasus.tiket} ${kasus.pin}`
+      assert.doesNotMatch(await say(`STATUS ${own}`), /lantai/)
+      assert.match(await say(`ALASAN ${own}`), unmet)
+      assert.match(await say('keberatan'), /Kirim tiket dan PIN/)
+      assert.match(await say(`${kasus.tiket} 908172`), /tidak cocok/)
+      assert.match(await say(own), /Mengapa Anda tidak setuju/)
+      assert.match(await say(`Alasan saya: ${WHY}`), /Keberatan Anda sudah kami terima/)
+      assert.match(await say(`KEBERATAN ${own} sekali lagi`), /sudah tercatat sebelumnya/)
+      assert.match(await say(`STATUS ${own}`), /Keberatan.*Sudah sampai di petugas/)
+      await grant(kasus, 'sms')
+    },
+  )
 
-  test(`${mode}: an appeal on paper; what the village may not see is typed in at the Dinas Sosial`, async () => {
+  testMode('an appeal on paper; what the village may not see is typed in at the Dinas Sosial', async () => {
     const kasus = await refuse(named('Bu Tuti'), 'khusus')
     await printFromFront('Cetak formulir keberatan', /Formulir keberatan/)
     const sheet = {
@@ -390,7 +400,7 @@ for (const [mode, luar, n] of [
     await grant(kasus, 'kertas')
   })
 
-  test(`${mode}: an appeal through a companion`, async () => {
+  testMode('an appeal through a companion', async () => {
     const ticket = await dampingi(regency, setara.berkas, ningsih, dampinganOf(named('Mbah Karto')))
     await visit(regency, ticket.perkara_id, 'asep')
     for (const ke of ['usul_tidak_layak', 'tidak_layak']) await verify(regency, ticket.perkara_id, ke)
@@ -404,31 +414,34 @@ for (const [mode, luar, n] of [
     await grant(ticket, 'web')
   })
 
-  test(`${mode}: who knows only their age learns nothing from the check, and gets their status at the counter`, async () => {
-    const nama_lengkap = named('Mbah Sarinem')
-    const { individu_id } = await createCitizen(regency, nama_lengkap)
-    await listCitizen(regency, individu_id, '2026-01')
-    await citizen.page.goto(`${home}/cek?wilayah=${DESA}`)
-    await answer({ nama_lengkap, tahun: '1961' })
-    await citizen.sees('Hanya tahu umur', 'Petugas memberi tiket untuk melihat status Anda.')
-    assert.doesNotMatch(await citizen.read(), /Terdaftar/)
-    await fits('age')
-    await standAtCounter('rina', '/petugas/cari')
-    await answer({ nama: nama_lengkap }, officer)
-    await officer.go(nama_lengkap)
-    await officer.go('Orangnya datang')
-    await officer.page.locator('main details:has(a[href*="openAkses"]) summary').click()
-    await officer.go('Beri tiket')
-    await officer.send({ dikenal: 'Diantar ketua RT.' })
-    const text = await officer.read()
-    const [, tiket = '', pin = ''] =
-      /(3201[ -]?\w{4}[ -]?\w{4}).*?(\d{3} ?\d{3})/.exec(text) ?? assert.fail(text)
-    await openOwn({ tiket, pin })
-    await citizen.sees('Status sekarang Terdaftar di DTKS')
-    assert.equal(await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`), 'Terdaftar di DTKS.')
-  })
+  testMode(
+    'who knows only their age learns nothing from the check, and gets their status at the counter',
+    async () => {
+      const nama_lengkap = named('Mbah Sarinem')
+      const { individu_id } = await createCitizen(regency, nama_lengkap)
+      await listCitizen(regency, individu_id, '2026-01')
+      await citizen.page.goto(`${home}/cek?wilayah=${DESA}`)
+      await answer({ nama_lengkap, tahun: '1961' })
+      await citizen.sees('Hanya tahu umur', 'Petugas memberi tiket untuk melihat status Anda.')
+      assert.doesNotMatch(await citizen.read(), /Terdaftar/)
+      await fits('age')
+      await standAtCounter('rina', '/petugas/cari')
+      await answer({ nama: nama_lengkap }, officer)
+      await officer.go(nama_lengkap)
+      await officer.go('Orangnya datang')
+      await officer.page.locator('main details:has(a[href*="openAkses"]) summary').click()
+      await officer.go('Beri tiket')
+      await officer.send({ dikenal: 'Diantar ketua RT.' })
+      const text = await officer.read()
+      const [, tiket = '', pin = ''] =
+        /(3201[ -]?\w{4}[ -]?\w{4}).*?(\d{3} ?\d{3})/.exec(text) ?? assert.fail(text)
+      await openOwn({ tiket, pin })
+      await citizen.sees('Status sekarang Terdaftar di DTKS')
+      assert.equal(await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`), 'Terdaftar di DTKS.')
+    },
+  )
 
-  test(`${mode}: a reactivation is finished only when BPJS has answered`, async () => {
+  testMode('a reactivation is finished only when BPJS has answered', async () => {
     await createCitizen(regency, named('Pak Sakit'))
     await citizen.page.goto(`${home}/usul?untuk=diri&minta=jaminan`)
     await citizen.go('Mulai')
