@@ -7,6 +7,7 @@ import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
@@ -63,7 +64,9 @@ function tellOpener(opener: Opener, lihat_id: string, own: string | null): Cell[
   const purpose = [tujuan ?? sebab[keperluan], kali > 1 && say('bukaan.kali', { jumlah: kali })]
     .filter(Boolean)
     .join(', ')
-  const told = [formatMinute(waktu), nama, oleh[peran], purpose]
+  // with the year: an opening may be years old
+  const kapan = formatMinute(waktu).replace(/^[^,]+/, formatTanggal(dateOf(waktu)))
+  const told = [kapan, nama, oleh[peran], purpose]
   if (petugas_id === null || petugas_id === own) return [...told, '']
   const query = new URLSearchParams({ tentang_id: petugas_id, hari_bukaan: dateOf(waktu), lihat_id })
   return [

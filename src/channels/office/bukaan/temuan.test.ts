@@ -39,7 +39,10 @@ test('the data protection officer reads who opened one person, and is on that li
   const answer = String((await lookUp(nomorSementara(individu_id))).headers.location)
   const page = await read('intan', answer)
   assert.match(page, /Siapa yang membuka data Bu Sariyem/)
-  assert.match(page, /rina [^,]+ Melayani Anda atau keluarga Anda, 2 kali hari itu Catat temuan/)
+  assert.match(
+    page,
+    /10 November 2026, 09.00 WIB rina [^,]+ Melayani Anda atau keluarga Anda, 2 kali hari itu Catat temuan/,
+  )
   assert.match(page, /intan Pejabat pelindungan data Memeriksa siapa yang membuka data Anda/)
   assert.equal((await ask('budi', 'GET', answer)).statusCode, 403)
   assert.equal((await ask('budi.dpo', 'GET', answer)).statusCode, 404, 'a colleague asks on their own record')

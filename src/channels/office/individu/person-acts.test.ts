@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createCase } from '../../../../test/support/cases.ts'
+import { createCase, sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
@@ -8,12 +8,14 @@ import {
   createCitizen,
   createRegency,
   DESA_LAIN,
+  listCitizen,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
 import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import { type IndividuFakta, nomorSementara } from '../../../core/penduduk/individu.ts'
 import { findAuditBySubject } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { joinKeluarga } from '../../../records/individu/change-keluarga.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -43,8 +45,33 @@ test('a man who got his NIK later is nowhere told to get one, and has four butto
   assert.match(page, /<details><summary>Pindah dan keluarga.*moveIndividu/)
 })
 
+test('where a programme waits for a NIK, a man who has one reads what is really missing', async () => {
+  const wife = await createCitizen(regency, 'Bu Darmi')
+  await listCitizen(regency, wife.individu_id, '2026-05')
+  await testDb.owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [wife.keluarga_id],
+  )
+  const individu_id = await createWith('Pak Darmo', { jenis_kelamin: 'L', nik: '3201010101610009' })
+  const joined = { individu_id, nomor_anggota: nomorSementara(wife.individu_id), hubungan_keluarga: 2 }
+  await sendOffice(regency, 'budi', joinKeluarga, {
+    ...joined,
+    peristiwa_id: uuidFrom('gabung'),
+    mulai: '2026-11-10',
+    bukti: 'KK.',
+  })
+  assert.match(await open(wife.individu_id), /Bantu mengurus NIK lewat desa/)
+  const page = await open(individu_id)
+  assert.match(page, /NIK-nya sudah ada, dan dipakai sesudah ia masuk daftar/)
+  assert.doesNotMatch(page, /urus NIK/i)
+  await testDb.owner.query(`update individu set status_padan = 'nik_nonaktif' where individu_id = $1`, [
+    individu_id,
+  ])
+  assert.match(await open(individu_id), /NIK-nya tercatat, tetapi belum diakui Dukcapil/)
+})
+
 test('what is offered follows age, marriage and family', async () => {
-  const asked = ['recordPerkawinan', 'recordPerceraian', 'recordSekolah', 'leaveKeluarga']
+  const asked = ['recordPerkawinan', 'recordPerceraian', 'recordSekolah', 'leaveKeluarga', 'reportKelahiran']
   const offered = async (nama: string, fakta: Partial<IndividuFakta>) => {
     const page = await open(await createWith(nama, fakta))
     return asked.filter((name) => page.includes(name))
@@ -52,7 +79,11 @@ test('what is offered follows age, marriage and family', async () => {
   assert.deepEqual(await offered('Bayi', { tanggal_lahir: '2026-01-05' }), [])
   assert.deepEqual(await offered('Anak', { tanggal_lahir: '2018-01-05' }), ['recordSekolah'])
   assert.deepEqual(await offered('Janda', { status_kawin: 4 }), ['recordPerkawinan'])
-  assert.deepEqual(await offered('Istri', { status_kawin: 2 }), ['recordPerkawinan', 'recordPerceraian'])
+  assert.deepEqual(await offered('Istri', { status_kawin: 2, tanggal_lahir: '1990-01-05' }), [
+    'recordPerkawinan',
+    'recordPerceraian',
+    'reportKelahiran',
+  ])
 })
 
 test('“Orang dan keluarga” lists whom the officer opened and who was proposed, on record, and nobody else', async () => {

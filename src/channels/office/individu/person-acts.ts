@@ -58,6 +58,8 @@ async function needsRujukan(act: Act, { individu_id, kode_kabkota, isSealed }: P
 
 /** Younger than the law allows, because such marriages happen and must be recorded. */
 const MARRIES_FROM = 12
+/** Late enough for a birth that is reported years afterwards. */
+const MOTHER_UNTIL = 60
 const AT_SCHOOL = { from: 4, until: 25 }
 
 /** Events that can't happen to somebody of this age, or in this family. What is unknown rules out nothing. */
@@ -74,6 +76,7 @@ async function findIdleEvents(act: Act, person: Person): Promise<string[]> {
     ...(age !== null && age < MARRIES_FROM ? ['recordPerkawinan', 'recordPerceraian'] : []),
     ...(status_kawin !== null && status_kawin !== MARITAL.kawin ? ['recordPerceraian'] : []),
     ...(age !== null && (age < AT_SCHOOL.from || age > AT_SCHOOL.until) ? ['recordSekolah'] : []),
+    ...(age !== null && age > MOTHER_UNTIL ? MOTHERS : []),
     ...(members.length === 1 ? ['leaveKeluarga'] : []),
   ]
 }

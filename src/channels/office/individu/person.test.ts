@@ -125,6 +125,9 @@ test('a man’s page offers no pregnancy, and the page of somebody who has died 
       body.includes(name),
     )
   }
+  await testDb.owner.query("update individu set tanggal_lahir = '1990-08-17' where individu_id = $1", [
+    individu_id,
+  ])
   const all = await offered()
   assert.equal(all.length, 4)
   await testDb.owner.query("update individu set jenis_kelamin = 'L' where individu_id = $1", [individu_id])
