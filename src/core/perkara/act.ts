@@ -14,7 +14,7 @@ import type { Begun, Perkara } from './perkara-store.ts'
 import type { Roots } from './roots.ts'
 import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
-import { claimAnswers, requireAsProposed } from './same-answers.ts'
+import { claimAnswers, lockAnswers, requireAsProposed } from './same-answers.ts'
 
 /**
  * Which case, which act, and the new status. The caller chooses the act's id: an act sent twice with one id is done
@@ -214,6 +214,8 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     preview?: (act: Act, input: OfficeInput<F>) => Promise<readonly Section[]>
     /** Checks what the first of two officers proposes and throws a Problem. `run` must check it again. */
     check?: (act: Act, input: OfficeInput<F>) => Promise<void>
+    /** `run` calls a function with its owner's rights, which Citus refuses once the transaction has written. */
+    isClaimedLast?: true
     run: (act: Act, input: OfficeInput<F>, first: Proposer | null) => Promise<Static<R> | void>
   },
 ) {
@@ -249,8 +251,10 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
     const input = readSent(spec, proposed?.isi ?? sent)
     await requireSigned(act, input)
-    if (!proposed) await claimAnswers(act, { tindakan, input, kode_kabkota: ownKabkota(act) })
+    const answers = proposed ? null : { tindakan, input, kode_kabkota: ownKabkota(act) }
+    if (answers) await (spec.isClaimedLast ? lockAnswers : claimAnswers)(act, answers)
     const hasil = await spec.run(act, input, proposed)
+    if (answers && spec.isClaimedLast) await claimAnswers(act, answers)
     if (proposed) await endUsul(act, proposed)
     return hasil === undefined ? [] : [{ perkara_id: '', hasil }]
   }

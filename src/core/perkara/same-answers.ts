@@ -36,6 +36,12 @@ export async function claimAnswers(act: Act, sent: SentAct): Promise<void> {
   if ((await keepAnswers(act, [sent])) === 0) await requireSameAnswers(act, sent)
 }
 
+/** Waits and checks as `claimAnswers` does, but writes nothing: the act claims them at its end. */
+export async function lockAnswers(act: Act, sent: SentAct): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtextextended(${idOf(sent)}, 0))`.execute(act.tx)
+  await requireSameAnswers(act, sent)
+}
+
 /**
  * An act of two officers is done with what the first one sent, so later senders need only its id. Problem
  * perkara.isi_lain when they send a field with another value.

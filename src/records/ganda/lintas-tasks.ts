@@ -76,6 +76,7 @@ export async function getTugasLintas(act: Act, pasangan_id: string): Promise<Tug
  */
 export const tellLintas = defineOfficeAct('pasangan', 'tellLintas', {
   oleh: PERAN_LINTAS,
+  isClaimedLast: true,
   fields: { pasangan_id: Uuid, kabar: Type.Enum([...KABAR]) },
   async run(act, { peristiwa_id: keterangan_id, pasangan_id, kabar }) {
     const { petugas_id, peran } = act.actor

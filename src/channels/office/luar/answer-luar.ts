@@ -12,6 +12,7 @@ import { answerCell, listOutside, withRegionsOf } from './luar-store.ts'
  */
 export const answerLuar = defineOfficeAct('luar', 'answerLuar', {
   isFromRow: true,
+  isClaimedLast: true,
   oleh: ['verifikator', 'kepala_opd', 'pengawas'],
   fields: { kasus_luar_id: Uuid, jawaban_luar: Kata },
   async run(act, { peristiwa_id, kasus_luar_id: perkara_id, jawaban_luar }) {
