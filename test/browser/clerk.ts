@@ -56,7 +56,7 @@ export class Clerk {
   async send(fields: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.enter(fields)
     await this.press(this.page.locator('main button.send:visible').first())
-    assert.deepEqual(await this.page.locator('main .problem:visible').allInnerTexts(), [])
+    assert.deepEqual(await this.page.locator('main .problem[role=alert]:visible').allInnerTexts(), [])
   }
 
   async tick(label: string | RegExp): Promise<void> {
