@@ -19,16 +19,24 @@ export async function writeOrang(
   sealRentan: SealRentan = () => [],
 ): Promise<void> {
   const perKabkota = Math.ceil(jumlah / kabkota.length / 3) * 3
-  for (const kode of kabkota) {
-    const desa = await owner.query<{ kode: string }>(
-      `select kode from wilayah where tingkat = 4 and starts_with(kode, $1) order by kode`,
-      [kode],
-    )
-    const ids = Array.from({ length: perKabkota }, (_, n) => idOf(kode, n))
-    const values = [kode, perKabkota, desa.rows.map((row) => row.kode), sealRentan(ids)]
-    for (const statement of STATEMENTS) await owner.query(statement, values.slice(0, params(statement)))
-  }
+  for (const kode of kabkota) await writeKabkota(owner, kode, perKabkota, sealRentan)
   await owner.query('vacuum analyze individu, keluarga, anggota_keluarga, hunian, desil')
+}
+
+/** The people of one regency; `jumlah` is a multiple of three. */
+export async function writeKabkota(
+  owner: pg.Client,
+  kode: string,
+  jumlah: number,
+  sealRentan: SealRentan,
+): Promise<void> {
+  const desa = await owner.query<{ kode: string }>(
+    `select kode from wilayah where tingkat = 4 and starts_with(kode, $1) order by kode`,
+    [kode],
+  )
+  const ids = Array.from({ length: jumlah }, (_, n) => idOf(kode, n))
+  const values = [kode, jumlah, desa.rows.map((row) => row.kode), sealRentan(ids)]
+  for (const statement of STATEMENTS) await owner.query(statement, values.slice(0, params(statement)))
 }
 
 /** As the database writes it below. */

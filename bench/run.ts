@@ -7,7 +7,7 @@ import { compareRows, findCommit, runAt } from './beside.ts'
 import { describeMachine, findStanding, printReport, printRows } from './report.ts'
 import type { BenchRow } from './row.ts'
 
-/** `jumlah` is the size, where a benchmark takes one; `sets` is a folder of public linkage sets. */
+/** `jumlah` is the size, where a benchmark takes one; `sets` is public data: linkage sets, or a table of population. */
 type Bench = (jumlah?: number, sets?: string) => Promise<BenchRow[]>
 
 /** All benchmarks, in the order in which they run. */
@@ -18,6 +18,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   jawaban: () => import('./jawaban.ts'),
   log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
+  negeri: () => import('./negeri.ts'),
   publik: () => import('./publik.ts'),
   'cek-waktu': () => import('./cek-waktu.ts'),
   kantor: () => import('./kantor.ts'),

@@ -24,5 +24,5 @@ export async function run({ options, arguments: [name] }: CommandInput): Promise
       'Siapkan foldernya menurut docs/reference/linkage-model.md, bagian "Public sets".',
     )
   }
-  await runBenches(name, jumlah, sets, options['banding'])
+  await runBenches(name, jumlah, name === 'negeri' ? options['penduduk'] : sets, options['banding'])
 }

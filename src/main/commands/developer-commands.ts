@@ -6,7 +6,6 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     nama: 'pemadanan ukur',
     ringkas: 'Latih dan ukur mesin pemadanan pada satu set yang kebenarannya diketahui.',
     opsi: {
-      banding: { nilai: 'COMMIT', arti: 'Ukur juga commit ini, tepat sebelumnya, dan cetak rasionya' },
       set: { nilai: 'BERKAS', wajib: true, arti: 'Keterangan set: BERKAS.set.json (data/README.md)' },
       json: { arti: 'Cetak satu baris JSON' },
       model: { nilai: 'BERKAS', arti: 'Tulis model ke berkas ini' },
@@ -20,6 +19,8 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     argumen: ['[NAMA]'],
     opsi: {
       jumlah: { nilai: 'JUMLAH', arti: 'Begitu banyak orang (antrean: kasus), untuk ukuran yang memakainya' },
+      banding: { nilai: 'COMMIT', arti: 'Ukur juga commit ini, tepat sebelumnya, dan cetak rasionya' },
+      penduduk: { nilai: 'BERKAS', arti: 'Untuk negeri: sebar orangnya menurut CSV ini (kolom kode dan total)' },
       set: { nilai: 'FOLDER', arti: 'Untuk pemadanan: ukur hanya set di folder ini (NAMA.set.json)' },
     },
     load: () => import('./command-bench.ts'),
