@@ -1,6 +1,8 @@
+import type { ActDeps } from '../src/platform/audit/act.ts'
+import { runAngka } from '../src/channels/open/angka/angka-jobs.ts'
 import { createTestDatabase } from '../test/support/database.ts'
 import { createKeystoreForTest } from '../test/support/keystore.ts'
-import { appoint, countIndikator, decideMonth, payAll, sealFor } from './bulan-massal.ts'
+import { appoint, countIndikator, decideMonth, payAll, sealFor, SISTEM } from './bulan-massal.ts'
 import { measureMenteri, type PageTimes } from './menteri.ts'
 import { measureSize, spreadPeople, writeNation } from './negeri-massal.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
@@ -67,7 +69,7 @@ async function playMonth(jumlah: number, file: string | undefined): Promise<Cost
     )
     say(`decided in ${decision.toFixed(0)} s; counting`)
     await payAll(testDb, PERIODE)
-    const figures = await countIndikator(month, PERIODE)
+    const figures = (await countIndikator(month, PERIODE)) + (await countPlaces(setara))
     say(`counted in ${figures.toFixed(0)} s; opening pages`)
     await testDb.owner.query('vacuum analyze')
     return {
@@ -82,6 +84,13 @@ async function playMonth(jumlah: number, file: string | undefined): Promise<Cost
   } finally {
     await testDb.close()
   }
+}
+
+/** The time of the job that counts the month's public numbers by village. */
+async function countPlaces(setara: ActDeps): Promise<number> {
+  const start = performance.now()
+  await runAngka(setara, SISTEM)
+  return (performance.now() - start) / 1000
 }
 
 /** A row for each page, and one for the page that slowed down most. */

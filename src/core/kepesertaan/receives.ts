@@ -155,7 +155,16 @@ function linesSql(asked: Asked): RawBuilder<unknown> {
       null::uuid, true, null::timestamptz, null::uuid, b.kode_kabkota
     from (${listsSql(asked)}) l
     join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
-    where ${within(asked, 'b')} and b.nomor is not null ${isAboutSome(asked) ? whose : sql``}`
+    where ${within(asked, 'b')} and b.nomor is not null ${isAboutSome(asked) ? whose : inForceSql(asked, 'b')}`
+}
+
+/**
+ * A condition for all lines of one regency: it names the lists in force, with which the key of `penetapan_butir` begins.
+ * A hash join with the lists alone would read the regency's lines of every month.
+ */
+export function inForceSql(asked: Asked, table: string): RawBuilder<unknown> {
+  if (typeof asked.kode_kabkota !== 'string') return sql``
+  return sql`and ${sql.ref(`${table}.periode`)} = any (array(select distinct periode from (${listsSql(asked)}) f))`
 }
 
 function insuredSql(asked: Asked): RawBuilder<unknown> {

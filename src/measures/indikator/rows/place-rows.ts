@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { inForceSql, listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { endOf, lastDayOf, type Month, type Rows } from './month.ts'
@@ -25,7 +25,8 @@ export const kuotaRows: Rows = (_act, { kode_kabkota, periode }) => sql`
   from (${listsSql({ kode_kabkota, hari: lastDayOf(periode) })}) l
   join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
   where b.kode_kabkota = ${kode_kabkota} and b.periode >= ${periode} and b.periode < ${addPeriode(periode, 1)}
-    and (b.nomor is not null or b.alasan = 'program.di_luar_kuota')`
+    and (b.nomor is not null or b.alasan = 'program.di_luar_kuota')
+    ${inForceSql({ kode_kabkota, hari: lastDayOf(periode) }, 'b')}`
 
 /** The recipients of the month before. `is_keluar`: the place was gone when this month ended. */
 export const removalRows: Rows = (act, month) => {
