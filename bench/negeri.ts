@@ -111,5 +111,8 @@ function pageRows(nama: string, small: PageTimes, large: PageTimes): BenchRow[] 
   const refused = [...new Set([...small.refused, ...large.refused])]
   const hasil = `${rows.length} pages, p95 up to ${slowest} ms; slowed most ${worst.hasil}`
   if (refused.length === 0) return [...rows, { ...worst, nama, hasil }]
-  return [...rows, { nama, hasil: `${hasil}; failed: ${refused.join(', ')}`, allowance: printTarget('≤ 2', false) }]
+  return [
+    ...rows,
+    { nama, hasil: `${hasil}; failed: ${refused.join(', ')}`, allowance: printTarget('≤ 2', false) },
+  ]
 }

@@ -14,7 +14,7 @@ export function printRows(rows: readonly BenchRow[]): string {
 
 export function describeMachine(postgres: string): string {
   const hardware = `${cpus().length} cores (${cpus()[0]?.model.trim() ?? '?'}), ${Math.round(totalmem() / GIB)} GiB`
-  return `${hardware}, ${process.platform}-${process.arch}; Node ${process.versions.node}; PostgreSQL ${postgres}, fsync on`
+  return `${hardware}, ${process.platform}-${process.arch}; Node ${process.versions.node}; PostgreSQL ${postgres}`
 }
 
 /** The results that have a row on the page. The others are details, or trials at another size. */

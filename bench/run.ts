@@ -73,11 +73,15 @@ export async function runBenches(
 }
 
 async function writeReport(url: string, rows: readonly BenchRow[]): Promise<void> {
-  const postgres = await withClient(url, async (client) => {
-    const { rows: shown } = await client.query<{ versi: string }>(
-      "select current_setting('server_version') as versi",
+  const [coordinator, ...workers] = (process.env['SETARA_CITUS_URL'] ?? '').split(/\s+/).filter(Boolean)
+  const postgres = await withClient(coordinator ?? url, async (client) => {
+    const { rows: shown } = await client.query<{ versi: string; citus: string | null; fsync: string }>(
+      `select split_part(current_setting('server_version'), ' ', 1) as versi,
+         current_setting('citus.version', true) as citus, current_setting('fsync') as fsync`,
     )
-    return shown[0]?.versi ?? '?'
+    const { versi = '?', citus = null, fsync = '?' } = shown[0] ?? {}
+    const cluster = citus === null ? '' : ` with Citus ${citus}, a coordinator and ${workers.length} workers`
+    return `${versi}${cluster}, fsync ${fsync}`
   })
   const path = join(root, 'docs', 'reference', 'benchmarks.md')
   const page = readFileSync(path, 'utf8')

@@ -20,7 +20,10 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     opsi: {
       jumlah: { nilai: 'JUMLAH', arti: 'Begitu banyak orang (antrean: kasus), untuk ukuran yang memakainya' },
       banding: { nilai: 'COMMIT', arti: 'Ukur juga commit ini, tepat sebelumnya, dan cetak rasionya' },
-      penduduk: { nilai: 'BERKAS', arti: 'Untuk negeri: sebar orangnya menurut CSV ini (kolom kode dan total)' },
+      penduduk: {
+        nilai: 'BERKAS',
+        arti: 'Untuk negeri: sebar orangnya menurut CSV ini (kolom kode dan total)',
+      },
       set: { nilai: 'FOLDER', arti: 'Untuk pemadanan: ukur hanya set di folder ini (NAMA.set.json)' },
     },
     load: () => import('./command-bench.ts'),
