@@ -4,8 +4,9 @@ import PHRASES from '../../src/platform/lib/english.json' with { type: 'json' }
 import PUBLIC_EN from '../../src/platform/web/words/en.json' with { type: 'json' }
 import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json' }
 
-/** Placeholders, and what is typed as it stands: quoted values, the columns of a file, a command. */
-const LITERAL = /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\b(WIB|English)\b/gi
+/** Placeholders, codes with digits, and what is typed as it stands: quoted values, the columns of a file, a command. */
+const LITERAL =
+  /\{[^}]*\}|"[^"]*"|[^.]*\b(columns?|setara (pasang|auditor|--)).*|\b(WIB|English)\b|[\w-]*\d[\w-]*/gi
 
 function wordsOf(text: string): string[] {
   return (
