@@ -9,6 +9,7 @@ import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 import { hasKeyFiles } from '../keys/key-file.ts'
 import { openKeystore, type WrappedKey } from '../keys/keys.ts'
+import { describeError } from '../lib/describe-error.ts'
 import type { Entry } from './bundle.ts'
 import { countRows } from './count-rows.ts'
 import type { Register } from './create-cadangan.ts'
@@ -72,7 +73,7 @@ type Target = Pick<Register, 'keyDir' | 'program'> & RowTarget
 
 /**
  * Fills an empty installation from a backup, compares the number of rows of each table, and opens keys of people. When
- * anything fails, it is empty again.
+ * anything fails, it is empty again; only a cluster may keep tables, and the error then says so.
  */
 export async function restoreCadangan({ data, kunci }: Pair, target: Target): Promise<void> {
   const { ownerUrl, keyDir, program } = target
@@ -83,11 +84,7 @@ export async function restoreCadangan({ data, kunci }: Pair, target: Target): Pr
     writeFileSync(join(program, basename(nama)), isi)
   }
   await withClient(ownerUrl, async (owner) => {
-    const { rows } = await owner.query<{ isi: boolean }>(
-      `select exists (select from pg_class where relkind in ('r', 'p')
-         and relnamespace::regnamespace::text in ('public', 'keys', 'graphile_worker')) as isi`,
-    )
-    if (rows[0]?.isi || hasKeyFiles(keyDir))
+    if ((await hasTables(owner)) || hasKeyFiles(keyDir))
       throw new LaunchProblem(
         'Di sini sudah ada register. Cadangan hanya dipulihkan ke tempat yang kosong.',
         `Pakai SETARA_DATA yang baru, dan dengan DATABASE_URL basis data yang baru. ${NOTHING_CHANGED}`,
@@ -103,12 +100,31 @@ export async function restoreCadangan({ data, kunci }: Pair, target: Target): Pr
       await openSample(owner, keyDir)
     } catch (error) {
       await rm(join(keyDir, 'induk'), { force: true })
-      await owner.query(EMPTY)
+      if (!(await hasCitus(owner))) await owner.query(EMPTY)
+      else if (await hasTables(owner)) throw explainLeftovers(error)
       throw error
     }
   })
 }
 
+async function hasTables(owner: pg.Client): Promise<boolean> {
+  const { rowCount } = await owner.query(
+    `select from pg_class where relkind in ('r', 'p')
+       and relnamespace::regnamespace::text in ('public', 'keys', 'graphile_worker') limit 1`,
+  )
+  return rowCount !== 0
+}
+
+function explainLeftovers(error: unknown): LaunchProblem {
+  const why = error instanceof LaunchProblem ? error.message : describeError(error).kode
+  return new LaunchProblem(
+    `Pemulihan ke klaster berhenti di tengah: ${why}`,
+    'Jangan jalankan situsnya. Hapus basis data ini di koordinator dan tiap simpul, lalu ulangi dari klaster tambah. Cadangannya tidak berubah.',
+    error,
+  )
+}
+
+/** Not for a cluster: Citus itself would go with the schema `public`. */
 const EMPTY = `drop schema if exists keys, graphile_worker, public cascade; create schema public`
 
 /** Puts back the key files that a register has lost. Whether they fit it shows when it is opened. */
