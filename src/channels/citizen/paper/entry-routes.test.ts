@@ -221,7 +221,8 @@ test('an officer typed the NIK and name of a known person: same person; same NIK
       anomali: string | null
     }>(
       `select individu_id, keluarga_id,
-         (select string_agg(kode, ',') from anomali a where a.perkara_id = p.perkara_id) as anomali
+         (select string_agg(kode, ',') from anomali a
+          where a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota) as anomali
        from perkara p where perkara_id = $1`,
       [caseOfFormulir((fields['nomor'] ?? '').split(' ')[1] ?? '')],
     )

@@ -422,8 +422,9 @@ test('what is hard to do, and a pregnancy, may be said with the proposal: encryp
   const { tiket } = receiptOf((await propose(new Reader(app), said)).body)
   const { rows } = await testDb.owner.query<{ individu_id: string; isi: string }>(
     `select i.individu_id, to_jsonb(i)::text || (select string_agg(to_jsonb(c)::text, '') from catatan c
-       where c.perkara_id = p.perkara_id) as isi
-     from tiket t join perkara p using (perkara_id) join individu i on i.individu_id = p.individu_id where t.tiket = $1`,
+       where c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota) as isi
+     from tiket t join perkara p using (perkara_id, kode_kabkota)
+     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota where t.tiket = $1`,
     [tiket],
   )
   const [row] = rows
