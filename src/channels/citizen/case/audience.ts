@@ -68,15 +68,17 @@ const OBJECTOR: Audience = {
   hasDue: false,
 }
 
-/** Somebody still has to act on a request: an officer, the regent, the ministry or BPJS. */
-const UNDER_WAY: readonly string[] = [...Object.keys(kelayakan.tempo), ...Object.keys(pbi.tempo)]
+/** Nobody has to act on a request any more: no officer, nor the regent, the ministry or BPJS. */
+const ENDED: readonly string[] = [kelayakan, pbi].flatMap(({ steps, tempo }) =>
+  steps.map(({ ke }) => ke).filter((ke) => !(ke in tempo)),
+)
 
 /**
  * Somebody asked in the name of a person to stop the aid, or to have the insurance work again. Until an officer has met
  * or called that person, nobody knows who asked: they see that the request came in, and that it has ended.
  */
 const ASKING: Audience = {
-  status: (status) => (UNDER_WAY.includes(status) ? 'diterima' : 'selesai'),
+  status: (status) => (ENDED.includes(status) ? 'selesai' : 'diterima'),
   hears: ({ tindakan }) => ['requestKelayakan', 'stopKelayakan', 'requestReaktivasi'].includes(tindakan),
   hasDue: false,
 }
