@@ -292,7 +292,7 @@ test('a subquery that refers to a row of another regional table names the region
       const others = [...around.matchAll(/\b(?:from|join|update) (\w+) (\w+)/g)]
         .flatMap(([, other = '', alias = '']) => (isRegional(other) ? alias : []))
         .join('|')
-      const refers = others !== '' && new RegExp(`= (any \\()?(${others})\\.\\w`).test(inside)
+      const refers = others !== '' && new RegExp(`= (\\w+ \\()?(${others})\\.\\w`).test(inside)
       // a value, or a part of the statement that stands elsewhere, may name the region
       const namesRegion = new RegExp(`\\b(${others})\\.kode_kabkota|\\$[{\\d]`).test(inside)
       return refers && !namesRegion ? [`${path}: ${outer.slice(0, 90)}`] : []
