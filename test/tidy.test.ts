@@ -24,7 +24,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   core: 'wilayah penduduk kepesertaan petugas periode kabar perkara',
   intake: 'rujukan usulan impor kejadian',
   records: 'linkage padan ganda individu kelompok perubahan',
-  benefits: 'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban',
+  benefits:
+    'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban pelayanan',
   oversight: 'pengaduan sanggahan keberatan log salinan',
   measures: 'survei indikator rencana peta',
   channels: 'pendamping office lapangan citizen open released',

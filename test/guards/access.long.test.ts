@@ -72,7 +72,7 @@ const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log\/|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|kunjungi|usul|sanggah(?!an)|aduan|berhenti|pelayanan|penyedia|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
@@ -110,6 +110,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   },
   // no step of these cases was recorded
   'GET /petugas/kasus/:perkara_id/dokumen/:pencatatan_id': { open: [] },
+  'GET /petugas/kasus/:perkara_id/lembar': { open: [] },
   'GET /petugas/dokumen/:pencatatan_id': { open: [] },
   'GET /petugas/individu/:individu_id/pindah.pdf': { open: [] },
   'GET /petugas/foto/:foto_id': { open: WORKERS },

@@ -137,6 +137,7 @@ const CHANGEABLE = [
   'update pendamping', // suspended
   'update pendamping_kunci', // its counter; revoked
   'update pendamping_sesi', // the last use; ended
+  'update pelayanan', // whom it is about, once
   'update penerima_berkas', // how many rows were sent, and their fingerprint
   'update pengesahan', // its letter
   'update pengesahan_dilihat', // when an officer last looked at a batch

@@ -25,6 +25,7 @@ import { addFrontRoutes } from '../../src/channels/citizen/front/front-routes.ts
 import { addOfflineRoutes } from '../../src/channels/citizen/front/offline-routes.tsx'
 import { addHelpRoutes } from '../../src/channels/citizen/help/help-routes.tsx'
 import { addSanggahanRoutes } from '../../src/channels/citizen/object/object-routes.ts'
+import { addPelayananRoutes } from '../../src/channels/citizen/pelayanan/pelayanan-routes.tsx'
 import { addDesaRoutes } from '../../src/channels/citizen/place/village-routes.ts'
 import { addUsulRoutes } from '../../src/channels/citizen/propose/propose-routes.ts'
 import { addRancanganRoutes } from '../../src/channels/open/rancangan/rancangan-routes.tsx'
@@ -110,6 +111,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
         addSanggahanRoutes(app, deps)
         addPengaduanRoutes(app, deps)
         addLeaveRoutes(app, deps)
+        addPelayananRoutes(app, { ...deps, ...(options.cases ?? madeUpCases(sharedCounts)) })
       },
       (app) => addCaseRoutes(app, { ...(options.cases ?? madeUpCases(sharedCounts)), now }),
       (app) => addDaftarRoutes(app, { wilayah, sharedCounts, ...DAFTAR }),

@@ -14,6 +14,7 @@ import { openRujukan } from '../../src/intake/rujukan/open-rujukan.ts'
 import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'
 import { recordMusyawarah } from '../../src/benefits/verifikasi/record-musyawarah.ts'
 import { createRecipient } from './kelayakan.ts'
+import { askFor, offer } from './pelayanan.ts'
 import { askAgain, createAddition, createByNik, createInsured, proposeEnd, reach } from './pbi.ts'
 import { actOn, createCase, holderOf, type Jalur, meeting, sendOffice } from './cases.ts'
 import type { Samples } from './forms.ts'
@@ -105,6 +106,9 @@ export async function beginCase(regency: Regency, kind: Kind, goal: Step, nama: 
       await act(regency, 'sistem', (a) => openRujukan.take(a, [{ ...ids, ...about, ke: 'dibuka' }]))
       return perkara_id
     }
+    case 'pelayanan':
+      await askFor(regency, perkara_id, await createCitizen(regency, nama), 'alat_bantu')
+      return perkara_id
     case 'pbi':
       return beginPbi(regency, goal, nama)
     case 'kelayakan': {
@@ -156,9 +160,10 @@ export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: 
     const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting(nama))
     return { ...samples, musyawarah_id }
   }
+  if (tindakan === 'sendPelayanan') return { ...samples, penyedia_id: await offer(regency, 'alat_bantu') }
   if (tindakan === 'movePerubahan') return { ...samples, mulai: '2026-11-02', kode_kabkota_tujuan: '3471' }
   if (tindakan === 'visitPerubahan') return { ...samples, pengunjung_id: actor('asep').petugas_id }
-  if (tindakan === 'submitUsulan' || tindakan === 'openRujukan')
+  if (['submitUsulan', 'openRujukan', 'askPelayanan'].includes(tindakan))
     return { ...samples, ...(await createCitizen(regency, `Orang ${nama}`)) }
   if (tindakan === 'submitKeberatan')
     return { ...samples, akar_id: (await createCase(regency, nama, 'tidak_layak', 'langsung')).perkara_id }

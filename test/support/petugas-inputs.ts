@@ -10,6 +10,7 @@ import { createCase, holderOf, sendOffice } from './cases.ts'
 import { invitePetugas } from '../../src/core/petugas/petugas-command.ts'
 import { useLink } from './accounts.ts'
 import { createOfficeApp } from './office-client.ts'
+import { offer } from './pelayanan.ts'
 import { act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 import { geojsonOf } from './batas.ts'
@@ -96,6 +97,8 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   recordKantorDesa: () => ({ kode_desa: DESA }),
   addHoliday: () => ({ nama_libur: 'Cuti bersama Natal', tanggal: '2026-12-24', dasar: 'SKB 2/2025' }),
   removeHoliday: () => ({ tanggal: '2027-03-09', dasar: 'SKB 2/2026' }),
+  changePenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'modal') }),
+  endPenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'pelatihan') }),
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),
   recordPenduduk: () => ({ ...BOGOR, tahun: 2025, tabel_penduduk: 'kode_wilayah,jumlah\n32.01.01,380.000' }),
   loadBatas: async ({ regency }) => ({

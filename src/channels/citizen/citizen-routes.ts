@@ -15,6 +15,7 @@ import { addHelpRoutes } from './help/help-routes.tsx'
 import { addLeaveRoutes } from './leave/leave-routes.ts'
 import { addSanggahanRoutes } from './object/object-routes.ts'
 import { addFormulirRoutes } from './paper/form-routes.ts'
+import { addPelayananRoutes } from './pelayanan/pelayanan-routes.tsx'
 import { addDesaRoutes } from './place/village-routes.ts'
 import { addUsulRoutes } from './propose/propose-routes.ts'
 
@@ -46,6 +47,7 @@ export function citizenRoutes(deps: RouteDeps & CitizenDeps): Routes[] {
     (app) => addSanggahanRoutes(app, { setara, wilayah, now, sharedCounts }),
     (app) => addPengaduanRoutes(app, { setara, wilayah, now, sharedCounts }),
     (app) => addLeaveRoutes(app, { setara, wilayah, now, sharedCounts }),
+    (app) => addPelayananRoutes(app, { setara, wilayah, lock, desk, now, sharedCounts }),
     (app) => addCaseRoutes(app, { lock, desk, keystore, alamat, now }),
     (app) => addFormulirRoutes(app, desa, sharedCounts),
   ]

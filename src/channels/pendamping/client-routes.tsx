@@ -28,6 +28,7 @@ import { getClientCase, listClientCases } from './client-store.ts'
 import { desaOf } from './pendamping.ts'
 import { ClientCasePage, ClientListPage } from './pendamping-pages.tsx'
 import type { PendampingDeps } from './pendamping-routes.tsx'
+import { addClientPelayanan } from './pelayanan-routes.tsx'
 import { renewClientPin } from './renew-client-pin.ts'
 import { requirePendamping } from './request-session.ts'
 import { runPendamping } from './run-pendamping.ts'
@@ -59,6 +60,7 @@ export function addDampinganRoutes(app: FastifyInstance, deps: PendampingDeps): 
       addCorrection(scope, deps, bahasa)
       addSanggahan(scope, deps, bahasa)
       addKeberatan(scope, deps, bahasa)
+      addClientPelayanan(scope, deps, bahasa)
       addUsulan(scope, deps, bahasa)
     }
   })

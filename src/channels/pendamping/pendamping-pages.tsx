@@ -8,6 +8,7 @@ import { Tag } from '../../platform/web/components/tag/tag.tsx'
 import { lastOf } from '../../core/periode/wib.ts'
 import { formatTanggalOf, formatTanggal } from '../../platform/web/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../platform/web/words/words.ts'
+import { LinkList } from '../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { AnswerSection, sayFault, type TypedAnswer } from './answer-section.tsx'
 import type { ClientCase, OpenClientCase } from './client-store.ts'
@@ -158,6 +159,10 @@ export function ClientCasePage(props: {
   const { pendamping: kata, kasus: umum, bulan } = wordsIn(context.bahasa)
   const words: Readonly<Record<string, string>> = bulan.langkahKata
   const status = statusOf(context.bahasa, kasus)
+  const requests = [
+    [`/pendamping/kasus/${kasus.tiket}/perbaikan`, kata.kasus.koreksi],
+    [`/pendamping/kasus/${kasus.tiket}/pelayanan`, wordsIn(context.bahasa).pelayanan.tautan],
+  ] as const
   return (
     <Page
       context={{ ...context, path: '/pendamping/kasus' }}
@@ -190,16 +195,7 @@ export function ClientCasePage(props: {
           { text: words[tindakan] ?? bulan.langkahKata.lain },
         ])}
       />
-      {kasus.mayComplete && (
-        <p class="govuk-body">
-          <a
-            class="govuk-link"
-            href={addressOf(context.bahasa, `/pendamping/kasus/${kasus.tiket}/perbaikan`)}
-          >
-            {kata.kasus.koreksi}
-          </a>
-        </p>
-      )}
+      {kasus.mayComplete && <LinkList context={context} links={requests} />}
       {kasus.mayComplete && (
         <details class="tindakan">
           <summary>{kata.pinBaru.hilang}</summary>

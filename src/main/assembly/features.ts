@@ -20,6 +20,7 @@ import { feature as penetapan } from '../../benefits/penetapan/feature.ts'
 import { feature as mitra } from '../../benefits/mitra/feature.ts'
 import { feature as pembayaran } from '../../benefits/pembayaran/feature.ts'
 import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
+import { feature as pelayanan } from '../../benefits/pelayanan/feature.ts'
 import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
 import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
@@ -59,6 +60,7 @@ export const FEATURES = [
   mitra,
   pembayaran,
   jawaban,
+  pelayanan,
   pengaduan,
   sanggahan,
   keberatan,

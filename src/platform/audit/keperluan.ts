@@ -18,6 +18,7 @@ export type Keperluan =
   | 'perubahan'
   | 'keberatan'
   | 'pbi'
+  | 'pelayanan'
   // a list that the regent signs
   | 'pengesahan'
   // the list of people whose page an officer has just opened

@@ -157,7 +157,7 @@ async function findMovers(act: Act, { individu_id, sekeluarga }: Pindah): Promis
 
 async function hasOpenCase({ tx }: Act, records: readonly string[]): Promise<boolean> {
   const { rows } = await sql`
-    select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis <> 'rujukan'
+    select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis not in ('rujukan', 'pelayanan')
       and status <> 'menunggu_pindah' limit 1`.execute(tx)
   return rows.length > 0
 }

@@ -4,7 +4,8 @@ type ActWords = Words['kasus']['tindakan']['aksi']['changePin']
 
 /** The texts of an act that citizens can take; a test checks that all exist. */
 export function wordsOfAct(bahasa: Bahasa, tindakan: string): ActWords {
-  const all: Readonly<Record<string, ActWords>> = wordsIn(bahasa).kasus.tindakan.aksi
+  const { kasus, pelayanan } = wordsIn(bahasa)
+  const all: Readonly<Record<string, ActWords>> = { ...kasus.tindakan.aksi, ...pelayanan.aksi }
   const words = all[tindakan]
   if (!words) throw new RangeError(`no words for ${tindakan}`)
   return words

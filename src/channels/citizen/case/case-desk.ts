@@ -10,6 +10,7 @@ import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
 import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
 import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
+import { readPelayananPart } from '../pelayanan/read-own.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
@@ -61,9 +62,10 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
           await recordDiberitahu(act, [perkara.perkara_id])
         }
         const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
+        const known = { ...own, ...(await readReportPart(act, perkara, holder, own)) }
         return {
-          ...own,
-          ...(await readReportPart(act, perkara, holder, own)),
+          ...known,
+          ...(await readPelayananPart(act, perkara, known)),
           logged: holder.sebagai === 'pembuat' ? await findLogReceipt(act, holder.tiket) : null,
           ticket: await readTicketUse(act, holder, isOpening),
         }

@@ -13,6 +13,7 @@ import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
 import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'
 import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
 import { Voice } from '../help/voice.tsx'
+import { PelayananSection, ReferralState } from '../pelayanan/pelayanan-section.tsx'
 import { wordsOfAct } from './act-words.ts'
 import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
 import { AidSection } from './aid-section.tsx'
@@ -168,6 +169,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
       <ActionsSection {...{ ...shared, newId }} forms={own.forms} outcome={form} ticket={own.ticket} />
+      <PelayananSection {...shared} own={own} />
       <History context={context} own={own} />
       {own.usulan && (
         <FotoSection
@@ -198,6 +200,8 @@ function canContestAid({ forms }: OwnCase): boolean {
 /** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */
 function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   if (own.outside) return <OutsideCase context={context} outside={own.outside} />
+  const [referral] = own.jenis === 'pelayanan' ? (own.pelayanan ?? []) : []
+  if (referral) return <ReferralState context={context} referral={referral} />
   if (own.sanggahan) return <SubjectSection context={context} own={own} />
   if (own.jenis !== 'akses') return <StatusSection context={context} own={own} />
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>

@@ -17,6 +17,7 @@ import { keberatan } from '../../../oversight/keberatan/steps.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { answerPengaduan, examinePengaduan } from '../../../oversight/pengaduan/acts.ts'
+import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
 import { pbi } from '../../../benefits/pbi/steps.ts'
 import { releasePlaces } from '../../../benefits/pbi/tempat.ts'
 import { pengaduan } from '../../../oversight/pengaduan/steps.ts'
@@ -62,6 +63,7 @@ test('for every case that a ticket can open, the page has texts for status, hist
       pengaduan,
       pbi,
       kelayakan,
+      pelayanan,
       akses,
     ])
       for (const { ke, tindakan, peran, dari } of steps) {

@@ -15,6 +15,7 @@ import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
 import type { Alasan } from '../../../intake/usulan/alasan.ts'
 import type { Foto } from '../../../intake/usulan/foto-store.ts'
+import type { OwnReferral } from '../pelayanan/read-own.ts'
 import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
@@ -70,6 +71,8 @@ export interface OwnCase {
   /** The holder is known to be the person or their family, and may report in their name. */
   mayReport?: boolean
   peringkat?: FamilyRank | null
+  /** Referrals to services: this case itself, or those of its person. */
+  pelayanan?: readonly OwnReferral[]
   /** What a correction asks for, and what the register says since it was settled. */
   perubahan: CorrectionPart | null
   /** The case is open in a region that is not served: its name, and what the office has answered. */

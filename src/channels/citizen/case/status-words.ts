@@ -20,6 +20,7 @@ export function wordsOfStatus(
     keberatan: kasus.perkara.keberatan,
     pengaduan: kasus.perkara.pengaduan,
     perubahan: { ...kasus.perkara.perubahan, ...(perubahan?.kolom === 'hapus' && kasus.hapus.keadaan) },
+    pelayanan: wordsIn(bahasa).pelayanan.status,
     pbi: kasus.perkara.pbi,
     kelayakan: kasus.perkara.kelayakan,
     akses: kasus.perkara.akses,
@@ -70,6 +71,7 @@ export function titleOf(
     return sebagai === 'subjek' ? sanggah.kasus.sasaranJudul : sanggah.kasus.pembuatJudul
   if (perubahan?.kolom === 'hapus') return kasus.hapus.kasusJudul
   if (jenis === 'perubahan') return kasus.perkara.perubahanJudul
+  if (jenis === 'pelayanan') return wordsIn(bahasa).pelayanan.kasusJudul
   if (jenis === 'pbi') return kasus.perkara.pbiJudul
   if (jenis === 'kelayakan') return kasus.perkara.kelayakanJudul
   if (jenis === 'akses') return kasus.perkara.aksesJudul

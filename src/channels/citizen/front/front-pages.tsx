@@ -44,6 +44,11 @@ export function FrontPage({ context, more }: { context: PageContext; more: VNode
               {depan[pilihan].judul}
             </a>
             <p class="govuk-body">{depan[pilihan].kata}</p>
+            {pilihan === 'usul' && (
+              <a class="govuk-link tautan-besar" href={to('/pelayanan')}>
+                {wordsIn(context.bahasa).pelayanan.tautan}
+              </a>
+            )}
           </Choice>
         ))}
         <Choice lines={WRONG}>

@@ -32,6 +32,7 @@ export function HelpPage({ context }: { context: PageContext }) {
           </li>
         ))}
       </ul>
+      <LinkList context={context} links={[['/pelayanan', wordsIn(context.bahasa).pelayanan.tautan]]} />
       <p class="govuk-body">{bantuan.tanya}</p>
     </Page>
   )

@@ -3,6 +3,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { akses } from '../../../records/individu/akses.ts'
 import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
+import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
 import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
@@ -13,7 +14,7 @@ import { perubahan } from '../../../records/perubahan/steps.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 
 /** Kinds of case whose tickets belong to the person. */
-const KINDS = [usulan, kelayakan, pbi, perubahan, akses]
+const KINDS = [usulan, kelayakan, pbi, perubahan, akses, pelayanan]
 const NOBODY = '00000000-0000-0000-0000-000000000000'
 
 /**

@@ -79,14 +79,29 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
         async next(then) {
           // who prepared a record sees that it is not yet a step
           if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
-          if (isVisit(then, kind)) return `/petugas/rute?baru=${kodeOf(perkara_id)}`
-          const part = partOf(request.query)
-          const { next } = await findAround(then, deps, perkara, { ...part, baru: kodeOf(perkara_id) })
-          return next ?? queueOf(perkara, part)
+          // a referral reaches its provider only by this sheet
+          if (body[`${perkara_id}.langkah`] === SENT_ON) return `/petugas/kasus/${perkara_id}/lembar`
+          return findNextPage(then, deps, kind, perkara, partOf(request.query))
         },
       }
     },
   })
+}
+
+const SENT_ON = 'sendPelayanan.dirujuk'
+
+/** Where the work goes on after a step: the route, the next case, or the queue. */
+async function findNextPage(
+  act: Act,
+  deps: OfficeDeps,
+  kind: Kind,
+  perkara: Perkara,
+  part: Part,
+): Promise<string> {
+  const baru = kodeOf(perkara.perkara_id)
+  if (isVisit(act, kind)) return `/petugas/rute?baru=${baru}`
+  const { next } = await findAround(act, deps, perkara, { ...part, baru })
+  return next ?? queueOf(perkara, part)
 }
 
 /** The fields of the possible steps, and of the one that was prepared. */

@@ -30,6 +30,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   penjangkauan: 'angka',
   penelaah: 'keberatan',
   penerima: 'pembayaran',
+  penyedia: 'pelayanan',
   pengakuan: 'kantor',
   perbaikan: 'pemadanan',
   perpanjangan: 'pengesahan',

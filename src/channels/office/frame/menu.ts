@@ -10,7 +10,7 @@ const TASKS = {
   usulan: ['desa', 'usulan', 'musyawarah', 'formulir', 'impor', 'panggilan', 'kejadian', 'pendataan', 'tawaran'],
   kunjungan: ['rute', 'giliran', 'kunjungan', 'kiriman', 'peta'],
   warga: ['cari', 'individu', 'kabar', 'perubahan', 'sanggahan', 'keberatan', 'pengaduan', 'rujukan', 'akses',
-    'formulir/sanggahan', 'formulir/keberatan', 'kelompok', 'luar'],
+    'pelayanan', 'formulir/sanggahan', 'formulir/keberatan', 'kelompok', 'luar'],
   data: ['perbaiki', 'perbaikan', 'kematian', 'telaah', 'lintas', 'pemadanan', 'impor/register', 'desil',
     'jumlah_penduduk', 'batas_wilayah'],
   bantuan: ['kelayakan', 'pbi', 'peserta', 'program', 'daerah', 'kuota', 'penerima', 'pembayaran'],

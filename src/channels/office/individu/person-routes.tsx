@@ -15,6 +15,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
 import { lookPayments } from '../../../benefits/pembayaran/look-payments.ts'
+import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { lookTemuan } from '../../../benefits/verifikasi/look-temuan.ts'
 import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
@@ -106,6 +107,7 @@ async function showPerson(
     ...(await lookLembar(act, person)),
     ...letter,
     ...look.sections,
+    ...(hari === today ? await lookWelfare(act, person) : []),
     ...group,
     ...visits,
     ...answers,

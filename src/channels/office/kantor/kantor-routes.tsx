@@ -18,6 +18,7 @@ const ACTS = {
   petugas: ['invitePetugas', 'invitePetugasBulk', 'appointPetugas', 'handOverWork'],
   penandatangan: ['recordPenandatangan', 'endPenandatangan'],
   kantor: ['recordKantor'],
+  penyedia: ['addPenyedia'],
   permintaan: ['askKuota', 'askPerpanjangan'],
 } as const
 
@@ -40,6 +41,7 @@ export function addKantorPage(scope: FastifyInstance, deps: OfficeDeps): void {
           acts: actsOf('kantor'),
           known: await findContact(act),
         },
+        { noun: 'penyedia', sections: await look('penyedia'), acts: actsOf('penyedia') },
         { noun: 'penandatangan', sections: await look('penandatangan'), acts: actsOf('penandatangan') },
         ...(act.luar.includes('kementerian')
           ? []

@@ -97,6 +97,8 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   createSuratTerdaftar: 'cetak sktm suket dtks mampu miskin',
   sealIndividu: 'rahasia segel sembunyikan kdrt korban',
   openRujukan: 'nik tanpa punya',
+  askPelayanan: 'kursi roda alat bantu rumah aman panti rehabilitasi pelatihan modal usaha atensi',
+  penyedia: 'lembaga sentra lks panti baznas rehabilitasi pemberdayaan',
   givePin: 'pin lupa hilang reset ubah tiket',
   kabar: 'cetak antar surat pemberitahuan',
   submitSanggahan: 'sanggah mampu kaya salah sasaran layak',

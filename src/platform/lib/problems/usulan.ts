@@ -22,6 +22,11 @@ export const usulan = {
       'Alasan "tidak ditemukan" perlu dua kunjungan pada hari berbeda dan satu kali mencoba lewat telepon atau tetangga.',
     langkah: 'Lengkapi kunjungan, lalu ulangi.',
   },
+  'pelayanan.tanpa_lembar': {
+    status: 409,
+    pesan: 'Lembar rujukan hanya ada selama rujukannya di tangan penyedia dan persetujuannya berlaku.',
+    langkah: 'Kembali ke kasusnya untuk melihat langkah berikutnya. Tidak ada yang berubah.',
+  },
   'rujukan.sudah_ada': {
     status: 409,
     pesan: 'NIK orang ini sudah sedang diurus.',

@@ -1,0 +1,72 @@
+import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import {
+  answerPelayanan,
+  closePelayanan,
+  finishPelayanan,
+  remindPenyedia,
+  reopenPelayanan,
+  sendPelayanan,
+  tellPenyedia,
+  withdrawPelayanan,
+} from './acts.ts'
+import { askPelayanan, submitPelayanan } from './ask-pelayanan.ts'
+import {
+  addPenyedia,
+  changePenyedia,
+  chooseEntry,
+  choosePenyedia,
+  endPenyedia,
+  lookPenyedia,
+} from './keep-penyedia.ts'
+import { linePelayanan, lookPelayanan } from './look-pelayanan.ts'
+import { PELAYANAN_JOB, remindOwners } from './remind-owners.ts'
+import { pelayanan } from './steps.ts'
+
+/** The acts on a referral to a service. */
+const PELAYANAN = {
+  submitPelayanan,
+  askPelayanan,
+  sendPelayanan,
+  answerPelayanan,
+  finishPelayanan,
+  tellPenyedia,
+  closePelayanan,
+  remindPenyedia,
+  reopenPelayanan,
+  withdrawPelayanan,
+}
+
+export const feature: Feature<unknown, { alamat: string }> = {
+  kinds: [{ ...withActs(pelayanan, PELAYANAN, lookPelayanan), rank: 105 }],
+  acts: [{ rank: 335, list: [addPenyedia, changePenyedia, endPenyedia] }],
+  nouns: { penyedia: lookPenyedia },
+  choices: { penyedia_id: choosePenyedia, layanan_id: chooseEntry },
+  lines: { pelayanan: linePelayanan },
+  // for the search box: the office's page and each case lead here, so it has no place in the menu
+  menu: [
+    {
+      rank: 335,
+      path: '/petugas/penyedia',
+      nama: 'Daftar penyedia layanan',
+      keterangan: 'Siapa di daerah ini memberi alat bantu, tempat aman, perawatan, pelatihan, atau modal.',
+      peran: addPenyedia.oleh,
+      count: null,
+      isDerived: true,
+      isRare: true,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    // six in the morning in WIB, Monday to Friday
+    [PELAYANAN_JOB]: { rank: 187, cron: '0 23 * * 0-4', run: () => remindOwners(deps, sistem) },
+  }),
+  routes: async () => {
+    const { addAnswerRoutes } = await import('./penyedia-routes.tsx')
+    return ({ db, keystore }) => [(app) => addAnswerRoutes(app, { db, keystore })]
+  },
+  officePages: async () => {
+    const { addSheetRoute } = await import('./penyedia-routes.tsx')
+    return ({ db, keystore, wilayah, alamat }) => [
+      (app) => addSheetRoute(app, { db, keystore, wilayah, alamat }),
+    ]
+  },
+}

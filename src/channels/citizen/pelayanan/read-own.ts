@@ -1,0 +1,88 @@
+import { sql } from 'kysely'
+import { type JenisPelayanan, namePenyedia } from '../../../benefits/pelayanan/penyedia-store.ts'
+import { findReferrals, type Shareable } from '../../../benefits/pelayanan/request-store.ts'
+import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
+import { lastOf } from '../../../core/periode/wib.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { readSteps } from '../../../core/perkara/read-steps.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
+import { findRecord } from '../../../records/individu/open-person.ts'
+import type { OwnCase } from '../case/own-case.ts'
+
+/** A referral as the person reads it. It names what may be shared, never the values: the holder may be a stranger. */
+export interface OwnReferral {
+  jenis_pelayanan: JenisPelayanan
+  status: string
+  created_at: Date
+  /** The day of its last step. */
+  waktu: Date
+  due: Date | null
+  isLate: boolean
+  /** The providers that got it, in order. */
+  sent: readonly string[]
+  boleh_dibagi: readonly Shareable[]
+  /** What the officer wrote with the last step. */
+  words: string | null
+}
+
+/** On a referral's own ticket that referral; on another ticket that is known to be the person's, all of theirs. */
+export async function readPelayananPart(
+  act: Act,
+  perkara: PerkaraRow,
+  own: Pick<OwnCase, 'mayReport' | 'notes' | 'forms'>,
+): Promise<Partial<OwnCase>> {
+  if (perkara.jenis !== 'pelayanan')
+    return own.mayReport ? { pelayanan: await readOfPerson(act, perkara) } : {}
+  return {
+    pelayanan: await tellReferrals(act, [perkara]),
+    words: null,
+    // a provider's answer counts when an officer has recorded it, and nobody would read a note on an ended case
+    notes: own.notes.filter(({ jenis }) => jenis === 'bukti'),
+    forms: own.forms.filter(({ tindakan }) => tindakan !== 'sayUnfinished'),
+  }
+}
+
+/** Not those of the branch `khusus`: the village office, which they are hidden from, can hand out other tickets of the person. */
+async function readOfPerson(act: Act, { individu_id, kode_kabkota }: PerkaraRow): Promise<OwnReferral[]> {
+  const { tx, actor } = act
+  if (individu_id === null) return []
+  const { records } = await findRecord(act, individu_id)
+  await setLocal(tx, { 'app.individu': records.join() })
+  const { rows: found } = await sql<{ perkara_id: string }>`
+    select perkara_id from pelayanan
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+  const ids = found.map((row) => row.perkara_id)
+  const { perkara: cases = [], individu: people = [] } = actor
+  await setLocal(tx, { 'app.individu': people.join(), 'app.perkara': [...cases, ...ids].join() })
+  if (ids.length === 0) return []
+  const { rows } = await sql<PerkaraRow>`
+    select * from perkara where perkara_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and jalur = 'umum'
+    order by created_at desc, perkara_id`.execute(tx)
+  const told = await tellReferrals(act, rows)
+  await setLocal(tx, { 'app.perkara': cases.join() })
+  return told
+}
+
+async function tellReferrals(act: Act, cases: readonly PerkaraRow[]): Promise<OwnReferral[]> {
+  const referrals = await findReferrals(act, cases)
+  const told: OwnReferral[] = []
+  for (const perkara of cases) {
+    const referral = referrals.get(perkara.perkara_id)
+    if (!referral) continue
+    const { status, created_at, tenggat } = perkara
+    const last = (await readSteps(act, pelayanan, perkara)).at(-1)
+    told.push({
+      jenis_pelayanan: referral.jenis_pelayanan,
+      status,
+      created_at,
+      waktu: last?.waktu ?? created_at,
+      due: tenggat && lastOf(tenggat),
+      isLate: tenggat !== null && tenggat <= act.now,
+      sent: [...new Set(referral.sent.map(namePenyedia))],
+      boleh_dibagi: referral.boleh_dibagi,
+      words: last?.kata ?? null,
+    })
+  }
+  return told
+}
