@@ -4,6 +4,7 @@ import type { Known } from '../cast.ts'
 import { MonthBroken } from './client.ts'
 import { personPage } from './family.ts'
 import { OFFICERS } from './officers.ts'
+import { referToPenyedia } from './pelayanan.ts'
 import type { Saga, StoryName } from './stage.ts'
 import type { Receipt } from './visitor.ts'
 import { dwellingOf } from './visits.ts'
@@ -58,4 +59,5 @@ export async function importOldRegister(saga: Saga): Promise<void> {
   await team.admin.download(`/impor/${impor_id}/hasil.csv`)
   const individu_id = (await team.verifikator.find(NIK)).split(/[/?]/).at(3) ?? ''
   await giveTicket(saga, 'register', { individu_id, nama_lengkap: NAMA })
+  await referToPenyedia(saga.team, individu_id)
 }
