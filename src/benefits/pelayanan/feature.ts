@@ -48,7 +48,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
       rank: 335,
       path: '/petugas/penyedia',
       nama: 'Daftar penyedia layanan',
-      keterangan: 'Siapa di daerah ini memberi alat bantu, tempat aman, perawatan, pelatihan, atau modal.',
+      keterangan: 'Siapa di daerah ini memberi alat bantu, rumah aman, perawatan, pelatihan, atau modal.',
       peran: addPenyedia.oleh,
       count: null,
       isDerived: true,
