@@ -97,6 +97,7 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   recordKantorDesa: () => ({ kode_desa: DESA }),
   addHoliday: () => ({ nama_libur: 'Cuti bersama Natal', tanggal: '2026-12-24', dasar: 'SKB 2/2025' }),
   removeHoliday: () => ({ tanggal: '2027-03-09', dasar: 'SKB 2/2026' }),
+  addPenyedia: () => ({ nama_pelayanan: 'Kursi roda' }),
   changePenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'modal') }),
   endPenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'pelatihan') }),
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),

@@ -76,7 +76,7 @@ export const withdrawPelayanan = defineAct(pelayanan, 'withdrawPelayanan', {
 })
 
 /** Every provider that got the request was told to stop, and to erase what it got. */
-export const tellPenyedia = defineAct(pelayanan, 'tellPenyedia', { ke: { ditarik: {} } })
+export const tellPenyedia = defineAct(pelayanan, 'tellPenyedia', { ke: { ditutup: {} } })
 
 /** An officer may choose only somebody of this regency whom they may open. */
 async function requireChosen(act: Act, { perkara, input }: Case): Promise<void> {

@@ -16,7 +16,7 @@ import { findAnswered, isAtPenyedia } from './penyedia-link.ts'
 import { listOffered, namePenyedia, PELAYANAN_WORDS, type Penyedia } from './penyedia-store.ts'
 import { openFacts, SHARED_WORDS } from './read-sheet.ts'
 import { type Consent, findReferrals, getReferral, type Referral } from './request-store.ts'
-import { pelayanan } from './steps.ts'
+import { pelayanan, WITHDRAWN } from './steps.ts'
 
 /** Who may read what was asked for. Others who start a referral see only how far it is. */
 export const PELAYANAN_READERS: readonly string[] = ['verifikator', 'kepala_opd']
@@ -103,7 +103,7 @@ async function lookNotes(act: Act, perkara: Perkara): Promise<Section[]> {
 }
 
 function tellConsent({ status, created_at }: Perkara, { cara_setuju, boleh_dibagi }: Referral): Section {
-  const isWithdrawn = status === 'dicabut' || status === 'ditarik'
+  const isWithdrawn = WITHDRAWN.includes(status)
   const shared = ['Nama', 'Kebutuhan', ...boleh_dibagi.map((one) => SHARED_WORDS[one])].join(', ')
   return {
     title: 'Persetujuan',

@@ -290,5 +290,5 @@ test('the family’s page tells the visit, and the month in which the family cam
     })
   const page = await read('budi', pageOf(warga))
   assert.match(page, /Kunjungan untuk usulan dicatat/)
-  assert.deepEqual(page.match(/masuk daftar \w+ 2026/g), ['masuk daftar November 2026'])
+  assert.deepEqual(page.match(/\S+: masuk daftar \w+ 2026/g), ['(BPNT): masuk daftar November 2026'], page)
 })

@@ -8,6 +8,9 @@ const AT_OFFICE = ['diajukan', 'ditindaklanjuti'] as const
 /** The statuses in which a provider has the request. */
 export const AT_PENYEDIA = ['dirujuk', 'disanggupi'] as const
 
+/** The statuses after the consent was withdrawn. */
+export const WITHDRAWN: readonly string[] = ['ditarik', 'dicabut', 'ditutup']
+
 /**
  * A referral to rehabilitation or empowerment (UU 11/2009 articles 7 and 12; docs/panduan/pelayanan.md). Providers have no
  * account, so a verifikator records what they answer. Village officers can't see the branch `khusus`.
@@ -29,6 +32,7 @@ export const pelayanan = defineKind('pelayanan', {
     diberikan: 'perubahan.kabar',
     tidak_terlayani: 'perubahan.kabar',
     ditarik: 'perubahan.kabar',
+    ditutup: 'perubahan.kabar',
   },
   // biome-ignore format: one row of the table, one line
   table: [
@@ -44,6 +48,6 @@ export const pelayanan = defineKind('pelayanan', {
     { dari: ['diberikan'], tindakan: 'reopenPelayanan', oleh: { ...ASKER, ...OWNER }, ke: { ditindaklanjuti: '' } },
     { dari: ['diajukan'], tindakan: 'withdrawPelayanan', oleh: { ...ASKER, ...OWNER }, ke: { ditarik: '' } },
     { dari: [...AT_PENYEDIA, 'ditindaklanjuti'], tindakan: 'withdrawPelayanan', oleh: { ...ASKER, ...OWNER }, ke: { dicabut: '' } },
-    { dari: ['dicabut'], tindakan: 'tellPenyedia', oleh: OWNER, ke: { ditarik: '' } },
+    { dari: ['dicabut'], tindakan: 'tellPenyedia', oleh: OWNER, ke: { ditutup: '' } },
   ],
 })

@@ -1,3 +1,4 @@
+import { WITHDRAWN } from '../../../benefits/pelayanan/steps.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
@@ -53,7 +54,7 @@ export function ReferralState({ context, referral }: { context: PageContext; ref
   const { pelayanan: kata, kasus } = wordsIn(bahasa)
   const { jenis_pelayanan, status, created_at, waktu, due, isLate, sent, boleh_dibagi, words } = referral
   const { nama, berikutnya } = wordsOfStatus(bahasa, { jenis: 'pelayanan', status })
-  const isWithdrawn = status === 'dicabut' || status === 'ditarik'
+  const isWithdrawn = WITHDRAWN.includes(status)
   const shared = [kata.data.nama, ...boleh_dibagi.map((one) => kata.data[one])].join('; ')
   const tag = <Tag classes={status === 'diberikan' ? 'tanda--baik' : undefined}>{nama}</Tag>
   const rows = [
