@@ -5210,6 +5210,56 @@ create policy buat on hari_libur for insert with check ((petugas_id = petugas_se
 grant select on hari_libur to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on hari_libur to setara_nasional, setara_petugas;
 
+create table penyedia (
+  penyedia_id uuid not null,
+  versi integer not null,
+  peristiwa_id uuid not null,
+  jenis_pelayanan text not null,
+  nama_pelayanan text not null,
+  nama_penyedia text not null,
+  syarat_pelayanan text,
+  kontak_penyedia text not null,
+  aktif boolean not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (penyedia_id, versi, kode_kabkota),
+  unique (peristiwa_id, kode_kabkota),
+  check ((jenis_pelayanan = any (array['alat_bantu', 'tempat_aman', 'rehabilitasi', 'pelatihan', 'modal']))),
+  check (kontak_penyedia ~ '\S'),
+  check (nama_pelayanan ~ '\S'),
+  check (nama_penyedia ~ '\S'),
+  check (versi >= 1)
+);
+create policy baca on penyedia for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on penyedia for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and baru_saja(waktu)
+      and (peran_sesi() = any (array['admin_kabkota', 'verifikator', 'kepala_opd'])));
+grant select on penyedia to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on penyedia to setara_petugas;
+
+create table pelayanan (
+  perkara_id uuid not null,
+  individu_id uuid,
+  cara_setuju text not null,
+  boleh_dibagi text[] not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  primary key (perkara_id, kode_kabkota),
+  check (boleh_dibagi <@ array['telepon', 'alamat', 'lahir', 'nik', 'desil']),
+  check ((cara_setuju = any (array['sendiri', 'wali', 'pendamping', 'lisan', 'tertulis']))),
+  constraint pelayanan_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
+);
+create index pelayanan_individu on pelayanan (individu_id) where (individu_id is not null);
+create policy baca on pelayanan for select using (dalam_lingkup(kode_kabkota, null) and (perkara_tampak(perkara_id)
+    or (individu_id = any (individu_sesi()))));
+create policy buat on pelayanan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and perkara_tampak(perkara_id));
+create policy kenali on pelayanan for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'verifikator') and (individu_id is null)) with check dalam_lingkup(kode_kabkota, null);
+grant select on pelayanan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (individu_id) on pelayanan to setara_petugas;
+
 create table temuan_bukaan (
   temuan_bukaan_id uuid not null,
   tentang_id uuid not null,

@@ -1336,6 +1336,15 @@ export interface Pelaku {
   kode_kabkota: string
 }
 
+export interface Pelayanan {
+  perkara_id: string
+  individu_id: string | null
+  cara_setuju: string
+  boleh_dibagi: string[]
+  isi_enc: Buffer
+  kode_kabkota: string
+}
+
 export interface Pemadanan {
   pemadanan_id: string
   individu_id: string
@@ -1782,6 +1791,21 @@ export interface PenugasanHari {
   peran: string
   kode_wilayah: string
   hari: string
+  kode_kabkota: string
+}
+
+export interface Penyedia {
+  penyedia_id: string
+  versi: number
+  peristiwa_id: string
+  jenis_pelayanan: string
+  nama_pelayanan: string
+  nama_penyedia: string
+  syarat_pelayanan: string | null
+  kontak_penyedia: string
+  aktif: boolean
+  petugas_id: string
+  waktu: Generated<Date>
   kode_kabkota: string
 }
 
@@ -2720,6 +2744,7 @@ export interface DB {
   pbi_setuju: PbiSetuju
   pbi_tempat: PbiTempat
   pelaku: Pelaku
+  pelayanan: Pelayanan
   pemadanan: Pemadanan
   pemadanan_putaran: PemadananPutaran
   pembagian_kunjungan: PembagianKunjungan
@@ -2755,6 +2780,7 @@ export interface DB {
   penjangkauan: Penjangkauan
   penugasan: Penugasan
   penugasan_hari: PenugasanHari
+  penyedia: Penyedia
   penyerahan: Penyerahan
   penyerahan_butir: PenyerahanButir
   penyerahan_petugas: PenyerahanPetugas
