@@ -3,17 +3,19 @@ import { randomUUID } from 'node:crypto'
 import { after, before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance } from 'fastify'
-import { doorOf } from '../../src/main/demo/demo-door.tsx'
+import { doorOf } from '../../src/main/demo/demo-door.ts'
 import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
 import { type Demo, startDemo } from '../../src/main/demo/demo.ts'
 import type { DemoNotes } from '../../src/main/demo/demo-notes.ts'
-import { STORIES } from '../../src/demo/simulasi/month/stage.ts'
+import { STORIES } from '../../src/main/demo/stories.ts'
+import type { StoryName } from '../../src/demo/simulasi/month/stage.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../src/intake/usulan/alasan.ts'
 import { API, type Daftar, type Ponsel } from '../../src/channels/lapangan/protocol.ts'
 import { crawl } from '../support/crawl.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
+import { assertSentence, type Played } from './stories.ts'
 
 // The three months that `npm start` plays, through the same pages and API, with fewer families.
 const FIRST = '2026-10'
@@ -26,11 +28,13 @@ let played: DemoNotes
 let early = ''
 let app: FastifyInstance
 let routes: readonly string[] = []
+let register: Played
 let end = async () => {}
 before(async () => {
   testDb = await createTestDatabase()
   const made = createWholeApp(await createRegency(testDb), 'contoh')
   ;({ app, routes } = made)
+  register = { app, setara: made.whole, owner: testDb.owner }
   const address = await app.listen({ host: '127.0.0.1', port: 0 })
   const demo: Demo = await startDemo(made.whole, address, PLAN, () => {})
   early = await enterEarly()
@@ -171,6 +175,24 @@ test('the front page names these people; an officer and they themselves can open
     })
     assert.ok(own.statusCode < 400 && !own.body.includes('govuk-error-summary'), `${story}: ticket`)
   }
+})
+
+for (const name of Object.keys(STORIES) as StoryName[])
+  for (const { id, en } of STORIES[name])
+    test(`the story ${name} is true: ${en}`, () => assertSentence(register, [name, played.stories[name]], id))
+
+test('wherever the invented months are shown, the page says that they are invented', async () => {
+  const said = /Angka sebelum Oktober 2026 hanya rekaan/
+  await assertNobody(`select from perkara where created_at < '${FIRST}-01T00:00+07:00'`)
+  for (const url of [
+    '/angka/2026-05/3201',
+    `/angka/${SECOND}`,
+    `/angka/${SECOND}/3201/indikator/dibayar_tepat`,
+    '/angka/2026-05/3201/peta',
+  ])
+    assert.match((await app.inject(url)).body, said, url)
+  for (const page of ['', '/petugas/indikator/berguna?periode=2026-05'])
+    assert.match((await open('kepala_opd', page)).body, said, page)
 })
 
 test('nobody is in two families or two regencies on one day', async () => {

@@ -16,6 +16,7 @@ export interface RunPlan {
 export const LONGEST: readonly string[] = [
   'test/browser/month.long.test.ts',
   'test/flow/month.long.test.ts',
+  'test/browser/tour.long.test.ts',
   'test/guards/access.long.test.ts',
   'test/upgrade.long.test.ts',
   'test/install.long.test.ts',

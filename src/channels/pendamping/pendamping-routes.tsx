@@ -31,7 +31,7 @@ const COOKIE = 'pendamping'
 const HOURS_12_S = 12 * 3600
 
 /** The cookie of a session; '' deletes it. */
-function setSession(request: FastifyRequest, reply: FastifyReply, token: string): void {
+export function setSession(request: FastifyRequest, reply: FastifyReply, token: string): void {
   setCookie(request, reply, [COOKIE, token], { site: 'Strict', age_s: HOURS_12_S })
 }
 

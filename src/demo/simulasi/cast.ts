@@ -56,20 +56,18 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
     throw new RangeError('too few families for the stories of the demo')
   }
   const head = () => take(([first], family) => (isListed(family) && first) || null)
-  // of working age, and with a name that is easy to find again
-  const worker = (isAlone = false) =>
-    take(([first, ...others], family) => {
-      const isFit = isListed(family) && (!isAlone || others.length === 0)
-      return isFit && first && first.tanggal_lahir > '1970' && first.nama_lengkap.includes(' ') ? first : null
-    })
+  const worker = () => take(findWorker)
+  const takeLeaver = () => {
+    const [best] = free.filter(mayLeave).toSorted((a, b) => welfareOf(b) - welfareOf(a))
+    return take((members, family) => (family === best ? findWorker(members, family) : null))
+  }
   const child = (sex: string) => take((members, family) => findAdultChild(members, family, sex))
   return {
     misdated: take(findMisdated),
     mourning: take(findCouple),
     mother: take(findMother),
     couple: [child('L'), child('P')],
-    // alone, because a family would go on to receive for the others
-    leaver: worker(true),
+    leaver: takeLeaver(),
     ...{ mover: worker(), kept: worker(), uninsured: worker(), successor: worker() },
     sheltered: take(findAlone),
     visited: take(findPupil),
@@ -104,6 +102,24 @@ function isRight({ nik, meninggal, galat_register, galat_dukcapil, duplikat_dari
   )
 }
 
+/** The head of a family, of working age and with a name that is easy to find again. */
+function findWorker([first]: readonly Known[], family: SyntheticKeluarga): Known | null {
+  const isFit = isListed(family) && first && first.tanggal_lahir > '1970' && first.nama_lengkap.includes(' ')
+  return isFit ? first : null
+}
+
+/** The new rank of the one who leaves the register. */
+export const RISEN_DESIL = 8
+
+/** Lives alone, because a family would go on to receive for the others; and has a rank that can still rise. */
+function mayLeave(family: SyntheticKeluarga): boolean {
+  const isFit = family.anggota.length === 1 && (family.desil.desil ?? RISEN_DESIL) < RISEN_DESIL
+  return isFit && findWorker(family.anggota.flatMap(knownOf), family) !== null
+}
+
+/** The true decile, from which the dwelling is made too. */
+const welfareOf = ({ kebenaran: [head] }: SyntheticKeluarga) => head?.desil ?? 0
+
 function findMisdated(members: readonly Known[], { kebenaran }: SyntheticKeluarga): Cast['misdated'] | null {
   for (const one of members) {
     const truth = kebenaran.find(({ individu_id }) => individu_id === one.individu_id)
@@ -117,12 +133,16 @@ function findMisdated(members: readonly Known[], { kebenaran }: SyntheticKeluarg
 /** Born until then: an adult, whatever the month of the demo. */
 const GROWN = '2005-01-01'
 
-/** An old husband and his wife, with others at home. */
+/** The quota of food aid reaches the families up to this rank. */
+const AIDED_DESIL = 1
+
+/** An old husband and his wife, with others at home, poor enough to receive aid. */
 function findCouple(
   [dead, heir, ...others]: readonly Known[],
   family: SyntheticKeluarga,
 ): Cast['mourning'] | null {
-  const isFit = isListed(family) && others.length > 0 && isMarried(family)
+  const isAided = (family.desil.desil ?? Infinity) <= AIDED_DESIL
+  const isFit = isListed(family) && isAided && others.length > 0 && isMarried(family)
   return isFit && dead && heir && dead.tanggal_lahir < '1972' ? { dead, heir } : null
 }
 
@@ -138,12 +158,16 @@ function findMigrant(members: readonly Known[], family: SyntheticKeluarga): Cast
   return home && away ? { away, home } : null
 }
 
-/** A young mother whose child goes to school. */
+/** Data from before then are due for a visit, whatever the month of the demo. */
+const OLD = '2024-01-01'
+
+/** A young mother whose child goes to school, in a family with old data. */
 function findPupil(members: readonly Known[], family: SyntheticKeluarga): Cast['visited'] | null {
   const [head, mother, ...others] = members
   const child = others.find((one) => one.tanggal_lahir > '2012' && one.tanggal_lahir < '2017')
   const isFit = isListed(family) && isMarried(family) && head && mother && mother.tanggal_lahir > '1985'
-  return isFit && child ? { head, mother, child } : null
+  const isOld = family.anggota.some((one) => one.tanggal_sumber < OLD)
+  return isFit && isOld && child ? { head, mother, child } : null
 }
 
 function isMarried({ anggota: [head, wife] }: SyntheticKeluarga): boolean {

@@ -3,14 +3,19 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { createPublicParts } from '../assembly/citizen.ts'
 import { endProgram, isEnding } from '../adapters/end-program.ts'
+import { explain } from '../adapters/explain.ts'
 import type { CommandInput } from './command.ts'
 import { type Demo, planLastMonths, requireDemo, startDemo } from '../demo/demo.ts'
 import type { DemoNotes } from '../demo/demo-notes.ts'
+import SCENES from '../demo/english-scenes.json' with { type: 'json' }
 import { formatTryOuts } from '../demo/format-try-outs.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { listen, serveUntilStopped } from '../server/server.ts'
 import { openSetara, type Setara } from '../assembly/setara.ts'
 import { startSms } from '../assembly/sms.ts'
+import { sayIn, tellReady } from './start-messages.ts'
+
+const ENGLISH_SCENES: Readonly<Record<string, string>> = SCENES
 
 /** `npm start`: opens the site first, and creates the people and plays the months of the demo regency in the background. */
 export async function run({ config }: CommandInput): Promise<void> {
@@ -24,27 +29,39 @@ export async function run({ config }: CommandInput): Promise<void> {
 }
 
 async function serve(setara: Setara): Promise<void> {
+  const { config } = setara
   const publik = createPublicParts(setara)
   let day: string | null = null
+  let isOver = false
   let played: DemoNotes | null = null
   let registry: Demo['registry'] = null
   const app = createSetaraApp(setara, publik, {
     day: () => day,
+    isPlaying: () => !isOver,
     tryOuts: () => played?.tryOuts ?? [],
     stories: () => played?.stories ?? {},
     registry: () => registry,
   })
   const address = await listen(setara, app)
-  console.log(`Setara berjalan di ${address} (semua orang di dalamnya buatan). Hentikan dengan Ctrl+C.`)
-  const plan = await planLastMonths(setara.config, dateOf(new Date()))
+  tellReady(
+    config,
+    `Setara berjalan di ${address} (semua orang di dalamnya buatan). Hentikan dengan Ctrl+C.`,
+    `Setara is running; in English at ${address}/en (everybody in it is invented). Stop it with Ctrl+C.`,
+  )
+  const plan = planLastMonths(config, dateOf(new Date()))
   const demo = await startDemo(setara, address, plan, ({ hari, nama }) => {
     if (day === null)
-      console.log(`Tiga bulan sejak ${plan.periode} dimainkan di belakangnya oleh petugas contoh:`)
-    console.log(`  ${hari}  ${nama}`)
+      console.log(
+        sayIn(
+          config,
+          `Tiga bulan sejak ${plan.periode} dimainkan di belakangnya oleh petugas contoh:`,
+          `Behind it, example officers play three months from ${plan.periode}:`,
+        ),
+      )
+    console.log(`  ${hari}  ${sayIn(config, nama, ENGLISH_SCENES[nama] ?? nama)}`)
     day = hari
   })
   registry = demo.registry
-  let isOver = false
   void tellEnd(setara, address, demo).then((found) => {
     isOver = true
     day = null
@@ -59,13 +76,19 @@ async function serve(setara: Setara): Promise<void> {
 async function tellEnd(setara: Setara, address: string, demo: Demo): Promise<DemoNotes | null> {
   try {
     const notes = await demo.played
-    console.log(`\n${formatTryOuts(address, notes, loadWilayah(), setara.purpose)}`)
+    console.log(`\n${formatTryOuts(address, notes, loadWilayah(), setara.purpose, setara.config.bahasa)}`)
     return notes
   } catch (err) {
     if (isEnding()) return null
     setara.log.error({ err }, 'contoh.terputus')
-    if (err instanceof LaunchProblem) console.error(err.message)
-    console.error('Bulan contoh terputus. Situs tetap berjalan; mulai lagi untuk meneruskannya (npm start).')
+    if (err instanceof LaunchProblem) console.error(explain(err, setara.config.bahasa))
+    console.error(
+      sayIn(
+        setara.config,
+        'Bulan contoh terputus. Situs tetap berjalan; mulai lagi untuk meneruskannya (npm start).',
+        'The example months broke off. The site keeps running; start again to continue them (npm start).',
+      ),
+    )
     return null
   }
 }

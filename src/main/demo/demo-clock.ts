@@ -63,6 +63,7 @@ async function moveClock(owner: pg.Client, expression: string): Promise<void> {
   await owner.query(`update petugas_sesi set ${moved('created_at')}, ${moved('dipakai_pada')}`, [
     rows[0]?.jarak,
   ])
+  await owner.query(`update pendamping_sesi set ${moved('mulai')}, ${moved('terakhir')}`, [rows[0]?.jarak])
   await setClock(owner, expression)
 }
 

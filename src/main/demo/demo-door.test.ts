@@ -1,14 +1,19 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { Reader } from '../../../test/support/browser.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createRegency } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
+import { scenesUntil } from '../../demo/simulasi/month/last-months.ts'
+import { createSetaraApp } from '../server/public-app.ts'
 import { addPetugas } from '../../core/petugas/petugas-command.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
-import { demoDoorRoutes, doorOf } from './demo-door.tsx'
+import { demoDoorRoutes, doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
+import { DOORS, TOUR } from './demo-words.ts'
+import SCENES from './english-scenes.json' with { type: 'json' }
 import { formatTryOuts } from './format-try-outs.ts'
 
 const testDb = await createTestDatabase()
@@ -24,10 +29,10 @@ for (const purpose of ['nyata', 'latihan'] as const)
     const front = await app.inject('/')
     assert.doesNotMatch(front.body, /Coba sebagai|\/coba/)
     assert.deepEqual(
-      routes.filter((route) => route.includes(' /coba')),
+      routes.filter((route) => route.includes('/coba')),
       [],
     )
-    for (const one of PERAN_PETUGAS)
+    for (const one of [...PERAN_PETUGAS, 'pendamping', 'tur/kunjungan'])
       for (const method of ['GET', 'POST'] as const) {
         const answer = await app.inject({
           method,
@@ -36,7 +41,7 @@ for (const purpose of ['nyata', 'latihan'] as const)
         })
         assert.deepEqual([answer.statusCode, answer.cookies], [404, []], `${method} ${one}`)
       }
-    assert.throws(() => demoDoorRoutes(whole))
+    assert.throws(() => demoDoorRoutes(whole, {}))
     await app.close()
   })
 
@@ -57,6 +62,12 @@ test('by SMS, without an operator: the page answers like the real number, and th
     pesan: 'Pondok Rajeg Cibinong',
     dari: ['CEK', 'Di desa mana?'],
   })
+  const english = {
+    method: 'POST',
+    url: '/en/coba/sms',
+    payload: { nomor: '089900000002', kata: 'CHECK' },
+  } as const
+  assert.match((await app.inject(english)).body, /You:<\/strong> CHECK.*village/s)
   assert.match(next, /Anda:<\/strong> CEK.*Setara:<\/strong> Di desa mana\?.*Siapa nama lengkapnya/s)
   await app.close()
 })
@@ -68,10 +79,10 @@ test('the demo’s front page lists the people to try; before the officers exist
   const tokens = Object.fromEntries(Object.keys(OFFICERS).map((name) => [name, ''])) as DemoNotes['tokens']
   const notes = { tokens, stories: {}, done: 0, fates: [], receipts: [] }
   const printed = formatTryOuts('http://contoh.test', notes, loadWilayah(), 'contoh')
-  const addresses = [...printed.matchAll(/http:\/\/contoh\.test(\S+)/g)].map(([, path = '']) => path)
+  const addresses = [...printed.matchAll(/http:\/\/contoh\.test(\/coba\S+)/g)].map(([, path = '']) => path)
   assert.deepEqual(
     addresses,
-    PERAN_PETUGAS.map((peran) => doorOf(peran)),
+    [...PERAN_PETUGAS, 'pendamping'].map((peran) => doorOf(peran)),
     'the terminal names the same',
   )
   for (const url of addresses) assert.ok([303, 503].includes((await app.inject(url)).statusCode), url)
@@ -81,4 +92,55 @@ test('the demo’s front page lists the people to try; before the officers exist
   assert.equal(early.statusCode, 503)
   assert.match(early.body, /masih disiapkan/)
   await app.close()
+})
+
+test('who reads English finds the doors described in English, and comes through them to English pages', async () => {
+  const { app } = createWholeApp(regency, 'contoh')
+  const reader = new Reader(app)
+  const front = (await reader.get('/en')).body
+  for (const { judul, kata } of [...Object.values(DOORS), ...Object.values(TOUR)])
+    assert.ok(front.includes(judul.en) && front.includes(kata.en) && !front.includes(kata.id), judul.en)
+  assert.doesNotMatch(front, /(href|action)="\/(coba|usul|kasus)/)
+  for (const door of ['verifikator', 'pendamping', 'sms', 'tur/usul', 'tur/verifikasi'])
+    for (const [start, bahasa] of [
+      ['/en', 'en'],
+      ['', 'id'],
+    ]) {
+      const { statusCode, body } = await reader.get(start + doorOf(door))
+      assert.deepEqual([statusCode, /<html lang="(\w+)"/.exec(body)?.[1]], [200, bahasa], door)
+    }
+  await app.close()
+})
+
+test('visitors come in as one companion, also at once and after a restart, and may propose somebody', async () => {
+  for (const _ of ['first start', 'second start']) {
+    const { app } = createWholeApp(regency, 'contoh')
+    const enter = async (reader: Reader) => {
+      assert.match((await reader.get(doorOf('pendamping'))).body, /Neneng Hasanah/)
+      assert.equal((await reader.get('/pendamping/usulan')).statusCode, 200)
+      assert.equal(reader.path, '/pendamping/usulan')
+    }
+    await Promise.all([new Reader(app), new Reader(app)].map(enter))
+    await app.close()
+  }
+  assert.equal((await testDb.owner.query('select from pendamping')).rowCount, 1)
+})
+
+test('while the months are played the tour asks to wait, and so does a step whose letter does not exist', async () => {
+  const { app, whole } = createWholeApp(regency, 'contoh')
+  assert.equal((await app.inject(doorOf('tur/surat'))).statusCode, 503)
+  const playing = createSetaraApp(whole, undefined, {
+    day: () => null,
+    tryOuts: () => [],
+    isPlaying: () => true,
+  })
+  assert.match((await playing.inject('/')).body, /Tur dibuka sesudah tiga bulan contoh/)
+  for (const step of Object.keys(TOUR))
+    assert.equal((await playing.inject(doorOf(`tur/${step}`))).statusCode, 503, step)
+  await Promise.all([app.close(), playing.close()])
+})
+
+test('every scene that the terminal names has its English', () => {
+  const names = scenesUntil('2026-12-23').flatMap(([, , nama]) => nama || [])
+  assert.deepEqual(new Set(Object.keys(SCENES)), new Set(names))
 })

@@ -1,4 +1,3 @@
-import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
@@ -31,7 +30,7 @@ import { spawnDukcapil } from '../../demo/simulasi/spawn-dukcapil.ts'
 import type { Config } from '../settings/config.ts'
 import { writeOldAngka } from './demo-angka.ts'
 import { openDemoClock, startClock } from './demo-clock.ts'
-import { type DemoNotes, readNotes, writeNotes } from './demo-notes.ts'
+import { type DemoNotes, findFirstMonth, readNotes, writeNotes } from './demo-notes.ts'
 import { startDemoWitness } from './demo-witness.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
 import type { Setara } from '../assembly/setara.ts'
@@ -52,10 +51,8 @@ export interface DemoPlan {
 }
 
 /** Three months until today; a demo that was begun earlier keeps its months. */
-export async function planLastMonths({ data }: Pick<Config, 'data'>, today: string): Promise<DemoPlan> {
-  const begun = await readdir(join(data, 'contoh')).catch(() => [])
-  const known = begun.find((name) => name.startsWith(`${DEMO_REGISTER.kode_kabkota}-`))
-  return { ...DEMO_REGISTER, today, periode: known?.slice(5) ?? firstMonthOf(today) }
+export function planLastMonths(config: Pick<Config, 'data'>, today: string): DemoPlan {
+  return { ...DEMO_REGISTER, today, periode: findFirstMonth(config) ?? firstMonthOf(today) }
 }
 
 /** Prevents that generated people, visits and decisions are written into a real register. */

@@ -1,9 +1,11 @@
+import { addressOf } from '../../platform/web/words/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS, type OfficerName } from '../../demo/simulasi/month/officers.ts'
-import { STORIES, type StoryName } from '../../demo/simulasi/month/stage.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { doorOf } from './demo-door.tsx'
+import { doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
+import { type DemoBahasa, DOORS, WORDS } from './demo-words.ts'
+import { tellStories } from './stories.ts'
 import type { Setara } from '../assembly/setara.ts'
 
 const SHOWN: readonly OfficerName[] = [
@@ -16,31 +18,47 @@ const SHOWN: readonly OfficerName[] = [
   'pusdatin',
 ]
 
-/** Cases and officers to try the pages with. They are not real. Only the demo allows signing in without a token. */
+/**
+ * Cases and officers to try the pages with. They are not real. Only the demo allows signing in without a token. Scripts
+ * wait for the first line and read tickets and tokens, so these lines keep their words in every language.
+ */
 export function formatTryOuts(
   address: string,
   { tryOuts = [], stories, tokens }: DemoNotes,
   wilayah: WilayahList,
   purpose: Setara['purpose'],
+  bahasa: DemoBahasa = 'id',
 ): string {
-  const cases = tryOuts.map(({ nama_lengkap, status, kode_desa, tanggal_lahir, tiket, pin }) =>
-    [
-      `  ${nama_lengkap}: ${status}`,
-      `    ${address}/kasus  tiket ${tiket}  PIN ${pin}`,
-      `    ${address}/cek    desa ${wilayah.nama(kode_desa)} (${kode_desa}), lahir ${tanggal_lahir}`,
-    ].join('\n'),
+  const isEnglish = bahasa === 'en'
+  const at = (path: string) => address + addressOf(bahasa, path)
+  const cases = tryOuts.flatMap(
+    ({ nama_lengkap, status, status_en = status, kode_desa, tanggal_lahir, tiket, pin }) => [
+      `  ${nama_lengkap}: ${isEnglish ? status_en : status}`,
+      `    ${at('/kasus')}  tiket ${tiket}  PIN ${pin}`,
+      `    ${at('/cek')}    desa ${wilayah.nama(kode_desa)} (${kode_desa}), lahir ${tanggal_lahir}`,
+    ],
   )
-  const told = Object.entries(stories).map(([name, { nama, tiket, pin }]) =>
-    [`  ${nama}: ${STORIES[name as StoryName]}`, `    ${address}/kasus  tiket ${tiket}  PIN ${pin}`].join(
-      '\n',
-    ),
+  const told = tellStories(stories, bahasa).flatMap(({ nama, kata, tiket, pin }) => [
+    `  ${nama}: ${kata}`,
+    `    ${at('/kasus')}  tiket ${tiket}  PIN ${pin}`,
+  ])
+  const doors = [...PERAN_PETUGAS, 'pendamping' as const].map(
+    (name) => `  ${at(doorOf(name))}  ${DOORS[name].judul[bahasa]}`,
   )
   const officers =
     purpose === 'contoh'
-      ? ['Coba sebagai petugas:', ...PERAN_PETUGAS.map((peran) => `  ${address}${doorOf(peran)}`)]
+      ? [
+          isEnglish ? 'Try it as an officer:' : 'Coba sebagai petugas:',
+          ...doors,
+          '',
+          `${WORDS.tur[bahasa]}: ${at('/')}#tur`,
+        ]
       : [
-          `Petugas contoh masuk di ${address}/petugas/masuk/token dengan token:`,
+          isEnglish
+            ? `The example officers sign in at ${at('/petugas/masuk/token')} with these tokens:`
+            : `Petugas contoh masuk di ${address}/petugas/masuk/token dengan token:`,
           ...SHOWN.map((name) => `  ${OFFICERS[name].peran.padEnd(17)} ${tokens[name]}`),
         ]
-  return ['Orang buatan untuk mencoba:', ...told, ...cases, '', ...officers].join('\n')
+  const title = ['Orang buatan untuk mencoba:', ...(isEnglish ? ['Invented people to try it with:'] : [])]
+  return [...title, ...told, ...cases, '', ...officers].join('\n')
 }

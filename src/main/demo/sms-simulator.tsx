@@ -9,6 +9,8 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
+import { addressOf } from '../../platform/web/words/words.ts'
+import { DEMO_BAHASA, demoBahasaOf, SMS_WORDS } from './demo-words.ts'
 
 export const SMS_PATH = '/coba/sms'
 /** In a demo nobody reads this number: messages to it are tried on the page. */
@@ -16,7 +18,8 @@ export const DEMO_SMS = '081100000000'
 
 /** What the page keeps of the conversation, and how much of it. */
 const MOST_KEPT = 12
-const WORDS = ['INFO', 'CEK', 'USUL', 'STATUS'] as const
+/** The first word chooses the language of the answers. */
+const WORDS = { id: ['INFO', 'CEK', 'USUL', 'STATUS'], en: ['HELP', 'CHECK', 'APPLY', 'STATUS'] } as const
 
 interface Message {
   text: string
@@ -39,30 +42,34 @@ const Body = Type.Object({
 export function smsSimulatorRoutes(desk: SmsDesk): (app: FastifyInstance) => void {
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    routes.get(SMS_PATH, async (request, reply) =>
-      sendAnswer(
-        reply,
-        htmlAnswer(renderPage(<SmsPage context={pageContext(request)} nomor={newNumber()} messages={[]} />)),
-      ),
-    )
-    routes.post(SMS_PATH, { schema: { body: Body } }, async (request, reply) => {
-      const { nomor, kata, pesan = '', dari = [] } = request.body
-      const before = [dari].flat().map((text, at): Message => ({ text, isOurs: at % 2 === 1 }))
-      const text = kata ?? pesan
-      const sender = readPhoneNumber(nomor) ?? nomor
-      const answer =
-        text === '' ? null : await desk.answer({ nomor: sender, text, pesan_id: uuid7(new Date()) })
-      const said =
-        text === ''
-          ? []
-          : [
-              { text, isOurs: false },
-              { text: answer ?? '(tidak dijawab)', isOurs: true },
-            ]
-      const messages = [...before, ...said].slice(-MOST_KEPT)
-      const page = <SmsPage context={pageContext(request)} nomor={nomor} messages={messages} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
-    })
+    for (const path of DEMO_BAHASA.map((bahasa) => addressOf(bahasa, SMS_PATH))) {
+      routes.get(path, async (request, reply) =>
+        sendAnswer(
+          reply,
+          htmlAnswer(
+            renderPage(<SmsPage context={pageContext(request)} nomor={newNumber()} messages={[]} />),
+          ),
+        ),
+      )
+      routes.post(path, { schema: { body: Body } }, async (request, reply) => {
+        const { nomor, kata, pesan = '', dari = [] } = request.body
+        const before = [dari].flat().map((text, at): Message => ({ text, isOurs: at % 2 === 1 }))
+        const text = kata ?? pesan
+        const sender = readPhoneNumber(nomor) ?? nomor
+        const answer =
+          text === '' ? null : await desk.answer({ nomor: sender, text, pesan_id: uuid7(new Date()) })
+        const said =
+          text === ''
+            ? []
+            : [
+                { text, isOurs: false },
+                { text: answer ?? SMS_WORDS.diam[demoBahasaOf(pageContext(request).bahasa)], isOurs: true },
+              ]
+        const messages = [...before, ...said].slice(-MOST_KEPT)
+        const page = <SmsPage context={pageContext(request)} nomor={nomor} messages={messages} />
+        return sendAnswer(reply, htmlAnswer(renderPage(page)))
+      })
+    }
   }
 }
 
@@ -80,35 +87,34 @@ function SmsPage({
   nomor: string
   messages: readonly Message[]
 }) {
+  const bahasa = demoBahasaOf(context.bahasa)
+  const say = (name: keyof typeof SMS_WORDS) => SMS_WORDS[name][bahasa]
   return (
-    <Page context={{ ...context, path: '/' }} judul="Coba lewat SMS" kembali="/">
-      <h1 class="govuk-heading-l">Coba lewat SMS</h1>
-      <p class="govuk-body">
-        Halaman ini pengganti HP tanpa internet. Jawabannya sama dengan jawaban SMS sungguhan. Tidak ada SMS
-        yang terkirim.
-      </p>
+    <Page context={{ ...context, path: '/' }} judul={say('judul')} kembali={addressOf(bahasa, '/')}>
+      <h1 class="govuk-heading-l">{say('judul')}</h1>
+      <p class="govuk-body">{say('kata')}</p>
       <ol class="govuk-list" aria-live="polite">
         {messages.map(({ text, isOurs }) => (
           <li>
-            <strong>{isOurs ? 'Setara' : 'Anda'}:</strong> {text}
-            {isOurs && <small>{` (${text.length} huruf)`}</small>}
+            <strong>{isOurs ? 'Setara' : say('anda')}:</strong> {text}
+            {isOurs && <small>{` (${text.length} ${say('huruf')})`}</small>}
           </li>
         ))}
       </ol>
-      <form method="post" action={SMS_PATH} novalidate>
+      <form method="post" action={addressOf(bahasa, SMS_PATH)} novalidate>
         {messages.map(({ text }) => (
           <input type="hidden" name="dari" value={text} />
         ))}
         <Input
           id="pesan"
           name="pesan"
-          label={{ children: 'Pesan Anda', classes: 'govuk-label--s' }}
+          label={{ children: say('pesan'), classes: 'govuk-label--s' }}
           autocomplete="off"
         />
-        <Button>Kirim</Button>
+        <Button>{say('kirim')}</Button>
         <p class="govuk-body">
-          Atau mulai dengan salah satu kata ini:{' '}
-          {WORDS.map((kata) => (
+          {say('mulai')}{' '}
+          {WORDS[bahasa].map((kata) => (
             <>
               <button class="govuk-button tombol-kedua" name="kata" value={kata}>
                 {kata}
@@ -119,7 +125,7 @@ function SmsPage({
         <Input
           id="nomor"
           name="nomor"
-          label={{ children: 'Nomor HP pengirim' }}
+          label={{ children: say('nomor') }}
           value={nomor}
           classes="govuk-input--width-20"
         />

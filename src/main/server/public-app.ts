@@ -31,7 +31,9 @@ import { createOfficeDeps } from '../assembly/office.ts'
 import { readRoots } from '../assembly/read-roots.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { createSmsDesk } from '../assembly/sms.ts'
-import { demoDoorRoutes, type DemoState, TryAs } from '../demo/demo-door.tsx'
+import { demoDoorRoutes, type DemoState } from '../demo/demo-door.ts'
+import { DemoFront } from '../demo/demo-front.tsx'
+import { findFirstMonth } from '../demo/demo-notes.ts'
 import { DEMO_SMS, smsSimulatorRoutes } from '../demo/sms-simulator.tsx'
 import { findSmsNumber, hasSms } from '../settings/carriers.ts'
 import { readOrigin } from '../settings/origin.ts'
@@ -69,6 +71,8 @@ export function createSetaraApp(
     hasSms: hasSms(config),
     nomorWhatsapp: config.whatsapp && config.whatsapp_nomor.replace(/[^\d]/g, '').replace(/^62/, '0'),
   }
+  let firstMonth: string | null = null
+  const tellDemo = () => ({ demo: { firstMonth: (firstMonth ??= findFirstMonth(config)) } })
   return createApp({
     logger: log,
     findActor: (text, peran) => findActor(setara, text, peran),
@@ -76,7 +80,7 @@ export function createSetaraApp(
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
     demoDay: demo.day,
-    service: () => ({ ...service.now(), ...carriers }),
+    service: () => ({ ...service.now(), ...carriers, ...(setara.purpose === 'contoh' && tellDemo()) }),
     // in a demo all requests come from this machine, so the rate limit must be high
     ...(setara.purpose !== 'nyata' && { perMinute: 1e6 }),
     proxies: PROXIES[config.proxy],
@@ -119,8 +123,8 @@ function frontRoutes(
   if (practice) return [(app) => addFrontRoutes(app, PracticeDoor)]
   if (setara.purpose !== 'contoh') return [(app) => addFrontRoutes(app)]
   return [
-    (app) => addFrontRoutes(app, () => TryAs(demo)),
-    demoDoorRoutes(setara),
+    (app) => addFrontRoutes(app, (bahasa) => DemoFront(demo, bahasa)),
+    demoDoorRoutes(setara, demo),
     smsSimulatorRoutes(createSmsDesk(setara, publik)),
   ]
 }

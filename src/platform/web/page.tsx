@@ -25,6 +25,8 @@ export interface Service {
   hasSms?: boolean
   /** The WhatsApp number that the program answers; '' without one. */
   nomorWhatsapp?: string
+  /** Only in the demo, whose front page has a tour. Its figures before `firstMonth` are invented; null: there are none yet. */
+  demo?: { firstMonth: string | null }
 }
 
 export interface ServiceOffice {
@@ -155,6 +157,14 @@ function Header({ context }: { context: PageContext }) {
           {umum.percontohanKata}
           {context.demoDay &&
             ` ${fill(umum.percontohanHari, { hari: formatTanggal(context.bahasa, context.demoDay) })}`}
+          {context.service?.demo && (
+            <>
+              {' '}
+              <a class="govuk-link" href={`${addressOf(context.bahasa, '/')}#tur`}>
+                {umum.percontohanTur}
+              </a>
+            </>
+          )}
         </PhaseBanner>
       )}
     </header>

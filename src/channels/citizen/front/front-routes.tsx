@@ -2,19 +2,22 @@ import type { FastifyInstance } from 'fastify'
 import type { VNode } from 'preact'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../../platform/web/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { FrontPage } from './front-pages.tsx'
 
 const KEEP_S = 60
 
 /** GET / in each language. `more` is shown below the choices; the demo uses it for its list of people to try. */
-export function addFrontRoutes(app: FastifyInstance, more: () => VNode | null = () => null): void {
+export function addFrontRoutes(
+  app: FastifyInstance,
+  more: (bahasa: Bahasa) => VNode | null = () => null,
+): void {
   for (const bahasa of BAHASA) {
     app.get(addressOf(bahasa, '/'), async (request, reply) =>
       sendAnswer(
         reply,
-        htmlAnswer(renderPage(<FrontPage context={pageContext(request)} more={more()} />), 200, KEEP_S),
+        htmlAnswer(renderPage(<FrontPage context={pageContext(request)} more={more(bahasa)} />), 200, KEEP_S),
       ),
     )
   }

@@ -196,5 +196,6 @@ function refusalOf(error: unknown): { verdicts: Verdict[]; next: () => Promise<s
 export function atOf(request: FormRequest | FastifyRequest) {
   const path = request.url.split('?')[0] ?? '/petugas'
   const language = { bahasa: chosenBahasa(request), switchHref: switchAddress(request) }
-  return { officer: requireActor(request), path, isDemo: request.server.isDemo, language }
+  const { isDemo, service } = request.server
+  return { officer: requireActor(request), path, isDemo, demo: service().demo, language }
 }

@@ -16,7 +16,7 @@ export interface OfficeFrame extends Frame {
   usulLinks: readonly MenuLink[]
 }
 
-type At = Pick<Frame, 'officer' | 'path' | 'isDemo' | 'language'>
+type At = Pick<Frame, 'officer' | 'path' | 'isDemo' | 'demo' | 'language'>
 
 /** The frame of a page, with the number of cases that wait for the officer, by kind and status. */
 export function readFrame(act: Act, deps: OfficeDeps, at: At): Promise<OfficeFrame> {
@@ -26,7 +26,7 @@ export function readFrame(act: Act, deps: OfficeDeps, at: At): Promise<OfficeFra
 async function readParts(
   act: Act,
   deps: OfficeDeps,
-  { officer, path, isDemo, language }: At,
+  { officer, path, isDemo, demo, language }: At,
 ): Promise<OfficeFrame> {
   const { kabkota } = act.actor
   const kinds = kindsOf(deps.acts)
@@ -51,6 +51,7 @@ async function readParts(
     menu,
     path,
     isDemo,
+    demo,
     language,
     coach,
     waiting,

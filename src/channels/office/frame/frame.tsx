@@ -4,7 +4,9 @@ import type { SignedIn } from '../../../platform/http/session.ts'
 import { bahasaShown, langOf, type OfficeBahasa } from '../../../platform/lib/language.ts'
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
+import type { Service } from '../../../platform/web/page.tsx'
 import { textOf } from '../../../platform/web/words/words.ts'
+import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from './in-language.tsx'
 import { MOST_COUNTED } from './queue-store.ts'
@@ -42,6 +44,7 @@ export interface Frame {
   /** The path of the page, to mark it in the menu. */
   path: string
   isDemo: boolean
+  demo?: Service['demo']
   /** The language that the officer chose, and the address of this page in the other one. */
   language: { bahasa: OfficeBahasa; switchHref: string }
   /** Only in a practice register; null before the first exercise. */
@@ -99,11 +102,7 @@ function Workbench(props: PageProps) {
           <Who {...frame} />
         </header>
         {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
-        {frame.isDemo && frame.coach === undefined && (
-          <section class="demo" aria-label={say('contoh')}>
-            {say('percontohan')}
-          </section>
-        )}
+        {frame.isDemo && frame.coach === undefined && <DemoBar demo={frame.demo} />}
         {frame.officer.isUnconfirmed && (
           <section class="demo" aria-label={say('pengakuan.belum')}>
             {say('pengakuan.akun_anda')}

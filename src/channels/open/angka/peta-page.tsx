@@ -8,6 +8,7 @@ import { type AngkaProps, type Names, pathOf, pathOfPeta } from './angka-words.t
 import { type Area, drawPeta, HIDDEN_FILL, shadesOf, UNCOUNTED_FILL } from './draw-peta.tsx'
 import type { Measure } from './peta-measures.ts'
 import type { Peta } from './read-peta.ts'
+import { InventedNote } from './invented-note.tsx'
 
 export interface PetaProps {
   context: PageContext
@@ -42,6 +43,7 @@ export function PetaPage(props: PetaProps) {
         <h1>
           <span class="redup">{place}</span> {measure.nama}
         </h1>
+        <InventedNote context={context} />
         <Choose {...props} />
         {areas.some(({ bentuk }) => bentuk) ? <Shaded {...props} /> : <p>{kata.tanpaBatas}</p>}
         <p>{angka.puluhan}</p>

@@ -6,6 +6,7 @@ import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { writeZip } from '../../../platform/lib/formats/zip-write.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { sayInvented } from '../../../platform/web/say-invented.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import { NATION } from '../angka/angka-words.ts'
 import { type AngkaDeps, namesIn } from '../angka/read-place.ts'
@@ -30,6 +31,7 @@ export function addKajianRoutes(app: FastifyInstance, deps: AngkaDeps): void {
         ...kajian,
         bahasa,
         isDemo: demo !== '',
+        invented: sayInvented(bahasa, app.service().demo),
         names: await namesIn(deps, bahasa, kajian.periode),
       }
       const pdf = printKajian(study)

@@ -12,7 +12,9 @@ export async function pickTryOuts({ address, receipts }: Stage): Promise<TryOut[
   const byStatus = new Map<string, TryOut>()
   for (const [resident, receipt] of receipts) {
     const status = await new Visitor(address).readStatus(receipt)
-    if (!byStatus.has(status)) byStatus.set(status, { ...resident, ...receipt, status })
+    if (byStatus.has(status)) continue
+    const status_en = await new Visitor(address).readStatus(receipt, '/en/kasus')
+    byStatus.set(status, { ...resident, ...receipt, status, status_en })
   }
   return [...byStatus.values()]
 }

@@ -61,7 +61,7 @@ export async function bear(saga: Saga): Promise<void> {
 /** A husband dies. His wife is the head of the family from that day. */
 export async function mourn(saga: Saga): Promise<void> {
   const { dead, heir } = saga.cast.mourning
-  await tellChange(saga, 'kematian', heir, 'Suami saya meninggal.')
+  await tellChange(saga, 'janda', heir, 'Suami saya meninggal.')
   const said = { individu_id: dead.individu_id, arah: 'meninggal', tanggal_meninggal: saga.hari }
   await saga.team.operator.act('individu', 'tellKematian', dead.individu_id, {
     ...{ ...said, sumber: 'keluarga', bukti: 'Surat kematian dari desa, dibawa istrinya.' },

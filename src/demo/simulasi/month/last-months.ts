@@ -33,7 +33,7 @@ import {
   visitForMinistry,
   visitMost,
 } from './last-days.ts'
-import { decideLeaving, proposeLeaving } from './leaving.ts'
+import { decideLeaving, proposeLeaving, rankAgain } from './leaving.ts'
 import { endorse, printLetter } from './letter.ts'
 import { beginNext, promiseSeed } from './ministry.ts'
 import { nothing, type Scene, scenesAfterLetter, scenesUntilLetter } from './month.ts'
@@ -81,6 +81,7 @@ function reaching(periode: string): Scene<Saga> {
 function besides(periode: string): readonly Scene<Saga>[] {
   const on = (day: string) => `${periode}-${day}`
   return [
+    [on('01'), '10:00', 'Peringkat kesejahteraan yang baru masuk', rankAgain],
     [on('01'), '10:00', 'Dua orang diberi tahu bahwa mungkin mereka harus keluar', proposeLeaving],
     [on('02'), '08:30', 'Kuota jaminan kesehatan dicatat', recordKuotaPbi],
     [on('02'), '10:00', 'Peserta jaminan kesehatan dicatat', recordInsured],

@@ -1,5 +1,6 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
+import { RISEN_DESIL } from '../cast.ts'
 import { personPage } from './family.ts'
 import { endorse, printLetter } from './letter.ts'
 import type { Saga } from './stage.ts'
@@ -9,12 +10,18 @@ const caseOf = (individu_id: string) => uuidFrom('month', 'kelayakan', individu_
 const { bukti, kata } = ALASAN_TIDAK_LAYAK.mampu
 const REFUSAL = { alasan: 'mampu', bukti, kata }
 
+/** A new ranking arrives, in which somebody is no longer poor. */
+export async function rankAgain({ team, cast, hari: tanggal }: Saga): Promise<void> {
+  const file = Buffer.from(`nik,desil\n${cast.leaver.nik},${RISEN_DESIL}\n`)
+  await team.admin.importFile('desil.csv', file, { tujuan: 'desil', asal: 'DTSEN', tanggal })
+}
+
 /** Two people are told that they may have to leave the register. One of them answers. */
 export async function proposeLeaving(saga: Saga): Promise<void> {
   const { team, cast, address, stories, readLetter } = saga
   for (const [story, { individu_id, nama_lengkap: nama }] of [
     ['tetap', cast.kept],
-    ['keluar', cast.leaver],
+    ['mampu', cast.leaver],
   ] as const) {
     const perkara_id = caseOf(individu_id)
     await team.verifikator_lain.take(perkara_id, 'openKelayakan', {

@@ -18,28 +18,28 @@ export interface Resident {
 /** Somebody to try the pages with: their ticket, and the status of their case. */
 export interface TryOut extends Resident, Receipt {
   status: string
+  /** The same on the English page. Missing in a demo that an earlier version played. */
+  status_en?: string
 }
 
-/** What happens to somebody in the demo, as the front page tells it. */
-export const STORIES = {
-  perubahan: 'Tanggal lahirnya keliru di register. Ia minta diperbaiki, dan itu dilakukan.',
-  kelahiran: 'Bayinya lahir, dan sejak hari itu ikut dijamin kesehatannya.',
-  kematian: 'Suaminya meninggal. Sekarang ia kepala keluarga, dan bantuannya jalan terus.',
-  perkawinan: 'Menikah, dan sekarang tercatat di keluarga baru.',
-  perceraian: 'Bercerai. Sekarang ia kepala keluarganya sendiri.',
-  kepergian: 'Suaminya bekerja di luar negeri. Selama itu ia kepala keluarga.',
-  kunjungan: 'Datanya lama. Petugas datang, dan mencatat kehamilannya dan sekolah anaknya.',
-  register: 'Tercatat dalam daftar lama desanya. Dengan tiketnya ia membaca siapa yang membuka datanya.',
-  pindah: 'Pindah ke kabupaten lain. Datanya ikut, dan ia tercatat sekali saja.',
-  tetap: 'Diberi tahu bahwa mungkin ia harus keluar dari daftar. Ia menjawab, dan tetap di dalamnya.',
-  keluar: 'Sudah mampu. Ia diberi tahu, punya 14 hari untuk menjawab, lalu keluar dari daftar.',
-  jaminan: 'Jaminan kesehatannya berakhir karena pindah kerja. Di rumah sakit jaminan itu diaktifkan lagi.',
-  pengganti: 'Mendapat tempat jaminan kesehatan yang menjadi kosong.',
-  kejadian: 'Mengungsi karena banjir. Didata di tenda, cukup dengan nama.',
-  rujukan: 'Belum punya NIK. Usulannya jalan terus selama Dukcapil mengurusnya.',
-  kelompok: 'Tinggal di rumah singgah, tanpa kartu keluarga di sana.',
-} as const
-export type StoryName = keyof typeof STORIES
+/** What happens to somebody in the demo. */
+export type StoryName =
+  | 'perubahan'
+  | 'kelahiran'
+  | 'janda'
+  | 'perkawinan'
+  | 'perceraian'
+  | 'kepergian'
+  | 'kunjungan'
+  | 'register'
+  | 'pindah'
+  | 'tetap'
+  | 'mampu'
+  | 'jaminan'
+  | 'pengganti'
+  | 'kejadian'
+  | 'rujukan'
+  | 'kelompok'
 
 /** Somebody whose story the demo tells: the officers' page about them, and their own ticket. */
 export interface Story extends Receipt {

@@ -47,8 +47,8 @@ export class Visitor {
   }
 
   /** The status that the page of a case shows. */
-  async readStatus({ tiket, pin }: Receipt): Promise<string> {
-    const page = await this.#post('/kasus', { tiket, pin })
+  async readStatus({ tiket, pin }: Receipt, path = '/kasus'): Promise<string> {
+    const page = await this.#post(path, { tiket, pin })
     return /<strong class="govuk-tag[^"]*">([^<]+)</.exec(page.split('<main')[1] ?? '')?.[1]?.trim() ?? ''
   }
 

@@ -1,0 +1,38 @@
+import { runAct } from '../../platform/audit/act.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { addLembaga, addPendamping } from '../../channels/pendamping/pendamping-command.ts'
+import { findLembaga } from '../../channels/pendamping/pendamping-store.ts'
+import { createSesi } from '../../channels/pendamping/session-store.ts'
+import { DEMO_REGISTER } from '../../demo/simulasi/contoh.ts'
+import type { Setara } from '../assembly/setara.ts'
+
+const LEMBAGA = 'Yayasan Sahabat Warga (contoh)'
+const NAMA = 'Neneng Hasanah'
+const DASAR = 'SK Contoh 6/2026'
+/** Before any month that a demo plays. */
+const SINCE = '2022-04-01'
+const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: DASAR }
+
+/** Returns what begins a session of the demo's companion, without a passkey. She is recorded when the first visitor asks. */
+export function openCompanion(setara: Setara): () => Promise<string> {
+  let recorded: Promise<string> | null = null
+  return async () => {
+    recorded ??= recordCompanion(setara).catch((error: unknown) => {
+      recorded = null
+      throw error
+    })
+    const pendamping_id = await recorded
+    return runAct(setara, SISTEM, (act) => createSesi(act.tx, pendamping_id))
+  }
+}
+
+/** As the command line does it. Idempotent. */
+async function recordCompanion(setara: Setara): Promise<string> {
+  if ((await findLembaga(setara.db, LEMBAGA)).length === 0) {
+    const places = loadWilayah().children(DEMO_REGISTER.kode_kabkota)
+    const kecamatan = places.map(({ kode }) => kode)
+    await addLembaga(setara, { nama: LEMBAGA, dasar: DASAR, kecamatan, mulai: SINCE })
+  }
+  const companion = { nama: NAMA, lembaga: LEMBAGA, tanggal_kode_etik: SINCE, mulai: SINCE }
+  return (await addPendamping(setara, companion)).pendamping_id
+}

@@ -1,0 +1,102 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { Type } from 'typebox'
+import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { keepBahasa } from '../../platform/http/office-language.ts'
+import { setSessionCookie } from '../../platform/http/session.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { addressOf } from '../../platform/web/words/words.ts'
+import type { PadanDeps } from '../../records/padan/match-usulan.ts'
+import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
+import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
+import { startSession } from '../../core/petugas/session-store.ts'
+import { setSession } from '../../channels/pendamping/pendamping-routes.tsx'
+import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
+import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { openCompanion } from './demo-companion.ts'
+import { DEMO_BAHASA, type DemoBahasa } from './demo-words.ts'
+import { findStop, TOUR_STEPS } from './tour.ts'
+
+/** The progress of the demo. */
+export interface DemoState {
+  /** The day that is being played; null before and after. */
+  day(): string | null
+  /** The months are not finished: a visitor's case would be taken by the officers who play them. */
+  isPlaying?(): boolean
+  /** Citizens with a case, with their tickets; empty until the month is finished. */
+  tryOuts(): readonly TryOut[]
+  /** What has happened to some people; empty until the months are finished. */
+  stories?(): Saga['stories']
+  /** The fake civil registry, once it runs. */
+  registry?(): PadanDeps | null
+}
+
+/** The path that signs in as the demo's officer with this role, and opens a page of the officers (`ke`). */
+export const doorOf = (peran: string, ke = '') => `/coba/${peran}${ke && `?${new URLSearchParams({ ke })}`}`
+export const tourDoorOf = (step: string) => doorOf(`tur/${step}`)
+
+const schema = {
+  params: Type.Object({ peran: Type.Enum([...PERAN_PETUGAS]) }),
+  querystring: Type.Object({ ke: Type.Optional(Type.String({ pattern: '^/petugas/[a-z0-9/?=-]+$' })) }),
+}
+const tourSchema = { params: Type.Object({ langkah: Type.Enum(TOUR_STEPS) }) }
+/** Long, because the demo clock jumps by weeks. */
+const TOKEN_DAYS = 366
+
+/**
+ * GET /coba/:peran signs in as the demo's officer with this role, without a token; /coba/pendamping as its companion;
+ * /coba/tur/:langkah as whom a step of the tour needs. Below /en they lead to English pages. Throws unless the register
+ * was created as `contoh`, because these routes would let everybody into a real one. Problem contoh.disiapkan: the demo
+ * has not come so far.
+ */
+export function demoDoorRoutes(
+  setara: Setara,
+  demo: Pick<DemoState, 'isPlaying'>,
+): (app: FastifyInstance) => void {
+  if (setara.purpose !== 'contoh') throw new Error('only a demo lets people in without a token')
+  const startCompanionSession = openCompanion(setara)
+  return (app) => {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    for (const bahasa of DEMO_BAHASA) {
+      routes.get(addressOf(bahasa, doorOf(':peran')), { schema }, async (request, reply) => {
+        await signIn(setara, request, reply, { peran: request.params.peran, bahasa })
+        return sendAnswer(reply, redirectAnswer(request.query.ke ?? '/petugas'))
+      })
+      routes.get(addressOf(bahasa, doorOf('pendamping')), async (request, reply) => {
+        setSession(request, reply, await startCompanionSession())
+        return sendAnswer(reply, redirectAnswer(addressOf(bahasa, '/pendamping')))
+      })
+      routes.get(
+        addressOf(bahasa, tourDoorOf(':langkah')),
+        { schema: tourSchema },
+        async (request, reply) => {
+          if (demo.isPlaying?.()) throw new Problem('contoh.disiapkan')
+          const { peran, path } = await findStop(setara, request.params.langkah)
+          if (peran) await signIn(setara, request, reply, { peran, bahasa })
+          return sendAnswer(reply, redirectAnswer(peran ? path : addressOf(bahasa, path)))
+        },
+      )
+    }
+  }
+}
+
+async function signIn(
+  setara: Setara,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { peran, bahasa }: { peran: PeranPetugas; bahasa: DemoBahasa },
+): Promise<void> {
+  const officer = Object.values(OFFICERS).find((one) => one.peran === peran)
+  const token = await tokenPetugas(setara, officer?.nama ?? '', TOKEN_DAYS).catch(refuseEarly)
+  const begun = await startSession(setara.db, token)
+  if (!begun) throw new Problem('contoh.disiapkan')
+  setSessionCookie(request, reply, begun.session)
+  keepBahasa(request, reply, bahasa)
+}
+
+function refuseEarly(error: unknown): never {
+  throw error instanceof Problem && error.code === 'petugas.tidak_ada'
+    ? new Problem('contoh.disiapkan')
+    : error
+}
