@@ -1,4 +1,4 @@
-import { runAct } from '../../platform/audit/act.ts'
+import { runTx } from '../../platform/db/transaction.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { addLembaga, addPendamping } from '../../channels/pendamping/pendamping-command.ts'
 import { findLembaga } from '../../channels/pendamping/pendamping-store.ts'
@@ -11,7 +11,8 @@ const NAMA = 'Neneng Hasanah'
 const DASAR = 'SK Contoh 6/2026'
 /** Before any month that a demo plays. */
 const SINCE = '2022-04-01'
-const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: DASAR }
+/** Sessions are begun by who is not signed in yet, as with a passkey. */
+const NOBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
 
 /** Returns what begins a session of the demo's companion, without a passkey. She is recorded when the first visitor asks. */
 export function openCompanion(setara: Setara): () => Promise<string> {
@@ -22,7 +23,7 @@ export function openCompanion(setara: Setara): () => Promise<string> {
       throw error
     })
     const pendamping_id = await recorded
-    return runAct(setara, SISTEM, (act) => createSesi(act.tx, pendamping_id))
+    return runTx(setara.db, NOBODY, (tx) => createSesi(tx, pendamping_id))
   }
 }
 

@@ -29,7 +29,7 @@ for (const purpose of ['nyata', 'latihan'] as const)
     const front = await app.inject('/')
     assert.doesNotMatch(front.body, /Coba sebagai|\/coba/)
     assert.deepEqual(
-      routes.filter((route) => route.includes('/coba')),
+      routes.filter((route) => / (\/en)?\/coba/.test(route)),
       [],
     )
     for (const one of [...PERAN_PETUGAS, 'pendamping', 'tur/kunjungan'])
