@@ -17,7 +17,11 @@ const testDb = await createTestDatabase()
 const { app, whole } = createWholeApp(await createRegency(testDb), 'contoh')
 const address = await app.listen({ host: '127.0.0.1', port: 0 })
 const demo = await startDemo(whole, address, PLAN, () => {})
-await demo.played.finally(() => demo.stop())
+try {
+  await demo.played
+} finally {
+  await demo.stop()
+}
 await testDb.setJam(`${TODAY}T09:00:00+07:00`)
 const browser = await openChromium()
 after(async () => {

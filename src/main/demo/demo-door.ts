@@ -14,7 +14,7 @@ import { setSession } from '../../channels/pendamping/pendamping-routes.tsx'
 import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
-import { openCompanion } from './demo-companion.ts'
+import { openPendamping } from './demo-pendamping.ts'
 import { DEMO_BAHASA, type DemoBahasa } from './demo-words.ts'
 import { findStop, TOUR_STEPS } from './tour.ts'
 
@@ -55,7 +55,7 @@ export function demoDoorRoutes(
   demo: Pick<DemoState, 'isPlaying'>,
 ): (app: FastifyInstance) => void {
   if (setara.purpose !== 'contoh') throw new Error('only a demo lets people in without a token')
-  const startCompanionSession = openCompanion(setara)
+  const startPendampingSession = openPendamping(setara)
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of DEMO_BAHASA) {
@@ -64,7 +64,7 @@ export function demoDoorRoutes(
         return sendAnswer(reply, redirectAnswer(request.query.ke ?? '/petugas'))
       })
       routes.get(addressOf(bahasa, doorOf('pendamping')), async (request, reply) => {
-        setSession(request, reply, await startCompanionSession())
+        setSession(request, reply, await startPendampingSession())
         return sendAnswer(reply, redirectAnswer(addressOf(bahasa, '/pendamping')))
       })
       routes.get(

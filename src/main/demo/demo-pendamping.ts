@@ -15,10 +15,10 @@ const SINCE = '2022-04-01'
 const NOBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
 
 /** Returns what begins a session of the demo's companion, without a passkey. She is recorded when the first visitor asks. */
-export function openCompanion(setara: Setara): () => Promise<string> {
+export function openPendamping(setara: Setara): () => Promise<string> {
   let recorded: Promise<string> | null = null
   return async () => {
-    recorded ??= recordCompanion(setara).catch((error: unknown) => {
+    recorded ??= recordPendamping(setara).catch((error: unknown) => {
       recorded = null
       throw error
     })
@@ -28,12 +28,12 @@ export function openCompanion(setara: Setara): () => Promise<string> {
 }
 
 /** As the command line does it. Idempotent. */
-async function recordCompanion(setara: Setara): Promise<string> {
+async function recordPendamping(setara: Setara): Promise<string> {
   if ((await findLembaga(setara.db, LEMBAGA)).length === 0) {
     const places = loadWilayah().children(DEMO_REGISTER.kode_kabkota)
     const kecamatan = places.map(({ kode }) => kode)
     await addLembaga(setara, { nama: LEMBAGA, dasar: DASAR, kecamatan, mulai: SINCE })
   }
-  const companion = { nama: NAMA, lembaga: LEMBAGA, tanggal_kode_etik: SINCE, mulai: SINCE }
-  return (await addPendamping(setara, companion)).pendamping_id
+  const pendamping = { nama: NAMA, lembaga: LEMBAGA, tanggal_kode_etik: SINCE, mulai: SINCE }
+  return (await addPendamping(setara, pendamping)).pendamping_id
 }
