@@ -9,7 +9,7 @@ import { type BenchRow, printCount } from './row.ts'
 /** Results of earlier commits had Indonesian names. Each pair: how today's name begins, and the earlier name. */
 const FORMER_NAMES: readonly (readonly [RegExp, RegExp])[] = [
   [/^Public check,/, /^cek status publik/],
-  [/^Sending a proposal, \S+ people$/, /^kirim usulan lewat web.* proses$/],
+  [/^Sending a .*, \S+ people$/, /^kirim usulan lewat web.* proses$/],
   [/^Import: checking/, /^impor: periksa/],
   [/^Import: storing .* 1 importer/, /^impor: simpan \S+ baris, (1|satu) /],
   [/^Import: storing .* 2 importers/, /^impor: simpan \S+ baris, (2|dua) /],

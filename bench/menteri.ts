@@ -7,7 +7,7 @@ import { createWholeApp } from '../test/support/whole-app.ts'
 import { SISTEM } from './bulan-massal.ts'
 
 const WARM_UP = 6
-const ASKED = 40
+const ASKED = 100
 const LINK = /<a [^>]*href="(\/(?:petugas|angka)[^"#]*)/g
 /** Files and the handbook are no pages of the register. */
 const NO_PAGE = /\.\w{3,7}(\?|$)|\/panduan|\/keluar|\/tindakan\//
@@ -20,7 +20,7 @@ export interface PageTimes {
 
 /**
  * The p95 in milliseconds of each page that the minister reaches with two clicks from home, and of the nation's 5T
- * figures. Of pages that differ only in a region or a month, the first stands for all.
+ * figures. Of pages that differ only in a region, month, indicator or programme, the first stands for all.
  */
 export async function measureMenteri(testDb: TestDatabase, setara: ActDeps): Promise<PageTimes> {
   const petugas_id = uuidFrom('petugas', 'menteri')
@@ -65,6 +65,7 @@ async function findPages(open: Open): Promise<Map<string, string>> {
         .replace(/\?.*/, '')
         .replace(/[0-9a-f-]{36}/g, 'ID')
         .replace(/\d/g, '0')
+        .replace(/(\/indikator|\/program)\/\w+$/, '$1/NAME')
       const page = pages.has(shape) || NO_PAGE.test(url) ? null : await open(url)
       if (page === null) continue
       pages.set(shape, url)
