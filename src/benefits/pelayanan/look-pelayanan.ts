@@ -7,6 +7,7 @@ import type { Cell, Look, LookCase, LookLines, Section } from '../../core/perkar
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { phrase } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { lookUnknown } from '../../records/individu/look-unknown.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
@@ -39,7 +40,7 @@ const NOTES: Readonly<Record<Catatan['jenis'], string>> = {
 /** The need, the consent, the provider, and what each has said. */
 export const lookPelayanan: LookCase = async (act, perkara, wilayah) => {
   if (!PELAYANAN_READERS.includes(act.actor.peran))
-    return { sections: [{ title: 'Ditangani Dinas Sosial', rows: [] }] }
+    return { sections: [{ title: phrase('Ditangani Dinas Sosial'), rows: [] }] }
   const referral = await getReferral(act, perkara)
   const { jenis_pelayanan, chosen, sent } = referral
   const facts = await openFacts(act, perkara, referral, wilayah)
@@ -48,19 +49,19 @@ export const lookPelayanan: LookCase = async (act, perkara, wilayah) => {
   )
   const stranger: Look = perkara.individu_id ? { sections: [] } : await lookStranger(act, perkara, referral)
   const asked = {
-    title: 'Yang diminta',
+    title: phrase('Yang diminta'),
     rows: [
       [
-        'Layanan',
-        [PELAYANAN_WORDS[jenis_pelayanan], chosen && namePenyedia(chosen)].filter(Boolean).join(': '),
+        phrase('Layanan'),
+        [phrase(PELAYANAN_WORDS[jenis_pelayanan]), chosen && namePenyedia(chosen)].filter(Boolean).join(': '),
       ],
-      ['Kebutuhan', referral.kebutuhan],
+      [phrase('Kebutuhan'), referral.kebutuhan],
       ...(['lahir', 'telepon', 'alamat'] as const).map((one) => [
-        SHARED_WORDS[one],
-        facts[one] || 'tidak disebut',
+        phrase(SHARED_WORDS[one]),
+        facts[one] || phrase('tidak disebut'),
       ]),
       ...(await tellGone(act, perkara)),
-      ['Diurus oleh', (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ?? NO_OWNER],
+      [phrase('Diurus oleh'), (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ?? phrase(NO_OWNER)],
     ],
   }
   const sections = [asked, ...(await lookNotes(act, perkara)), tellConsent(perkara, referral)]
@@ -83,7 +84,7 @@ async function lookStranger(act: Act, perkara: Perkara, referral: Referral): Pro
   const { section, choices } = await lookUnknown(act, perkara, named, 'pelayanan')
   const same = tanggal_lahir === null ? null : await findNamed(act, named)
   const isListed = same !== null && choices.individu_id.some(({ value }) => value === same.individu_id)
-  const without = ['Bila tidak ada', 'Tetap dirujuk. Hasilnya tidak masuk halaman keluarga.']
+  const without = [phrase('Bila tidak ada'), phrase('Tetap dirujuk. Hasilnya tidak masuk halaman keluarga.')]
   return {
     sections: [{ ...section, rows: [...section.rows, without] }],
     choices,
@@ -93,25 +94,25 @@ async function lookStranger(act: Act, perkara: Perkara, referral: Referral): Pro
 
 async function tellGone(act: Act, { individu_id }: Perkara): Promise<Cell[][]> {
   const { status_hidup = 'hidup' } = individu_id === null ? {} : await findRecord(act, individu_id)
-  return status_hidup === 'hidup' ? [] : [['Di register', { text: '', tag: status_hidup, tone: 'warn' }]]
+  return status_hidup === 'hidup' ? [] : [[phrase('Di register'), { text: '', tag: status_hidup, tone: 'warn' }]]
 }
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section[]> {
   const notes = await findCatatan(act, pelayanan, perkara)
-  const rows = notes.map(({ waktu, jenis, isi }) => [`${NOTES[jenis]}, ${formatTanggal(dateOf(waktu))}`, isi])
-  return rows.length > 0 ? [{ title: 'Yang sudah disampaikan', rows }] : []
+  const rows = notes.map(({ waktu, jenis, isi }) => [`${phrase(NOTES[jenis])}, ${formatTanggal(dateOf(waktu))}`, isi])
+  return rows.length > 0 ? [{ title: phrase('Yang sudah disampaikan'), rows }] : []
 }
 
 function tellConsent({ status, created_at }: Perkara, { cara_setuju, boleh_dibagi }: Referral): Section {
   const isWithdrawn = WITHDRAWN.includes(status)
-  const shared = ['Nama', 'Kebutuhan', ...boleh_dibagi.map((one) => SHARED_WORDS[one])].join(', ')
+  const shared = [phrase('Nama'), phrase('Kebutuhan'), ...boleh_dibagi.map((one) => phrase(SHARED_WORDS[one]))].join(', ')
   return {
-    title: 'Persetujuan',
+    title: phrase('Persetujuan'),
     rows: [
-      ['Diberikan', `${formatTanggal(dateOf(created_at))}, ${GIVEN[cara_setuju]}`],
+      [phrase('Diberikan'), `${formatTanggal(dateOf(created_at))}, ${phrase(GIVEN[cara_setuju])}`],
       isWithdrawn
-        ? ['Sekarang', { text: '', tag: 'dicabut', tone: 'warn' }]
-        : ['Penyedia hanya boleh tahu', shared],
+        ? [phrase('Sekarang'), { text: '', tag: phrase('dicabut'), tone: 'warn' }]
+        : [phrase('Penyedia hanya boleh tahu'), shared],
     ],
   }
 }
@@ -123,17 +124,17 @@ function tellPenyedia(perkara: Perkara, { sent }: Referral, offered: readonly Pe
   ]
   const sheet = {
     href: `/petugas/kasus/${perkara.perkara_id}/lembar`,
-    text: 'Buka lembar rujukan untuk penyedia',
+    text: phrase('Buka lembar rujukan untuk penyedia'),
   }
   const got = {
-    title: perkara.status === 'dicabut' ? 'Minta mereka berhenti dan menghapus datanya' : 'Dirujuk ke',
+    title: perkara.status === 'dicabut' ? phrase('Minta mereka berhenti dan menghapus datanya') : phrase('Dirujuk ke'),
     rows: rowsOf(sent.toReversed()),
     ...(isAtPenyedia(perkara) && { next: sheet }),
   }
   const possible = {
-    title: offered.length > 0 ? 'Penyedia layanan ini' : 'Belum ada penyedia layanan ini dalam daftar',
+    title: offered.length > 0 ? phrase('Penyedia layanan ini') : phrase('Belum ada penyedia layanan ini dalam daftar'),
     rows: rowsOf(offered),
-    next: { href: '/petugas/penyedia', text: 'Buka daftar penyedia' },
+    next: { href: '/petugas/penyedia', text: phrase('Buka daftar penyedia') },
   }
   const maySend = pelayanan.find('sendPelayanan', perkara.jalur, perkara.status).length > 0
   return [...(sent.length > 0 ? [got] : []), ...(maySend ? [possible] : [])]
@@ -157,8 +158,8 @@ export const linePelayanan: LookLines = async (act, perkara_ids) => {
   const [owners, answered] = [await findOwners(act, rows), await findAnswered(act, rows)]
   const lines = rows.map(({ perkara_id: id }) => {
     const { title = typed.get(id)?.nama_lengkap ?? kodeOf(id), note = '' } = known.get(id) ?? {}
-    const answer: Cell[] = answered.has(id) ? [{ text: '', tag: 'sudah menjawab', tone: 'good' }] : []
-    return [id, { title, note, cells: [[owners.get(id)?.nama ?? NO_OWNER], answer] }] as const
+    const answer: Cell[] = answered.has(id) ? [{ text: '', tag: phrase('sudah menjawab'), tone: 'good' }] : []
+    return [id, { title, note, cells: [[owners.get(id)?.nama ?? phrase(NO_OWNER)], answer] }] as const
   })
-  return { columns: ['Diurus oleh', 'Penyedia'], lines: new Map(lines) }
+  return { columns: [phrase('Diurus oleh'), phrase('Penyedia')], lines: new Map(lines) }
 }
