@@ -73,7 +73,7 @@ async function playMonth(jumlah: number, file: string | undefined): Promise<Cost
     say(`counted in ${figures.toFixed(0)} s; opening pages`)
     await testDb.owner.query('vacuum analyze')
     return {
-      people: people.values().reduce((sum, count) => sum + count, 0),
+      people: [...people.values()].reduce((sum, count) => sum + count, 0),
       regencies: people.size,
       decision,
       figures,

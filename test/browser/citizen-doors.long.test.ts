@@ -231,7 +231,7 @@ for (const [mode, luar, n] of [
   ['a regency on its own', PIHAK, 2],
 ] as const) {
   const testMode = (title: string, body: () => Promise<void>) =>
-    test(`${mode}: ${title}`, async () => {
+    void test(`${mode}: ${title}`, async () => {
       await runWithout(regency, luar)
       await body()
     })

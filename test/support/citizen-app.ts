@@ -64,6 +64,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
   const wilayah = loadWilayah()
   const now = () => SAMPLE_NOW
   const sharedCounts = options.sharedCounts ?? createSharedCountsForTest()
+  const cases = options.cases ?? madeUpCases(sharedCounts)
   const nowhere = NOWHERE.db
   const publik = options.publik ?? nowhere.publik
   const { db = nowhere, keystore = options.keystore ?? createKeystoreForTest() } = options.setara ?? {}
@@ -111,9 +112,9 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
         addSanggahanRoutes(app, deps)
         addPengaduanRoutes(app, deps)
         addLeaveRoutes(app, deps)
-        addPelayananRoutes(app, { ...deps, ...(options.cases ?? madeUpCases(sharedCounts)) })
+        addPelayananRoutes(app, { ...deps, ...cases })
       },
-      (app) => addCaseRoutes(app, { ...(options.cases ?? madeUpCases(sharedCounts)), now }),
+      (app) => addCaseRoutes(app, { ...cases, now }),
       (app) => addDaftarRoutes(app, { wilayah, sharedCounts, ...DAFTAR }),
       (app) => addBulanRoutes(app, { wilayah, ...BULAN }),
       ...(options.deps?.routes ?? []),

@@ -61,7 +61,10 @@ export const lookPelayanan: LookCase = async (act, perkara, wilayah) => {
         facts[one] || phrase('tidak disebut'),
       ]),
       ...(await tellGone(act, perkara)),
-      [phrase('Diurus oleh'), (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ?? phrase(NO_OWNER)],
+      [
+        phrase('Diurus oleh'),
+        (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ?? phrase(NO_OWNER),
+      ],
     ],
   }
   const sections = [asked, ...(await lookNotes(act, perkara)), tellConsent(perkara, referral)]
@@ -94,18 +97,27 @@ async function lookStranger(act: Act, perkara: Perkara, referral: Referral): Pro
 
 async function tellGone(act: Act, { individu_id }: Perkara): Promise<Cell[][]> {
   const { status_hidup = 'hidup' } = individu_id === null ? {} : await findRecord(act, individu_id)
-  return status_hidup === 'hidup' ? [] : [[phrase('Di register'), { text: '', tag: status_hidup, tone: 'warn' }]]
+  return status_hidup === 'hidup'
+    ? []
+    : [[phrase('Di register'), { text: '', tag: status_hidup, tone: 'warn' }]]
 }
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section[]> {
   const notes = await findCatatan(act, pelayanan, perkara)
-  const rows = notes.map(({ waktu, jenis, isi }) => [`${phrase(NOTES[jenis])}, ${formatTanggal(dateOf(waktu))}`, isi])
+  const rows = notes.map(({ waktu, jenis, isi }) => [
+    `${phrase(NOTES[jenis])}, ${formatTanggal(dateOf(waktu))}`,
+    isi,
+  ])
   return rows.length > 0 ? [{ title: phrase('Yang sudah disampaikan'), rows }] : []
 }
 
 function tellConsent({ status, created_at }: Perkara, { cara_setuju, boleh_dibagi }: Referral): Section {
   const isWithdrawn = WITHDRAWN.includes(status)
-  const shared = [phrase('Nama'), phrase('Kebutuhan'), ...boleh_dibagi.map((one) => phrase(SHARED_WORDS[one]))].join(', ')
+  const shared = [
+    phrase('Nama'),
+    phrase('Kebutuhan'),
+    ...boleh_dibagi.map((one) => phrase(SHARED_WORDS[one])),
+  ].join(', ')
   return {
     title: phrase('Persetujuan'),
     rows: [
@@ -127,12 +139,18 @@ function tellPenyedia(perkara: Perkara, { sent }: Referral, offered: readonly Pe
     text: phrase('Buka lembar rujukan untuk penyedia'),
   }
   const got = {
-    title: perkara.status === 'dicabut' ? phrase('Minta mereka berhenti dan menghapus datanya') : phrase('Dirujuk ke'),
+    title:
+      perkara.status === 'dicabut'
+        ? phrase('Minta mereka berhenti dan menghapus datanya')
+        : phrase('Dirujuk ke'),
     rows: rowsOf(sent.toReversed()),
     ...(isAtPenyedia(perkara) && { next: sheet }),
   }
   const possible = {
-    title: offered.length > 0 ? phrase('Penyedia layanan ini') : phrase('Belum ada penyedia layanan ini dalam daftar'),
+    title:
+      offered.length > 0
+        ? phrase('Penyedia layanan ini')
+        : phrase('Belum ada penyedia layanan ini dalam daftar'),
     rows: rowsOf(offered),
     next: { href: '/petugas/penyedia', text: phrase('Buka daftar penyedia') },
   }
