@@ -290,5 +290,10 @@ test('the family’s page tells the visit, and the month in which the family cam
     })
   const page = await read('budi', pageOf(warga))
   assert.match(page, /Kunjungan untuk usulan dicatat/)
-  assert.deepEqual(page.match(/\S+: masuk daftar \w+ 2026/g), ['(BPNT): masuk daftar November 2026'], page)
+  const listed = ['(BPNT): masuk daftar November 2026', 'Desa: masuk daftar November 2026']
+  assert.deepEqual(
+    page.match(/\S+: masuk daftar \w+ 2026/g),
+    listed,
+    'once for each programme, and not again in December',
+  )
 })
