@@ -132,12 +132,12 @@ const CHANGEABLE = [
   'update pasangan', // a new score; the judgement
   'update pbi', // which addition replaces which removal, once
   'update pbi_tempat', // who has the place
+  'update pelayanan', // whom it is about, once
   'update pemadanan_putaran', // its cursor
   'update penandatangan', // the last day in office
   'update pendamping', // suspended
   'update pendamping_kunci', // its counter; revoked
   'update pendamping_sesi', // the last use; ended
-  'update pelayanan', // whom it is about, once
   'update penerima_berkas', // how many rows were sent, and their fingerprint
   'update pengesahan', // its letter
   'update pengesahan_dilihat', // when an officer last looked at a batch
