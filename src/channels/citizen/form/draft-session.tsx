@@ -62,15 +62,22 @@ export class FormPages {
 
   async showStart(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer) {
     const hasDraft = (await this.#find(request)) !== null
+    const context = this.#context(request)
+    const { keliru = '' } = typed
+    // a link that says what is wrong has also said what is asked for
+    const isReport = Object.hasOwn(context.kata.pertanyaan['keliru']?.pilihan ?? {}, keliru)
+    const settled: GivenAnswer = isReport ? { minta: 'perubahan', keliru } : {}
+    const asked = this.#firstPage().filter(({ nama }) => !(nama in settled))
     return sendPage(
       reply,
       200,
       <StartPage
-        {...this.#context(request)}
+        {...context}
         hasIsian={hasDraft}
-        asked={this.#firstPage()}
+        asked={asked}
         typed={typed}
-        read={this.#readOut(request, this.#firstPage())}
+        settled={settled}
+        read={this.#readOut(request, asked)}
       />,
     )
   }

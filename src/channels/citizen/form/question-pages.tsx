@@ -28,16 +28,19 @@ interface StartProps extends FormContext {
   asked: readonly Question[]
   /** What the link to this page has chosen already. */
   typed: GivenAnswer
+  /** Answers of that link that are sent along, and not asked again. */
+  settled: GivenAnswer
   read: ReadOut
 }
 
 /** Start page: what the form is for, what the reader needs, and that they may stop at any time. */
-export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }: StartProps) {
+export function StartPage({ context, kata, dasar, hasIsian, asked, typed, settled, read }: StartProps) {
   const { usul, umum } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, dasar + path)
   const wish = asked.map(({ nama }) => wordsOfQuestion(kata, nama).pilihan?.[typed[nama] ?? '']).at(-1)
-  const wrong = kata.pertanyaan['keliru']?.pilihan?.[typed['keliru'] ?? '']
+  const wrong = kata.pertanyaan['keliru']?.pilihan?.[settled['keliru'] ?? '']
   const judul = wrong?.teks ?? wish?.teks ?? kata.judul
+  const asking = wrong ? withPlainForWhom(kata) : kata
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{judul}</h1>
@@ -55,9 +58,11 @@ export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }
       <Voice context={context} read={read} />
       <form method="post" action={to('/mulai')}>
         {asked.map((pertanyaan) => (
-          <Fields {...{ context, kata, pertanyaan, typed }} galat={{}} />
+          <Fields context={context} kata={asking} pertanyaan={pertanyaan} typed={typed} galat={{}} />
         ))}
-        {wrong?.teks && <input type="hidden" name="keliru" value={typed['keliru']} />}
+        {Object.entries(settled).map(([name, value]) => (
+          <input type="hidden" name={name} value={value} />
+        ))}
         <Button isStartButton>{usul.mulai}</Button>
       </form>
       <p class="govuk-body">
@@ -67,6 +72,13 @@ export function StartPage({ context, kata, dasar, hasIsian, asked, typed, read }
       </p>
     </Page>
   )
+}
+
+/** Who reports that something is wrong proposes nobody. */
+function withPlainForWhom(kata: FormWords): FormWords {
+  const words = wordsOfQuestion(kata, 'untuk')
+  const untuk = { ...words, judul: words.singkat, isian: { untuk: { label: words.singkat } } }
+  return { ...kata, pertanyaan: { ...kata.pertanyaan, untuk } }
 }
 
 export interface QuestionProps extends FormContext {

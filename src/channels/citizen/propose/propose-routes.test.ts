@@ -304,6 +304,17 @@ test('typed text stays, with the error beside it, and the page links to it', asy
   assert.equal(elsewhere.statusCode, 200, 'a NIK of another province is as good')
 })
 
+test('a link that says what is wrong asks only for whom, and an unknown one asks everything', async () => {
+  for (const keliru of ['pindah', 'pembayaran', 'hapus']) {
+    const { body } = await app.inject(`/usul?untuk=diri&minta=perubahan&keliru=${keliru}`)
+    assert.match(body, /Untuk siapa/)
+    assert.doesNotMatch(body, /ingin Anda usulkan|Pilih yang pertama/)
+    assert.match(body, new RegExp(`name="minta" value="perubahan".*name="keliru" value="${keliru}"`))
+  }
+  const { body } = await app.inject('/usul?keliru=constructor')
+  assert.match(body, /ingin Anda usulkan.*Pilih yang pertama/s)
+})
+
 test('what was chosen on the start page stays when the other question there was left out', async () => {
   const reader = new Reader(app)
   const { statusCode, body } = await reader.post('/usul/mulai', { untuk: 'keluarga' })
