@@ -114,7 +114,7 @@ function Starts({ starts }: Pick<HomePageProps, 'starts'>) {
 function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
   return (
     <div class="card slide" tabIndex={0} role="region" aria-label={say('menunggu_anda')}>
-      <table>
+      <table class="stack">
         <thead>
           <tr>
             <th scope="col">{say('kolom.langkah')}</th>
@@ -133,8 +133,10 @@ function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
                 <a href={href}>{acts.map((tindakan) => say(tindakan)).join(', ')}</a>
                 <span class="hint">{`${say(`jenis.${jenis}`)}: ${say(`status.${status}`)}`}</span>
               </td>
-              <td class="n">{tellCount(jumlah)}</td>
-              <td class="n">
+              <td class="n" data-kolom={say('kolom.jumlah')}>
+                {tellCount(jumlah)}
+              </td>
+              <td class="n" data-kolom={say('kolom.tenggat')}>
                 <Due tenggat={tenggat} now={now} />
               </td>
             </tr>

@@ -29,7 +29,7 @@ const read = async (nama: OfficerName, url: string) => (await ask(nama, 'GET', u
 /** The waiting work on the home page: cases by kind and status, and other counted work. */
 async function waits(nama: OfficerName): Promise<Record<string, number>> {
   const body = await read(nama, '/petugas')
-  const queues = body.matchAll(/"\/petugas\/(\w+)\?status=(\w+)">[\s\S]*?<td class="n">(\d+)</g)
+  const queues = body.matchAll(/"\/petugas\/(\w+)\?status=(\w+)">[\s\S]*?<td class="n"[^>]*>(\d+)</g)
   const others = body.matchAll(/<p><a href="[^"]+">([^<]+)<\/a> <span class="tag [^"]*">(\d+)</g)
   return Object.fromEntries([
     ...[...queues].map(([, jenis, status, n]) => [`${jenis} ${status}`, Number(n)]),
@@ -59,7 +59,7 @@ test('the home page counts the work that waits for this officer', async () => {
   assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
   assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')
   const visits =
-    /href="\/petugas\/rute">Kunjungan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n">1</
+    /href="\/petugas\/rute">Kunjungan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n"[^>]*>1</
   assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
   assert.deepEqual(
     await waits('rina'),
