@@ -132,6 +132,7 @@ const TYPED: readonly (readonly [PeranPetugas, string, string])[] = [
   ['operator_desa', 'orang pindah', 'Catat permintaan perbaikan'],
   ['operator_desa', 'ganti password', 'Akun'],
   ['verifikator', 'data dobel', 'Catatan yang mungkin satu orang'],
+  ['verifikator', 'uang tidak cair', 'Perbaikan data atas permintaan'],
   ['verifikator', 'verval', 'Verifikasi'],
   ['verifikator', 'pindah alamat', 'Pindah desa'],
   ['kepala_opd', 'ttd bupati', 'Surat pengesahan'],

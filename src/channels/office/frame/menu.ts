@@ -15,8 +15,9 @@ const TASKS = {
     'jumlah_penduduk', 'batas_wilayah'],
   bantuan: ['kelayakan', 'pbi', 'peserta', 'program', 'daerah', 'kuota', 'penerima', 'pembayaran'],
   bulan: ['bulan', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'penetapan', 'benih', 'perpanjangan', 'daftar'],
-  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan', 'temuan_bukaan'],
-  kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'salinan', 'hari_libur'],
+  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan', 'temuan_bukaan',
+    'salinan'],
+  kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
 } as const
 type Task = keyof typeof TASKS
 

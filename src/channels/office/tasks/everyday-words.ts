@@ -81,6 +81,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   cari: 'nik nama',
   correctIndividu: 'ubah salah nama alamat tanggal telepon nik',
   startPerubahan: 'ubah salah nama alamat tanggal telepon desil pindah bantuan uang cair',
+  perubahan: 'uang cair desil ditandai',
   tellKematian: 'meninggal kematian',
   kematian: 'meninggal',
   reportKelahiran: 'lahir anak anggota keluarga',
