@@ -38,7 +38,7 @@ export function FrontPage({ context, pendamping }: { context: PageContext; penda
       </p>
       <InsetText>{kata.gratis}</InsetText>
       <form method="post" action={to('/pendamping/keluar')}>
-        <Button>{kata.keluar}</Button>
+        <Button classes="tombol-kedua">{kata.keluar}</Button>
       </form>
     </Page>
   )

@@ -112,8 +112,8 @@ function SmsPage({
           autocomplete="off"
         />
         <Button>{say('kirim')}</Button>
+        <p class="govuk-body">{say('mulai')}</p>
         <p class="govuk-body">
-          {say('mulai')}{' '}
           {WORDS[bahasa].map((kata) => (
             <>
               <button class="govuk-button tombol-kedua" name="kata" value={kata}>
