@@ -196,3 +196,14 @@ test('who may stay reads that their aid goes on, and no longer why they might ha
 })
 /** A step from the status that the test needs. */
 const ended = { ...pbi.steps[0], jalur: 'hapus', dari: 'nonaktif', syarat: '' } as Step
+
+test('a refusal offers an appeal on its last day, and says on the next that the time is over', async () => {
+  const kasus = await createCase(regency, 'Bu Lambat', 'tidak_layak', 'langsung')
+  assert.match((await openCase(app, kasus)).body, /keberatan sampai 22 Desember 2026/)
+  await testDb.setJam('2026-12-22T23:59:00+07:00')
+  assert.match((await openCase(app, kasus)).body, /Jika tidak setuju, Anda boleh mengajukan keberatan/)
+  await testDb.setJam('2026-12-23T00:00:00+07:00')
+  const { body } = await openCase(app, kasus)
+  assert.match(body, /keberatan ini sudah lewat\. Ajukan usulan baru/)
+  assert.doesNotMatch(body, /boleh mengajukan keberatan/)
+})

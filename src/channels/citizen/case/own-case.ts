@@ -62,6 +62,8 @@ export interface OwnCase {
   usulan: UsulanPart | null
   /** The last day on which the decision of the case can be contested, YYYY-MM-DD; null: there is none to contest. */
   contestUntil: string | null
+  /** That day is over. */
+  isPastContest?: boolean
   /** What the newest monthly decision gives the person and the family. */
   bantuan: AidPart | null
   /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */

@@ -104,6 +104,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
       ...contestForm(perkara.perkara_id, contestable),
     ],
     contestUntil,
+    isPastContest: contestUntil !== null && contestUntil < dateOf(act.now),
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
     openings: (await readOpenings(act, perkara, holder)) ?? (isUntold(jenis, holder) ? 'nanti' : null),
     recorded: jenis === 'akses' && isForPerson ? await readRecorded(act, perkara) : null,

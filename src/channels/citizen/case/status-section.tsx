@@ -116,8 +116,15 @@ function AnswerTime({ context, own }: { context: PageContext; own: OwnCase }) {
   )
 }
 
+/** Their next step is an appeal. */
+const REFUSED = ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan', 'dihentikan', 'ditolak']
+
 function sayNext(bahasa: Bahasa, own: OwnCase): string {
   const { masukDtks } = wordsIn(bahasa).kasus
+  if (own.isPastContest && REFUSED.includes(own.status)) {
+    const { pesan, langkah } = wordsIn(bahasa).masalah.keberatan.lewat_waktu
+    return `${pesan} ${langkah}`
+  }
   if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
   if (own.related?.isMoot) return wordsOfStatus(bahasa, own).berikutnya
   // while an appeal is in progress, the next step is the answer to it
