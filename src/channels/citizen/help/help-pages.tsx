@@ -25,10 +25,12 @@ export function HelpPage({ context }: { context: PageContext }) {
       <ul class="pilihan">
         {links.map(({ path, judul, ringkas }) => (
           <li>
-            <a class="pilihan__tautan" href={addressOf(context.bahasa, `/bantuan/${path}`)}>
-              {judul}
-            </a>
-            <p class="govuk-body">{ringkas}</p>
+            <div>
+              <a class="pilihan__tautan" href={addressOf(context.bahasa, `/bantuan/${path}`)}>
+                {judul}
+              </a>
+              <p class="govuk-body">{ringkas}</p>
+            </div>
           </li>
         ))}
       </ul>
