@@ -1,6 +1,7 @@
 // Takes the pictures in docs/panduan/gambar of a running program: node --import ./bin/tsx-hook.mjs test/browser/pictures.ts
-// [address] [ticket] [PIN]. Of a practice register (npm run setara -- latihan) it takes the officers' pages. Not a test: if
-// you change a page, run it, check the pictures and commit them with the change.
+// [address] [ticket] [PIN], with the demo's ticket of an approved proposal. It adds an appeal and an officer to the demo. Of a
+// practice register (npm run setara -- latihan) it takes the exercises. Not a test: if you change a page, run it, check the
+// pictures and commit them with the change.
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { openChromium } from '../support/chromium.ts'
@@ -32,7 +33,7 @@ const DUTIES = [
   ['giliran-1366', 'operator_desa', '/petugas/giliran', ''],
   ['impor-temuan-1366', 'operator_desa', '/petugas/impor', 'td a'],
   ['kantor-1366', 'admin_kabkota', '/petugas/kantor', ''],
-  ['keberatan-1366', 'verifikator', '/petugas/keberatan?bagian=semua', 'td a'],
+  ['keberatan-1366', 'pusdatin', '/petugas/keberatan', 'td a'],
   ['kejadian-1366', 'pusdatin', '/petugas/kejadian?bagian=semua&wilayah=3201', 'td a'],
   ['kelayakan-1366', 'verifikator', '/petugas/kelayakan', 'td a'],
   ['kelompok-1366', 'verifikator', '/petugas/kelompok', 'td a'],
@@ -60,14 +61,19 @@ const DUTIES = [
   ['wawancara-1366', 'perguruan_tinggi', '/petugas/usulan', 'td a|input[type=radio]'],
 ] as const
 
+/** What these are about begins below the first screen. */
+const TALL: readonly string[] = ['impor-temuan-1366', 'kunjungan-320', 'orang-1366']
+
 const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')
 if (isPractice) await takePractice(browser)
 else {
   await takeFigures(browser)
   for (const screen of SCREENS) await takePictures(browser, screen)
+  await sendAppeal(browser)
   await takeDuties(browser)
   await takeFieldApp(browser)
+  await takeInvitation(browser)
 }
 await browser.close()
 
@@ -85,12 +91,28 @@ async function takePictures(from: Browser, screen: (typeof SCREENS)[number]): Pr
     await page.goto(`${alamat}/${nama}`)
     await save(page, `${nama}-${screen.nama}`)
   }
-  if (tiket !== undefined && pin !== undefined) {
-    await page.goto(`${alamat}/kasus`)
-    await page.fill('#tiket', tiket)
-    await page.fill('#pin', pin)
-    await page.click('main form button')
-    await save(page, `kasus-${screen.nama}`)
+  if (await openCase(page)) await save(page, `kasus-${screen.nama}`)
+  await page.close()
+}
+
+/** False when no ticket was given. */
+async function openCase(page: Page): Promise<boolean> {
+  if (tiket === undefined || pin === undefined) return false
+  await page.goto(`${alamat}/kasus`)
+  await page.fill('#tiket', tiket)
+  await page.fill('#pin', pin)
+  return follow(page, ['form button'])
+}
+
+/** The demo has no open appeal, so the holder of the ticket contests a programme that gave them nothing. */
+async function sendAppeal(from: Browser): Promise<void> {
+  const page = await from.newPage()
+  const form = 'form:has([value=contestAid])'
+  if ((await openCase(page)) && (await page.locator(form).count()) > 0) {
+    await page.click(`details:has([value=contestAid]) > summary`)
+    await page.locator(`${form} [type=radio]`).first().check()
+    await page.fill(`${form} textarea`, 'Saya buruh harian, dan dua anak saya masih sekolah.')
+    await follow(page, [`${form} button`])
   }
   await page.close()
 }
@@ -108,7 +130,7 @@ async function takeFigures(from: Browser): Promise<void> {
 async function takeDuties(from: Browser): Promise<void> {
   for (const [nama, peran, path, selectors] of DUTIES) {
     const width = nama.endsWith('-320') ? 320 : 1366
-    const page = await from.newPage({ viewport: { width, height: 768 } })
+    const page = await from.newPage({ viewport: { width, height: TALL.includes(nama) ? 1200 : 768 } })
     await page.goto(`${alamat}/coba/${peran}`)
     await page.goto(alamat + path)
     const isThere = await follow(page, selectors.split('|'))
@@ -129,6 +151,26 @@ async function takeFieldApp(from: Browser): Promise<void> {
   await page.locator('.entry').first().waitFor()
   await page.locator('button:enabled', { hasText: 'Ambil daftar' }).waitFor()
   await save(page, 'lapangan-320')
+  await page.close()
+}
+
+/** Invites a new officer, and opens the link on a telephone. */
+async function takeInvitation(from: Browser): Promise<void> {
+  const page = await from.newPage({ viewport: { width: 320, height: 900 } })
+  await page.goto(`${alamat}/coba/admin_kabkota`)
+  await page.goto(`${alamat}/petugas/petugas/invitePetugas`)
+  await page.fill('#nama', 'Ratih Wulandari')
+  await page.selectOption('#peran', 'verifikator')
+  await page.selectOption('#kode_wilayah', '3201')
+  await page.fill('#dasar', 'SK Contoh 2/2026')
+  await follow(page, ['button.send'])
+  const path = /\/petugas\/undangan\/\w+/.exec(await page.innerText('main'))?.[0]
+  if (path === undefined) console.log('undangan-320: no invitation was made')
+  else {
+    await page.context().clearCookies()
+    await page.goto(alamat + path)
+    await save(page, 'undangan-320')
+  }
   await page.close()
 }
 
