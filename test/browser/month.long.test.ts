@@ -121,7 +121,6 @@ test('Pak Slamet proposes himself on the public site', async () => {
 test('Siti puts the villagers on the first list, and records the decisions of the meeting', async () => {
   await office.turnTo('03')
   const siti = await office.at('Siti')
-  await siti.press(/^Usulan/)
   await siti.press('Masukkan daftar awal desa')
   await siti.press('Tandai semua')
   await siti.send()
@@ -143,7 +142,6 @@ test('Siti puts the villagers on the first list, and records the decisions of th
   }
   await siti.send()
   await office.at('Siti')
-  await siti.press(/^Usulan/)
   await siti.press('Hasil musyawarah')
   await siti.press('Tandai semua')
   await siti.send()
@@ -265,7 +263,6 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
 test('Siti corrects a name that differs from the civil registry', async () => {
   await office.turnTo('18')
   const siti = await office.at('Siti')
-  await siti.press(/^Usulan \d/)
   await siti.press('Mulai dari yang paling mendesak')
   assert.match(await siti.read(), /Maryam/)
   await siti.mark(/^Perbaiki data/)

@@ -151,7 +151,7 @@ test('a wave is stopped before the letter: everybody stays insured, and the page
     ids.push(id)
   }
   const { sections } = await act(regency, 'hendra', lookPeserta)
-  const [, leaving] = sections
+  const [, , leaving] = sections
   assert.deepEqual(leaving?.rows[0], ['Semuanya', '5'])
   assert.deepEqual(leaving.rows.at(-1), ['Ditahan dulu, karena terlalu banyak sekaligus', '5'])
   await payFor(regency, 50, { periode: '2027-02' })
