@@ -243,8 +243,7 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
   await office.turnTo('14')
   const signed = appendSignature(letter, (bytes) => signBytes(REGENT, bytes))
   const maria = await office.at('Maria')
-  await maria.press('Sahkan daftar')
-  await maria.press('Surat pengesahan')
+  await maria.press(/Surat yang ditunggu tanda tangannya/)
   const [kode = ''] = /\S{9}(?=\s+460)/.exec(await maria.read()) ?? []
   await maria.press('Catat surat yang sudah ditandatangani')
   await maria.type('Tanda tangan', 'Elektronik')
