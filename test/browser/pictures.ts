@@ -70,7 +70,7 @@ if (isPractice) await takePractice(browser)
 else {
   await takeFigures(browser)
   for (const screen of SCREENS) await takePictures(browser, screen)
-  await sendAppeal(browser)
+  await sendKeberatan(browser)
   await takeDuties(browser)
   await takeFieldApp(browser)
   await takeInvitation(browser)
@@ -105,7 +105,7 @@ async function openCase(page: Page): Promise<boolean> {
 }
 
 /** The demo has no open appeal, so the holder of the ticket contests a programme that gave them nothing. */
-async function sendAppeal(from: Browser): Promise<void> {
+async function sendKeberatan(from: Browser): Promise<void> {
   const page = await from.newPage()
   const form = 'form:has([value=contestAid])'
   if ((await openCase(page)) && (await page.locator(form).count()) > 0) {

@@ -73,9 +73,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const bantuan = hasAid ? await readAid(act, perkara, isBrief) : null
   // nobody else would tell somebody who lives that their aid has ended for this
   const isLost = ['usulan', 'akses'].includes(jenis) && !isBrief && (await isDead(act, perkara.individu_id))
-  const contestUntil = mayContest(of.kind, perkara, child, last)
-    ? await findLastDay(act, perkara.kode_kabkota, (await findTold(act, perkara)) ?? act.now)
-    : null
+  const contestUntil = mayContest(of.kind, perkara, child, last) ? await findContestEnd(act, perkara) : null
   const options = [...family, ...(rujukan ? [rujukan.perkara] : [])].flatMap((one) =>
     findOptions(act, one, actsOf(one, acts)).map((option) => ({ ...option, perkara_id: one.perkara_id })),
   )
@@ -114,6 +112,10 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     bantuan,
     ...(await readDetails(act, perkara, sebagai, isBrief)),
   }
+}
+
+async function findContestEnd(act: Act, perkara: Perkara): Promise<string | null> {
+  return findLastDay(act, perkara.kode_kabkota, (await findTold(act, perkara)) ?? act.now)
 }
 
 /** The step whose reason and words the holder reads. */
