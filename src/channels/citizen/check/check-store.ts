@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type pg from 'pg'
+import { isKnownCitus } from '../../../platform/db/citus.ts'
+import { Machines } from '../../../platform/db/machines.ts'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
@@ -10,6 +12,16 @@ const IN_FLIGHT = 2
 const MOST_AT_ONCE = 64
 /** Reading a row that exists takes some microseconds more than finding none. No answer comes sooner than this. */
 const LEAST_MS = 2
+
+const HERE = {
+  name: 'cek_status',
+  text: `select array_agg(cek_status(t.kode_desa, t.nama_norm, t.tanggal_lahir, t.bunyi, t.depan) order by t.n)
+      as terdaftar
+    from unnest($1::text[], $2::text[], $3::date[], $4::bytea[], $5::boolean[]) with ordinality
+      as t (kode_desa, nama_norm, tanggal_lahir, bunyi, depan, n)`,
+}
+/** Citus hands a call to a worker only when it is the whole statement. */
+const ON_WORKER = { name: 'cek_status_di', text: 'select cek_status_di($6, $1, $2, $3, $4, $5) as terdaftar' }
 
 interface Waiting {
   tanya: CheckQuestion
@@ -27,17 +39,19 @@ interface Waiting {
  *
  * Questions that arrive while a query is running are sent together in the next one, because the round trip costs
  * several times more than the lookup. All questions of a query are answered at the same time, whatever the answers
- * are.
+ * are. On a cluster each worker gets a query of its own.
  */
 export class StatusCheck {
   readonly #pool: pg.Pool
   readonly #keystore: Keystore
+  readonly #machines: Machines
   #waiting: Waiting[] = []
   #inFlight = 0
 
   constructor(pool: pg.Pool, keystore: Keystore) {
     this.#pool = pool
     this.#keystore = keystore
+    this.#machines = new Machines(pool)
   }
 
   /** With `isFirstName`, the typed name may be only the first word of the person's name. */
@@ -53,7 +67,8 @@ export class StatusCheck {
     if (this.#waiting.length === 0 || this.#inFlight === IN_FLIGHT) return
     const batch = this.#waiting.splice(0, MOST_AT_ONCE)
     this.#inFlight += 1
-    void this.#answer(batch).finally(() => {
+    const parts = isKnownCitus() ? this.#machines.split(batch, kabkotaOf) : [batch]
+    void Promise.all(parts.map((part) => this.#answer(part))).finally(() => {
       this.#inFlight -= 1
       this.#send()
     })
@@ -77,19 +92,20 @@ export class StatusCheck {
 
   async #look(list: readonly Waiting[]): Promise<boolean[]> {
     const { rows } = await this.#pool.query<{ terdaftar: boolean[] }>({
-      name: 'cek_status',
-      text: `select array_agg(cek_status(t.kode_desa, t.nama_norm, t.tanggal_lahir, t.bunyi, t.depan) order by t.n)
-          as terdaftar
-        from unnest($1::text[], $2::text[], $3::date[], $4::bytea[], $5::boolean[]) with ordinality
-          as t (kode_desa, nama_norm, tanggal_lahir, bunyi, depan, n)`,
+      ...(isKnownCitus() ? ON_WORKER : HERE),
       values: [
         list.map(({ tanya }) => tanya.kode_desa),
         list.map(({ tanya }) => tanya.nama_norm),
         list.map(({ tanya }) => tanya.tanggal_lahir),
         list.map(({ tanya }) => hashLahirNama(this.#keystore, { ...tanya, presisi_tanggal: 'hari' })),
         list.map(({ isFirstName }) => isFirstName),
+        ...(isKnownCitus() ? list.slice(0, 1).map(kabkotaOf) : []),
       ],
     })
     return rows[0]?.terdaftar ?? []
   }
+}
+
+function kabkotaOf({ tanya }: Waiting): string {
+  return tanya.kode_desa.slice(0, 4)
 }
