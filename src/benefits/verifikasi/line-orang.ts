@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
 import { phrase } from '../../platform/lib/language.ts'
@@ -77,6 +78,8 @@ export async function readLines(
 async function findPeople({ tx }: Act, perkara_ids: readonly string[]) {
   const { rows } = await sql<{ perkara_id: string; individu_id: string }>`
     select perkara_id, individu_id from perkara
-    where perkara_id = any (${perkara_ids}::uuid[]) and individu_id is not null`.execute(tx)
+    where perkara_id = any (${perkara_ids}::uuid[]) and individu_id is not null and ${inRegency(tx)}`.execute(
+    tx,
+  )
   return rows
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { noteEnglish, phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
@@ -44,25 +45,30 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
   const { rows } = await sql<Row>`
     select p.perkara_id, u.program,
       (select count(*)::int from anggota_keluarga a
-        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null) as anggota,
+        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+          and ${inRegency(act.tx, 'a')}) as anggota,
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,
       exists (select from pasangan t where p.individu_id in (t.individu_id, t.individu_id_lain)
-        and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu'))
+        and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu') and ${inRegency(act.tx, 't')})
       or exists (select from perkara q join usulan w on w.perkara_id = q.perkara_id and w.kode_kabkota = q.kode_kabkota
         where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and q.tenggat is not null
+          and ${inRegency(act.tx, 'q')}
           and w.jenis_usulan = u.jenis_usulan and (q.jalur = 'khusus') = (p.jalur = 'khusus')
           and (q.created_at, q.perkara_id) < (p.created_at, p.perkara_id)) as ada_kembaran
     from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     left join hunian h on h.keluarga_id = p.keluarga_id and h.kode_kabkota = p.kode_kabkota
+      and ${inRegency(act.tx, 'h')}
       and h.versi = (select max(n.versi) from hunian n
-        where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota)
+        where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'n')})
     left join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.jenis = 'lapangan'
+      and ${inRegency(act.tx, 'v')}
       and v.waktu = (select max(n.waktu) from verifikasi n
-        where n.perkara_id = p.perkara_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'lapangan')
+        where n.perkara_id = p.perkara_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'lapangan'
+          and ${inRegency(act.tx, 'n')})
     left join petugas g on g.petugas_id = v.petugas_id
-    where p.perkara_id = any (${perkara_ids}::uuid[])`.execute(act.tx)
+    where p.perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(act.tx)
   return rows
 }
 

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { openRentan } from '../../core/penduduk/rentan.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
@@ -34,14 +35,15 @@ export async function findMarks(
       coalesce(i.tanggal_lahir <= ${dateOf(act.now)}::date - make_interval(years => ${ELDERLY_YEARS}), false) as lansia,
       coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah, uuid_send(i.individu_id) || i.rentan_enc as rentan,
       exists (select from anomali a where a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota
-        and a.status = 'terbuka') as anomali
+        and a.status = 'terbuka' and ${inRegency(act.tx, 'a')}) as anomali
     from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
       and i.protection_level = 'biasa'
     left join hunian h on h.keluarga_id = p.keluarga_id and h.kode_kabkota = p.kode_kabkota
+      and ${inRegency(act.tx, 'h')}
       and h.versi = (select max(n.versi) from hunian n
-        where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota)
-    where p.perkara_id = any (${perkara_ids}::uuid[])`.execute(act.tx)
+        where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'n')})
+    where p.perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(act.tx)
   const encrypted = Buffer.concat(rows.flatMap(({ rentan }) => rentan ?? []))
   const open = new Map(openRentan(act.keystore, encrypted).map((one) => [one.individu_id, one]))
   return new Map(

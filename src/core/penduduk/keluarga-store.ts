@@ -60,7 +60,9 @@ export async function addAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pro
 export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
   const { rows: open } = await sql<NewAnggota>`
     select individu_id, keluarga_id, hubungan_keluarga, dari, kode_kabkota from anggota_keluarga
-    where individu_id = any(${rows.map((row) => row.individu_id)}::uuid[]) and sampai is null`.execute(act.tx)
+    where individu_id = any(${rows.map((row) => row.individu_id)}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   const before = new Map(open.map((row) => [row.individu_id, row]))
   const moved = rows.flatMap((row) => {
     const old = before.get(row.individu_id)
@@ -73,7 +75,9 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
   await sql`update anggota_keluarga a set sampai = n.dari
     from unnest(${moved.map((row) => row.individu_id)}::uuid[], ${moved.map((row) => row.dari)}::date[])
       as n (individu_id, dari)
-    where a.individu_id = n.individu_id and a.sampai is null and a.dari < n.dari`.execute(act.tx)
+    where a.individu_id = n.individu_id and a.sampai is null and a.dari < n.dari and ${inRegency(act.tx, 'a')}`.execute(
+    act.tx,
+  )
   await insertRows(
     act.tx,
     'anggota_keluarga',
@@ -134,9 +138,8 @@ export async function findNoKkBulk(
   const { rows } = await sql<{ individu_id: string; keluarga_id: string; no_kk_enc: Buffer }>`
     select a.individu_id, k.keluarga_id, k.no_kk_enc from anggota_keluarga a
     join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
-    where a.individu_id = any(${individuIds}::uuid[]) and a.sampai is null and k.no_kk_enc is not null`.execute(
-    act.tx,
-  )
+    where a.individu_id = any(${individuIds}::uuid[]) and a.sampai is null and k.no_kk_enc is not null
+      and ${inRegency(act.tx, 'a')}`.execute(act.tx)
   const keys = await openSubjectKeys(
     act,
     rows.map((row) => row.keluarga_id),

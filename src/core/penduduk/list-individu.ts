@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import type { IndividuVersi } from './individu.ts'
@@ -21,9 +22,12 @@ export async function findListedFakta(
   const { rows } = await sql<{ individu_id: string; kode_kabkota: string; is_known: boolean }>`
     select i.individu_id, i.kode_kabkota,
       exists (select from audit a where a.subject_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+        and ${inRegency(act.tx, 'a')}
         and a.petugas_id = ${act.actor.petugas_id} and a.jenis = ${LISTED} and a.waktu >= ${sql.raw(DAY)}) as is_known
     from individu i
-    where i.individu_id = any (${ids}::uuid[]) and i.protection_level = 'biasa'`.execute(act.tx)
+    where i.individu_id = any (${ids}::uuid[]) and i.protection_level = 'biasa' and ${inRegency(act.tx, 'i')}`.execute(
+    act.tx,
+  )
   const open = new Map(rows.map((row) => [row.individu_id, row]))
   const facts = await findFaktaBulk(act, [...open.keys()])
   await recordAuditBulk(

@@ -38,7 +38,9 @@ export async function findSeorangBulk(
   const members = new Map([...roots.values()].map((root) => [root, [root]]))
   for (let level = [...members.keys()], rootOf = new Map(level.map((id) => [id, id])); level.length > 0; ) {
     const { rows } = await sql<{ individu_id: string; digabung_ke: string }>`
-      select individu_id, digabung_ke from individu where digabung_ke = any(${level}::uuid[])`.execute(act.tx)
+      select individu_id, digabung_ke from individu where digabung_ke = any(${level}::uuid[]) and ${inRegency(act.tx)}`.execute(
+      act.tx,
+    )
     rootOf = new Map(rows.map((row) => [row.individu_id, rootOf.get(row.digabung_ke) ?? row.digabung_ke]))
     for (const [id, root] of rootOf) members.get(root)?.push(id)
     level = [...rootOf.keys()]

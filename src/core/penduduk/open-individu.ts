@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -33,9 +34,8 @@ export async function lockIndividuBulk(
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, IndividuRow>> {
   const found = await sql<{ kode_kabkota: string }>`
-    select distinct kode_kabkota from individu where individu_id = any(${individuIds}::uuid[])`.execute(
-    act.tx,
-  )
+    select distinct kode_kabkota from individu where individu_id = any(${individuIds}::uuid[])
+      and ${inRegency(act.tx)}`.execute(act.tx)
   const locked = new Map<string, IndividuRow>()
   // Citus can lock rows on one machine only; the regency in the condition selects the machine
   for (const { kode_kabkota } of found.rows) {
@@ -74,7 +74,7 @@ export async function findFaktaBulk(
 ): Promise<ReadonlyMap<string, IndividuVersi>> {
   const { rows } = await sql<VersiRow>`
     select individu_id, versi, sumber, tanggal_sumber, fakta_enc from individu
-    where individu_id = any(${individuIds}::uuid[])`.execute(act.tx)
+    where individu_id = any(${individuIds}::uuid[]) and ${inRegency(act.tx)}`.execute(act.tx)
   const keys = await openSubjectKeys(act, individuIds)
   return new Map(
     rows.flatMap((row) => (keys.has(row.individu_id) ? [[row.individu_id, openVersi(act, row)]] : [])),
@@ -111,7 +111,7 @@ export async function findVersionsBulk(
   const changed = [...now.values()].filter(({ versi }) => versi > 1).map(({ individu_id }) => individu_id)
   const { rows } = await sql<VersiRow>`
     select individu_id, versi, sumber, tanggal_sumber, fakta_enc from individu_versi
-    where individu_id = any(${changed}::uuid[]) order by versi`.execute(act.tx)
+    where individu_id = any(${changed}::uuid[]) and ${inRegency(act.tx)} order by versi`.execute(act.tx)
   const older = Map.groupBy(rows, (row) => row.individu_id)
   return new Map(
     [...now].map(([id, last]) => [id, [...(older.get(id) ?? []).map((row) => openVersi(act, row)), last]]),

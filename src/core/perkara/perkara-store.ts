@@ -70,9 +70,8 @@ export async function readPerkara<D>(
  * scope.
  */
 export async function getRow(act: Act, perkara_id: string): Promise<PerkaraRow> {
-  const { rows } = await sql<PerkaraRow>`select * from perkara where perkara_id = ${perkara_id}`.execute(
-    act.tx,
-  )
+  const { rows } = await sql<PerkaraRow>`select * from perkara where perkara_id = ${perkara_id}
+    and ${inRegency(act.tx)}`.execute(act.tx)
   if (!rows[0]) throw new Problem('perkara.tidak_ada')
   return rows[0]
 }
@@ -130,17 +129,20 @@ async function selectPerkara<D>(act: Act, where: RawBuilder<unknown>): Promise<O
   const { rows } = await sql<Omit<Perkara<D>, 'rinci'>>`${PLAN_ONCE}
     select p.*, coalesce(e.dari, 'belum_ada') as asal,
       (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
-        where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota) as pelaku,
+        where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'a')}) as pelaku,
       (select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
-        from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota) as paraf,
+        from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota
+          and ${inRegency(act.tx, 'f')}) as paraf,
       array(select o.tindakan from peristiwa o where o.perkara_id = p.perkara_id and o.kode_kabkota = p.kode_kabkota
+        and ${inRegency(act.tx, 'o')}
         and o.syarat = 'sekali' and o.petugas_id::text = ${act.actor.petugas_id ?? ''}) as langkah_saya,
       (select coalesce(jsonb_agg(jsonb_build_object('jendela', j.jendela, 'kode_wilayah', j.kode_wilayah,
           'periode', j.periode)), '[]') from jendela_hari j
         where j.hari = (jam() at time zone 'Asia/Jakarta')::date and j.kode_wilayah in ('0000', p.kode_kabkota)) as jendela
     from perkara p
     left join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
-    where ${where} order by p.perkara_id`.execute(act.tx)
+      and ${inRegency(act.tx, 'e')}
+    where ${where} and ${inRegency(act.tx, 'p')} order by p.perkara_id`.execute(act.tx)
   return rows
 }
 
@@ -193,6 +195,8 @@ export async function findTaken(
     where tindakan = ${tindakan} and case when peran = 'luar' then pencatatan_id = ${act.pencatatan?.pencatatan_id ?? null}::uuid
         else petugas_id is not distinct from ${act.actor.petugas_id}::uuid end
       and perkara_id = any (${old.map((input) => input.perkara_id)}::uuid[])
-      and peristiwa_id = any (${old.map((input) => input.peristiwa_id)}::uuid[])`.execute(act.tx)
+      and peristiwa_id = any (${old.map((input) => input.peristiwa_id)}::uuid[]) and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   return new Map(rows.map((row) => [row.peristiwa_id, row.ke]))
 }

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import type { CaseAct, CaseInput } from './act.ts'
@@ -79,9 +80,9 @@ export function isWaiting(prepared: Prepared, perkara: Pick<PerkaraRow, 'urutan'
 }
 
 /** The same as a condition on the case `p`; `where` may name the record as `u`. */
-export function hasWaitingSql(where: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> {
+export function hasWaitingSql(tx: Act['tx'], where: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> {
   return sql`exists (select from usul_tindakan u where u.perkara_id = p.perkara_id and u.urutan = p.urutan
-    and u.kode_kabkota = p.kode_kabkota and u.diambil_pada is null and ${where})`
+    and u.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'u')} and u.diambil_pada is null and ${where})`
 }
 
 /** Records that another officer prepared for cases that have ended, oldest first: no queue holds these. */

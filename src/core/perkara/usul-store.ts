@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Proposer, Sent } from './act.ts'
@@ -75,12 +76,14 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
   return rows
 }
 
-/** The latest proposals in this region that wait for a second officer, oldest first. Forgotten ones must not hide them. */
-export async function findWaitingUsul(act: Act): Promise<Usul[]> {
+/**
+ * The latest proposals in this region that wait for a second officer, oldest first. Forgotten ones must not hide them.
+ * `needsNation`: false when the ministry's own may be left out, which on Citus lie on another machine.
+ */
+export async function findWaitingUsul(act: Act, needsNation = true): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
-    where diambil_pada is null and perkara_id is null order by waktu desc, usul_id desc limit 100`.execute(
-    act.tx,
-  )
+    where diambil_pada is null and perkara_id is null and ${needsNation ? sql`true` : inRegency(act.tx)}
+    order by waktu desc, usul_id desc limit 100`.execute(act.tx)
   return rows.toReversed()
 }

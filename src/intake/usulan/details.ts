@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 
 /** Data that only proposals have. */
@@ -26,10 +27,12 @@ const ROW = sql`p.perkara_id, p.individu_id, p.jalur, p.created_at, u.jenis_usul
 /** Reads the data that only proposals have, for all cases at once. */
 export async function readUsulan(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Usulan>> {
   const { rows } =
-    await sql<Row>`${PLAN_ONCE} select ${ROW} where p.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
+    await sql<Row>`${PLAN_ONCE} select ${ROW} where p.perkara_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(
+      act.tx,
+    )
   const people = rows.map((row) => row.individu_id)
   const { rows: open } = await sql<Row>`${PLAN_ONCE} select ${ROW}
-    where p.individu_id = any (${people}::uuid[]) and p.tenggat is not null
+    where p.individu_id = any (${people}::uuid[]) and p.tenggat is not null and ${inRegency(act.tx, 'p')}
     order by p.created_at, p.perkara_id`.execute(act.tx)
   const openOf = Map.groupBy(open, (row) => row.individu_id)
   return new Map(

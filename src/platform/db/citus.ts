@@ -34,31 +34,42 @@ export function inRegency(tx: Tx, alias?: string): RawBuilder<unknown> {
   return sql`${sql.raw(alias ? `${alias}.` : '')}kode_kabkota = ${kode}`
 }
 
+type Settings = Readonly<Record<string, string>>
+
 /**
  * Sets session settings for the rest of this transaction. On Citus it uses `set local`, because set_config() does not
- * reach the other machines of the cluster. Also returns the columns `also`, which saves the caller a query.
+ * reach the other machines of the cluster.
  */
-export async function setLocal<R extends object = object>(
-  tx: Tx,
-  settings: Readonly<Record<string, string>>,
-  also: RawBuilder<unknown> = sql`true`,
-): Promise<R> {
-  const list = Object.entries(settings)
-  const isSpread = await isCitus(tx)
-  if (isSpread) {
-    const set = list.map(([name, value]) => `set local ${name} = ${pg.escapeLiteral(value)};`)
-    // Use one connection per machine. Otherwise a transaction that has read many regions can't write to a reference
-    // table.
-    const citus_own = `set local citus.propagate_set_commands = 'local'; set local citus.multi_shard_modify_mode = 'sequential';`
-    const body = `begin ${citus_own} ${set.join(' ')} end`
-    await sql`do ${sql.lit(body)}`.execute(tx)
-    if (settings['app.kabkota'] !== undefined) scopes.set(tx, settings['app.kabkota'])
-  }
-  const set = isSpread ? [] : list.map(([name, value]) => sql`set_config(${name}, ${value}, true)`)
-  const { rows } = await sql<R>`select ${sql.join([...set, also])}`.execute(tx)
-  const row = rows[0]
+export async function setLocal(tx: Tx, settings: Settings): Promise<void> {
+  await sendSettings(tx, settings, null)
+}
+
+/** The same, and returns the columns `also` in the same round trip. They take no parameters. For a pool of `planOnce`. */
+export async function setLocalAndRead<R>(tx: Tx, settings: Settings, also: RawBuilder<unknown>): Promise<R> {
+  const [row] = await sendSettings<R>(tx, settings, also)
   if (!row) throw new Error('the settings gave no row')
   return row
+}
+
+async function sendSettings<R>(tx: Tx, settings: Settings, also: RawBuilder<unknown> | null): Promise<R[]> {
+  const list = Object.entries(settings)
+  if (!(await isCitus(tx))) {
+    const set = list.map(([name, value]) => sql`set_config(${name}, ${value}, true)`)
+    return (await sql<R>`select ${sql.join([...set, also ?? sql`true`])}`.execute(tx)).rows
+  }
+  const then = also ? sql`; select ${also}` : sql``
+  const { rows } = await sql<R>`do ${sql.lit(blockOf(list))}${then}`.execute(tx)
+  if (settings['app.kabkota'] !== undefined) scopes.set(tx, settings['app.kabkota'])
+  return rows
+}
+
+/** In a block, because for each `set` of a plain list Citus would send the workers the whole list. */
+function blockOf(settings: readonly (readonly [string, string])[]): string {
+  const set = settings.map(([name, value]) => `set local ${name} = ${pg.escapeLiteral(value)};`)
+  // Use one connection per machine. Otherwise a transaction that has read many regions can't write to a reference
+  // table.
+  const citus_own = `set local citus.propagate_set_commands = 'local'; set local citus.multi_shard_modify_mode = 'sequential';`
+  return `begin ${citus_own} ${set.join(' ')} end`
 }
 
 /**

@@ -61,7 +61,9 @@ function nameStatements(
   function query(text: unknown, values: readonly unknown[] = []): unknown {
     if (typeof text !== 'string') throw new TypeError('rows of these acts are few: no cursor')
     if (isCopy(text)) return copyOut(client, text)
-    const name = values.length === 0 ? undefined : nameOf(text)
+    // A text without parameters may hold several statements, of which the last one answers.
+    if (values.length === 0) return client.query(text).then((answers) => [answers].flat().at(-1))
+    const name = nameOf(text)
     return client.query({ text, values: [...values], ...(name !== undefined && { name }) })
   }
   return { query, release: (destroy) => client.release(destroy) }

@@ -1,5 +1,5 @@
 import { type IsolationLevel, sql, type Transaction } from 'kysely'
-import { setLocal } from './citus.ts'
+import { setLocalAndRead } from './citus.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
 import type { Pihak } from './pihak.ts'
@@ -56,11 +56,11 @@ export async function runTx<T>(
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
-          const { now, luar, layanan } = await setLocal<{ now: Date; luar: Pihak[]; layanan: string[] }>(
-            tx,
-            sessionSettings(actor),
-            BEGINNING,
-          )
+          const { now, luar, layanan } = await setLocalAndRead<{
+            now: Date
+            luar: Pihak[]
+            layanan: string[]
+          }>(tx, sessionSettings(actor), BEGINNING)
           return fn(tx, now, luar, layanan)
         }),
     )

@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
@@ -36,7 +37,7 @@ async function readParts(
   )
   const waiting = await countWaiting(act, turns)
   const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
-  const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act))
+  const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act, followsMinistry(act, deps)))
   const counts = [
     ...waiting.map(({ jenis, jumlah }) => ({ href: `/petugas/${jenis}`, jumlah })),
     ...usulLinks,
@@ -62,6 +63,13 @@ async function readParts(
 function withCount(page: MenuLink, counts: readonly Omit<MenuLink, 'text'>[]): MenuLink {
   const own = counts.filter(({ href }) => href === page.href)
   return { ...page, jumlah: own.reduce((sum, { jumlah = 0 }) => sum + jumlah, 0) }
+}
+
+/** Whether this officer can be the second one for an act that an officer of the ministry began. */
+function followsMinistry(asking: Act, deps: OfficeDeps): boolean {
+  return officeActsOf(deps.acts).some((act) =>
+    NATIONAL_ROLES.some((peran) => mayTake(asking, act, { tindakan: act.tindakan, petugas_id: '', peran })),
+  )
 }
 
 function findUsulLinks(asking: Act, deps: OfficeDeps, usulList: readonly Usul[]): MenuLink[] {

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { findOnlyRegency, inRegency } from '../../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
@@ -73,18 +74,33 @@ export function openStatuses(kind: Kind): Turn[] {
  * How many cases wait for this officer, by kind and status. Each status is read through an index, only up to the
  * counting limit, and without sorting, because a sort would read all rows.
  */
-export async function countWaiting(act: Act, turns: readonly Turn[]): Promise<Waiting[]> {
+export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Waiting[]> {
+  const turns = await withOpenCases(act, all)
   if (turns.length === 0) return []
   const counts = turns.map((turn) => {
     const parts = regionsOf(act).map(
       (region) => sql`(${selectTurn(act, turn, region)} limit ${sql.lit(MOST_COUNTED)})`,
     )
-    const all = sql`select w.perkara_id from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
+    const cases = sql`select w.perkara_id from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
     return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status, count(*)::int as jumlah
-      from (${all}) w`
+      from (${cases}) w`
   })
   const { rows } = await sql<Waiting>`${planFor(act)}${sql.join(counts, sql` union all `)}`.execute(act.tx)
   return rows.filter(({ jumlah }) => jumlah > 0)
+}
+
+/**
+ * On Citus a regency's statement is planned twice at each run, which costs more than counting. So the statuses without
+ * any open case are left out first. Not for a village: it could read the whole regency to find no case of its own.
+ */
+async function withOpenCases({ tx, actor }: Act, turns: readonly Turn[]): Promise<readonly Turn[]> {
+  if (turns.length === 0 || findOnlyRegency(tx) === null || actor.desa !== '') return turns
+  const { rows } = await sql<{ n: number }>`
+    select t.n::int from unnest(${turns.map(({ kind }) => kind.jenis)}::text[], ${turns.map(({ status }) => status)}::text[])
+      with ordinality as t (jenis, status, n),
+    lateral (select p.tenggat from perkara p where ${inRegency(tx, 'p')} and p.jenis = t.jenis and p.status = t.status
+      and p.tenggat is not null order by p.tenggat limit 1) q`.execute(tx)
+  return turns.filter((_, at) => rows.some(({ n }) => n === at + 1))
 }
 
 /** The case with the earliest due date in each status, the most urgent first. */
@@ -213,11 +229,11 @@ function wayOf({ tindakan, peran, kelas, peran_kedua, syarat }: Step): string {
 }
 
 /** Does a case wait for this officer, as the one who takes the step or as the first of two (`paraf`)? */
-function isTurn({ actor }: Act, steps: readonly Step[]): RawBuilder<unknown> {
+function isTurn({ actor, tx }: Act, steps: readonly Step[]): RawBuilder<unknown> {
   const [step] = steps
   if (!step) return sql`false`
   const { petugas_id, peran, tugas } = actor
-  if (step.peran === 'luar' && step.peran_kedua !== peran) return isRecordTurn(actor, step, steps)
+  if (step.peran === 'luar' && step.peran_kedua !== peran) return isRecordTurn({ actor, tx }, step, steps)
   const initials = step.peran !== peran
   const classes = step.peran === step.peran_kedua ? [step.kelas, step.kelas_kedua] : []
   const kelas = classes.length > 0 ? classes : [initials ? step.kelas_kedua : step.kelas]
@@ -225,25 +241,31 @@ function isTurn({ actor }: Act, steps: readonly Step[]): RawBuilder<unknown> {
   const conditions = [
     sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
     sql`not exists (select from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
+      and ${inRegency(tx, 'a')}
       and a.petugas_id = ${own} and a.kelas not in (${names(kelas)}))`,
     ...(step.syarat === 'desa_lain' ? [sql`p.kode_desa <> all (${tugas}::text[])`] : villagesOf(tugas)),
     ...(step.syarat === 'sekali'
       ? [
           sql`not exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+            and ${inRegency(tx, 'e')}
             and e.petugas_id = ${own} and e.tindakan = ${sql.lit(step.tindakan)} and e.syarat = 'sekali')`,
         ]
       : []),
-    ...(step.peran_kedua === '' ? [] : [hasParaf(step, initials, own)]),
+    ...(step.peran_kedua === '' ? [] : [hasParaf(tx, step, initials, own)]),
   ]
   return sql`(${sql.join(conditions, sql` and `)})`
 }
 
 /** The step of an outside party waits for a verifikator until its record is prepared, and then for another human who is a head. */
-function isRecordTurn(actor: Act['actor'], step: Step, steps: readonly Step[]): RawBuilder<unknown> {
+function isRecordTurn(
+  { actor, tx }: Pick<Act, 'actor' | 'tx'>,
+  step: Step,
+  steps: readonly Step[],
+): RawBuilder<unknown> {
   const prepared = sql`u.tindakan = ${sql.lit(step.tindakan)} and u.petugas_id <> ${actor.petugas_id}::uuid`
   const conditions = [
     sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
-    actor.peran === 'kepala_opd' ? hasWaitingSql(prepared) : sql`not ${hasWaitingSql()}`,
+    actor.peran === 'kepala_opd' ? hasWaitingSql(tx, prepared) : sql`not ${hasWaitingSql(tx)}`,
     ...villagesOf(actor.tugas),
   ]
   return sql`(${sql.join(conditions, sql` and `)})`
@@ -253,9 +275,15 @@ function isRecordTurn(actor: Act['actor'], step: Step, steps: readonly Step[]): 
  * For steps with two officers: a case waits for the first one until there is a `paraf`, and then for the second. When
  * both have the same role, it waits for everybody who has not given a `paraf` yet.
  */
-function hasParaf({ tindakan, peran, peran_kedua }: Step, initials: boolean, own: RawBuilder<unknown>) {
+function hasParaf(
+  tx: Act['tx'],
+  { tindakan, peran, peran_kedua }: Step,
+  initials: boolean,
+  own: RawBuilder<unknown>,
+) {
   const parafOf = (who: RawBuilder<unknown>) => sql`exists (select from paraf f
     where f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota and f.urutan = p.urutan
+      and ${inRegency(tx, 'f')}
       and f.tindakan = ${sql.lit(tindakan)} and ${who})`
   if (peran === peran_kedua) return sql`not ${parafOf(sql`f.petugas_id = ${own}`)}`
   if (initials) return sql`not ${parafOf(sql`true`)}`

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { CATALOGUE } from './catalogue.ts'
@@ -46,7 +47,7 @@ async function closeOthers(act: Act, list: readonly Marked[]): Promise<void> {
   await sql`update anomali
     set status = 'diperbaiki', ditutup_oleh = ${act.actor.petugas_id}, ditutup_pada = ${act.now}
     where perkara_id = any(${list.map((one) => one.perkara_id)}::uuid[]) and sumber = 'impor' and status = 'terbuka'
-      and anomali_id <> all(${seen}::uuid[])`.execute(act.tx)
+      and anomali_id <> all(${seen}::uuid[]) and ${inRegency(act.tx)}`.execute(act.tx)
 }
 
 function anomaliOf(list: readonly Marked[]) {

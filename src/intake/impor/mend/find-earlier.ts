@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { findAkarBulk } from '../../../core/penduduk/merged-store.ts'
@@ -36,9 +37,9 @@ export async function findEarlier(act: Act, impor: Impor, first: number, last: n
   const isProposed = tujuan === 'usulan'
   const made = isProposed
     ? sql`select perkara_id as id, individu_id, tenggat is not null as "isOpen" from perkara
-        where perkara_id between ${from} and ${to}`
+        where perkara_id between ${from} and ${to} and ${inRegency(act.tx)}`
     : sql`select individu_id as id, individu_id, false as "isOpen" from individu
-        where individu_id between ${from} and ${to} and batal_id is null`
+        where individu_id between ${from} and ${to} and batal_id is null and ${inRegency(act.tx)}`
   const { rows: near } = await sql<Made>`${made}`.execute(act.tx)
   // the ids of another file may begin alike
   const rows = near.filter(({ id }) => Object.values(idsOf(sidik_lama, rowOf(id))).includes(id))

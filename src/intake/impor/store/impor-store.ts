@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
@@ -103,7 +104,10 @@ async function followEarlier(act: Act, baru: NewImpor): Promise<NewImpor> {
 
 /** The import with this id, if the session may see it; else null. */
 export async function findImpor(act: Act, impor_id: string): Promise<Impor | null> {
-  const { rows } = await sql<Impor>`select * from impor where impor_id = ${impor_id}`.execute(act.tx)
+  const { rows } =
+    await sql<Impor>`select * from impor where impor_id = ${impor_id} and ${inRegency(act.tx)}`.execute(
+      act.tx,
+    )
   return rows[0] ?? null
 }
 

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { findAkarBulk, findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { idRange, MOST_ROWS } from './row-ids.ts'
@@ -20,9 +21,8 @@ export async function findKnown(act: Act, nikList: readonly string[]): Promise<M
   if (holders.size === 0) return new Map()
   const ids = [...holders.values()].map((holder) => holder.individu_id)
   const { rows } = await sql<Omit<Known, 'kode_kabkota'>>`
-    select individu_id, nama_lengkap, tanggal_lahir from individu where individu_id = any(${ids}::uuid[])`.execute(
-    act.tx,
-  )
+    select individu_id, nama_lengkap, tanggal_lahir from individu where individu_id = any(${ids}::uuid[])
+      and ${inRegency(act.tx)}`.execute(act.tx)
   const rowOf = new Map(rows.map((row) => [row.individu_id, row]))
   const akarOf = await findAkarBulk(act, ids)
   return new Map(
@@ -57,7 +57,7 @@ export async function findOpenUsulan(
     from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.individu_id = any(${[...seorang.values()].flat()}::uuid[]) and p.jenis = 'usulan' and p.tenggat is not null
-      and u.jenis_usulan = 'masuk_dtks'
+      and u.jenis_usulan = 'masuk_dtks' and ${inRegency(act.tx, 'p')}
     order by p.created_at desc, p.perkara_id desc`.execute(act.tx)
   const byRecord = new Map(rows.map((row) => [row.individu_id, row]))
   return new Map(
@@ -99,7 +99,9 @@ export async function findNamesakes(
   const { rows } = await sql<Named & { individu_id: string }>`
     select individu_id, kode_desa, nama_norm from individu
     where kode_desa = any (${villages}::text[]) and nama_norm collate "C" = any (${names}::text[])
-      and digabung is null and not individu_id between ${from} and ${to}`.execute(act.tx)
+      and digabung is null and not individu_id between ${from} and ${to} and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   return rows
 }
 
@@ -108,7 +110,9 @@ export async function findWithFamily(act: Act, individu_ids: readonly string[]):
   if (individu_ids.length === 0) return new Set()
   const seorang = await findSeorangBulk(act, individu_ids)
   const { rows } = await sql<{ individu_id: string }>`select individu_id from anggota_keluarga
-    where individu_id = any(${[...seorang.values()].flat()}::uuid[]) and sampai is null`.execute(act.tx)
+    where individu_id = any(${[...seorang.values()].flat()}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   const members = new Set(rows.map((row) => row.individu_id))
   return new Set(
     [...seorang].flatMap(([id, records]) => (records.some((one) => members.has(one)) ? [id] : [])),

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import type { NewIndividu } from '../../../core/penduduk/individu.ts'
 import type { NewAnggota, NewKeluarga } from '../../../core/penduduk/keluarga.ts'
 import {
@@ -70,7 +71,9 @@ async function withoutStored(
   if (!first || !last) return []
   const [from, to] = idRange(sidik_bi, first.baris, last.baris)
   const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from perkara where perkara_id between ${from} and ${to}`.execute(act.tx)
+    select perkara_id from perkara where perkara_id between ${from} and ${to} and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   if (rows.length === 0) return list
   const stored = new Set(rows.map((row) => row.perkara_id))
   return list.filter(({ baris }) => !stored.has(idsOf(sidik_bi, baris).perkara_id))

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import type { Stored, StoredIndividu, StoredHead } from '../check/stored.ts'
@@ -56,7 +57,9 @@ async function selectByNik(
   if (rows.length === 0) return []
   const ids = rows.map((row) => row.individu_id)
   const people = await sql<{ individu_id: string; nama_lengkap: string | null }>`
-    select individu_id, nama_lengkap from individu where individu_id = any(${ids}::uuid[])`.execute(act.tx)
+    select individu_id, nama_lengkap from individu where individu_id = any(${ids}::uuid[]) and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
   const namaOf = new Map(people.rows.map((row) => [row.individu_id, row.nama_lengkap]))
   const cards = await findCards(act, ids)
   return rows.map(({ hash, individu_id }) => ({
@@ -74,7 +77,7 @@ async function findCards(act: Act, ids: readonly string[]): Promise<ReadonlyMap<
     select a.individu_id, encode(k.no_kk_bi, 'hex') as token from anggota_keluarga a
     join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
     where a.individu_id = any(${[...seorang.values()].flat()}::uuid[]) and a.sampai is null
-      and k.no_kk_bi is not null`.execute(act.tx)
+      and k.no_kk_bi is not null and ${inRegency(act.tx, 'a')}`.execute(act.tx)
   const tokenOf = new Map(rows.map((row) => [row.individu_id, row.token]))
   return new Map(
     [...seorang].flatMap(([id, records]) => {
@@ -93,6 +96,7 @@ async function selectHeads(act: Act, hashes: readonly string[]): Promise<(Stored
       on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null and a.hubungan_keluarga = 1
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where k.no_kk_bi = any(${toBytes(hashes)}::bytea[]) and i.status_hidup = 'hidup' and i.digabung_ke is null
+      and ${inRegency(act.tx, 'k')}
   `.execute(act.tx)
   return rows
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { jenisOf } from '../../../platform/audit/entry.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
@@ -159,7 +160,7 @@ async function findPlacedByOfficer(
     select distinct a.individu_id, a.keluarga_id from peristiwa_penting p
     join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
     where p.individu_id = any (${people.map((one) => one.individu_id)}::uuid[])
-      and left(a.keluarga_id::text, 6) <> left(a.individu_id::text, 6)`.execute(tx)
+      and left(a.keluarga_id::text, 6) <> left(a.individu_id::text, 6) and ${inRegency(tx, 'p')}`.execute(tx)
   return new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
 }
 
@@ -192,9 +193,8 @@ async function findMessages(act: Act, list: readonly OpenUsulan[]): Promise<Read
     perkara_id: string
     pesan_enc: Buffer
   }>`select perkara_id, pesan_enc from usulan
-    where perkara_id = any(${list.map((open) => open.perkara_id)}::uuid[]) and pesan_enc is not null`.execute(
-    act.tx,
-  )
+    where perkara_id = any(${list.map((open) => open.perkara_id)}::uuid[]) and pesan_enc is not null
+      and ${inRegency(act.tx)}`.execute(act.tx)
   const personOf = new Map(list.map((open) => [open.perkara_id, open.individu_id]))
   return new Map(
     rows.map(({ perkara_id, pesan_enc }) => {
