@@ -22,14 +22,18 @@ export async function settle(owner: pg.Client): Promise<void> {
 }
 
 /** Calls `run` several times, with the number of the call, and counts the work of one when plans have settled. */
-export async function countWork(owner: pg.Client, run: (call: number) => Promise<unknown>): Promise<Work> {
+export async function countWork(
+  owner: pg.Client,
+  run: (call: number) => Promise<unknown>,
+  warmUp = WARM_UP,
+): Promise<Work> {
   const warm = await watchClients(async () => {
-    for (let call = 0; call < WARM_UP; call += 1) await run(call)
+    for (let call = 0; call < warmUp; call += 1) await run(call)
   })
   const clients = [...new Set(warm)]
   // Changes to other databases of the server can make it drop all plans once.
-  const first = await countOnce(owner, clients, () => run(WARM_UP))
-  const second = await countOnce(owner, clients, () => run(WARM_UP + 1))
+  const first = await countOnce(owner, clients, () => run(warmUp))
+  const second = await countOnce(owner, clients, () => run(warmUp + 1))
   return first.plans < second.plans ? first : second
 }
 
@@ -51,13 +55,54 @@ async function countOnce(
   return { statements, plans, buffers: (await readBuffers(owner, clients)) - before }
 }
 
-/** The connection of each statement that is sent while `run` runs. */
-async function watchClients(run: () => Promise<unknown>): Promise<pg.Client[]> {
+/** What a Citus cluster did for the program. */
+export interface Trips {
+  /** Round trips from the program to the coordinator. */
+  statements: number
+  /** Commands from the coordinator to workers, those that begin and end transactions too. */
+  toWorkers: number
+  /** Statements that asked more than one part of a table. */
+  multiShard: number
+  /** Commits that were prepared first. */
+  twoPhase: number
+}
+
+const TELL = `set citus.log_remote_commands = on; set citus.multi_task_query_log_level = 'notice'`
+const QUIET = 'reset citus.log_remote_commands; reset citus.multi_task_query_log_level'
+
+/** Calls `run` twice, and counts what the coordinator of a cluster says about the second call. */
+export async function countTrips(run: () => Promise<unknown>): Promise<Trips> {
+  await run()
+  const said: string[] = []
+  const hear = ({ message }: { message: string | undefined }) => void said.push(message ?? '')
+  const told = new Set<pg.Client>()
+  const used = await watchClients(run, (client, send) => {
+    if (told.has(client)) return
+    told.add(client.on('notice', hear))
+    send(TELL)
+  })
+  for (const client of told) await client.off('notice', hear).query(QUIET)
+  // The names of one commit differ in the number of the connection, which is their last part.
+  const prepared = said.flatMap((text) => /^issuing PREPARE TRANSACTION '(.+)_\d+'/.exec(text)?.[1] ?? [])
+  return {
+    statements: used.length,
+    toWorkers: said.filter((text) => text.startsWith('issuing ')).length,
+    multiShard: said.filter((text) => text.startsWith('multi-task query')).length,
+    twoPhase: new Set(prepared).size,
+  }
+}
+
+/** The connection of each statement that is sent while `run` runs. What `before` sends is not counted. */
+async function watchClients(
+  run: () => Promise<unknown>,
+  before?: (client: pg.Client, send: (text: string) => void) => void,
+): Promise<pg.Client[]> {
   const used: pg.Client[] = []
   const { prototype } = pg.Client
   const query: (...given: unknown[]) => unknown = Reflect.get(prototype, 'query')
   Reflect.set(prototype, 'query', function (this: pg.Client, ...given: unknown[]) {
     used.push(this)
+    before?.(this, (text) => query.call(this, text))
     return query.apply(this, given)
   })
   try {
