@@ -7,7 +7,7 @@ import { normalizeNama } from '../src/platform/lib/text/name.ts'
 import type { CheckQuestion } from '../src/channels/citizen/check/check.ts'
 import type { TestDatabase } from '../test/support/database.ts'
 import { measureFloor } from './cek-lantai.ts'
-import { loadHttp } from './http-load.ts'
+import { type LoadResult, loadHttp } from './http-load.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const SECONDS = 5
@@ -17,39 +17,37 @@ const ASKED = 2_000
 const LEAST_RATIO = 0.1
 const HOOK = pathToFileURL(join(import.meta.dirname, '..', 'bin', 'tsx-hook.mjs')).href
 
-/**
- * The public check with the whole HTML page, on as many server processes as cores; for comparison, pgbench's
- * read by primary key.
- */
+/** The public check; for comparison, pgbench's read by primary key. */
 export async function measureCheck(testDb: TestDatabase, jumlah: number): Promise<BenchRow> {
+  const lantai = await measureFloor(testDb.url('setara_migrasi'), jumlah, SECONDS)
+  const { perSecond, p95, p99 } = await loadCheck(testDb)
+  const measured = {
+    nama: `Public check, ${printCount(jumlah)} people`,
+    hasil: `${printCount(perSecond)}/s; p95 ${p95.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms`,
+  }
+  if (lantai === null) return { ...measured, lantai: 'none: pgbench is not installed' }
+  const ratio = perSecond / lantai
+  const isMet = ratio >= LEAST_RATIO && p95 <= 150 && p99 <= 300
+  return {
+    ...measured,
+    lantai: `pgbench, read by primary key: ${printCount(lantai)}/s`,
+    ratio,
+    allowance: printTarget(`ratio ≥ ${LEAST_RATIO}, p95 ≤ 150 ms, p99 ≤ 300 ms`, isMet),
+  }
+}
+
+/** Asks for the whole HTML page, on as many server processes as cores. */
+export async function loadCheck(testDb: TestDatabase): Promise<LoadResult> {
   const servers: ChildProcess[] = []
   try {
     const asked = await pickAsked(testDb)
     const url = testDb.url('setara_publik')
-    const lantai = await measureFloor(testDb.url('setara_migrasi'), jumlah, SECONDS)
     const ports = await Promise.all(
       Array.from({ length: availableParallelism() }, () => startServer(url, servers)),
     )
     let n = 0
     const next = () => requestOf(asked[n++ % asked.length])
-    const { perSecond, p95, p99 } = await loadHttp(
-      ports,
-      { connections: CONNECTIONS, warmUpS: WARM_UP_S, seconds: SECONDS },
-      next,
-    )
-    const measured = {
-      nama: `Public check, ${printCount(jumlah)} people`,
-      hasil: `${printCount(perSecond)}/s; p95 ${p95.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms`,
-    }
-    if (lantai === null) return { ...measured, lantai: 'none: pgbench is not installed' }
-    const ratio = perSecond / lantai
-    const isMet = ratio >= LEAST_RATIO && p95 <= 150 && p99 <= 300
-    return {
-      ...measured,
-      lantai: `pgbench, read by primary key: ${printCount(lantai)}/s`,
-      ratio,
-      allowance: printTarget(`ratio ≥ ${LEAST_RATIO}, p95 ≤ 150 ms, p99 ≤ 300 ms`, isMet),
-    }
+    return await loadHttp(ports, { connections: CONNECTIONS, warmUpS: WARM_UP_S, seconds: SECONDS }, next)
   } finally {
     for (const server of servers) server.disconnect()
   }

@@ -12,7 +12,7 @@ import { createSampleApp } from '../test/support/citizen-app.ts'
 import { SAMPLE_PIN, REFUSED_TICKET } from '../test/support/sample-cases.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { measureCheck } from './cek.ts'
-import { loadHttp } from './http-load.ts'
+import { type LoadResult, loadHttp } from './http-load.ts'
 import { writeForms } from './isian.ts'
 import { writeOrang } from './orang-massal.ts'
 import type { Pesan } from './publik-server.ts'
@@ -48,18 +48,10 @@ async function measureKirim(testDb: TestDatabase, jumlah: number): Promise<Bench
   const home = mkdtempSync(join(tmpdir(), 'setara-ukur-'))
   const servers: ChildProcess[] = []
   try {
-    const setara = { db: testDb.db, keystore: openKeystore(home) }
-    const kodeList = (await writeForms(setara, FORMS)).map(({ kode }) => kode)
-    const ports = await Promise.all(
-      Array.from({ length: availableParallelism() }, () => startServer(testDb, home, servers)),
-    )
-    let n = 0
-    const load = { connections: CONNECTIONS, warmUpS: WARM_UP_S, seconds: SECONDS, status: 303 }
-    const measure = () => loadHttp(ports, load, () => requestOf(kodeList[n++ % FORMS] ?? ''))
+    const measure = await prepareKirim(testDb, { keyDir: home, forms: FORMS, seconds: SECONDS }, servers)
     const alone = await measure()
     const fotoPerSecond = await countFoto(servers)
     const busy = await measure()
-    if (n >= FORMS) throw new Error('more was sent than there were forms: the figure would be of repeats')
     const nama = `Sending a proposal, ${printCount(jumlah)} people`
     const isMet = alone.perSecond >= 500 && alone.p95 <= 300
     return [
@@ -77,6 +69,26 @@ async function measureKirim(testDb: TestDatabase, jumlah: number): Promise<Bench
   } finally {
     for (const server of servers) server.disconnect()
     rmSync(home, { recursive: true })
+  }
+}
+
+/** Writes forms and starts a server process for each core. Returns a function that sends forms for some seconds. */
+export async function prepareKirim(
+  testDb: TestDatabase,
+  { keyDir, forms, seconds }: { keyDir: string; forms: number; seconds: number },
+  servers: ChildProcess[],
+): Promise<() => Promise<LoadResult>> {
+  const setara = { db: testDb.db, keystore: openKeystore(keyDir) }
+  const kodeList = (await writeForms(setara, forms)).map(({ kode }) => kode)
+  const ports = await Promise.all(
+    Array.from({ length: availableParallelism() }, () => startServer(testDb, keyDir, servers)),
+  )
+  let n = 0
+  const load = { connections: CONNECTIONS, warmUpS: WARM_UP_S, seconds, status: 303 }
+  return async () => {
+    const measured = await loadHttp(ports, load, () => requestOf(kodeList[n++ % forms] ?? ''))
+    if (n >= forms) throw new Error('more was sent than there were forms: the figure would be of repeats')
+    return measured
   }
 }
 
