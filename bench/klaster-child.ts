@@ -35,6 +35,8 @@ const keyDir = join(dir, 'kunci')
 const testDb = await createTestDatabase()
 try {
   await writeOrang(testDb.owner, Number(process.argv[2]))
+  // first, because it asks for any people of the register, and only these have whole names and birth dates
+  const check = (await loadCheck(testDb)).perSecond
   const regency = await createRegency(testDb)
   // the keys that the server processes open too
   regency.setara.keystore = openKeystore(keyDir)
@@ -42,7 +44,7 @@ try {
   await testDb.owner.query('analyze perkara, usulan, peristiwa, pelaku')
   const trips = process.env['SETARA_CITUS_URL'] ? await countAll(paths) : null
   const rates = {
-    check: (await loadCheck(testDb)).perSecond,
+    check,
     queue: await repeat(paths.openQueue),
     act: await repeat(paths.decide),
     usulan: await sendForms(),
