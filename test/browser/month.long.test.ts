@@ -262,6 +262,8 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
 test('Siti corrects a name that differs from the civil registry', async () => {
   await office.turnTo('18')
   const siti = await office.at('Siti')
+  await siti.press('Urus usulan')
+  await siti.press(/^Usulan( \d+)?$/)
   await siti.press('Mulai dari yang paling mendesak')
   assert.match(await siti.read(), /Maryam/)
   await siti.mark(/^Perbaiki data/)
