@@ -18,7 +18,7 @@ const FORMER_NAMES: readonly (readonly [RegExp, RegExp])[] = [
 
 /** The short name of a commit of this clone. */
 export function findCommit(name: string): string {
-  const argv = ['rev-parse', '--quiet', '--verify', '--short', '--end-of-options', `${name}^{commit}`]
+  const argv = ['rev-parse', '--quiet', '--verify', '--short=7', '--end-of-options', `${name}^{commit}`]
   const { status, stdout } = spawnSync('git', argv, { cwd: root, encoding: 'utf8' })
   if (status !== 0)
     throw new LaunchProblem(`Klon ini tidak punya commit ${name}.`, 'Lihat yang ada: git log --oneline')

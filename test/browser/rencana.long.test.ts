@@ -39,7 +39,7 @@ const see = (page: Page, text: string | RegExp) => page.locator('main').getByTex
 
 test('Kemendagri announces a policy', () =>
   visit('dian', async (page) => {
-    await follow(page, 'Papan daerah')
+    await page.goto(`${base}/petugas/papan`)
     await follow(page, 'Umumkan kebijakan')
     await page.getByLabel('Nomor surat').fill('400.9/12/SJ')
     await page.getByLabel('Judul').fill('Bentuk tim data')
@@ -51,7 +51,7 @@ test('Kemendagri announces a policy', () =>
 
 test('a head plans from an empty register, tries a budget and takes both papers', () =>
   visit('hendra', async (page) => {
-    await follow(page, 'Rencana dan anggaran')
+    await page.goto(`${base}/petugas/rencana`)
     await follow(page, 'Ubah masukan')
     await page.getByLabel('Keluarga terdaftar').fill('49.740')
     await page.getByLabel('Pendidikan minimal').selectOption('diploma')
@@ -101,7 +101,7 @@ test('Kemendagri takes in a file after a wrong one, and reads what blocks the po
       await page.getByLabel('Berkas laporan').setInputFiles(file)
       await send(page)
     }
-    await follow(page, 'Papan daerah')
+    await page.goto(`${base}/petugas/papan`)
     await follow(page, 'Masukkan berkas daerah')
     await upload('{}')
     await see(page, 'Ini bukan berkas laporan dari Setara.')

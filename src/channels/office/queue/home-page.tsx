@@ -130,7 +130,7 @@ function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
           {work.map(({ jenis, status, acts, href, jumlah, tenggat }) => (
             <tr>
               <td>
-                <a href={href}>{acts.map((tindakan) => say(tindakan)).join(', ')}</a>
+                <a href={href}>{nameActs(acts)}</a>
                 <span class="hint">{`${say(`jenis.${jenis}`)}: ${say(`status.${status}`)}`}</span>
               </td>
               <td class="n" data-kolom={say('kolom.jumlah')}>
@@ -145,4 +145,12 @@ function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
       </table>
     </div>
   )
+}
+
+/** A longer list would hide what the row is about. The case's page offers all. */
+const MOST_NAMED = 2
+
+function nameActs(acts: readonly string[]): string {
+  const named = acts.slice(0, MOST_NAMED).map((tindakan) => say(tindakan))
+  return [...named, ...(acts.length > MOST_NAMED ? ['…'] : [])].join(', ')
 }
