@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
 import { root } from '../test/support/cluster.ts'
@@ -25,13 +25,15 @@ export function findCommit(name: string): string {
   return stdout.trim()
 }
 
-/** Runs a commit's own bench of this name, with the packages that are installed here. Returns what it printed. */
+/** Runs a commit's own bench of this name, with its own packages. Returns what it printed. */
 export function runAt(commit: string, name: string, jumlah?: number): string {
   mkdirSync(join(root, '.setara'), { recursive: true })
   const home = mkdtempSync(join(root, '.setara', 'banding-'))
   try {
     const cwd = join(home, commit)
     unpackVersion(commit, cwd)
+    // without the link to ours, the program installs its own
+    if (readLock(cwd) !== readLock(root)) unlinkSync(join(cwd, 'node_modules'))
     const size = jumlah === undefined ? [] : ['--jumlah', String(jumlah)]
     const { SETARA_UJI: _ours, ...env } = process.env
     const { status, stdout } = spawnSync(process.execPath, ['bin/setara.mjs', 'bench', name, ...size], {
@@ -49,6 +51,10 @@ export function runAt(commit: string, name: string, jumlah?: number): string {
   } finally {
     rmSync(home, { recursive: true, force: true })
   }
+}
+
+function readLock(folder: string): string {
+  return readFileSync(join(folder, 'package-lock.json'), 'utf8')
 }
 
 /** For each of today's results that is a rate and that the commit printed too: both rates, and their ratio. */

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, before, describe, test, type TestContext } from 'node:test'
+import { after, before, test, type TestContext } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance } from 'fastify'
 import type pg from 'pg'
@@ -68,28 +68,21 @@ let place: Place
 let site: Site | undefined
 let backup: { files: string[]; before: Served[]; letter: string; origin: string }
 
-describe('a cluster is operated', { skip }, () => {
-  before(async () => {
-    coordinator = await createNode()
-    place = createPlace(coordinator.url)
-  })
-  after(async () => {
-    await site?.close()
-    for (const node of nodes) await node.remove()
-    for (const home of homes) await remove(home)
-  })
-  test(
-    'a wrong address or a machine that is named twice is refused; `pasang` then runs on two workers',
-    install,
-  )
-  test('a third worker is added and takes regencies over, while everybody is served', grow)
-  test(
-    'with a worker killed, other regencies check and propose, its own are told, and no ticket is lost',
-    loseWorker,
-  )
-  test('a backup is made while people propose, and the nightly one is restored as a trial', backUp)
-  test('it is restored to empty machines, whole, and whoever was erased since stays erased', restore)
+before(async () => {
+  if (skip) return
+  coordinator = await createNode()
+  place = createPlace(coordinator.url)
 })
+after(async () => {
+  await site?.close()
+  for (const node of nodes) await node.remove()
+  for (const home of homes) await remove(home)
+})
+test('a wrong address or a machine that is named twice is refused; `pasang` then runs on two workers', { skip }, install)
+test('a third worker is added and takes regencies over, while everybody is served', { skip }, grow)
+test('with a worker killed, other regencies check and propose, its own are told, and no ticket is lost', { skip }, loseWorker)
+test('a backup is made while people propose, and the nightly one is restored as a trial', { skip }, backUp)
+test('it is restored to empty machines, whole, and whoever was erased since stays erased', { skip }, restore)
 
 async function install(): Promise<void> {
   const [one, other] = [await createNode(), await createNode()]

@@ -316,7 +316,7 @@ test('an objection from the queue to its result by keyboard, without scripts', a
     for (const [who, langkah, words] of steps) {
       await signIn(page, who)
       await page.goto(`${base}/petugas`)
-      await enter(page, 'main a[href^="/petugas/sanggahan"]')
+      await enter(page, 'main td a[href^="/petugas/sanggahan"]')
       await enter(page, `main td a[href="/petugas/kasus/${perkara_id}"]`)
       const choice = page.locator(`input[value="${langkah}"]`)
       await tabTo(page, 'input[type=radio]')

@@ -82,7 +82,7 @@ await registerFamilies(
 )
 
 async function drawSample(page: Page): Promise<void> {
-  await press(page, 'Survei')
+  await page.goto(new URL('/petugas/survei', page.url()).href)
   await press(page, 'Umumkan survei baru')
   await page.selectOption('[name=program_survei]', 'PKH')
   await page.selectOption('[name=bulan_survei]', '2026-10')
