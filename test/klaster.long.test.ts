@@ -78,9 +78,17 @@ after(async () => {
   for (const node of nodes) await node.remove()
   for (const home of homes) await remove(home)
 })
-test('a wrong address or a machine that is named twice is refused; `pasang` then runs on two workers', { skip }, install)
+test(
+  'a wrong address or a machine that is named twice is refused; `pasang` then runs on two workers',
+  { skip },
+  install,
+)
 test('a third worker is added and takes regencies over, while everybody is served', { skip }, grow)
-test('with a worker killed, other regencies check and propose, its own are told, and no ticket is lost', { skip }, loseWorker)
+test(
+  'with a worker killed, other regencies check and propose, its own are told, and no ticket is lost',
+  { skip },
+  loseWorker,
+)
 test('a backup is made while people propose, and the nightly one is restored as a trial', { skip }, backUp)
 test('it is restored to empty machines, whole, and whoever was erased since stays erased', { skip }, restore)
 

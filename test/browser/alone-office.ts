@@ -195,9 +195,10 @@ export async function recordAnswer(site: Site, verifikator: Clerk, nomor_dokumen
 /** Sri copies an outside party's document onto one case of a queue, and Nining agrees on the case's page. */
 export async function recordOnCase(site: Site, queue: string, nama: string, fields: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Layani warga', queue, nama)
+  const task = queue === 'Jaminan kesehatan' ? 'Urus bantuan' : 'Layani warga'
+  await sri.go(task, queue, nama)
   await sri.send(fields)
   const nining = await at(site, 'Nining')
-  await nining.go('Layani warga', queue, nama, 'Setujui dan simpan')
+  await nining.go(task, queue, nama, 'Setujui dan simpan')
   await site.work()
 }

@@ -3,6 +3,7 @@ import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { MOVED } from '../../src/channels/office/frame/moved.ts'
 import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
 import { stepsOn } from '../../src/core/perkara/steps.ts'
 import { imporRoutes } from '../../src/intake/impor/pages/impor-routes.tsx'
@@ -206,7 +207,9 @@ async function findForms(): Promise<State[]> {
   )
   const office = officeActsOf(ACTS)
   // pages made by hand have routes of their own, which this app lacks
-  const derived = office.filter(({ noun }) => !hasOwnPage(noun, { sections: OFFICE_SECTIONS }))
+  const derived = office.filter(
+    ({ noun }) => !hasOwnPage(noun, { sections: OFFICE_SECTIONS }) && !(noun in MOVED),
+  )
   const nouns = [...Map.groupBy(derived, ({ noun }) => noun)].flatMap(([noun, [first]]): State[] =>
     first ? [[whoseOf(first), `/petugas/${noun}`]] : [],
   )
@@ -315,8 +318,7 @@ test('an objection from the queue to its result by keyboard, without scripts', a
   await withPage({ javaScriptEnabled: false }, async (page) => {
     for (const [who, langkah, words] of steps) {
       await signIn(page, who)
-      await page.goto(`${base}/petugas`)
-      await enter(page, 'main td a[href^="/petugas/sanggahan"]')
+      await page.goto(`${base}/petugas/sanggahan`)
       await enter(page, `main td a[href="/petugas/kasus/${perkara_id}"]`)
       const choice = page.locator(`input[value="${langkah}"]`)
       await tabTo(page, 'input[type=radio]')

@@ -116,6 +116,7 @@ test('a case from the form to the receipt; only its companion has it in the list
   await page.fill('#tanggal_lahir-tahun', '61')
   await page.fill('#catatan', 'dia waria, butuh KTP')
   await page.check('input[value=cap_jempol]')
+  await page.check('input[value=semua]')
   await page.setInputFiles('#bukti', {
     name: 'jempol.png',
     mimeType: 'image/png',

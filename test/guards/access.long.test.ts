@@ -14,6 +14,7 @@ import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-s
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { addFoto, listFoto } from '../../src/intake/usulan/foto-store.ts'
 import { recordRencana } from '../../src/measures/rencana/record-rencana.ts'
+import { MOVED } from '../../src/channels/office/frame/moved.ts'
 import { APP_PATH, SHELL } from '../../src/channels/lapangan/app/bundle.ts'
 import { WORKED } from '../support/board.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
@@ -78,7 +79,7 @@ const CITIZENS =
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
 
 /** Which roles may use the other routes. Without `open`, as the acts of the route's noun say. */
-const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
+const ROUTES: Readonly<Record<string, Partial<Partial<Entry>>>> = {
   'GET /petugas/masuk': { open: [PUBLIC] },
   'POST /petugas/masuk/kunci/mulai': { open: ANYBODY },
   'POST /petugas/masuk/kunci': { open: ANYBODY },
@@ -116,6 +117,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/foto/:foto_id': { open: WORKERS },
   // these two people's home has no photo
   'GET /petugas/foto-hunian/:foto_id': { open: [] },
+  // those whom the officer has opened lately, and who were proposed last
+  'GET /petugas/individu': { plain: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
   // asks for the purpose before it shows a name
   'GET /petugas/individu/:individu_id': { open: SEARCHERS },
   // these two people are not in the register
@@ -302,6 +305,8 @@ function rolesOf(route: string): Entry | undefined {
   const [noun = '', tindakan] = (/^\w+ \/(?:petugas|api\/v1)\/(.+)$/.exec(route)?.[1] ?? '').split(
     /\/(?:.*\/)?/,
   )
+  // these only lead to another page
+  if (noun in MOVED && route === `GET /petugas/${noun}`) return { open: [] }
   const acts = ACTS.filter((act) => !('through' in act && act.through))
   const own = acts.filter((act) => nounOf(act) === noun || noun === 'perkara')
   const named = own.filter((act) => tindakan === undefined || act.tindakan === tindakan)

@@ -30,7 +30,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
             {!isQuoted && <strong>{kata.perkara.penjelasan}:</strong>} <span lang="id">{officer}</span>
           </p>
         )}
-        {own.criterion && <p class="govuk-body">{saySyarat(context.bahasa, own.criterion)}</p>}
+        {own.criterion && <CriterionPart context={context} criterion={own.criterion} />}
         {own.reason && words && (
           <SummaryList
             rows={[
@@ -44,6 +44,25 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
         <KeberatanSection context={context} own={own} />
       )}
     </>
+  )
+}
+
+/** Without a visit's findings the text lists every criterion of poverty, which would double the page: it is folded. */
+function CriterionPart({
+  context,
+  criterion,
+}: {
+  context: PageContext
+  criterion: NonNullable<OwnCase['criterion']>
+}) {
+  const text = saySyarat(context.bahasa, criterion)
+  if (!('kriteria' in criterion) || criterion.isVisited) return <p class="govuk-body">{text}</p>
+  const [lead, ...list] = text.split(': ')
+  return (
+    <details class="tindakan">
+      <summary>{lead}</summary>
+      <p class="govuk-body">{list.join(': ')}</p>
+    </details>
   )
 }
 
