@@ -30,8 +30,14 @@ export function pageContext(request: FastifyRequest): PageContext {
   const path = bahasa === 'id' ? whole : whole.slice(bahasa.length + 1) || '/'
   const { isDemo, isPractice, demoDay, service } = request.server
   return {
-    ...{ bahasa, path, hasStyle: hasStyle(request), isDemo, isPractice },
-    ...{ demoDay: demoDay(), service: service(), bench: request.bench },
+    bahasa,
+    path,
+    hasStyle: hasStyle(request),
+    isDemo,
+    isPractice,
+    demoDay: demoDay(),
+    service: service(),
+    bench: request.bench,
   }
 }
 

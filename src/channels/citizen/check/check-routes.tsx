@@ -117,7 +117,8 @@ class Cek {
       const { status, page } = this.#tempat.page(context, placeAskerOf(context.bahasa), desa, true)
       return sendHtml(reply, status, page)
     }
-    const { tugas = '', jawaban = '', ulang, ...isian } = { ...sent, kode_desa: desa.kode }
+    const { tugas = '', jawaban = '', ulang, nama_lengkap, hari, bulan, tahun } = sent
+    const isian = { kode_desa: desa.kode, nama_lengkap, hari, bulan, tahun }
     const form = { context, wilayah, desa, isian }
     if (ulang !== undefined) return sendHtml(reply, 200, <CheckPage {...form} />)
     const read = readCheck(isian, dateOf(now()))

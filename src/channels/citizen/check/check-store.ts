@@ -37,7 +37,7 @@ interface Waiting {
  * no table; it calls a function of the owner (`cek_status`). For sealed people, dead people and those not in the
  * register, the function returns false by the same code path.
  *
- * Questions that arrive while a query is running are sent together in the next one, because the round trip costs
+ * Questions that arrive together, or while queries are running, are sent in one, because the round trip costs
  * several times more than the lookup. All questions of a query are answered at the same time, whatever the answers
  * are. On a cluster each worker gets a query of its own.
  */
@@ -58,8 +58,8 @@ export class StatusCheck {
   ask(tanya: CheckQuestion, isFirstName = false): Promise<boolean> {
     if (outageOf(this.#pool).isAway(tanya.kode_desa)) return Promise.reject(new Problem('gangguan'))
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ tanya, isFirstName, resolve, reject })
-      this.#send()
+      // after the other requests that have already arrived are read, or nearly each would have a query of its own
+      if (this.#waiting.push({ tanya, isFirstName, resolve, reject }) === 1) setImmediate(() => this.#send())
     })
   }
 
@@ -72,6 +72,7 @@ export class StatusCheck {
       this.#inFlight -= 1
       this.#send()
     })
+    this.#send()
   }
 
   async #answer(batch: readonly Waiting[]): Promise<void> {

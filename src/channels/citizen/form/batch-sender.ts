@@ -1,4 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describeError } from '../../../platform/lib/describe-error.ts'
+
+/** A transaction costs as much as five forms in it, so a busy server waits this long for more. */
+const GATHER_MS = 5
 
 interface Waiting<T, R> {
   item: T
@@ -16,6 +20,8 @@ export class BatchSender<T, R> {
   readonly #most: number
   #waiting: Waiting<T, R>[] = []
   #isBusy = false
+  /** How many items were in the last batch or waited for it. */
+  #expected = 0
 
   constructor(most: number, send: (items: readonly T[]) => Promise<readonly R[]>) {
     this.#most = most
@@ -32,7 +38,12 @@ export class BatchSender<T, R> {
   async #work(): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
-    while (this.#waiting.length > 0) await this.#try(this.#waiting.splice(0, this.#most))
+    while (this.#waiting.length > 0) {
+      for (let ms = 0; ms < GATHER_MS && this.#waiting.length < this.#expected; ms += 1) await sleep(1)
+      const batch = this.#waiting.splice(0, this.#most)
+      await this.#try(batch)
+      this.#expected = Math.min(this.#most, batch.length + this.#waiting.length)
+    }
     this.#isBusy = false
   }
 
