@@ -21,7 +21,7 @@ import { type BenchRow, printCount, printTarget } from './row.ts'
 const SECONDS = 6
 const WARM_UP_S = 2
 const CONNECTIONS = 32
-const FORMS = 12_000
+const FORMS = 20_000
 const HOOK = pathToFileURL(join(import.meta.dirname, '..', 'bin', 'tsx-hook.mjs')).href
 
 /** The public pages with `jumlah` people in the register: the check, sending a proposal, and the size of each page. */
