@@ -97,14 +97,15 @@ test('a worker is killed in the middle of an import: the next one continues, not
   await once(child, 'exit')
   const cut = await findState(impor_id)
   assert.equal(cut?.tahap, 'disimpan', 'killed in the middle')
-  const locked = `graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id
-    where j.locked_by is not null and t.identifier like 'impor.%'`
-  assert.equal(await countOf(locked), 1)
+  // only the import's: which scheduled jobs come meanwhile depends on the time of day
+  const jobs = `graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id
+    where t.identifier like 'impor.%'`
+  assert.equal(await countOf(`${jobs} and j.locked_by is not null`), 1)
 
   const worker = await startWorker(setara)
   try {
     await until(async () => (await findState(impor_id))?.tahap === 'selesai')
-    await until(async () => (await countOf('graphile_worker._private_jobs')) === 0)
+    await until(async () => (await countOf(jobs)) === 0)
   } finally {
     await worker.stop()
   }
