@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { hasTask } from '../../src/channels/office/frame/menu.ts'
+import { PLACES } from '../../src/channels/office/frame/menu.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { PIHAK } from '../../src/platform/db/pihak.ts'
 import { signIn } from '../support/accounts.ts'
@@ -34,7 +34,7 @@ for (const [way, luar] of [
       }
       assert.equal(new Set(pages).size, pages.length, `${peran}: a page stands twice`)
       assert.deepEqual(
-        pages.filter((href) => !hasTask(href)),
+        pages.filter((href) => !PLACES.has(href)),
         [],
         'name these pages in TASKS of src/channels/office/frame/menu.ts',
       )

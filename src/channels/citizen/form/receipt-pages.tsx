@@ -17,14 +17,19 @@ export interface ReceiptProps extends FormContext {
   logged: ShownReceipt
 }
 
-/** The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. */
-export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor, logged }: ReceiptProps) {
+/** Ticket and PIN in large type, and the warning to keep them. */
+export function TicketAndPin({
+  context,
+  tiket,
+  pin,
+}: {
+  context: ReceiptProps['context']
+  tiket: string
+  pin: string | null
+}) {
   const { usul, umum } = wordsIn(context.bahasa)
-  const sms = `sms:?body=${encodeURIComponent(fill(usul.terimaSmsIsi, { tiket, pin }))}`
   return (
-    <Page context={{ ...context, path: `${dasar}/tanda-terima` }} judul={kata.terimaJudul}>
-      <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
-      <p class="govuk-body">{kata.terimaKata}</p>
+    <>
       <SummaryList
         rows={[
           { key: usul.terimaTiket, value: <LargeCode kode={tiket} /> },
@@ -32,6 +37,19 @@ export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor, logged }
         ]}
       />
       <WarningText prefix={umum.penting}>{usul.terimaJaga}</WarningText>
+    </>
+  )
+}
+
+/** The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. */
+export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor, logged }: ReceiptProps) {
+  const { usul } = wordsIn(context.bahasa)
+  const sms = `sms:?body=${encodeURIComponent(fill(usul.terimaSmsIsi, { tiket, pin }))}`
+  return (
+    <Page context={{ ...context, path: `${dasar}/tanda-terima` }} judul={kata.terimaJudul}>
+      <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
+      <p class="govuk-body">{kata.terimaKata}</p>
+      <TicketAndPin context={context} tiket={tiket} pin={pin} />
       <p class="govuk-body">{usul.terimaCetak}</p>
       <p class="govuk-body tak-cetak">
         <a class="govuk-link tautan-besar" href={sms}>

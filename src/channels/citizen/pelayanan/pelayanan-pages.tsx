@@ -2,11 +2,9 @@ import { type AskProps, faultOf } from '../../../benefits/pelayanan/ask-form.tsx
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
-import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
-import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
-import { LargeCode } from '../form/question-pages.tsx'
+import { TicketAndPin } from '../form/receipt-pages.tsx'
 
 const WHO = ['nama_lengkap', 'lahir', 'alamat'] as const
 export type TypedWho = Partial<Record<(typeof WHO)[number], string>> & { kode_desa: string }
@@ -35,19 +33,13 @@ export function WhoFields(props: Pick<AskProps, 'context' | 'faults'> & { typed:
 
 /** Ticket and PIN of a request. No cookie keeps them, because others may use the telephone. */
 export function TicketPage({ context, receipt }: { context: PageContext; receipt: Receipt }) {
-  const { pelayanan: kata, usul, umum, berhenti } = wordsIn(context.bahasa)
+  const { pelayanan: kata, usul, berhenti } = wordsIn(context.bahasa)
   const { tiket, pin } = receipt
   return (
     <Page context={{ ...context, path: '/kasus' }} judul={kata.terimaJudul}>
       <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
       <p class="govuk-body">{kata.terimaKata}</p>
-      <SummaryList
-        rows={[
-          { key: usul.terimaTiket, value: <LargeCode kode={tiket} /> },
-          { key: usul.terimaPin, value: <strong class="kode">{pin}</strong> },
-        ]}
-      />
-      <WarningText prefix={umum.penting}>{usul.terimaJaga}</WarningText>
+      <TicketAndPin context={context} tiket={tiket} pin={pin} />
       <h2 class="govuk-heading-m">{usul.terimaLangkahJudul}</h2>
       <ol class="govuk-list langkah">
         {kata.terimaLangkah.map((langkah) => (

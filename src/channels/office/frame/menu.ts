@@ -24,16 +24,12 @@ type Task = keyof typeof TASKS
 /** With the home page, eight. */
 const MOST_TASKS = 7
 
-const PLACES = new Map<string, { task: Task; order: number }>(
+/** The task of each page. A page without one stands last among the services for citizens. */
+export const PLACES = new Map<string, { task: Task; order: number }>(
   Object.entries(TASKS)
     .flatMap(([task, pages]) => pages.map((page) => [`/petugas/${page}`, task as Task] as const))
     .map(([href, task], order) => [href, { task, order }]),
 )
-
-/** Is this page given to a task? One that is not stands last among the services for citizens. */
-export function hasTask(href: string): boolean {
-  return PLACES.has(href)
-}
 
 /** The menu for a role's pages: home, then each page by itself if there is room, or else one entry for each task. */
 export function arrangeMenu(pages: readonly MenuLink[]): MenuEntry[] {
