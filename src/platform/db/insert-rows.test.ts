@@ -73,6 +73,20 @@ test('an existing row is not changed, and only written rows are returned', async
   assert.deepEqual(await write([]), [])
 })
 
+test('a value in the conflict clause stays apart from those of the rows', async () => {
+  const keys = ['c', 'd'].map((key) => ({
+    subject_id: uuidFrom(key),
+    wrapped: Buffer.alloc(40),
+    kek_version: 1,
+    kode_kabkota: '3201',
+  }))
+  const conflict = sql`(subject_id, kode_kabkota) do update set kek_version = ${7}`
+  const write = (rows: readonly object[]) =>
+    runTx(testDb.db, sistem, (tx) => insertReturning(tx, 'keys.subject_key', rows, 'kek_version', conflict))
+  assert.deepEqual(await write(keys.slice(0, 1)), [{ kek_version: 1 }])
+  assert.deepEqual(await write(keys), [{ kek_version: 7 }, { kek_version: 1 }])
+})
+
 test('the error names a column that the table does not have', async () => {
   const wrong = runTx(testDb.db, sistem, (tx) =>
     insertRows(tx, 'individu', [{ nama: 'Siti' }, { nama: 'Joko' }]),

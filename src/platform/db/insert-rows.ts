@@ -10,8 +10,8 @@ type Value = Scalar | readonly (Scalar | null)[] | Readonly<Record<string, unkno
 /**
  * Inserts many rows in one statement; the columns are the fields of the first row. Every bulk insert of the program
  * uses this function, because the two servers need different SQL. PostgreSQL gets one binary array per column (twice
- * as fast as text), and a value shared by all rows only once. Citus refuses that on tables with row-level security
- * and gets a list of values.
+ * as fast as text). Citus refuses that on tables with row-level security and gets a list of values. A value that all
+ * rows share is sent only once.
  * `conflict`: what follows `on conflict`, for example `do nothing`. Returns the number of rows written.
  */
 export async function insertRows(
@@ -52,15 +52,15 @@ async function writeRows<T>(
   const head = sql`insert into ${sql.table(table)} (${sql.join(names.map((name) => sql.ref(name)))})`
   const tail = sql`${conflict ? sql`on conflict ${conflict}` : sql``} ${returning}`
   if (rows.length > 1 && !(await isCitus(tx)))
-    return await sql<T>`${head} ${selectRows(table, names, rows)} ${tail}`.execute(tx)
+    return await sql<T>`${head} ${selectRows(columnsOf(table, names, rows))} ${tail}`.execute(tx)
   const written: T[] = []
   let numAffectedRows = 0n
   for (let at = 0; at < rows.length; at += Math.floor(MOST_VALUES / names.length)) {
     const part = rows.slice(at, at + Math.floor(MOST_VALUES / names.length))
-    const values = part.map(
-      (row) => sql`(${sql.join(names.map((name) => valueOf(table, name, cellOf(row, name))))})`,
-    )
-    const done = await sql<T>`${head} values ${sql.join(values)} ${tail}`.execute(tx)
+    const parameters = [...tail.compile(tx).parameters]
+    const values = listValues(columnsOf(table, names, part), parameters)
+    const statement = sql<T>`${head} values ${sql.raw(values)} ${tail}`.compile(tx)
+    const done = await tx.executeQuery<T>({ ...statement, parameters })
     written.push(...done.rows)
     numAffectedRows += done.numAffectedRows ?? 0n
   }
@@ -75,26 +75,50 @@ function typeOf(table: Table, name: string): ColumnType {
   return type
 }
 
-function valueOf(table: Table, name: string, value: Value): RawBuilder<unknown> {
-  const type = typeOf(table, name)
-  return sql`${type === 'jsonb' && value !== null ? JSON.stringify(value) : value}::${sql.raw(type)}`
+function parameterOf(type: ColumnType, value: Value): unknown {
+  return type === 'jsonb' && value !== null ? JSON.stringify(value) : value
+}
+
+interface Column {
+  name: string
+  type: ColumnType
+  values: Value[]
+  /** All rows have the same value. */
+  isShared: boolean
+}
+
+function columnsOf(table: Table, names: readonly string[], rows: readonly object[]): Column[] {
+  return names.map((name, n) => {
+    const values = rows.map((row) => cellOf(row, name))
+    const [first] = values
+    const isShared = n > 0 && values.every((value) => value === first)
+    return { name, type: typeOf(table, name), values, isShared }
+  })
+}
+
+/**
+ * Builds `($1, $2), ($3, $2)` and adds its values to `parameters`. As plain text, because the query builder needs
+ * longer for a fragment of each value than the database needs to store it.
+ */
+function listValues(columns: readonly Column[], parameters: unknown[]): string {
+  const places = columns.map(({ type, values, isShared }) =>
+    values
+      .slice(0, isShared ? 1 : undefined)
+      .map((value) => `$${parameters.push(parameterOf(type, value))}::${type}`),
+  )
+  const [firstColumn = []] = places
+  return firstColumn.map((_, at) => `(${places.map((column) => column[at] ?? column[0]).join()})`).join()
 }
 
 /**
  * Builds `select a, b, $1 from unnest(...) as r (a, b)`: an array for each column whose values differ, one parameter
  * for a value that all rows share.
  */
-function selectRows(table: Table, names: readonly string[], rows: readonly object[]): RawBuilder<unknown> {
-  const columns = names.map((name, n) => {
-    const values = rows.map((row) => cellOf(row, name))
-    const [first] = values
-    const isShared = n > 0 && values.every((value) => value === first)
-    return { name, type: typeOf(table, name), values, shared: isShared ? [first] : null }
-  })
-  const own = columns.filter(({ shared }) => shared === null)
+function selectRows(columns: readonly Column[]): RawBuilder<unknown> {
+  const own = columns.filter(({ isShared }) => !isShared)
   return sql`select ${sql.join(
-    columns.map(({ name, type, shared }) =>
-      shared ? valueOf(table, name, shared[0] ?? null) : selectOf(name, type),
+    columns.map(({ name, type, values, isShared }) =>
+      isShared ? sql`${parameterOf(type, values[0] ?? null)}::${sql.raw(type)}` : selectOf(name, type),
     ),
   )} from unnest(${sql.join(own.map(({ type, values }) => arrayOf(type, values)))})
     as r (${sql.join(own.map(({ name }) => sql.ref(name)))})`
