@@ -9,6 +9,8 @@ import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
 import type { CheckQuestion } from './check.ts'
 
 const IN_FLIGHT = 2
+/** A worker plans each query anew, which costs as much as ten questions in it: so fewer and larger ones. */
+const IN_FLIGHT_ON_CLUSTER = 1
 const MOST_AT_ONCE = 64
 /** Reading a row that exists takes some microseconds more than finding none. No answer comes sooner than this. */
 const LEAST_MS = 2
@@ -64,7 +66,8 @@ export class StatusCheck {
   }
 
   #send(): void {
-    if (this.#waiting.length === 0 || this.#inFlight === IN_FLIGHT) return
+    const most = isKnownCitus() ? IN_FLIGHT_ON_CLUSTER : IN_FLIGHT
+    if (this.#waiting.length === 0 || this.#inFlight >= most) return
     const batch = this.#waiting.splice(0, MOST_AT_ONCE)
     this.#inFlight += 1
     const parts = isKnownCitus() ? this.#machines.split(batch, kabkotaOf) : [batch]
