@@ -171,7 +171,9 @@ export async function beginPerkara(
   if (begun.akar_id === undefined) requireServed(act, begun.kode_desa)
   const { perkara_id } = input
   const kode_kabkota = begun.kode_desa.slice(0, 4)
-  const pelaku = begun.akar_id === undefined ? {} : await roots.findPelaku(begun.akar_id)
+  // who has acted matters only when an officer acts
+  const pelaku =
+    begun.akar_id === undefined || act.actor.petugas_id === null ? {} : await roots.findPelaku(begun.akar_id)
   const empty = { pelaku, paraf: [], langkah_saya: [], jendela: [], rinci: null }
   const fresh = { status: 'belum_ada', asal: 'belum_ada', urutan: 0, tenggat: null, created_at: act.now }
   return { akar_id: perkara_id, ...begun, ...fresh, ...empty, perkara_id, jenis: kind.jenis, kode_kabkota }
