@@ -19,6 +19,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
   negeri: () => import('./negeri.ts'),
+  cadangan: () => import('./cadangan.ts'),
   publik: () => import('./publik.ts'),
   'cek-waktu': () => import('./cek-waktu.ts'),
   kantor: () => import('./kantor.ts'),
