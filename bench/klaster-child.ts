@@ -16,7 +16,7 @@ import { prepareKirim } from './publik.ts'
 
 // One half of `bench klaster`: measures on the server that its environment names, and tells its parent.
 
-export type Path = 'check' | 'usulan' | 'queue' | 'act' | 'import'
+export type Path = 'check' | 'usulan' | 'alone' | 'queue' | 'act' | 'import'
 
 export interface Measured {
   /** Per second; of an import, its rows. */
@@ -26,7 +26,8 @@ export interface Measured {
 }
 
 const WARM_UP = 30
-const ASKED = 120
+const ASKED = 50
+const ROUNDS = 7
 const FORMS = 6_000
 const STORED = 10_000
 
@@ -40,13 +41,14 @@ try {
   const regency = await createRegency(testDb)
   // the keys that the server processes open too
   regency.setara.keystore = openKeystore(keyDir)
-  const paths = await createHotPaths(regency, { forms: 2, cases: 500 })
+  const paths = await createHotPaths(regency, { forms: WARM_UP + ROUNDS * ASKED + 2, cases: 500 })
   await testDb.owner.query('analyze perkara, usulan, peristiwa, pelaku')
   const trips = process.env['SETARA_CITUS_URL'] ? await countAll(paths) : null
   const rates = {
     check,
     queue: await repeat(paths.openQueue),
     act: await repeat(paths.decide),
+    alone: await repeat(paths.propose),
     usulan: await sendForms(),
     import: await storeFile(),
   }
@@ -58,21 +60,30 @@ try {
 }
 
 async function countAll(paths: HotPaths): Promise<Record<Path, Trips>> {
+  const usulan = await countTrips(paths.propose)
   return {
     check: await countTrips(() => paths.check(DESA, 'Tidak Ada', '1961-08-17', /<h1/)),
-    usulan: await countTrips(paths.propose),
+    usulan,
+    alone: usulan,
     queue: await countTrips(paths.openQueue),
     act: await countTrips(paths.decide),
     import: await countTrips(() => paths.importRows(1_000)),
   }
 }
 
-/** One after the other, so that the work of program and database adds up on any number of cores. */
+/**
+ * One after the other, so that the work of program and database adds up on any number of cores. The middle round
+ * counts, because a vacuum or a checkpoint slows a few.
+ */
 async function repeat(run: () => Promise<void>): Promise<number> {
   for (let n = 0; n < WARM_UP; n += 1) await run()
-  const began = performance.now()
-  for (let n = 0; n < ASKED; n += 1) await run()
-  return (ASKED * 1000) / (performance.now() - began)
+  const rates: number[] = []
+  for (let round = 0; round < ROUNDS; round += 1) {
+    const began = performance.now()
+    for (let n = 0; n < ASKED; n += 1) await run()
+    rates.push((ASKED * 1000) / (performance.now() - began))
+  }
+  return rates.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? Number.NaN
 }
 
 async function sendForms(): Promise<number> {

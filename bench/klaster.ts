@@ -14,12 +14,13 @@ const HOOK = pathToFileURL(join(root, 'bin', 'tsx-hook.mjs')).href
 const PATHS: readonly { path: Path; nama: string; unit: string; counted: string }[] = [
   { path: 'check', nama: 'public check', unit: '/s', counted: 'one' },
   { path: 'usulan', nama: 'sending a proposal', unit: '/s', counted: 'one' },
+  { path: 'alone', nama: 'one proposal at a time', unit: '/s', counted: 'one' },
   { path: 'queue', nama: "a verifier's queue", unit: '/s', counted: 'one' },
   { path: 'act', nama: "a verifier's decision", unit: '/s', counted: 'one' },
   { path: 'import', nama: 'storing an import', unit: ' rows/s', counted: '1,000 rows' },
 ]
 
-/** The five paths that most people use: on PostgreSQL, and on the Citus cluster of SETARA_CITUS_URL. */
+/** The paths that most people use: on PostgreSQL, and on the Citus cluster of SETARA_CITUS_URL. */
 export async function bench(jumlah = 100_000): Promise<BenchRow[]> {
   const [coordinator] = (process.env['SETARA_CITUS_URL'] ?? '').split(/\s+/).filter(Boolean)
   if (coordinator === undefined) {
