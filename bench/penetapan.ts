@@ -29,10 +29,11 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
     await decideMonth(month, FIRST, () => Math.round(jumlah / kabkota.length / 3 / 5))
     await worsen(testDb)
     const second = nextPeriode(FIRST)
-    await countIndikator(month, FIRST)
     const seconds = await decideMonth(month, second, null)
     const { lines, floorSeconds } = await copyLines(testDb, second)
     const rate = jumlah / seconds
+    // only now, so that the measured month has the same history as in earlier commits
+    await countIndikator(month, FIRST)
     await payAll(testDb, second)
     const counting = await countIndikator(month, second)
     return [
