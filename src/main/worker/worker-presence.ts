@@ -41,6 +41,7 @@ export class Presence {
     let wait_ms = next_ms
     try {
       this.#client ??= await this.#connect()
+      await keepOwn(this.#client, this.#name)
       this.#missing = await releaseDead(this.#client, this.#missing)
     } catch {
       wait_ms = AGAIN_MS // the database is away; the jobs report that
@@ -72,6 +73,15 @@ export class Presence {
     await client.query('select pg_advisory_lock($1, hashtext($2))', [WORK_LOCK, this.#name])
     return client
   }
+}
+
+/** After four hours the queue would start a job a second time, and the backup of a nation takes longer. */
+async function keepOwn(client: pg.Client, name: string): Promise<void> {
+  await client.query(
+    `update graphile_worker._private_jobs set locked_at = now()
+     where locked_by = $1 and locked_at < now() - interval '1 hour'`,
+    [name],
+  )
 }
 
 /** Releases the jobs of processes that are missing, and were in `before`. Returns the others that are missing. */

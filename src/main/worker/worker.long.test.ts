@@ -141,6 +141,27 @@ test('all connections break: the job of a worker that lives on stays its own, th
   }
 })
 
+test('a job that has run for hours stays with its living worker, before the queue would start it again', async () => {
+  const { owner } = testDb
+  for (const name of ['lama', 'lain']) {
+    await owner.query(`select graphile_worker.add_job('uji', job_key => $1)`, [name])
+    await owner.query(
+      `update graphile_worker._private_jobs set locked_by = $1, locked_at = now() - interval '3 hours' where key = $1`,
+      [name],
+    )
+  }
+  try {
+    // stopping waits for its first round
+    await new Presence(setara.urls.setara_pekerja, 'lama').stop()
+    const { rows } = await owner.query(
+      `select locked_by from graphile_worker._private_jobs where locked_at > now() - interval '2 hours'`,
+    )
+    assert.deepEqual(rows, [{ locked_by: 'lama' }])
+  } finally {
+    await owner.query('delete from graphile_worker._private_jobs')
+  }
+})
+
 test('nobody waits for a database that is gone for good when the program has to stop', async () => {
   const url = 'postgres://setara_pekerja@127.0.0.1:1/setara'
   const gone = openDatabase(
