@@ -37,6 +37,7 @@ const FUNCTIONS = [
   'bulan_kabkota(text,text)',
   'bulan_kini()',
   'cek_status(text,text,date,bytea,boolean)',
+  ...(process.env['SETARA_CITUS_URL'] ? ['cek_status_di(text,text[],text[],date[],bytea[],boolean[])'] : []),
   'daftar_dasar(text)',
   'daftar_penerima(text,integer,integer)',
   'exchange_counts(bytea[],integer[],integer[],integer[],integer)',

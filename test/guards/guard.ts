@@ -24,7 +24,9 @@ export async function direct(
   options: { role?: Role; keep?: boolean } = {},
 ): Promise<number[]> {
   const role = options.role ?? roleOf(actor)
-  const checkNow = await findCheckNow(testDb, role)
+  // a day of duty is written with the owner's rights, and after that a cluster takes no query of the caller's
+  const isDuty = statements.every(([text]) => /^select (pendamping_)?bertugas\(/.test(text))
+  const checkNow = isDuty ? [] : await findCheckNow(testDb, role)
   const client = new pg.Client({ connectionString: testDb.url(role) })
   await client.connect()
   try {
