@@ -57,13 +57,15 @@ test('any values read back unchanged, from one row or many', async () => {
   )
 })
 
+const keyRow = (name: string) => ({
+  subject_id: uuidFrom(name),
+  wrapped: Buffer.alloc(40),
+  kek_version: 1,
+  kode_kabkota: '3201',
+})
+
 test('an existing row is not changed, and only written rows are returned', async () => {
-  const kabar = ['a', 'b'].map((key) => ({
-    subject_id: uuidFrom(key),
-    wrapped: Buffer.alloc(40),
-    kek_version: 1,
-    kode_kabkota: '3201',
-  }))
+  const kabar = ['a', 'b'].map(keyRow)
   const write = (rows: readonly object[]) =>
     runTx(testDb.db, sistem, (tx) =>
       insertReturning<{ subject_id: string }>(tx, 'keys.subject_key', rows, 'subject_id', sql`do nothing`),
@@ -74,12 +76,7 @@ test('an existing row is not changed, and only written rows are returned', async
 })
 
 test('a value in the conflict clause stays apart from those of the rows', async () => {
-  const keys = ['c', 'd'].map((key) => ({
-    subject_id: uuidFrom(key),
-    wrapped: Buffer.alloc(40),
-    kek_version: 1,
-    kode_kabkota: '3201',
-  }))
+  const keys = ['c', 'd'].map(keyRow)
   const conflict = sql`(subject_id, kode_kabkota) do update set kek_version = ${7}`
   const write = (rows: readonly object[]) =>
     runTx(testDb.db, sistem, (tx) => insertReturning(tx, 'keys.subject_key', rows, 'kek_version', conflict))
