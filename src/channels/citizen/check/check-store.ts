@@ -9,7 +9,7 @@ import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
 import type { CheckQuestion } from './check.ts'
 
 const IN_FLIGHT = 2
-/** A worker plans each query anew, which costs as much as ten questions in it: so fewer and larger ones. */
+/** A worker plans each query anew, and that costs more than answering it. So a cluster gets fewer, larger batches. */
 const IN_FLIGHT_ON_CLUSTER = 1
 const MOST_AT_ONCE = 64
 /** Reading a row that exists takes some microseconds more than finding none. No answer comes sooner than this. */
