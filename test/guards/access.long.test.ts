@@ -79,7 +79,7 @@ const CITIZENS =
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
 
 /** Which roles may use the other routes. Without `open`, as the acts of the route's noun say. */
-const ROUTES: Readonly<Record<string, Partial<Partial<Entry>>>> = {
+const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/masuk': { open: [PUBLIC] },
   'POST /petugas/masuk/kunci/mulai': { open: ANYBODY },
   'POST /petugas/masuk/kunci': { open: ANYBODY },
