@@ -3,12 +3,8 @@ import type { VNode } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { requireActor } from '../../platform/http/session.ts'
 import { openPerson } from '../../records/individu/open-person.ts'
-import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { showIn } from '../../platform/lib/language.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -16,36 +12,22 @@ import { findOptions } from '../../core/perkara/options.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import { renderPage } from '../../platform/web/page.tsx'
 import type { CaseRow } from './forms/act-form.tsx'
-import { pageOfThing, readUsul } from './forms/read-usul.ts'
-import { ActPage, NounPage, tellUsul } from './forms/act-page.tsx'
+import { pageOfThing } from './forms/read-usul.ts'
+import { ActPage, tellUsul } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { chooseOnly, readChoices } from './forms/choices.ts'
-import { addFormPage, atOf, type FormPage, type FormRequest } from './forms/form-page.tsx'
-import { readFrame } from './frame/frame-store.ts'
+import { addFormPage, type FormPage } from './forms/form-page.tsx'
 import { nameCases } from './name-cases.ts'
-import {
-  isDerived,
-  isOffered,
-  isReader,
-  isStandIn,
-  isTypable,
-  isUuid,
-  kindsOf,
-  type OfficeDeps,
-  officeActsOf,
-  requirePart,
-} from './frame/office.ts'
+import { kindsOf, type OfficeDeps, officeActsOf, requirePart } from './frame/office.ts'
 import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
 import { aloneFields, type FormBody, idOf, takeAlone, takeMarked } from './forms/take-form.ts'
-import { runPage } from './frame/run-page.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 
 /**
- * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}: what exists of
- * something that is not a case; /petugas/{noun}/{act}: an act on it.
+ * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}/{act}: an act on
+ * something that is not a case.
  */
 export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
   for (const { kind, acts } of kindsOf(deps.acts))
@@ -60,8 +42,6 @@ export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
     const next = BEGUN_AT[declared.tindakan] ?? noun
     addFormPage(scope, deps, alonePage(deps, `${noun}/${declared.tindakan}`, declared, next))
   }
-  for (const noun of new Set(office.map((one) => one.noun)))
-    if (isDerived(noun, deps)) addNounPage(scope, deps, noun)
 }
 
 /** Acts that make a thing with the id of the form. */
@@ -204,52 +184,6 @@ async function findMarkable(act: Act, declared: CaseAct, picked: readonly string
   }))
   // a case that was picked for another act stays in its queue
   return cases.filter(({ options }) => options.length > 0)
-}
-
-function addNounPage(scope: FastifyInstance, deps: OfficeDeps, noun: string): void {
-  scope.get(`/petugas/${noun}`, async (request: FormRequest, reply) => {
-    const actor = requireActor(request)
-    const html = await runPage(deps, request, async (act) => {
-      const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
-      const acts = offered.filter((one) => one.noun === noun)
-      if (acts.length === 0 && !isReader(noun, deps, act)) throw new Problem('sesi.peran_salah')
-      // the second of two officers confirms what the first one sent, and starts nothing
-      const begun = acts.filter((one) => [undefined, actor.peran].includes(takersOf(one, act.luar).kedua))
-      const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
-      const frame = await readFrame(act, deps, atOf(request))
-      const standIns = offered.filter((one) => isStandIn(one, act.luar))
-      const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
-      const { cari = '' } = request.query
-      // the tables of a noun have no English
-      const look = (await showIn('id', () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
-      // a link to one thing searches for its id, which nobody should read
-      const typed = Value.Check(Uuid, cari) ? '' : cari
-      const find = cari !== '' || look.hasMore ? typed : undefined
-      const startable = await findStartable(act, deps, typable)
-      return renderPage(
-        <NounPage {...{ frame, noun, acts: startable, find, usulList, sections: look.sections }} />,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
-  })
-}
-
-/** Without those that need an existing thing, such as a frozen list, when there is none. */
-async function findStartable(
-  act: Act,
-  deps: OfficeDeps,
-  acts: readonly OfficeAct[],
-): Promise<readonly OfficeAct[]> {
-  const needed = new Map(
-    acts.map((one) => [
-      one,
-      Object.fromEntries(
-        Object.entries(one.fields).filter(([, schema]) => isUuid(schema) && !Type.IsOptional(schema)),
-      ),
-    ]),
-  )
-  const choices = await readChoices(act, deps, [...needed.values()])
-  return acts.filter((one) => Object.keys(needed.get(one) ?? {}).every((name) => choices[name]?.length !== 0))
 }
 
 /** A person's page asks for a purpose, which the form had already, and says that the act was saved. */

@@ -21,6 +21,8 @@ import { addJawabanPage } from './jawaban/jawaban-routes.tsx'
 import type { OfficeDeps } from './frame/office.ts'
 import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
+import { addHomePage } from './home/home-routes.tsx'
+import { addNounPages } from './nouns/noun-routes.tsx'
 import { addMovedPages } from './moved-routes.ts'
 import { addPadanPages } from './lists/padan-routes.tsx'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
@@ -43,6 +45,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       acceptForms(scope)
       addGate(scope)
       addAccountPage(scope, deps)
+      addHomePage(scope, deps)
       addQueuePages(scope, deps)
       addCasePage(scope, deps)
       addAgreementPage(scope, deps)
@@ -52,6 +55,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
       addActPages(scope, deps)
+      addNounPages(scope, deps)
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)

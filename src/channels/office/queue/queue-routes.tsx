@@ -4,32 +4,18 @@ import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { isHourly } from '../../../core/perkara/due.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
-import { countSections } from '../../../core/petugas/home.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { MARKS } from '../../../benefits/verifikasi/marks.ts'
-import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { findOwnFigures } from '../figures/home-figures.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
-import { HomePage, type WaitingWork } from './home-page.tsx'
-import {
-  isOffered,
-  isTypable,
-  type KindOfCase,
-  kindsOf,
-  type OfficeDeps,
-  sectionsOf,
-} from '../frame/office.ts'
+import { isOffered, isTypable, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { runPage } from '../frame/run-page.ts'
-import { hrefOf } from './queue-address.ts'
 import { ORDER_NAMES, readSorted } from './queue-order.ts'
 import { QueuePage } from './queue-page.tsx'
 import { countMarks, type MarkCounts, pickMarked, type QueuePart, readMarked } from './queue-marks.ts'
 import {
-  findFirst,
   findTurns,
   openStatuses,
   PAGE,
@@ -38,9 +24,6 @@ import {
   type Turn,
   type Waiting,
 } from '../frame/queue-store.ts'
-import { findWaitingRecords } from '../forms/waiting-records.ts'
-import { lookStuck } from '../stuck/look-stuck.ts'
-import { listStarts } from '../tasks/list-tasks.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
 export const QUEUE_QUERY = Type.Object({
@@ -53,9 +36,8 @@ export const QUEUE_QUERY = Type.Object({
 })
 export type QueueQuery = Static<typeof QUEUE_QUERY>
 
-/** /petugas: the work that waits for an officer. /petugas/{kind}: the cases of a kind. */
+/** /petugas/{kind}: the cases of a kind. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
-  addHomePage(scope, deps)
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
   for (const of of kindsOf(deps.acts)) {
     const { jenis } = of.kind
@@ -157,7 +139,7 @@ function turnsOf(
 }
 
 /** Only the statuses in which cases wait, if they were counted: each one left out saves the planning of a subquery. */
-function withCases(turns: readonly Turn[], waiting: readonly Waiting[] | undefined): readonly Turn[] {
+export function withCases(turns: readonly Turn[], waiting: readonly Waiting[] | undefined): readonly Turn[] {
   if (!waiting) return turns
   return turns.filter(({ kind, status }) =>
     waiting.some((one) => one.jenis === kind.jenis && one.status === status),
@@ -169,73 +151,6 @@ function readKey(text: string) {
   const at = new Date(tenggat)
   if (Number.isNaN(at.getTime())) throw new Problem('masukan.tidak_sah', { isian: 'sesudah' })
   return { tenggat: at, perkara_id }
-}
-
-function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope.get('/petugas', async (request, reply) => {
-    const html = await runPage(deps, request, async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const turns = findTurns(
-        act,
-        kindsOf(deps.acts).flatMap(({ acts }) => acts),
-      )
-      const firsts = await findFirst(act, withCases(turns, frame.waiting))
-      const work = frame.waiting.flatMap((one): WaitingWork[] => {
-        const first = firsts.find(({ jenis, status }) => jenis === one.jenis && status === one.status)
-        const acts = actsOf(turns, one)
-        return first ? [{ ...one, acts, href: hrefOfWork(act, deps, one, acts), tenggat: first.tenggat }] : []
-      })
-      const sections = await countSections(act, sectionsOf(act, deps))
-      const stuck = await lookStuck(act, deps)
-      const records = await findWaitingRecords(act, deps)
-      const figures = await findOwnFigures(act, deps.wilayah)
-      const first = (firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id
-      return renderPage(
-        <HomePage
-          {...{ frame, work, first, sections, now: act.now }}
-          records={[...records, ...frame.usulLinks]}
-          starts={listStarts(act, deps)}
-          stuck={stuck}
-          figures={figures}
-        />,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
-  })
-}
-
-const DAY_MS = 86_400_000
-
-/** Is a case of a status that can be due within hours due today? Somebody waits for a doctor, however late other work is. */
-function isEmergency(
-  turns: readonly Turn[],
-  { jenis, status, tenggat }: Awaited<ReturnType<typeof findFirst>>[number],
-  now: Date,
-): boolean {
-  const { kind } = turns.find((turn) => turn.kind.jenis === jenis) ?? {}
-  const due = kind?.tempo[status]
-  const rules = typeof due === 'object' ? Object.values(due) : [due]
-  return rules.some(isHourly) && tenggat.getTime() <= now.getTime() + DAY_MS
-}
-
-/** A queue has names only for who decides; others find them on their route, or on the page that takes an act for many. */
-function hrefOfWork(
-  { actor }: Act,
-  { acts }: OfficeDeps,
-  { jenis, status }: Waiting,
-  [only = '', ...others]: readonly string[],
-): string {
-  if (actor.peran in VISIT_OF && jenis === 'usulan') return '/petugas/rute'
-  const isMany = kindsOf(acts).some(({ kind, acts: own }) => {
-    return kind.jenis === jenis && own.some(({ tindakan, bulk }) => tindakan === only && bulk)
-  })
-  if (isMany && others.length === 0 && !DECIDERS.includes(actor.peran)) return `/petugas/${jenis}/${only}`
-  return hrefOf(jenis, { status })
-}
-
-function actsOf(turns: readonly Turn[], { jenis, status }: Waiting): string[] {
-  const own = turns.filter((turn) => turn.kind.jenis === jenis && turn.status === status)
-  return [...new Set(own.flatMap(({ steps }) => steps.map(({ tindakan }) => tindakan)))]
 }
 
 /**
