@@ -10,6 +10,11 @@ export interface Alasan {
   readonly ubah: string
 }
 
+/** A reason that an officer gives for a refusal. One about the household concerns every member, whoever was given it. */
+interface AlasanPenolakan extends Alasan {
+  readonly about: 'household' | 'person'
+}
+
 const VERVAL = 'UU 13/2011 Pasal 8; Permensos 3/2021'
 const POOR = 'UU 13/2011 Pasal 8; Kepmensos 262/HUK/2022'
 const OWN_WISH = 'Kata Anda sendiri, dikonfirmasi petugas lewat kunjungan atau telepon.'
@@ -20,78 +25,94 @@ const OWN_WISH = 'Kata Anda sendiri, dikonfirmasi petugas lewat kunjungan atau t
  */
 export const ALASAN_TIDAK_LAYAK = {
   meninggal: {
+    about: 'person',
     dasar: VERVAL,
     bukti: 'Dua sumber: catatan sipil dan keterangan keluarga atau desa.',
     kata: 'Orang ini tercatat sudah meninggal.',
     ubah: 'Jika ini keliru, datang ke kantor desa atau minta petugas berkunjung. Data akan dipulihkan.',
   },
   pindah_luar_wilayah: {
+    about: 'person',
     dasar: VERVAL,
     bukti: 'Surat pindah, atau keterangan desa asal dan desa tujuan.',
     kata: 'Orang yang diusulkan sudah pindah ke daerah lain.',
     ubah: 'Usulan ini ikut pindah. Hubungi kantor desa di tempat tinggal yang baru.',
   },
   ganda: {
+    about: 'person',
     dasar: 'Kepmensos 150/HUK/2022',
     bukti: 'Dua catatan dibandingkan dan dinyatakan orang yang sama oleh dua petugas.',
     kata: 'Sudah ada usulan lain untuk orang ini. Usulan itu yang dilanjutkan.',
     ubah: 'Jika ini orang yang berbeda, tunjukkan dokumen atau minta petugas berkunjung.',
   },
   mampu: {
+    about: 'household',
     dasar: POOR,
     bukti: 'Kriteria yang tidak terpenuhi, bukti, dan tanggal pemeriksaannya.',
     kata: 'Menurut pemeriksaan, keluarga ini belum memenuhi kriteria miskin.',
     ubah: 'Jika keadaan berubah atau pemeriksaan keliru, ajukan keberatan dengan keterangan baru.',
   },
   asn_tni_polri: {
+    about: 'household',
     dasar: VERVAL,
     bukti: 'Keterangan instansi tempat bekerja, yang sudah ditanyakan kepada orangnya.',
     kata: 'Ada anggota keluarga yang tercatat sebagai ASN, TNI, atau Polri.',
     ubah: 'Jika catatan itu keliru atau sudah berhenti, bawa surat keterangan atau ajukan keberatan.',
   },
   pensiunan_berpenghasilan: {
+    about: 'household',
     dasar: VERVAL,
     bukti: 'Keterangan lembaga pembayar pensiun, yang sudah ditanyakan kepada orangnya.',
     kata: 'Ada anggota keluarga yang menerima pensiun tetap.',
     ubah: 'Jika pensiun sudah berhenti atau tidak cukup, ajukan keberatan dengan buktinya.',
   },
   upah_di_atas_ump: {
+    about: 'household',
     dasar: VERVAL,
     bukti: 'Catatan upah yang masih berlaku, yang sudah ditanyakan kepada orangnya.',
     kata: 'Menurut catatan, upah salah satu anggota keluarga di atas upah minimum.',
     ubah: 'Jika sudah berhenti bekerja atau nama dipinjam orang, ajukan keberatan.',
   },
   tidak_ditemukan: {
+    about: 'household',
     dasar: VERVAL,
     bukti: 'Dua kunjungan pada hari berbeda dan satu kali mencoba lewat telepon atau tetangga.',
     kata: 'Petugas sudah datang dua kali, tetapi belum bertemu.',
     ubah: 'Beri tahu kami di mana dan kapan Anda bisa ditemui. Usulan dibuka lagi.',
   },
   menolak: {
+    about: 'person',
     dasar: 'UU 27/2022 Pasal 9',
     bukti: OWN_WISH,
     kata: 'Anda sendiri meminta tidak didata atau tidak menerima bantuan.',
     ubah: 'Anda boleh berubah pikiran kapan saja. Ajukan usulan baru.',
   },
   data_tidak_benar: {
+    about: 'household',
     dasar: 'UU 13/2011 Pasal 11',
     bukti: 'Bukti bahwa keterangan itu keliru; belum terbukti saja tidak cukup.',
     kata: 'Keterangan penting pada usulan ternyata tidak sesuai kenyataan.',
     ubah: 'Perbaiki keterangannya, atau ajukan keberatan jika pemeriksaan keliru.',
   },
-} as const satisfies Record<string, Alasan>
+} as const satisfies Record<string, AlasanPenolakan>
 export type AlasanTidakLayak = keyof typeof ALASAN_TIDAK_LAYAK
+
+/** True for a refusal's reason that is about the household (assets, income, address), not about one person. */
+export function isHouseholdReason(kode: string): boolean {
+  return Object.entries(ALASAN_TIDAK_LAYAK).some(([one, { about }]) => one === kode && about === 'household')
+}
 
 /** A reason that only health insurance paid by the state (src/benefits/pbi) has besides those above. */
 const ALASAN_JAMINAN = {
   pindah_segmen: {
+    about: 'person',
     dasar: 'PP 76/2015; Permensos 21/2019',
     bukti:
       'Catatan BPJS bahwa iurannya dibayar pemberi kerja atau orangnya sendiri, yang sudah ditanyakan kepadanya.',
     kata: 'Jaminan kesehatan Anda sudah dibayar tempat kerja, atau dibayar sendiri.',
     ubah: 'Jika sudah berhenti bekerja atau tidak sanggup membayar, beri tahu kami.',
   },
-} as const satisfies Record<string, Alasan>
+} as const satisfies Record<string, AlasanPenolakan>
 
 const RECORDED = {
   dasar: 'UU 13/2011 Pasal 11',
