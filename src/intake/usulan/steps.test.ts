@@ -113,6 +113,6 @@ test('the list of reasons is fixed, and each has a law, evidence, a text and a w
   ])
   // the ten twice, also as reasons for leaving the register, the one of health insurance, and four of a recorded answer
   assert.equal(Object.keys(ALASAN).length, 10 + Object.keys(ALASAN_PENETAPAN).length + 10 + 1 + 4)
-  for (const alasan of Object.values(ALASAN))
-    for (const text of Object.values(alasan)) assert.ok(text.length > 10)
+  for (const { dasar, bukti, kata, ubah } of Object.values(ALASAN))
+    for (const text of [dasar, bukti, kata, ubah]) assert.ok(text.length > 10)
 })
