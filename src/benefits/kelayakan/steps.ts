@@ -21,6 +21,10 @@ const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
 export const kelayakan = defineKind('kelayakan', {
   jalur: [...EXAMINED, 'khusus'],
   subject: 'perkara',
+  family: {
+    jalur: ['lain'],
+    acts: ['verifyKelayakan', 'assessKelayakan', 'confirmKelayakan', 'stopKelayakan'],
+  },
   details: readKelayakan,
   tempo: {
     diperiksa: 14,

@@ -17,6 +17,10 @@ const ANSWERS = { aktif: '', nonaktif: '', perlu_perbaikan: '' } as const
 export const pbi = defineKind('pbi', {
   jalur: ['tambah', 'hapus', ...REAKTIVASI],
   subject: 'individu',
+  family: {
+    jalur: ['tambah', 'hapus'],
+    acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
+  },
   details: readPbi,
   tempo: {
     calon: 7,

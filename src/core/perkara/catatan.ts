@@ -3,7 +3,9 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { jenisOf } from '../../platform/audit/entry.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
+import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { getSubjectKey, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { PerkaraRow } from './perkara-store.ts'
@@ -15,11 +17,14 @@ import { subjectOf } from './write-steps.ts'
  */
 export type JenisCatatan = 'pernyataan' | 'jawaban' | 'bukti' | 'belum_selesai'
 
+/** An officer's reason for leaving a member out of a family's decision. It is not among the notes of the case. */
+export const EXCEPTED = 'dikecualikan'
+
 export interface NewCatatan {
   /** Chosen by the caller: a note sent twice with one id is stored once. */
   catatan_id: string
   perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
-  jenis: JenisCatatan
+  jenis: JenisCatatan | typeof EXCEPTED
   isi: string
 }
 
@@ -81,13 +86,44 @@ export async function findCatatan(
 ): Promise<Catatan[]> {
   const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
     select catatan_id, jenis, waktu, isi_enc from catatan
-    where perkara_id = ${perkara.perkara_id} order by waktu, catatan_id`.execute(act.tx)
+    where perkara_id = ${perkara.perkara_id} and jenis <> ${EXCEPTED} order by waktu, catatan_id`.execute(
+    act.tx,
+  )
   if (rows.length === 0) return []
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   return rows.map(({ isi_enc, ...row }) => ({
     ...row,
     isi: act.keystore.decryptField(key, catatanCell(row.catatan_id), isi_enc),
   }))
+}
+
+/** Why these cases were left out of their family's decision at the step where they still stand, by case. */
+export async function findExceptions(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara_ids: readonly string[],
+): Promise<Map<string, string>> {
+  const { rows } = await sql<
+    Pick<PerkaraRow, 'perkara_id' | 'individu_id'> & { catatan_id: string; isi_enc: Buffer }
+  >`${PLAN_ONCE}
+    select c.perkara_id, p.individu_id, c.catatan_id, c.isi_enc from catatan c
+    join perkara p on p.perkara_id = c.perkara_id and p.kode_kabkota = c.kode_kabkota
+    join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
+    where c.perkara_id = any (${perkara_ids}::uuid[]) and c.jenis = ${sql.lit(EXCEPTED)} and c.waktu >= e.waktu
+      and ${inRegency(act.tx, 'c')}
+    order by c.waktu`.execute(act.tx)
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => subjectOf(kind, row)),
+  )
+  return new Map(
+    rows.flatMap((row) => {
+      const key = keys.get(subjectOf(kind, row))
+      return key
+        ? [[row.perkara_id, act.keystore.decryptField(key, catatanCell(row.catatan_id), row.isi_enc)]]
+        : []
+    }),
+  )
 }
 
 function catatanCell(catatan_id: string) {

@@ -76,10 +76,21 @@ export interface Choice {
 export interface Lines {
   /** Names of the columns that only this kind of case has. */
   columns: readonly string[]
-  /** By case: the person, a few words about them, and the cells of the columns. */
-  lines: ReadonlyMap<string, { title: string; note: string; cells: readonly (readonly Cell[])[] }>
+  /** By case. */
+  lines: ReadonlyMap<string, Line>
 }
-export type LookLines = (act: Act, perkara_ids: readonly string[]) => Promise<Lines>
+
+/** The person, a few words about them, and the cells of the columns. */
+export interface Line {
+  title: string
+  note: string
+  cells: readonly (readonly Cell[])[]
+  /** Why the case must not be passed without a look. */
+  doubts?: readonly Cell[]
+}
+
+/** `isOwnWork`: the cases wait for this officer, who would open them anyway. */
+export type LookLines = (act: Act, perkara_ids: readonly string[], isOwnWork: boolean) => Promise<Lines>
 
 /** Reads what an officer needs to decide a case. If this opens a person's data, it writes an audit entry. */
 export type LookCase = (act: Act, perkara: Perkara, wilayah: WilayahList) => Promise<Look>

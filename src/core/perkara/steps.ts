@@ -75,6 +75,11 @@ interface KindSpec<S extends StepTable, D> {
   tempo: { readonly [K in Statuses<S>]?: DueRule | Readonly<Record<string, DueRule>> }
   /** Statuses that the person is notified about, with the code of the text. */
   kabar?: { readonly [K in Statuses<S>]?: KodeKabar }
+  /**
+   * For a kind that the office works on by family (bundle.ts): the branches whose cases are grouped, and the acts that a page takes
+   * on the whole family. Every other act is about one person.
+   */
+  family?: { readonly jalur: readonly string[]; readonly acts: readonly string[] }
   /** Whose key encrypts the texts: the person's, or the case's own. */
   subject: 'individu' | 'perkara'
   /** Reads the data that only this kind has, for all cases at once. */

@@ -30,6 +30,20 @@ const DISAHKAN_TO_LOLOS = [
 export const usulan = defineKind('usulan', {
   jalur: ['desa', 'langsung', 'khusus', 'kemensos'],
   subject: 'individu',
+  family: {
+    jalur: ['desa', 'langsung', 'kemensos'],
+    acts: [
+      'listUsulan',
+      'decideMusyawarah',
+      'recordVerifikasiLapangan',
+      'missVisit',
+      'verifyUsulan',
+      'confirmTidakLayak',
+      'requestCompletion',
+      'completeUsulan',
+      'withdrawUsulan',
+    ],
+  },
   details: readUsulan,
   tempo: {
     diajukan: { desa: 3, '': 10 },

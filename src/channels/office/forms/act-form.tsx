@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { phrase } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
@@ -14,6 +15,10 @@ export interface CaseRow {
   perkara: Pick<Perkara, 'perkara_id' | 'urutan'>
   title?: string
   options: readonly Option[]
+  /** What an officer reads before choosing. */
+  about?: ComponentChildren
+  /** Fields that say to whom of the family the step applies. */
+  members?: ComponentChildren
 }
 
 export interface ActFormProps {
@@ -85,6 +90,8 @@ function CaseSteps({
   perkara,
   title,
   options,
+  about,
+  members,
   isMany,
   form,
 }: CaseRow & { isMany: boolean; form: FormState }) {
@@ -110,6 +117,7 @@ function CaseSteps({
       ) : (
         <legend class="skip">{say('putuskan')}</legend>
       )}
+      {about}
       <NothingChosen id={`${at}langkah-galat`} fault={form.errors[`${at}langkah`]} />
       <input type="hidden" name={`${at}urutan`} value={perkara.urutan} />
       {open.map((option, n) => (
@@ -129,6 +137,7 @@ function CaseSteps({
         </label>
       )}
       <Fields properties={joinFields(asked)} at={at} form={form} shownFor={shownFor} {...only} />
+      {members}
       <Closed options={options} />
     </fieldset>
   )
