@@ -26,6 +26,7 @@ const BYTES_AT_ONCE = 200_000
  * Problems: masukan.tidak_sah; jawaban.sudah_dicatat.
  */
 export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['verifikator'],
   pihak: 'kementerian',
   fileBytes: LIMITS.answerBytes,
@@ -68,6 +69,7 @@ const MARK_OF = { menerima: 'ikut', ditolak: 'ditolak', berhenti: 'tidak' } as c
 
 /** The same for one person's answer, typed from the ministry's screen. Problem individu.tidak_ada. */
 export const typeJawaban = defineOfficeAct('jawaban', 'typeJawaban', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['verifikator'],
   pihak: 'kementerian',
   fields: {

@@ -24,6 +24,7 @@ const FRESH_DAYS = 7
  * jawaban.sudah_dicatat, jawaban.usang, jawaban.perlu_penegasan.
  */
 export const recordJawaban = defineRecordedAct('jawaban', 'recordJawaban', {
+  correction: { by: 'takeBackJawaban' },
   pihak: 'kementerian',
   isFromRow: true,
   fields: {
@@ -68,6 +69,7 @@ export const recordJawaban = defineRecordedAct('jawaban', 'recordJawaban', {
  * stored only what differed from this one. Problems: jawaban.belum_selesai, jawaban.ada_sesudahnya.
  */
 export const takeBackJawaban = defineRecordedAct('jawaban', 'takeBackJawaban', {
+  correction: { by: 'checkJawaban' },
   pihak: 'kementerian',
   isFromRow: true,
   fields: { jawaban_id: Uuid, sebab_ditarik: Explanation },

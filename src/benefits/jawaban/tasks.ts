@@ -58,6 +58,7 @@ export async function countTasks(act: Act): Promise<number> {
 
 /** An officer has looked into a task, and says what came of it. It changes nobody's aid. Problem jawaban.tidak_ada. */
 export const closeTugasJawaban = defineOfficeAct('jawaban', 'closeTugasJawaban', {
+  correction: { final: 'tugas' },
   oleh: ['verifikator', 'kepala_opd'],
   pihak: 'kementerian',
   isFromRow: true,

@@ -18,6 +18,7 @@ import { kelayakan } from './steps.ts'
 
 /** An officer of another village visits or calls the person, where papers don't settle it. */
 export const verifyKelayakan = defineAct(kelayakan, 'verifyKelayakan', {
+  correction: 'takeBack',
   ke: { diperiksa: {} },
   aside: true,
   fields: { hasil: Type.Enum(['ditemui', 'tidak_ditemukan']), kunjungan: KunjunganList, bukti: Kata },
@@ -40,6 +41,7 @@ const WHO = { individu_id: Type.Optional(Uuid) }
  * usulan.kunjungan_kurang; kelayakan.tanpa_tempat when there is nothing that could end, or no longer.
  */
 export const assessKelayakan = defineAct(kelayakan, 'assessKelayakan', {
+  correction: ({ ke }) => (ke === 'layak' ? 'takeBack' : { by: 'stopKelayakan' }),
   ke: { layak: { bukti: Type.Optional(Catatan) }, diusulkan_tidak_layak: Refusal },
   fields: WHO,
   async admit(act, { individu_id }) {
@@ -92,6 +94,7 @@ async function identify(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Prom
  * They may answer several times.
  */
 export const answerKelayakan = defineAct(kelayakan, 'answerKelayakan', {
+  correction: { final: 'keterangan' },
   ke: { diusulkan_tidak_layak: { kata: Kata } },
   aside: true,
 })

@@ -20,6 +20,7 @@ type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
  * kelayakan.belum_dipastikan.
  */
 export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
+  correction: ({ ke }) => (ke === 'disetujui' ? { by: 'stopKelayakan' } : 'takeBack'),
   ke: {
     disetujui: Refusal,
     diperiksa: { bukti: Type.Optional(Catatan) },
@@ -61,6 +62,7 @@ async function insertConsent(act: Act, cases: readonly (Ended & { input: { alasa
 
 /** In the person's favour one officer is enough, at any time before the aid ends. Own wishes can be taken back. */
 export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
+  correction: { by: 'openKelayakan' },
   ke: { layak: {} },
   aside: true,
   write: tellEnd,
@@ -71,6 +73,7 @@ export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
  * kelayakan.hak_kementerian where that decision is made elsewhere.
  */
 export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
+  correction: { by: 'openKelayakan' },
   ke: { dipulihkan: {} },
   blocked: ({ rinci: { program } }: Ended['perkara'], { luar }) =>
     luar.includes('kementerian') && ['DTKS', ...NATIONAL_PROGRAMS].includes(program)

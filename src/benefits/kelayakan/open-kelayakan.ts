@@ -33,6 +33,7 @@ const Program = Type.Enum([...PROGRAM_KELAYAKAN])
  * individu.tidak_ada, kelayakan.sudah_ada, masukan.tidak_sah for a part of another programme, and those of requirePlace.
  */
 export const openKelayakan = defineAct(kelayakan, 'openKelayakan', {
+  correction: { by: 'stopKelayakan' },
   ke: { diperiksa: {} },
   fields: {
     individu_id: Uuid,

@@ -25,6 +25,7 @@ const Nama = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
  * because it is new or was stopped, gets one, which is shown once. Problems: mitra.kode_dipakai; masukan.tidak_sah with what is wrong beside each field.
  */
 export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
+  correction: { by: 'stopMitra' },
   tanda: TANDA,
   oleh: ['pusdatin'],
   kedua: 'pusdatin',
@@ -87,6 +88,7 @@ function tellIzin(input: IzinInput): JsonObject {
 
 /** A new key for a partner who lost the old one, or changes it from time to time. The old one ends now or in a week. */
 export const renewKunciMitra = defineOfficeAct('mitra', 'renewKunciMitra', {
+  correction: 'again',
   isFromRow: true,
   tanda: TANDA,
   oleh: ['pusdatin'],
@@ -109,6 +111,7 @@ export const renewKunciMitra = defineOfficeAct('mitra', 'renewKunciMitra', {
 
 /** Shuts a partner out at once, and ends its keys. One officer is enough; to let it in again takes two, with a new permission. */
 export const stopMitra = defineOfficeAct('mitra', 'stopMitra', {
+  correction: { by: 'recordMitra' },
   isFromRow: true,
   tanda: TANDA,
   oleh: ['pusdatin'],

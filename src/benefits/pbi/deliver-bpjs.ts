@@ -15,6 +15,7 @@ import { pbi } from './steps.ts'
 
 /** A BPJS that is not on this installation has been told of one case, for example of an emergency by telephone. */
 export const deliverBpjs = defineAct(pbi, 'deliverBpjs', {
+  correction: { final: 'diterima' },
   ke: { didaftarkan_bpjs: {} },
   blocked: ({ rinci }) => (rinci.isDelivered ? 'pbi.sudah_disampaikan' : null),
 })
@@ -30,6 +31,7 @@ const IN_FILES = sql`bpjs_butir b
 
 /** Two officers record that BPJS has received a file: the delivery of all its cases that still wait. Problem pbi.sudah_disampaikan. */
 export const deliverBerkasBpjs = defineRecordedAct('peserta', 'deliverBerkasBpjs', {
+  correction: { final: 'diterima' },
   pihak: 'bpjs',
   fields: { berkas_bpjs_id: Uuid },
   hands: Type.Object({ kasus_diserahkan: Type.Integer() }),

@@ -25,6 +25,7 @@ const Visits = { kunjungan: Type.Optional(Type.Array(KunjunganList.items, { maxI
  * pbi.kematian_belum_pasti; usulan.kunjungan_kurang; pbi.sudah_berpasangan.
  */
 export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
+  correction: { by: 'stopPenghapusan' },
   ke: { penghapusan_diusulkan: { alasan: AlasanPbi, bukti: Kata, kata: Kata } },
   fields: { ...WHO, ...Visits, pengganti_id: Type.Optional(Uuid) },
   kabar: 'pbi.akan_berakhir',
@@ -69,6 +70,7 @@ async function pairWith(act: Act, perkara_id: string, pasangan_id: string): Prom
 
 /** What the person says, in any form; the village writes down what was said there. They may answer several times. */
 export const answerPbi = defineAct(pbi, 'answerPbi', {
+  correction: { final: 'keterangan' },
   ke: { penghapusan_diusulkan: { kata: Kata } },
   aside: true,
   async write(act, cases) {
@@ -87,6 +89,7 @@ export const answerPbi = defineAct(pbi, 'answerPbi', {
  * pbi.kabar_belum_sampai, pbi.masih_boleh_menjawab, pbi.dalam_perawatan, pbi.belum_dikonfirmasi.
  */
 export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
+  correction: ({ ke }) => ({ by: ke === 'aktif' ? 'proposePenghapusan' : 'stopPenghapusan' }),
   ke: { diusulkan: { ...Visits, bukti: Type.Optional(Catatan) }, aktif: {} },
   blocked: ({ rinci }, { now }, ke) => (ke === 'aktif' ? null : whyNotYet(rinci, dateOf(now))),
   check(act, { perkara: { rinci }, input }) {
@@ -119,6 +122,7 @@ export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
  * by pressing Enter.
  */
 export const stopPenghapusan = defineAct(pbi, 'stopPenghapusan', {
+  correction: { by: 'proposePenghapusan' },
   ke: { aktif: { bukti: Kata } },
   aside: true,
   write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),

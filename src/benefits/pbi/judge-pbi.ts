@@ -17,6 +17,7 @@ const Evidence = { bukti: Type.Optional(Catatan) }
 
 /** A verifikator checks who is to be added. A refusal is only proposed. */
 export const verifyPbi = defineAct(pbi, 'verifyPbi', {
+  correction: 'takeBack',
   ke: { diusulkan: Evidence, usul_ditolak: Refusal },
   bulk: ['diusulkan'],
   write: (act, cases) => insertVerifikasi(act, pbi, 'meja', cases),
@@ -27,6 +28,7 @@ export const verifyPbi = defineAct(pbi, 'verifyPbi', {
  * person is insured beside the quota. A refusal is only proposed.
  */
 export const decideReaktivasi = defineAct(pbi, 'decideReaktivasi', {
+  correction: ({ ke }) => (ke === 'usul_ditolak' ? 'takeBack' : { by: 'proposePenghapusan' }),
   ke: { didaftarkan_bpjs: Evidence, usul_ditolak: Refusal },
   async write(act, cases) {
     await insertVerifikasi(act, pbi, 'meja', cases)
@@ -55,6 +57,7 @@ async function insureAgain(act: Act, kode_kabkota: string, cases: readonly Case[
 
 /** The second officer confirms a refusal, and only then is the person told; or the case is checked again. */
 export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
+  correction: 'takeBack',
   ke: { ditolak: Refusal, calon: Evidence, reaktivasi_diusulkan: Evidence },
   write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),
 })
@@ -68,6 +71,7 @@ export const grantPbi = defineAct(pbi, 'grantKeberatan', {
 
 /** The maker takes the request back. */
 export const withdrawPbi = defineAct(pbi, 'withdrawPbi', {
+  correction: 'takeBack',
   ke: { ditarik: {} },
   aside: true,
   blocked: (perkara, act) => (isOfOther(perkara, act) ? 'perkara.tidak_ada' : null),

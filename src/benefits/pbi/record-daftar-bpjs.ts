@@ -14,6 +14,7 @@ const FIELD = 'berkas_jawaban_bpjs'
  * With one error nothing is stored; answers that are recorded already change nothing. Problem masukan.tidak_sah.
  */
 export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs', {
+  correction: { final: 'jawaban_bpjs' },
   pihak: 'bpjs',
   fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(TABLE_FILES) },
   hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer(), ...RINCIAN }),

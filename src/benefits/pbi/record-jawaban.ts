@@ -23,6 +23,7 @@ export const ANSWER_JOB = 'pbi.jawaban'
 
 /** BPJS has done what it was asked, or says why not. */
 export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
+  correction: { final: 'jawaban_bpjs' },
   ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
   async write(act, cases) {
     for (const [kode_kabkota, own] of Map.groupBy(cases, ({ perkara }) => perkara.kode_kabkota)) {
@@ -53,6 +54,7 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
  * gives with the file, if it does. Answers that are recorded already change nothing. Problem masukan.tidak_sah.
  */
 export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
+  correction: { final: 'jawaban_bpjs' },
   dengan: 'bpjs',
   oleh: ['verifikator', 'kepala_opd', 'admin_kabkota'],
   fields: {

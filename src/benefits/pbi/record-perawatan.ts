@@ -15,6 +15,7 @@ const MOST_DAYS = 366
  * not asked. Problems: individu.tidak_ada, masukan.tidak_sah.
  */
 export const recordPerawatan = defineOfficeAct('peserta', 'recordPerawatan', {
+  correction: { final: 'berakhir_sendiri' },
   oleh: ['petugas_faskes', 'operator_desa', 'verifikator'],
   fields: { individu_id: WHO.individu_id, nik: WHO.nik, dirawat_sampai: Tanggal },
   async run(act, { peristiwa_id: perawatan_id, dirawat_sampai: sampai, ...who }) {

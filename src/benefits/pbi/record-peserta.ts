@@ -23,6 +23,7 @@ const FIELD = 'peserta_bpjs'
  * counted. Problem masukan.tidak_sah.
  */
 export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
+  correction: { by: 'pbi/proposePenghapusan' },
   oleh: ['verifikator', 'kepala_opd'],
   fields: {
     kode_kabkota: KodeKabkota,

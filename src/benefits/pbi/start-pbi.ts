@@ -12,6 +12,7 @@ import { findInsured } from './tempat.ts'
  * pbi.sudah_ada when a case about this person is open.
  */
 export const startPbi = defineAct(pbi, 'startPbi', {
+  correction: { by: 'withdrawPbi' },
   ke: { calon: {} },
   fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]) },
   hands: Hands,

@@ -16,6 +16,7 @@ import { findInsured } from './tempat.ts'
  * individu.tidak_ada; pbi.meninggal; pbi.masih_aktif; pbi.sudah_ada; catatan.peka.
  */
 export const startReaktivasi = defineAct(pbi, 'startReaktivasi', {
+  correction: { by: 'withdrawPbi' },
   ke: { reaktivasi_diusulkan: {} },
   fields: { ...WHO, keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata },
   hands: Hands,

@@ -17,6 +17,7 @@ const WHO = { individu_id: Type.Optional(Uuid) }
  * person and their consent.
  */
 export const sendPelayanan = defineAct(pelayanan, 'sendPelayanan', {
+  correction: { by: 'answerPelayanan' },
   ke: { dirujuk: {} },
   fields: { penyedia_id: Uuid, ...WHO, dipastikan: Kata },
   refer: (_perkara, { penyedia_id }) => penyedia_id,
@@ -35,11 +36,13 @@ export const sendPelayanan = defineAct(pelayanan, 'sendPelayanan', {
 
 /** The provider's answer: it will help; or it can't, or stays silent, and the office looks further. */
 export const answerPelayanan = defineAct(pelayanan, 'answerPelayanan', {
+  correction: 'takeBack',
   ke: { disanggupi: { kata: Kata }, ditindaklanjuti: { kata: Kata } },
 })
 
 /** The service was given. `kata` says what, and when. */
 export const finishPelayanan = defineAct(pelayanan, 'finishPelayanan', {
+  correction: { by: 'reopenPelayanan' },
   ke: { diberikan: { kata: Kata } },
   fields: WHO,
   check: requireChosen,
@@ -50,17 +53,20 @@ export const finishPelayanan = defineAct(pelayanan, 'finishPelayanan', {
 
 /** The provider was asked again, and the person reads what it said. The due date stays. */
 export const remindPenyedia = defineAct(pelayanan, 'remindPenyedia', {
+  correction: 'takeBack',
   ke: { dirujuk: { kata: Kata }, disanggupi: { kata: Kata } },
   aside: true,
 })
 
 /** Nobody can give the service. `kata` says why, and where else to go. */
 export const closePelayanan = defineAct(pelayanan, 'closePelayanan', {
+  correction: 'takeBack',
   ke: { tidak_terlayani: { kata: Kata } },
 })
 
 /** The person says that what was recorded as given has not reached them. */
 export const reopenPelayanan = defineAct(pelayanan, 'reopenPelayanan', {
+  correction: 'takeBack',
   ke: { ditindaklanjuti: {} },
   fields: { isi: Kata },
   aside: true,
@@ -71,12 +77,16 @@ export const reopenPelayanan = defineAct(pelayanan, 'reopenPelayanan', {
 
 /** Withdraws the consent. Where a provider has the data, the case stays open until it was told. */
 export const withdrawPelayanan = defineAct(pelayanan, 'withdrawPelayanan', {
+  correction: { by: 'askPelayanan' },
   ke: { ditarik: {}, dicabut: {} },
   aside: true,
 })
 
 /** Every provider that got the request was told to stop, and to erase what it got. */
-export const tellPenyedia = defineAct(pelayanan, 'tellPenyedia', { ke: { ditutup: {} } })
+export const tellPenyedia = defineAct(pelayanan, 'tellPenyedia', {
+  correction: 'takeBack',
+  ke: { ditutup: {} },
+})
 
 /** An officer may choose only somebody of this regency whom they may open. */
 async function requireChosen(act: Act, { perkara, input }: Case): Promise<void> {

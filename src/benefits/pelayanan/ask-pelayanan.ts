@@ -66,6 +66,7 @@ export const submitPelayanan = defineAct(pelayanan, 'submitPelayanan', {
 
 /** An officer asks for somebody of the register, who gets the ticket. Problem individu.tidak_ada. */
 export const askPelayanan = defineAct(pelayanan, 'askPelayanan', {
+  correction: { by: 'withdrawPelayanan' },
   ke: { diajukan: {} },
   fields: { individu_id: Uuid, ...ASKED, cara_setuju: Type.Enum(['lisan', 'tertulis', 'wali']) },
   hands: Ticket,

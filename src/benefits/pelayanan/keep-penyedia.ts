@@ -28,6 +28,7 @@ const ENTRY = {
 
 /** Adds a service to the directory of the officer's regency. */
 export const addPenyedia = defineOfficeAct('penyedia', 'addPenyedia', {
+  correction: { by: 'endPenyedia' },
   oleh: KEEPERS,
   fields: ENTRY,
   hands: Type.Object({ penyedia_id: Uuid }),
@@ -40,6 +41,7 @@ export const addPenyedia = defineOfficeAct('penyedia', 'addPenyedia', {
 
 /** Corrects an entry, or offers an ended one again. Its kind stays, because people have consented by it. */
 export const changePenyedia = defineOfficeAct('penyedia', 'changePenyedia', {
+  correction: 'again',
   oleh: KEEPERS,
   isFromRow: true,
   fields: { layanan_id: Uuid, ...Type.Omit(Type.Object(ENTRY), ['jenis_pelayanan']).properties },
@@ -51,6 +53,7 @@ export const changePenyedia = defineOfficeAct('penyedia', 'changePenyedia', {
 
 /** Takes a service off the citizens' form. Referrals that it has stay open. */
 export const endPenyedia = defineOfficeAct('penyedia', 'endPenyedia', {
+  correction: { by: 'changePenyedia' },
   oleh: KEEPERS,
   isFromRow: true,
   fields: { layanan_id: Uuid },

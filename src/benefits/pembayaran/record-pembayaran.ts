@@ -32,6 +32,7 @@ const PERSONAL: ReadonlySet<string> = new Set(
  * when the file is sent again. Problem masukan.tidak_sah.
  */
 export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
+  correction: { final: 'keterangan' },
   oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
   fields: { [FILE_FIELD]: FileField(TABLE_FILES) },
   hands: Type.Object({

@@ -20,6 +20,7 @@ const LISTED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
  * it happened. The file itself is made when it is downloaded. Problem masukan.tidak_sah when no list is decided there.
  */
 export const takePenerima = defineOfficeAct('penerima', 'takePenerima', {
+  correction: { final: 'dibuka' },
   oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
   fields: {
     program: Type.Enum(LISTED),

@@ -20,6 +20,7 @@ const ENOUGH = 12
  * each receiver. Problem masukan.tidak_sah when the piece is too small.
  */
 export const traceDaftar = defineOfficeAct('penerima', 'traceDaftar', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['dpo', 'pusdatin'],
   fields: { potongan: Type.String({ minLength: 1, maxLength: 100_000 }) },
   hands: Type.Object({ penerima_daftar: Type.String() }),

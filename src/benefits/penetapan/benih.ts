@@ -23,6 +23,7 @@ const fields = { periode: Periode, benih: Type.String({ minLength: 8, maxLength:
 
 /** Commits to the seed of a month's decision before anybody can know its effect: only its hash is stored. */
 export const promiseBenih = defineOfficeAct('benih', 'promiseBenih', {
+  correction: { final: 'undian' },
   oleh: ['pusdatin'],
   fields,
   run: (act, { periode, benih }) => promiseSeed(act, { tujuan: 'penetapan', periode, benih }),
@@ -30,6 +31,7 @@ export const promiseBenih = defineOfficeAct('benih', 'promiseBenih', {
 
 /** Publishes the committed seed, so that everybody can repeat the draw. */
 export const openBenih = defineOfficeAct('benih', 'openBenih', {
+  correction: { final: 'undian' },
   oleh: ['pusdatin'],
   fields,
   run: (act, { periode, benih }) => openSeed(act, { tujuan: 'penetapan', periode, benih }),

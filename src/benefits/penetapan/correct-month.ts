@@ -30,6 +30,7 @@ const MOST = 9
  * Problems: masukan.tidak_sah, penetapan.bulan_lewat, penetapan.masih_ditulis, penetapan.sudah_ada.
  */
 export const correctMonth = defineOfficeAct('penetapan', 'correctMonth', {
+  correction: 'again',
   oleh: ['menteri'],
   kedua: 'pusdatin',
   fields: {

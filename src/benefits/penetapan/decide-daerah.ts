@@ -18,6 +18,7 @@ import { getDaerah, requireProgram, seedOf } from './propose-daerah.ts'
  * penetapan.sudah_ada, penetapan.masih_ditulis.
  */
 export const decideDaerah = defineOfficeAct('daerah', 'decideDaerah', {
+  correction: { by: 'proposeDaerah' },
   oleh: ['penandatangan'],
   isFromRow: true,
   fields: { usul_daerah_id: Uuid, dasar: Dasar },
@@ -30,6 +31,7 @@ export const decideDaerah = defineOfficeAct('daerah', 'decideDaerah', {
 
 /** The same, from the decree of a regent who does not sign in. */
 export const recordDaerah = defineRecordedAct('daerah', 'recordDaerah', {
+  correction: { by: 'proposeDaerah' },
   pihak: 'bupati',
   isFromRow: true,
   fields: { usul_daerah_id: Uuid },

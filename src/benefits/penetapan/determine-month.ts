@@ -20,6 +20,7 @@ import { enqueuePreview } from './preview-month.ts'
  * penetapan.berkas_hilang, benih.belum_dibuka.
  */
 export const determineMonth = defineOfficeAct('penetapan', 'determineMonth', {
+  correction: { by: 'correctMonth' },
   oleh: ['menteri'],
   kedua: 'pusdatin',
   fields: { periode: Periode, dasar: Dasar },

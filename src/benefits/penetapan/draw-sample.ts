@@ -20,6 +20,7 @@ export const drawSample = defineAct(usulan, 'drawSample', { ke: { qa: {}, lolos:
  * The findings of the university, which does not see those of the officers: the case continues, or is visited again.
  */
 export const recordQa = defineAct(usulan, 'recordQa', {
+  correction: { final: 'mutu' },
   ke: { lolos: {}, perlu_verifikasi_ulang: {} },
   fields: { kriteria: Type.Optional(Kriteria), bukti: Catatan },
   async write(act, cases) {

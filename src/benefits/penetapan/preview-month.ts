@@ -12,6 +12,7 @@ export const PREVIEW_JOB = 'penetapan.pratinjau'
 
 /** Starts a preview of a month's decision. Decides nothing. */
 export const previewMonth = defineOfficeAct('penetapan', 'previewMonth', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['pusdatin', 'menteri'],
   fields: { periode: Periode },
   run: (act, { periode }) => enqueuePreview(act, periode),

@@ -24,6 +24,7 @@ const MOST = 9
  * penetapan.bulan_lewat, penetapan.masih_ditulis, penetapan.sudah_ada, daerah.sudah_diusulkan, daerah.tanpa_kuota.
  */
 export const proposeDaerah = defineOfficeAct('daerah', 'proposeDaerah', {
+  correction: { final: 'usul_daerah' },
   oleh: ['kepala_opd'],
   fields: {
     kode_program: CHANGE_FIELDS.kode_program,
@@ -48,6 +49,7 @@ export const proposeDaerah = defineOfficeAct('daerah', 'proposeDaerah', {
 
 /** Counts again what a proposed list would change. Decides nothing. */
 export const previewDaerah = defineOfficeAct('daerah', 'previewDaerah', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['kepala_opd', 'penandatangan'],
   isFromRow: true,
   fields: { usul_daerah_id: Uuid },
@@ -56,6 +58,7 @@ export const previewDaerah = defineOfficeAct('daerah', 'previewDaerah', {
 
 /** Lets a written list be computed again from the facts that were kept with it. Problem penetapan.belum_ada. */
 export const repeatDaerah = defineOfficeAct('daerah', 'repeatDaerah', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['kepala_opd', 'penandatangan'],
   isFromRow: true,
   fields: { usul_daerah_id: Uuid },

@@ -26,6 +26,7 @@ const PLACES = {
  * request that is granted with it. Problems: masukan.tidak_sah, permintaan.tidak_ada.
  */
 export const recordKuota = defineOfficeAct('kuota', 'recordKuota', {
+  correction: 'again',
   oleh: ['pusdatin'],
   fields: { ...PLACES, dasar: Dasar, permintaan_id: Type.Optional(Uuid) },
   async run(act, { permintaan_id, ...input }) {
@@ -37,6 +38,7 @@ export const recordKuota = defineOfficeAct('kuota', 'recordKuota', {
 
 /** The same from the decree of a ministry that is not on this installation. Problem masukan.tidak_sah. */
 export const recordKuotaDecree = defineRecordedAct('kuota', 'recordKuotaDecree', {
+  correction: 'again',
   pihak: 'kementerian',
   fields: PLACES,
   check: checkMonth,

@@ -28,6 +28,7 @@ const Which = { periode: PeriodeDaftar, kode_kabkota: KodeKabkota }
  * them. Changes nothing. Problem: penetapan.belum_ada.
  */
 export const repeatList = defineOfficeAct('penetapan', 'repeatList', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['pusdatin', 'menteri'],
   fields: Which,
   async run(act, { periode, kode_kabkota }) {

@@ -10,6 +10,7 @@ import { lockCases, lockPengesahan, requireStatus, updatePengesahan } from './pe
  * Problems: pengesahan.tidak_ada, pengesahan.tidak_beku.
  */
 export const dissolveBatch = defineOfficeAct('pengesahan', 'dissolveBatch', {
+  correction: { by: 'freezeBatch' },
   oleh: ['kepala_opd'],
   fields: { pengesahan_id: Uuid },
   async run(act, { pengesahan_id }) {

@@ -27,6 +27,7 @@ const DAYS = {
  * `permintaan_id`: the regency's request that is granted with it. Problems masukan.tidak_sah, permintaan.tidak_ada.
  */
 export const extendWindow = defineOfficeAct('perpanjangan', 'extendWindow', {
+  correction: { final: 'berakhir_sendiri' },
   oleh: ['pusdatin'],
   fields: {
     nomor_surat: Dasar,
@@ -43,6 +44,7 @@ export const extendWindow = defineOfficeAct('perpanjangan', 'extendWindow', {
 
 /** The same for one regency, from the decree of a ministry that is not on this installation. Problem masukan.tidak_sah. */
 export const recordWindowDecree = defineRecordedAct('perpanjangan', 'recordWindowDecree', {
+  correction: { final: 'berakhir_sendiri' },
   pihak: 'kementerian',
   fields: { ...DAYS, kode_kabkota: KodeKabkota },
   async check(act, input) {

@@ -35,6 +35,7 @@ const Frozen = Type.Object({
  * batch).
  */
 export const freezeBatch = defineOfficeAct('pengesahan', 'freezeBatch', {
+  correction: { by: 'dissolveBatch' },
   oleh: ['kepala_opd', 'sistem'],
   fields: {
     kode_kabkota: KodeKabkota,

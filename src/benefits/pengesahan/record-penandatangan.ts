@@ -17,6 +17,7 @@ import { keyHashOf } from './signature-fault.ts'
  * pengesahan.sertifikat_oleh_admin.
  */
 export const recordPenandatangan = defineOfficeAct('penandatangan', 'recordPenandatangan', {
+  correction: { by: 'endPenandatangan' },
   oleh: ['admin_kabkota', 'kepala_opd'],
   fields: {
     kode_kabkota: KodeKabkota,
@@ -57,6 +58,7 @@ async function readCertificate(act: Act, berkas: string): Promise<X509Certificat
 
 /** Ends a signatory's term: `sampai` is the first day on which they may not sign. */
 export const endPenandatangan = defineOfficeAct('penandatangan', 'endPenandatangan', {
+  correction: { by: 'recordPenandatangan' },
   oleh: ['admin_kabkota', 'kepala_opd'],
   fields: { penandatangan_id: Uuid, sampai: Tanggal, dasar: Dasar },
   async run(act, { penandatangan_id, sampai, dasar }) {

@@ -15,6 +15,7 @@ import type { Choice } from '../../core/perkara/look.ts'
  * penyerahan.petugas_salah.
  */
 export const assignPenyerahan = defineOfficeAct('penyerahan', 'assignPenyerahan', {
+  correction: 'again',
   pihak: 'kementerian',
   oleh: ['kepala_opd'],
   fields: { kode_kabkota: KodeKabkota, penyerah_id: Type.Optional(Uuid) },

@@ -18,6 +18,7 @@ import { findPenyerahan, isDue } from './penyerahan-store.ts'
  * penyerahan.kosong.
  */
 export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyerahan', {
+  correction: { final: 'disiapkan' },
   pihak: 'kementerian',
   oleh: ['kepala_opd', 'verifikator'],
   isFromRow: true,

@@ -24,6 +24,7 @@ const FIELDS = {
  * masukan.tidak_sah.
  */
 export const recordIzin = defineOfficeAct('izin', 'recordIzin', {
+  correction: 'again',
   pihak: 'kementerian',
   oleh: ['verifikator', 'kepala_opd'],
   isFromRow: true,

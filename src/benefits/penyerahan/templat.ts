@@ -35,6 +35,7 @@ const ABOUT = { kode_kabkota: KodeKabkota, kegiatan: Type.Enum(KEGIATAN_PENGESAH
 
 /** Reads the names of the columns from the ministry's empty template. Problems: penyerahan.templat_salah, penyerahan.bukan_penyerah. */
 export const uploadTemplat = defineOfficeAct('penyerahan', 'uploadTemplat', {
+  correction: 'again',
   pihak: 'kementerian',
   oleh: ['kepala_opd', 'verifikator'],
   fields: { ...ABOUT, berkas_templat: FileField(TABLE_FILES) },
@@ -47,6 +48,7 @@ export const uploadTemplat = defineOfficeAct('penyerahan', 'uploadTemplat', {
 
 /** An officer says once what goes into each column of the template. Problems: masukan.tidak_sah, penyerahan.bukan_penyerah. */
 export const mapTemplat = defineOfficeAct('penyerahan', 'mapTemplat', {
+  correction: 'again',
   pihak: 'kementerian',
   oleh: ['kepala_opd', 'verifikator'],
   isFromRow: true,

@@ -19,6 +19,7 @@ import { simulate } from './simulate.ts'
  * it could count. Nothing is decided. Problem masukan.tidak_sah.
  */
 export const openRancangan = defineOfficeAct('program', 'openRancangan', {
+  correction: { final: 'diumumkan' },
   oleh: ['pusdatin', 'kepala_opd'],
   fields: {
     ...CHANGE_FIELDS,

@@ -13,6 +13,7 @@ import { type Change, CHANGE_FIELDS, requireChange } from './publish-program.ts'
  * their numbers. Problem masukan.tidak_sah.
  */
 export const publishDaerah = defineOfficeAct('daerah', 'publishDaerah', {
+  correction: 'again',
   oleh: ['penandatangan'],
   kedua: 'kepala_opd',
   dengan: 'bupati',
@@ -26,6 +27,7 @@ export const publishDaerah = defineOfficeAct('daerah', 'publishDaerah', {
 
 /** The same, from the decree of a regent who does not sign in. */
 export const recordAngkaDaerah = defineRecordedAct('daerah', 'recordAngkaDaerah', {
+  correction: 'again',
   pihak: 'bupati',
   isFromRow: true,
   fields: CHANGE_FIELDS,

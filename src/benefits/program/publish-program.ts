@@ -36,6 +36,7 @@ export const CHANGE_FIELDS = {
  * them (src/benefits/penetapan/correct-month.ts). `angka_baru`: one number a line, `name: 5`. Problem masukan.tidak_sah.
  */
 export const publishProgram = defineOfficeAct('program', 'publishProgram', {
+  correction: 'again',
   oleh: ['menteri'],
   kedua: 'pusdatin',
   fields: { ...CHANGE_FIELDS, dasar: Dasar },

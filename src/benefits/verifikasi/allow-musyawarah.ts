@@ -19,6 +19,7 @@ const FIELDS = {
  * still shows that the quorum was missing.
  */
 export const allowMusyawarah = defineOfficeAct('musyawarah', 'allowMusyawarah', {
+  correction: { final: 'izin_musyawarah' },
   oleh: ['camat'],
   dengan: 'camat',
   fields: FIELDS,
@@ -27,6 +28,7 @@ export const allowMusyawarah = defineOfficeAct('musyawarah', 'allowMusyawarah', 
 
 /** The same, recorded from the note of a camat who is not on the installation. */
 export const recordIzinMusyawarah = defineRecordedAct('musyawarah', 'recordIzinMusyawarah', {
+  correction: { final: 'izin_musyawarah' },
   pihak: 'camat',
   fields: FIELDS,
   async check(act, { musyawarah_id }) {

@@ -14,6 +14,7 @@ import { findVisitVillages } from './visit-villages.ts'
  * organises the work: every field officer of the regency may still visit.
  */
 export const assignVisits = defineOfficeAct('kunjungan', 'assignVisits', {
+  correction: 'again',
   oleh: ['verifikator', 'kepala_opd'],
   fields: {
     pengunjung_id: Uuid,

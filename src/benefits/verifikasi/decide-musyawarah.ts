@@ -13,6 +13,7 @@ import { Alasan } from './verifikasi.ts'
  * allowed the list to continue).
  */
 export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
+  correction: 'takeBack',
   fields: { musyawarah_id: Uuid },
   ke: {
     daftar_akhir: { tidak_setuju: Type.Optional(DissentList) },

@@ -10,6 +10,7 @@ import { insertVerifikasi } from './verifikasi-store.ts'
  * still waits for a visit, and the person gets a notice about the attempt.
  */
 export const missVisit = defineAct(usulan, 'missVisit', {
+  correction: 'takeBack',
   ke: { daftar_akhir: {}, diajukan: {}, perlu_verifikasi_ulang: {} },
   fields: { kunjungan: KunjunganList, bukti: Type.Optional(Catatan) },
   aside: true,

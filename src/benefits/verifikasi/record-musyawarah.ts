@@ -22,6 +22,7 @@ const Attendance = Type.Object({
  * as such. Problem masukan.tidak_sah: the date is in the future, or a required group is missing.
  */
 export const recordMusyawarah = defineOfficeAct('musyawarah', 'recordMusyawarah', {
+  correction: { final: 'musyawarah' },
   oleh: ['operator_desa'],
   fields: {
     kode_desa: KodeDesa,

@@ -36,6 +36,7 @@ export const Kriteria = Type.Object({
  * usulan.kunjungan_kurang (not found after too few attempts: missVisit records each attempt until then).
  */
 export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapangan', {
+  correction: { final: 'kunjungan' },
   ke: { terverifikasi_lapangan: {} },
   fields: {
     hasil: Type.Enum(['ditemui', 'tidak_ditemukan']),

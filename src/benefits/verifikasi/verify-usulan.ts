@@ -15,6 +15,7 @@ import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
  * the person is told. Problem usulan.kunjungan_kurang: "not found" without two visits and another attempt.
  */
 export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
+  correction: 'takeBack',
   ke: {
     layak: { bukti: Type.Optional(Catatan) },
     usul_tidak_layak: Refusal,
@@ -36,6 +37,7 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
  * The second officer (kepala_opd) confirms a refusal, and only then is the person told; or the case is checked again.
  */
 export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
+  correction: 'takeBack',
   ke: { tidak_layak: Refusal, perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) } },
   check: requireSearch,
   write: (act, cases) => insertVerifikasi(act, usulan, 'penegasan', cases),

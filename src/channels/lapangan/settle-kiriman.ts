@@ -29,6 +29,7 @@ type Putusan = (typeof PUTUSAN)[number]
  * kiriman.sudah_selesai, kiriman.putusan_salah, perkara.orang_sama.
  */
 export const settleKiriman = defineOfficeAct('kiriman', 'settleKiriman', {
+  correction: { final: 'kiriman' },
   oleh: SETTLERS,
   isFromRow: true,
   fields: { terima_id: Uuid, putusan_kiriman: Type.Enum([...PUTUSAN]), kata: Kata },

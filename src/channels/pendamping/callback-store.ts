@@ -82,6 +82,7 @@ export const CALL_WAYS = ['telepon', 'kunjungan'] as const
  * change: an officer follows up a contradiction. Problem panggilan.tidak_ada.
  */
 export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
+  correction: { final: 'tugas' },
   oleh: [PERAN_PANGGILAN],
   fields: { perkara_id: Uuid, cara: Type.Enum([...CALL_WAYS]), hasil: Type.Enum([...CALL_RESULTS]) },
   async run(act, { perkara_id, cara, hasil }) {

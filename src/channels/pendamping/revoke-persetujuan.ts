@@ -29,6 +29,7 @@ export async function revokePersetujuan(
 
 /** The same through an officer: at the counter, by telephone, letter or SMS. */
 export const revokeConsent = defineOfficeAct('persetujuan', 'revokeConsent', {
+  correction: { final: 'persetujuan' },
   oleh: ['operator_desa', 'verifikator'],
   fields: { perkara_id: Uuid, lewat: Type.Enum([...CHANNELS]) },
   hands: Type.Object({ tiket: Type.String(), pin: Type.String() }),

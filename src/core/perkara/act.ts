@@ -7,6 +7,7 @@ import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
+import type { CaseCorrection, Correction } from './correction.ts'
 import type { Section } from './look.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
 import { readOffice, renameFields } from './read-input.ts'
@@ -78,6 +79,8 @@ export interface AnyAct {
   /** Fields for each case, by outcome. The step table defines the outcomes. */
   readonly ke: Readonly<Record<string, TProperties>>
   readonly hands?: TSchema
+  /** Every act that an officer takes through a door of its own has one; `test/flow/corrections.test.ts` checks it. */
+  readonly correction?: CaseCorrection
   /** The size of the largest file that it takes, where that is more than a scanned letter's. */
   readonly fileBytes?: number
   /** Officers with a passkey sign it. */
@@ -124,7 +127,7 @@ export function defineAct<
   tindakan: T,
   spec: { ke: O; fields?: F; bulk?: readonly (keyof O & string)[]; hands?: R } & Pick<
     CaseAct,
-    'through' | 'aside' | 'kabar' | 'audit'
+    'through' | 'aside' | 'kabar' | 'audit' | 'correction'
   > &
     Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
 ) {
@@ -200,6 +203,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   spec: Parties & {
     oleh: readonly [Peran, ...Peran[]]
     kedua?: Peran
+    correction?: Exclude<Correction, 'takeBack'>
     isFromRow?: true
     fileBytes?: number
     fields: F

@@ -7,6 +7,7 @@ import type { Pihak } from '../../platform/db/pihak.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct, type OfficeInput, type Proposer } from './act.ts'
+import type { Correction } from './correction.ts'
 import { Dasar, FileField, Tanggal } from './fields.ts'
 import type { Section } from './look.ts'
 import { todayOf } from '../periode/local-day.ts'
@@ -30,6 +31,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
   tindakan: string,
   spec: {
     pihak: Pihak
+    correction?: Exclude<Correction, 'takeBack'>
     fields: F
     hands?: R
     isFromRow?: true

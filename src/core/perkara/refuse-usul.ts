@@ -16,6 +16,7 @@ export function refuseUsulOf(acts: readonly AnyAct[]) {
   const roles = new Set(pairs.flatMap(({ oleh, kedua }) => (kedua ? [...oleh, kedua] : [])))
   const [first = 'pusdatin', ...others] = roles
   return defineOfficeAct('usul_tindakan', 'refuseUsul', {
+    correction: { final: 'ditolak' },
     oleh: [first, ...others] satisfies [Peran, ...Peran[]],
     isFromRow: true,
     fields: { usul_id: Uuid, sebab_penolakan: Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' }) },

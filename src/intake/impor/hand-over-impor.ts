@@ -14,6 +14,7 @@ import { findImpor, findOpenImpor, isOpen } from './store/impor-store.ts'
  * petugas.pengganti_salah.
  */
 export const handOverImpor = defineOfficeAct('impor', 'handOverImpor', {
+  correction: 'again',
   oleh: ['admin_kabkota'],
   fields: { impor_id: Uuid, penerus_id: Uuid },
   async run(act, { impor_id, penerus_id }) {

@@ -17,6 +17,7 @@ import { idRange, MOST_ROWS } from './store/row-ids.ts'
  * impor.belum_diperiksa, impor.sudah_berjalan.
  */
 export const takeBackImpor = defineOfficeAct('impor', 'takeBackImpor', {
+  correction: { final: 'impor' },
   oleh: ['operator_desa'],
   fields: { impor_id: Uuid },
   hands: Type.Object({ ditarik: Type.Integer() }),

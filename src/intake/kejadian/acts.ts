@@ -15,6 +15,7 @@ import { kejadian } from './steps.ts'
  * masukan.tidak_sah: a last day that is over.
  */
 export const openKejadian = defineAct(kejadian, 'openKejadian', {
+  correction: { by: 'closePendataan' },
   ke: { pendataan: {} },
   fields: {
     kode_kabkota: KodeKabkota,
@@ -41,6 +42,7 @@ export const openKejadian = defineAct(kejadian, 'openKejadian', {
 
 /** Everybody is on the list; it holds until the day of the decree. */
 export const closePendataan = defineAct(kejadian, 'closePendataan', {
+  correction: { by: 'reopenPendataan' },
   ke: { berlaku: {} },
   write: (act, cases) =>
     setOpen(
@@ -52,6 +54,7 @@ export const closePendataan = defineAct(kejadian, 'closePendataan', {
 
 /** Somebody was missed, or a new decree prolongs the event. */
 export const reopenPendataan = defineAct(kejadian, 'reopenPendataan', {
+  correction: { by: 'closePendataan' },
   ke: { pendataan: {} },
   aside: true,
   fields: { dasar: Type.Optional(Dasar), berlaku_sampai: Type.Optional(Tanggal) },

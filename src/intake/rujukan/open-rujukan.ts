@@ -21,6 +21,7 @@ export const USABLE: readonly string[] = ['belum_dicek', 'padan', 'padan_sebagia
  * rujukan.sudah_ada.
  */
 export const openRujukan = defineAct(rujukan, 'openRujukan', {
+  correction: { by: 'closeRujukan' },
   ke: { dibuka: {} },
   fields: {
     individu_id: Uuid,

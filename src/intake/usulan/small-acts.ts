@@ -2,19 +2,21 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
 import { Type } from 'typebox'
-import { usulan } from './steps.ts'
+import { BEFORE_FREEZE, usulan } from './steps.ts'
 
 /**
  * Asks the maker for missing information. If there is no answer, the case only becomes late; it is never rejected for
  * that.
  */
 export const requestCompletion = defineAct(usulan, 'requestCompletion', {
+  correction: 'takeBack',
   ke: { perlu_dilengkapi: { kata: Kata } },
   aside: true,
 })
 
 /** The missing information was given: the case returns to its previous status. */
 export const completeUsulan = defineAct(usulan, 'completeUsulan', {
+  correction: 'takeBack',
   ke: { diajukan: {}, daftar_awal: {}, daftar_akhir: {}, terverifikasi_lapangan: {} },
   fields: { jawaban: Type.Optional(Catatan) },
   follow: ({ asal }) => asal,
@@ -27,19 +29,28 @@ export const completeUsulan = defineAct(usulan, 'completeUsulan', {
 })
 
 /** Puts proposals on the village's first list. */
-export const listUsulan = defineAct(usulan, 'listUsulan', { ke: { daftar_awal: {} }, bulk: ['daftar_awal'] })
+export const listUsulan = defineAct(usulan, 'listUsulan', {
+  correction: 'takeBack',
+  ke: { daftar_awal: {} },
+  bulk: ['daftar_awal'],
+})
 
 /**
  * The maker withdraws the proposal. After the regent's letter, a verifikator must first confirm the withdrawal by a
  * call or a visit, so that nobody can withdraw another person's proposal.
  */
-export const withdrawUsulan = defineAct(usulan, 'withdrawUsulan', { ke: { ditarik: {} }, aside: true })
+export const withdrawUsulan = defineAct(usulan, 'withdrawUsulan', {
+  correction: ({ dari }) => (BEFORE_FREEZE.includes(dari) ? 'takeBack' : { final: 'dari_daftar' }),
+  ke: { ditarik: {} },
+  aside: true,
+})
 
 /**
  * Two officers decide that this proposal and an older one are about the same person. The older one continues, and
  * both tickets stay valid.
  */
 export const mergeUsulan = defineAct(usulan, 'mergeUsulan', {
+  correction: ({ dari }) => (BEFORE_FREEZE.includes(dari) ? 'takeBack' : { final: 'dari_daftar' }),
   ke: { duplikat: {} },
   aside: true,
   refer: ({ rinci }) => rinci.kembaran,

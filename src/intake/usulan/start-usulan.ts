@@ -23,6 +23,7 @@ const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
  * a new person, and linkage later looks for duplicates. The ticket belongs to the proposed person.
  */
 export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
+  correction: { by: 'usulan/withdrawUsulan' },
   oleh: ['operator_desa'],
   fields: {
     kode_desa: KodeDesa,

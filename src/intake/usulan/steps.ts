@@ -11,10 +11,12 @@ const GRANTERS = { kepala_opd: 'pemutus' } as const
 const SISTEM = { sistem: 'sistem' } as const
 const VERIFIKATOR = { verifikator: 'verifikator' } as const
 const DAERAH = ['desa', 'langsung', 'khusus'] as const
-const BEFORE_DISAHKAN = [
+/** The statuses of a proposal that stands on no list for the regent yet. */
+export const BEFORE_FREEZE: readonly string[] = [
   ...['diajukan', 'perlu_dilengkapi', 'daftar_awal', 'daftar_akhir', 'terverifikasi_lapangan'],
-  ...['usul_tidak_layak', 'perlu_verifikasi_ulang', 'layak', 'menunggu_pengesahan'],
-] as const
+  ...['usul_tidak_layak', 'perlu_verifikasi_ulang', 'layak'],
+]
+const BEFORE_DISAHKAN = [...BEFORE_FREEZE, 'menunggu_pengesahan']
 /** From where a proposal for a regency's own programme turns to the regent's list. All but the first: made before the regency took it over. */
 export const BEFORE_DAERAH = ['layak', 'disahkan', 'dikirim', 'padan', 'lolos'] as const
 /** The system carries out the decision of a regent who has signed in; that of one who has not is recorded. */

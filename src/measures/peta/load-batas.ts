@@ -28,6 +28,7 @@ export interface ReadBatas extends Omit<Matched, 'shapes'> {
 
 /** Loads the boundaries of the officer's regions from a file. Problems: those of `readBatas`. */
 export const loadBatas = defineOfficeAct('batas_wilayah', 'loadBatas', {
+  correction: 'again',
   oleh: LOADERS,
   fields: {
     berkas_batas: FileField(SHAPE_TYPE),

@@ -14,6 +14,7 @@ const textOf = (maxLength: number) => Type.String({ maxLength, pattern: '^\\s*[^
 
 /** Asks every regency of the officer's region to carry out a policy by a day. */
 export const announceKebijakan = defineOfficeAct('papan', 'announceKebijakan', {
+  correction: { final: 'diumumkan' },
   oleh: BOARD_KEEPERS,
   fields: {
     nomor_surat_kebijakan: NomorKebijakan,

@@ -8,6 +8,7 @@ import { insertLaporan, listKebijakan, listLaporan, regencyOf } from './laporan-
 
 /** How much each of the six obstacles is in the regency's way. */
 export const recordHambatan = defineOfficeAct('papan', 'recordHambatan', {
+  correction: 'again',
   oleh: PLANNERS,
   fields: Hambatan.properties,
   run(act, { peristiwa_id, ...isi }) {
@@ -18,6 +19,7 @@ export const recordHambatan = defineOfficeAct('papan', 'recordHambatan', {
 
 /** A policy is carried out, or what blocks it. A regency on its own knows the policy from a letter, and types its number. */
 export const reportKebijakan = defineOfficeAct('papan', 'reportKebijakan', {
+  correction: 'again',
   oleh: PLANNERS,
   fields: Pelaksanaan.properties,
   async run(act, { peristiwa_id, ...isi }) {

@@ -9,6 +9,7 @@ import { recordLaporan } from './record-laporan.ts'
 
 /** Replaces all that the office has changed in its plan. */
 export const recordRencana = defineOfficeAct('rencana', 'recordRencana', {
+  correction: 'again',
   oleh: PLANNERS,
   fields: RencanaInput.properties,
   async run(act, { peristiwa_id: rencana_id, ...isi }) {
@@ -26,6 +27,7 @@ export const recordRencana = defineOfficeAct('rencana', 'recordRencana', {
 
 /** Replaces a year's budget, spending, officers and devices. The board reads them too. */
 export const recordSarana = defineOfficeAct('rencana', 'recordSarana', {
+  correction: 'again',
   oleh: PLANNERS,
   fields: Sarana.properties,
   run: (act, { peristiwa_id, ...isi }) => recordLaporan(act, peristiwa_id, { hal: 'sarana', isi }),

@@ -20,6 +20,7 @@ const AHEAD_MS = 3_600_000
  * later ones must be newer and come from the same installation, unless the officer says that it has changed.
  */
 export const takeLaporan = defineOfficeAct('papan', 'takeLaporan', {
+  correction: 'again',
   oleh: BOARD_KEEPERS,
   fields: { berkas_laporan: FileField('application/json'), pemasangan_baru: Type.Optional(Type.Boolean()) },
   hands: Type.Object({

@@ -18,6 +18,7 @@ import { auditSurvei, coversKabkota, PENELITI, seedOf } from './survei-store.ts'
  * changed afterwards. Problems: sesi.di_luar_wilayah, masukan.tidak_sah.
  */
 export const announceSurvei = defineOfficeAct('survei', 'announceSurvei', {
+  correction: { final: 'diumumkan' },
   oleh: PENELITI,
   fields: {
     kode_kabkota: KodeKabkota,

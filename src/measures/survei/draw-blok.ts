@@ -17,6 +17,7 @@ const MOST_LETTERS = 100
 
 /** Stores all areas of the regency, in place of an earlier frame. Problems: masukan.tidak_sah, survei.sudah_diundi. */
 export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
+  correction: 'again',
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, [FIELD]: Upload },
@@ -36,6 +37,7 @@ export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
 
 /** Draws the areas, once. Problems: survei.tanpa_kerangka, survei.sudah_diundi, masukan.tidak_sah. */
 export const drawBlok = defineOfficeAct('survei', 'drawBlok', {
+  correction: { final: 'undian' },
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, jumlah_blok: Type.Integer({ minimum: 1, maximum: MOST_BLOK }) },

@@ -18,6 +18,7 @@ import { createOffers } from './tawaran.ts'
  * survei.belum_lengkap, survei.belum_ditelaah, survei.tanpa_penerima.
  */
 export const publishSurvei = defineOfficeAct('survei', 'publishSurvei', {
+  correction: { final: 'diumumkan' },
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid },

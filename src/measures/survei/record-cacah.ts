@@ -40,6 +40,7 @@ interface Listed extends Address {
  * that another family has is refused. Problems: masukan.tidak_sah, survei.sudah_terbit.
  */
 export const addCacah = defineOfficeAct('survei', 'addCacah', {
+  correction: { final: 'catatan' },
   oleh: PENELITI,
   isFromRow: true,
   fields: {
@@ -59,6 +60,7 @@ export const addCacah = defineOfficeAct('survei', 'addCacah', {
 
 /** The same for a table with any areas. With one fault nothing is stored. */
 export const uploadCacah = defineOfficeAct('survei', 'uploadCacah', {
+  correction: { final: 'catatan' },
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, [FILE]: Upload },
@@ -75,6 +77,7 @@ export const uploadCacah = defineOfficeAct('survei', 'uploadCacah', {
  * is closed by naming it with `blok_kosong`. Problems: masukan.tidak_sah, survei.tanpa_cacah, survei.sudah_terbit.
  */
 export const drawKeluarga = defineOfficeAct('survei', 'drawKeluarga', {
+  correction: { final: 'undian' },
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, blok: Type.Optional(Nomor), blok_kosong: Type.Optional(Type.Boolean()) },

@@ -39,6 +39,7 @@ const IN_FORM = { nomor: 'nomor', miskin: 'miskin', setuju: 'setuju_tautan', nam
  * nothing, so a phone may repeat it. Problems: masukan.tidak_sah, survei.sudah_terbit.
  */
 export const addWawancara = defineOfficeAct('survei', 'addWawancara', {
+  correction: 'again',
   oleh: PENELITI,
   isFromRow: true,
   fields: {
@@ -74,6 +75,7 @@ export const addWawancara = defineOfficeAct('survei', 'addWawancara', {
 
 /** The same for a table of families. With one fault nothing is stored. */
 export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
+  correction: 'again',
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, [FILE]: Upload },

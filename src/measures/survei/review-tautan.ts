@@ -35,6 +35,7 @@ export interface ToReview extends Pick<Drawn, 'blok' | 'nomor' | 'kode_desa'>, I
  * petugas.belum_diakui, survei.sudah_terbit.
  */
 export const reviewTautan = defineOfficeAct('survei', 'reviewTautan', {
+  correction: { final: 'catatan' },
   oleh: PENELITI,
   isFromRow: true,
   fields: {

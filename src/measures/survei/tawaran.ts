@@ -39,6 +39,7 @@ export async function createOffers(act: Act, survei: Survei, families: readonly 
 
 /** Closes an offer with what the family said. Problem tawaran.tidak_ada, also when it was closed with another result. */
 export const recordTawaran = defineOfficeAct('tawaran', 'recordTawaran', {
+  correction: { final: 'tugas' },
   oleh: ['petugas_lapangan', 'verifikator'],
   isFromRow: true,
   fields: {

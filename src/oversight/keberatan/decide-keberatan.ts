@@ -19,6 +19,7 @@ import { isForwarded, keberatan } from './steps.ts'
  * decided case.
  */
 export const reviewKeberatan = defineAct(keberatan, 'reviewKeberatan', {
+  correction: { final: 'saran' },
   ke: { ditelaah: { alasan: Type.Enum([...SARAN]) } },
   async write(act, cases) {
     const granted = cases.filter(
@@ -34,6 +35,7 @@ export const reviewKeberatan = defineAct(keberatan, 'reviewKeberatan', {
  * notice says where the person can go next.
  */
 export const decideKeberatan = defineAct(keberatan, 'decideKeberatan', {
+  correction: ({ ke }) => (ke === 'ditolak' ? 'takeBack' : { final: 'dikabulkan' }),
   ke: { dikabulkan: { kata: Kata }, ditolak: { kata: Kata } },
   check(_, { perkara, input }) {
     if (!perkara.rinci.saran.includes(input.ke === 'dikabulkan' ? 'kabul' : 'tolak'))
@@ -47,13 +49,17 @@ export const decideKeberatan = defineAct(keberatan, 'decideKeberatan', {
 })
 
 /** The office has sent the appeal to the ministry, with its review. The record is that of the office's own letter. */
-export const forwardKeberatan = defineAct(keberatan, 'forwardKeberatan', { ke: { diteruskan: {} } })
+export const forwardKeberatan = defineAct(keberatan, 'forwardKeberatan', {
+  correction: 'takeBack',
+  ke: { diteruskan: {} },
+})
 
 /**
  * The ministry's answer, in its own words. If it grants the appeal, the case waits for the ministry's list again: only that gives
  * any aid.
  */
 export const answerKeberatan = defineAct(keberatan, 'answerKeberatan', {
+  correction: ({ ke }) => (ke === 'ditolak' ? 'takeBack' : { final: 'dikabulkan' }),
   ke: { dikabulkan: { kata: Kata }, ditolak: { kata: Kata } },
   kabar: 'keberatan.dijawab',
   write: (act, cases) =>

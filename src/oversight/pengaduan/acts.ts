@@ -8,6 +8,7 @@ const requireOutsider = ({ rinci }: { rinci: Pengaduan }) =>
   rinci.isOwnOffice ? 'pengaduan.kantor_sendiri' : null
 
 export const examinePengaduan = defineAct(pengaduan, 'examinePengaduan', {
+  correction: 'takeBack',
   ke: { diperiksa: {} },
   blocked: requireOutsider,
 })
@@ -18,6 +19,7 @@ export const examinePengaduan = defineAct(pengaduan, 'examinePengaduan', {
  * address and its reference number. It is not `aside`: for a lone inspector it may be the only step left.
  */
 export const forwardPengaduan = defineAct(pengaduan, 'forwardPengaduan', {
+  correction: 'takeBack',
   ke: { dialihkan: { kata: Kata } },
 })
 
@@ -26,11 +28,13 @@ export const forwardPengaduan = defineAct(pengaduan, 'forwardPengaduan', {
  * must confirm.
  */
 export const answerPengaduan = defineAct(pengaduan, 'answerPengaduan', {
+  correction: 'takeBack',
   ke: { dijawab: { kata: Kata }, usul_tidak_terbukti: { kata: Kata } },
   blocked: requireOutsider,
 })
 
 export const confirmPengaduan = defineAct(pengaduan, 'confirmPengaduan', {
+  correction: 'takeBack',
   ke: { dijawab: { kata: Kata }, diperiksa: {} },
   blocked: requireOutsider,
 })

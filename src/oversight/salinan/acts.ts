@@ -12,6 +12,7 @@ import { type Computed, getRepeatable, keyOf, listSalinan, type Salinan } from '
 
 /** An auditor asks for the facts, rules and seed of one list. The key is their own: no officer can name another one. */
 export const requestSalinan = defineOfficeAct('salinan', 'requestSalinan', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['auditor'],
   fields: {
     daftar_salinan: Type.String({ pattern: '^[0-9]{4} [0-9]{4}-[0-9]{2}(\\.[1-9])?( [A-Z0-9_]{2,24})?$' }),
@@ -36,6 +37,7 @@ const Release = { salinan_id: Uuid, kode_kabkota: KodeKabkota, dasar: Dasar }
 
 /** Two officers of the regency release what an auditor has asked for. Neither of them is that auditor, and neither gets the file. */
 export const releaseSalinan = defineOfficeAct('salinan', 'releaseSalinan', {
+  correction: { final: 'dibuka' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',
   fields: Release,

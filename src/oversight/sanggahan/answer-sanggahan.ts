@@ -12,6 +12,7 @@ import { sanggahan } from './steps.ts'
  * and PIN. They have at least seven days, counted from the day on which they are told.
  */
 export const askAnswer = defineAct(sanggahan, 'askAnswer', {
+  correction: { final: 'minta_jawaban' },
   ke: { menunggu_jawaban: {} },
   fields: { jawab_hari: Type.Optional(Type.Integer({ minimum: ANSWER_DAYS, maximum: 60 })) },
   hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
@@ -33,6 +34,7 @@ export const askAnswer = defineAct(sanggahan, 'askAnswer', {
 
 /** The person has received the letter with the ticket: the time to answer starts today. */
 export const recordTold = defineAct(sanggahan, 'recordTold', {
+  correction: { final: 'sampai' },
   ke: { menunggu_jawaban: {} },
   blocked: ({ rinci }) => (rinci.jawab_sampai === null ? null : 'sanggahan.sudah_diberi_tahu'),
   write: (act, cases) =>
@@ -47,6 +49,7 @@ export const recordTold = defineAct(sanggahan, 'recordTold', {
  * answer several times.
  */
 export const answerSanggahan = defineAct(sanggahan, 'answerSanggahan', {
+  correction: { final: 'keterangan' },
   ke: { menunggu_kunjungan: { kata: Kata } },
   aside: true,
 })

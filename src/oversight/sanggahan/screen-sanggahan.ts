@@ -14,6 +14,7 @@ import { sanggahan } from './steps.ts'
  * identify one.
  */
 export const screenSanggahan = defineAct(sanggahan, 'screenSanggahan', {
+  correction: 'takeBack',
   ke: { disaring: {} },
   fields: { individu_id: Type.Optional(Uuid) },
   async check(act, { perkara, input: { individu_id } }) {
@@ -38,6 +39,7 @@ export const screenSanggahan = defineAct(sanggahan, 'screenSanggahan', {
  * complaint for the inspectorate, shown on the same ticket.
  */
 export const divertSanggahan = defineAct(sanggahan, 'divertSanggahan', {
+  correction: { final: 'dialihkan' },
   ke: { dialihkan: {} },
   aside: true,
   async write(act, cases) {
@@ -66,6 +68,7 @@ export const divertSanggahan = defineAct(sanggahan, 'divertSanggahan', {
 
 /** Closes an objection when its person can't be identified, or when it has nothing that can be examined. */
 export const closeSanggahan = defineAct(sanggahan, 'closeSanggahan', {
+  correction: 'takeBack',
   ke: { tidak_cukup_bukti: { kata: Kata } },
   aside: true,
   write: endSanggahan,

@@ -9,11 +9,14 @@ import { sanggahan } from './steps.ts'
 
 /** An officer of another village has visited. `kata`: what they saw and heard. */
 export const verifySanggahan = defineAct(sanggahan, 'verifySanggahan', {
+  correction: 'takeBack',
   ke: { diverifikasi: { kata: Kata } },
 })
 
 /** The recommendation, with a text for the person. Made by a different officer than the screening and the visit. */
 export const concludeSanggahan = defineAct(sanggahan, 'concludeSanggahan', {
+  correction: ({ jalur, ke }) =>
+    jalur === 'tidak_layak' && ke === 'terbukti' ? { by: 'kelayakan/stopKelayakan' } : 'takeBack',
   ke: { terbukti: { kata: Kata }, tidak_terbukti: { kata: Kata }, tidak_cukup_bukti: { kata: Kata } },
   kabar: 'sanggahan.hasil',
   async write(act, cases) {

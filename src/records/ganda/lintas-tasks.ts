@@ -75,6 +75,7 @@ export async function getTugasLintas(act: Act, pasangan_id: string): Promise<Tug
  * belongs to another answer).
  */
 export const tellLintas = defineOfficeAct('pasangan', 'tellLintas', {
+  correction: 'again',
   oleh: PERAN_LINTAS,
   isClaimedLast: true,
   fields: { pasangan_id: Uuid, kabar: Type.Enum([...KABAR]) },

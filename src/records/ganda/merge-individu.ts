@@ -57,6 +57,7 @@ async function hideOther(act: Act, { orang: [a, b] }: Pasangan) {
  * depends on this one).
  */
 export const unmergeIndividu = defineOfficeAct('pasangan', 'unmergeIndividu', {
+  correction: { by: 'judgePasangan' },
   oleh: PERAN_TELAAH,
   fields: { pasangan_id: Uuid },
   async run(act, { peristiwa_id: telaah_id, pasangan_id }) {

@@ -33,6 +33,7 @@ export const akses = defineKind('akses', {
  * individu.tidak_ada.
  */
 export const openAkses = defineAct(akses, 'openAkses', {
+  correction: { by: 'givePin' },
   ke: { diserahkan: {} },
   fields: { individu_id: Uuid, dikenal: Kata },
   hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),

@@ -22,6 +22,7 @@ export const Followers = Type.Optional(Type.Array(Uuid, { maxItems: 30 }))
 
 /** Puts a person into the family of somebody else, who is named by NIK or provisional number. Problem keluarga.tidak_ada. */
 export const joinKeluarga = defineOfficeAct('individu', 'joinKeluarga', {
+  correction: { by: 'undoPeristiwa' },
   oleh: ['operator_desa', 'verifikator'],
   fields: {
     ...CHANGE,
@@ -47,6 +48,7 @@ export const joinKeluarga = defineOfficeAct('individu', 'joinKeluarga', {
  * would pass them by.
  */
 export const leaveKeluarga = defineOfficeAct('individu', 'leaveKeluarga', {
+  correction: { by: 'undoPeristiwa' },
   oleh: ['operator_desa', 'verifikator'],
   fields: { ...CHANGE, anggota_ikut: Followers },
   async run(act, { peristiwa_id, individu_id, anggota_ikut = [], mulai, bukti }) {
@@ -62,6 +64,7 @@ export const leaveKeluarga = defineOfficeAct('individu', 'leaveKeluarga', {
 
 /** A person lives in another village of the regency from a day on: with their whole family, or alone and then in a family of their own. */
 export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
+  correction: { by: 'undoPeristiwa' },
   oleh: ['verifikator'],
   fields: {
     ...CHANGE,

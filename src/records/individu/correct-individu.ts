@@ -48,6 +48,7 @@ const CLEARABLE = [
  * individu.nik_dipakai, individu.lebih_baru.
  */
 export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
+  correction: { by: 'undoPeristiwa' },
   oleh: ['operator_desa', 'petugas_lapangan', 'verifikator'],
   fields: {
     individu_id: Uuid,

@@ -31,6 +31,7 @@ const OFFICES = ['operator_desa', 'verifikator'] as const
  * nobody has the number of the spouse, keluarga.bukan_anggota.
  */
 export const recordPerkawinan = defineOfficeAct('individu', 'recordPerkawinan', {
+  correction: { by: 'undoPeristiwa' },
   oleh: OFFICES,
   fields: {
     ...CHANGE,
@@ -110,6 +111,7 @@ async function bringAlong(
 
 /** A divorce: the person leaves the family, with the children who go along, and is the head of their own. */
 export const recordPerceraian = defineOfficeAct('individu', 'recordPerceraian', {
+  correction: { by: 'undoPeristiwa' },
   oleh: OFFICES,
   fields: { ...CHANGE, anggota_ikut: Followers },
   async run(act, { peristiwa_id, individu_id, anggota_ikut = [], mulai, bukti }) {
@@ -143,6 +145,7 @@ async function setMarital(
  * individu.nik_dipakai.
  */
 export const reportKelahiran = defineOfficeAct('individu', 'reportKelahiran', {
+  correction: { by: 'undoPeristiwa' },
   oleh: ['petugas_lapangan', ...OFFICES],
   fields: {
     ...CHANGE,

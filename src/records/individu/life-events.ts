@@ -32,6 +32,7 @@ const eventOf = (peristiwa_penting_id: string, jenis: NewPeristiwa['jenis'], sai
  * its head, somebody at home is head now, so that letters and aid reach the family.
  */
 export const recordKepergian = defineOfficeAct('individu', 'recordKepergian', {
+  correction: { by: 'undoPeristiwa' },
   oleh: OFFICES,
   fields: {
     ...CHANGE,
@@ -70,6 +71,7 @@ async function leaveHead(
  * without a word about it, because the village office does not read who is away.
  */
 export const recordKepulangan = defineOfficeAct('individu', 'recordKepulangan', {
+  correction: { by: 'undoPeristiwa' },
   oleh: OFFICES,
   fields: CHANGE,
   async run(act, { peristiwa_id, individu_id, mulai, bukti }) {
@@ -85,6 +87,7 @@ const nothing = () => Promise.resolve()
 
 /** The class of a pupil. Each July it is one higher by itself; somebody asks again when the kind of school changes. */
 export const recordSekolah = defineOfficeAct('individu', 'recordSekolah', {
+  correction: { by: 'undoPeristiwa' },
   oleh: VISITORS,
   fields: { ...CHANGE, kelas_sekolah: Type.Integer({ minimum: 1, maximum: LAST_CLASS }) },
   async run(act, { peristiwa_id, individu_id, kelas_sekolah, mulai, bukti }) {
@@ -104,6 +107,7 @@ export const recordSekolah = defineOfficeAct('individu', 'recordSekolah', {
  * Problem peristiwa.bukan_ibu.
  */
 export const recordKehamilan = defineOfficeAct('individu', 'recordKehamilan', {
+  correction: { by: 'undoPeristiwa' },
   oleh: VISITORS,
   fields: { individu_id: CHANGE.individu_id, perkiraan_lahir: Tanggal, bukti: CHANGE.bukti },
   async run(act, { peristiwa_id, individu_id, perkiraan_lahir, bukti }) {
@@ -128,6 +132,7 @@ const Kesulitan = Type.Optional(Type.Enum(['tidak_bisa', 'sulit_sekali', 'agak_s
  * difficult or impossible (Washington Group). No paper is needed. What was not asked this time stays as it is.
  */
 export const recordDisabilitas = defineOfficeAct('individu', 'recordDisabilitas', {
+  correction: { by: 'undoPeristiwa' },
   oleh: VISITORS,
   fields: { ...CHANGE, kesulitan: Type.Object(Object.fromEntries(RANAH.map((one) => [one, Kesulitan]))) },
   async run(act, { peristiwa_id, individu_id, kesulitan, mulai, bukti }) {

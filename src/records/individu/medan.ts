@@ -11,6 +11,7 @@ export type Medan = keyof typeof MEDAN
 
 /** How a village is reached: the days of work that its visits need follow from it. */
 export const recordMedan = defineOfficeAct('kunjungan', 'recordMedan', {
+  correction: 'again',
   oleh: ['operator_desa', 'verifikator', 'kepala_opd'],
   fields: { kode_desa: KodeDesa, medan: Type.Enum(Object.keys(MEDAN) as Medan[]) },
   async run(act, { peristiwa_id: medan_id, kode_desa, medan }) {

@@ -17,6 +17,7 @@ import { findPerson } from './open-person.ts'
  * village office may do it alone. Problems: individu.tidak_ada, individu.tanpa_perbaikan, individu.nik_dipakai.
  */
 export const mendIndividu = defineOfficeAct('anomali', 'mendIndividu', {
+  correction: { by: 'correctIndividu' },
   oleh: ['operator_desa', 'verifikator', 'dukcapil'],
   fields: {
     individu_id: Uuid,

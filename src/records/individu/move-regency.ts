@@ -44,6 +44,7 @@ const MOVE = { sekeluarga: Type.Boolean(), mulai: Tanggal, bukti: Kata }
 
 /** The regency that a person leaves proposes the move. The person stays there until the other regency has agreed. */
 export const sendPindah = defineOfficeAct('individu', 'sendPindah', {
+  correction: { by: 'withdrawPindah' },
   oleh: ROLES,
   fields: { individu_id: Uuid, kode_kabkota_tujuan: KodeKabkota, ...MOVE },
   async run(act, { peristiwa_id: pindah_id, individu_id, kode_kabkota_tujuan, bukti, ...move }) {
@@ -62,6 +63,7 @@ export const sendPindah = defineOfficeAct('individu', 'sendPindah', {
 
 /** The regency in which a person has arrived asks for them by NIK. It learns nothing about them before they have moved. */
 export const askPindah = defineOfficeAct('individu', 'askPindah', {
+  correction: { by: 'withdrawPindah' },
   oleh: ROLES,
   fields: { nik: Type.String({ pattern: '^[0-9]{16}$' }), kode_desa: KodeDesa, ...MOVE },
   async run(act, { peristiwa_id: pindah_id, nik, kode_desa, bukti, ...move }) {
@@ -96,6 +98,7 @@ async function propose(act: Act, said: Pindah, bukti: string): Promise<void> {
  * are. Problems: pindah.tidak_ada, pindah.sudah.
  */
 export const answerPindah = defineOfficeAct('individu', 'answerPindah', {
+  correction: { final: 'pindah' },
   oleh: ROLES,
   fields: { pindah_id: Uuid, setuju: Type.Boolean(), kode_desa: Type.Optional(KodeDesa), bukti: Kata },
   async run(act, { pindah_id, setuju, kode_desa, bukti }) {
@@ -119,6 +122,7 @@ export const answerPindah = defineOfficeAct('individu', 'answerPindah', {
  * Problems: pindah.tidak_ada, pindah.dijawab, pindah.giliran_lain.
  */
 export const withdrawPindah = defineOfficeAct('individu', 'withdrawPindah', {
+  correction: { by: 'sendPindah' },
   oleh: ROLES,
   fields: { pindah_id: Uuid, bukti: Kata },
   async run(act, { pindah_id, bukti }) {

@@ -19,6 +19,7 @@ const PURPOSE: Keperluan = 'darurat'
  * must agree, and the person gets a notice. Problem individu.tidak_ada when there is no such sealed person here.
  */
 export const openDarurat = defineOfficeAct('individu', 'openDarurat', {
+  correction: { final: 'dibuka' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',
   fields: { individu_id: Uuid, sebab_darurat: Type.Enum(['nyawa', 'bencana', 'pengadilan']) },

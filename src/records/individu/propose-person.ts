@@ -78,6 +78,7 @@ export async function proposePeople(act: Act, people: readonly Unlisted[], peris
 
 /** Somebody who is in the register asks for a place on the list. Problem usulan.sudah_ada: listed, or proposed already. */
 export const proposePerson = defineOfficeAct('individu', 'proposePerson', {
+  correction: { by: 'usulan/withdrawUsulan' },
   oleh: ['operator_desa', 'verifikator'],
   fields: { individu_id: Uuid },
   hands: Ticket,

@@ -14,6 +14,7 @@ import { requirePast } from './require-past.ts'
  * register knows. Problems: individu.tidak_ada; keluarga.tidak_ada, for a family's programme.
  */
 export const recordKepesertaan = defineOfficeAct('individu', 'recordKepesertaan', {
+  correction: 'again',
   oleh: ['verifikator'],
   fields: {
     individu_id: Uuid,

@@ -26,6 +26,7 @@ type Letter = Dokumen & { peristiwa_id: string; sekeluarga: boolean; mulai: stri
  * get a sheet for the office there. Problems: pindah.sudah, pindah.daerah_hadir.
  */
 export const recordPindahKeluar = defineOfficeAct('individu', 'recordPindahKeluar', {
+  correction: { final: 'pindah' },
   ...RECORDED,
   fields: { individu_id: Uuid, kode_kabkota_tujuan: KodeKabkota, ...MOVE },
   async check(act, { individu_id, kode_kabkota_tujuan, ...letter }) {
@@ -47,6 +48,7 @@ export const recordPindahKeluar = defineOfficeAct('individu', 'recordPindahKelua
  * the ministry's answer.
  */
 export const recordPindahMasuk = defineOfficeAct('individu', 'recordPindahMasuk', {
+  correction: { final: 'pindah' },
   ...RECORDED,
   fields: { individu_id: Uuid, kode_kabkota_asal: KodeKabkota, ...MOVE },
   async check(act, { individu_id, kode_kabkota_asal, ...letter }) {

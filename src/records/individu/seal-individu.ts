@@ -14,6 +14,7 @@ import { findPerson, type Person } from './open-person.ts'
  * person's cases, still open their page. Nobody is asked why: the reason would give away what is to be protected.
  */
 export const sealIndividu = defineOfficeAct('individu', 'sealIndividu', {
+  correction: { by: 'unsealIndividu' },
   oleh: ['verifikator', 'kepala_opd'],
   fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali', 'petugas']) },
   async run(act, { peristiwa_id, individu_id, diminta_oleh }) {
@@ -27,6 +28,7 @@ export const sealIndividu = defineOfficeAct('individu', 'sealIndividu', {
 
 /** Lets the name stand in lists again, because the person wishes it: one of their case team says so, another human confirms it. */
 export const unsealIndividu = defineOfficeAct('individu', 'unsealIndividu', {
+  correction: { by: 'sealIndividu' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',
   fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali']) },

@@ -20,6 +20,7 @@ const PURPOSE: Keperluan = 'keluarga'
  * what the others get. `nomor_anggota`: somebody of the other family. Problem keluarga.tidak_ada.
  */
 export const shareHunian = defineOfficeAct('individu', 'shareHunian', {
+  correction: 'again',
   oleh: ['operator_desa', 'verifikator'],
   fields: { individu_id: Uuid, nomor_anggota: NomorOrang, serumah: Type.Enum(['ya', 'tidak']) },
   async run(act, { peristiwa_id, individu_id: asked, nomor_anggota, serumah }) {

@@ -122,6 +122,7 @@ async function readSurat(act: Act, person: Listed, { surat_id, terbit, sampai }:
 
 /** A new letter for somebody at the counter; an earlier one is no longer valid. The person's page has it as PDF. */
 export const createSuratTerdaftar = defineOfficeAct('individu', 'createSuratTerdaftar', {
+  correction: 'again',
   oleh: ['operator_desa', 'verifikator'],
   fields: { individu_id: Uuid },
   async run(act, { individu_id }) {

@@ -27,6 +27,7 @@ import { voidKelahiran } from './void-kelahiran.ts'
  * peristiwa.sudah_berubah when something else has changed since, which has to be undone first.
  */
 export const undoPeristiwa = defineOfficeAct('individu', 'undoPeristiwa', {
+  correction: { final: 'pembatalan' },
   oleh: ['operator_desa', 'verifikator'],
   fields: { individu_id: Uuid, peristiwa_penting_id: Uuid, bukti: Kata },
   async run(act, { peristiwa_id, individu_id, peristiwa_penting_id, bukti }) {

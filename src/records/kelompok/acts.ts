@@ -30,6 +30,7 @@ const Nama = Type.String({ minLength: 2, maxLength: 200, pattern: '[A-Za-z]' })
 
 /** Registers a shelter, an institution or an adat community, with somebody who answers for it. */
 export const createKelompok = defineOfficeAct('kelompok', 'createKelompok', {
+  correction: { final: 'catatan' },
   oleh: ['verifikator'],
   fields: { jenis_kelompok: Type.Enum([...JENIS_KELOMPOK]), nama: Nama, kode_desa: KodeDesa, kontak: Kata },
   async run(act, { peristiwa_id: kelompok_id, jenis_kelompok, nama, kode_desa, kontak }) {
@@ -43,6 +44,7 @@ export const createKelompok = defineOfficeAct('kelompok', 'createKelompok', {
 
 /** Somebody of the register lives in the group from a day on, found by NIK or provisional number. Problem individu.tidak_ada. */
 export const enterKelompok = defineOfficeAct('kelompok', 'enterKelompok', {
+  correction: { by: 'leaveKelompok' },
   oleh: ['verifikator'],
   fields: { kelompok_id: Uuid, nomor_anggota: Type.String({ minLength: 13, maxLength: 30 }), mulai: Tanggal },
   async run(act, { kelompok_id, nomor_anggota, mulai }) {
@@ -66,6 +68,7 @@ const Orang = Type.Object({
  * by families. Their card and NIK may follow. Who lives there already, by name and birth date, is not entered again.
  */
 export const listAnggota = defineOfficeAct('kelompok', 'listAnggota', {
+  correction: { by: 'leaveKelompok' },
   oleh: ['verifikator'],
   fields: {
     kelompok_id: Uuid,
@@ -136,6 +139,7 @@ async function giveFamilies(
 
 /** Proposes for the list everybody of the group who is not on it yet. Problem kelompok.sudah_diusulkan when there is nobody. */
 export const proposeAnggota = defineOfficeAct('kelompok', 'proposeAnggota', {
+  correction: { by: 'usulan/withdrawUsulan' },
   oleh: ['verifikator'],
   fields: { kelompok_id: Uuid },
   hands: Type.Array(PersonTicket),
@@ -150,6 +154,7 @@ export const proposeAnggota = defineOfficeAct('kelompok', 'proposeAnggota', {
 
 /** Somebody no longer lives in the group; they stay in the register. */
 export const leaveKelompok = defineOfficeAct('kelompok', 'leaveKelompok', {
+  correction: { by: 'enterKelompok' },
   oleh: ['verifikator'],
   fields: { individu_id: Uuid, mulai: Tanggal },
   async run(act, { individu_id, mulai }) {

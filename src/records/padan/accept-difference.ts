@@ -12,12 +12,17 @@ import { perbaikan } from './steps.ts'
  * answer stays on record, and the same answer does not open a new task.
  */
 export const acceptDifference = defineAct(perbaikan, 'acceptDifference', {
+  correction: ({ jalur }) => (jalur === 'meninggal' ? { by: 'tellKematian' } : 'takeBack'),
   ke: { diterima: {} },
   write: tellAlive,
 })
 
 /** The same for a proposal that waits for a repair: it continues with the status `padan`. */
-export const acceptMatch = defineAct(usulan, 'acceptMatch', { ke: { padan: {} }, write: tellAlive })
+export const acceptMatch = defineAct(usulan, 'acceptMatch', {
+  correction: { by: 'correctIndividu' },
+  ke: { padan: {} },
+  write: tellAlive,
+})
 
 /** If the registry had said that the person is dead, the two officers state that the person is alive. */
 async function tellAlive(

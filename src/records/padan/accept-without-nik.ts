@@ -10,6 +10,7 @@ import { usulan } from '../../intake/usulan/steps.ts'
  * registry continues.
  */
 export const acceptWithoutNik = defineAct(usulan, 'acceptWithoutNik', {
+  correction: 'takeBack',
   ke: { lolos: { tingkat_bukti: Type.Enum(['L1', 'L2', 'L3', 'L4']), bukti: Kata } },
   async write(act, cases) {
     const evidence = cases.map(({ perkara, input: { peristiwa_id: catatan_id, tingkat_bukti, bukti } }) => ({

@@ -23,6 +23,7 @@ export const IS_UNPROTECTED = sql`i.protection_level = 'biasa' and not exists (s
  * the next list goes on where a full one ended. Problem pemadanan.daftar_kosong.
  */
 export const takeDaftarPadan = defineOfficeAct('pemadanan', 'takeDaftarPadan', {
+  correction: { final: 'dibuka' },
   oleh: ['verifikator', 'kepala_opd'],
   pihak: 'dukcapil',
   fields: { isi_padan: Type.Enum(['berjalan', 'semua']) },

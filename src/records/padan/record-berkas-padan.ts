@@ -23,6 +23,7 @@ interface SentFile {
  * pemadanan.berkas_sudah, pemadanan.tanpa_jawaban.
  */
 export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
+  correction: { final: 'jawaban_dukcapil' },
   pihak: 'dukcapil',
   fields: { [ANSWER_FIELD]: FileField(TABLE_FILES) },
   // who signs sees the preview with it, and signs these very answers

@@ -22,6 +22,7 @@ interface WithNik {
  * matching in the same transaction. Problem individu.nik_dipakai.
  */
 export const finishRujukan = defineAct(rujukan, 'finishRujukan', {
+  correction: { by: 'correctIndividu' },
   ke: { selesai: {} },
   fields: { nik: Nik },
   write: (act, cases) => passOn(act, cases, continueUsulan),
@@ -29,6 +30,7 @@ export const finishRujukan = defineAct(rujukan, 'finishRujukan', {
 
 /** The same, from the page of the proposal: it also ends the referrals of the person. */
 export const recordNik = defineAct(usulan, 'recordNik', {
+  correction: { by: 'correctIndividu' },
   ke: { dikirim: {} },
   fields: { nik: Nik },
   async write(act, cases) {

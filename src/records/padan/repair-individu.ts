@@ -12,6 +12,7 @@ import { perbaikan } from './steps.ts'
  * its new answer ends the task. Problem individu.nik_dipakai.
  */
 export const repairIndividu = defineAct(perbaikan, 'repairIndividu', {
+  correction: 'again',
   ke: { terbuka: {} },
   fields: CORRECTION,
   async write(act, cases) {
@@ -25,6 +26,7 @@ export const repairIndividu = defineAct(perbaikan, 'repairIndividu', {
  * asked again.
  */
 export const recordJawabanDukcapil = defineAct(perbaikan, 'recordJawabanDukcapil', {
+  correction: { final: 'keterangan' },
   ke: { terbuka: { kata: Kata } },
   write: askAgain,
 })

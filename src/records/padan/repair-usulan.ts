@@ -12,6 +12,7 @@ import { enqueueMatch } from './enqueue-padan.ts'
  * data are kept as an earlier version. Problem individu.nik_dipakai.
  */
 export const repairUsulan = defineAct(usulan, 'repairUsulan', {
+  correction: { by: 'correctIndividu' },
   ke: { dikirim: {} },
   fields: CORRECTION,
   async write(act, cases) {

@@ -28,6 +28,7 @@ const CONDOLENCE = { ...KABAR, tanggal_meninggal: Type.Optional(Tanggal) }
  * answer no longer counts, and another officer must have said it too.
  */
 export const settleKematian = defineAct(perbaikan, 'settleKematian', {
+  correction: { by: 'tellKematian' },
   ke: { meninggal: CONDOLENCE, terbuka: KABAR },
   async check(act, { perkara, input: { ke, sumber } }) {
     if (ke === 'terbuka') return
@@ -55,6 +56,7 @@ function dayOf({ tanggal_meninggal }: { tanggal_meninggal?: string }) {
  * task from the registry's answer is closed.
  */
 export const tellKematian = defineOfficeAct('individu', 'tellKematian', {
+  correction: 'again',
   oleh: ['operator_desa', 'petugas_lapangan', 'verifikator'],
   fields: { individu_id: Uuid, arah: Type.Enum(['meninggal', 'hidup']), ...CONDOLENCE },
   hands: Type.Enum(['hidup', 'meninggal']),

@@ -20,6 +20,7 @@ type Request = Pick<PerkaraRow, 'perkara_id' | 'individu_id'>
  * Problem individu.masih_dilayani.
  */
 export const weighErasure = defineAct(perubahan, 'weighErasure', {
+  correction: 'takeBack',
   ke: { usul_dihapus: { dikenal: Kata }, menunggu_keluar: { dikenal: Kata, kata: Kata } },
   fields: WHO,
   admit: admitChosen,
@@ -41,6 +42,7 @@ export const weighErasure = defineAct(perubahan, 'weighErasure', {
 
 /** Erasure can't be undone, so a second human confirms it. */
 export const confirmErasure = defineAct(perubahan, 'confirmErasure', {
+  correction: ({ ke }) => (ke === 'akan_dihapus' ? { final: 'dihapus' } : 'takeBack'),
   ke: { akan_dihapus: {}, diperiksa: {} },
   async check(act, { perkara, input }) {
     if (input.ke === 'akan_dihapus') await requireFree(act, perkara)

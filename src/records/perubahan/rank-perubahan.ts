@@ -17,6 +17,7 @@ import { admitChosen, getSubject, WHO } from './subject.ts'
  * perubahan.tanpa_kunjungan, perubahan.petugas_lain.
  */
 export const visitPerubahan = defineAct(perubahan, 'visitPerubahan', {
+  correction: { by: 'resumePerubahan' },
   ke: { menunggu_kunjungan: { pengunjung_id: Uuid, bukti: Kata } },
   fields: WHO,
   admit: admitChosen,
@@ -64,6 +65,7 @@ async function sendVisit(
 
 /** Hands what the visit found to whoever ranks families. `kata` tells the person to whom, and with which letter or number. */
 export const rankPerubahan = defineAct(perubahan, 'rankPerubahan', {
+  correction: { by: 'resumePerubahan' },
   ke: { menunggu_peringkat: { kata: Kata } },
   async write(act, cases) {
     for (const { perkara } of cases) {

@@ -38,6 +38,7 @@ interface Settled {
  * another name, masukan.tidak_sah when it can't be read.
  */
 export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
+  correction: ({ ke }) => (ke === 'diubah' ? { by: 'correctIndividu' } : 'takeBack'),
   ke: { diubah: CHANGE, diperiksa: {} },
   async check(act, one) {
     if (one.input.ke === 'diperiksa') return
@@ -55,6 +56,7 @@ export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
  * confirms before the person hears of it. What is no single fact is changed by its own act first: problem perubahan.belum_berubah.
  */
 export const checkPerubahan = defineAct(perubahan, 'checkPerubahan', {
+  correction: ({ ke }) => (ke === 'diubah' ? { by: 'correctIndividu' } : 'takeBack'),
   ke: { diubah: CHANGE, menunggu_dukcapil: { kata: Kata }, usul_ditolak: { kata: Kata } },
   fields: WHO,
   admit: admitChosen,

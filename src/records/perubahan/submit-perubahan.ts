@@ -169,6 +169,7 @@ async function describeSubject(act: Act, subject: string | null, { kolom, fakta 
 
 /** At the counter or from paper: the village office writes down what a person wants to have corrected, and hands over the ticket. */
 export const startPerubahan = defineOfficeAct('individu', 'startPerubahan', {
+  correction: { by: 'perubahan/withdrawPerubahan' },
   oleh: ['operator_desa'],
   fields: { individu_id: Uuid, kanal: Type.Enum(['loket', 'kertas', 'suara']), ...WISH },
   hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),

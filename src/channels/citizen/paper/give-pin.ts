@@ -23,6 +23,7 @@ const NOBODY = '00000000-0000-0000-0000-000000000000'
  * officer may not see.
  */
 export const givePin = defineOfficeAct('tiket', 'givePin', {
+  correction: 'again',
   oleh: ['operator_desa', 'verifikator'],
   fields: { tiket: Type.String({ maxLength: 40 }) },
   hands: Type.Object({ tiket: Type.String(), pin: Type.String() }),

@@ -12,6 +12,7 @@ const MOST_REASONS = 3
  * bukaan.belum_habis, bukaan.tunggu (after three reasons).
  */
 export const extendBukaan = defineOfficeAct('bukaan', 'extendBukaan', {
+  correction: { final: 'berakhir_sendiri' },
   oleh: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin'],
   fields: { sebab_bukaan: Type.Enum(['pelayanan', 'bencana', 'pemeriksaan']) },
   async run(act, { sebab_bukaan }) {

@@ -16,6 +16,7 @@ const JENIS = 'bukaan.find_orang'
  * Problem masukan.tidak_sah: nobody of this region has that number.
  */
 export const findBukaan = defineOfficeAct('bukaan', 'findBukaan', {
+  correction: { final: 'tanpa_ubah' },
   oleh: ['dpo'],
   fields: {
     nomor_dicari: Type.String({ minLength: 1, maxLength: 40 }),

@@ -26,6 +26,7 @@ interface NewTemuan {
 
 /** The data protection officer says that an officer should not have opened somebody. Problem masukan.tidak_sah. */
 export const recordTemuanBukaan = defineOfficeAct('temuan_bukaan', 'recordTemuanBukaan', {
+  correction: { by: 'closeTemuanBukaan' },
   oleh: ['dpo'],
   fields: {
     tentang_id: Uuid,
@@ -84,6 +85,7 @@ async function findOwner(act: Act, { tentang_id, kode_kabkota }: NewTemuan): Pro
  * bukaan.temuan_tidak_ada (closed already, or another role's), masukan.tidak_sah.
  */
 export const closeTemuanBukaan = defineOfficeAct('temuan_bukaan', 'closeTemuanBukaan', {
+  correction: { final: 'tugas' },
   oleh: ['kepala_opd', 'pengawas', 'admin_kabkota', 'dpo', 'pusdatin'],
   fields: {
     temuan_bukaan_id: Uuid,

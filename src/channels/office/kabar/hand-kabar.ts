@@ -11,6 +11,7 @@ import { MOST_LETTERS, waitsFor } from './surat.ts'
  * person can read who recorded it. Letters recorded earlier don't change.
  */
 export const handKabar = defineOfficeAct('kabar', 'handKabar', {
+  correction: { final: 'sampai' },
   oleh: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],
   fields: { kabar_id: Type.Array(Uuid, { minItems: 1, maxItems: MOST_LETTERS }) },
   hands: Type.Object({ diserahkan: Type.Integer() }),

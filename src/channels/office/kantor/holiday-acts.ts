@@ -18,6 +18,7 @@ const DAY = new Intl.DateTimeFormat('id', { dateStyle: 'full', timeZone: 'UTC' }
 
 /** Adds days off, such as the collective leave around Idul Fitri: for the officer's regency, or by Pusdatin for all. */
 export const addHoliday = defineOfficeAct('hari_libur', 'addHoliday', {
+  correction: { by: 'removeHoliday' },
   oleh: ROLES,
   fields: {
     nama_libur: Words,
@@ -33,6 +34,7 @@ export const addHoliday = defineOfficeAct('hari_libur', 'addHoliday', {
 
 /** Says that a day is a working day after all. Deadlines that have begun keep it as a day off. */
 export const removeHoliday = defineOfficeAct('hari_libur', 'removeHoliday', {
+  correction: { by: 'addHoliday' },
   oleh: ROLES,
   fields: { tanggal: Tanggal, dasar: Words },
   async run(act, { peristiwa_id, tanggal, dasar }) {

@@ -10,6 +10,7 @@ const KerjaId = Type.String({ pattern: '^[1-9][0-9]{0,17}$' })
 
 /** Starts a background job again that has failed, without waiting for its next try. Problem kerja.tidak_ada. */
 export const retryKerja = defineOfficeAct('kerja', 'retryKerja', {
+  correction: { by: 'discardKerja' },
   isFromRow: true,
   oleh: ['admin_kabkota'],
   fields: { kerja_id: KerjaId },
@@ -18,6 +19,7 @@ export const retryKerja = defineOfficeAct('kerja', 'retryKerja', {
 
 /** Gives up a background job that can't succeed, with the reason. Problem kerja.tidak_ada. */
 export const discardKerja = defineOfficeAct('kerja', 'discardKerja', {
+  correction: { final: 'kerja' },
   isFromRow: true,
   oleh: ['admin_kabkota'],
   fields: { kerja_id: KerjaId, sebab_penghentian: Kata },

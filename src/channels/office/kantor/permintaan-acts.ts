@@ -16,6 +16,7 @@ const REGENCY = ['admin_kabkota', 'kepala_opd'] as const
 
 /** A regency asks the ministry for places of a programme from a month on. Problem masukan.tidak_sah. */
 export const askKuota = defineOfficeAct('permintaan', 'askKuota', {
+  correction: { final: 'permintaan' },
   oleh: REGENCY,
   dengan: 'kementerian',
   fields: {
@@ -31,6 +32,7 @@ export const askKuota = defineOfficeAct('permintaan', 'askKuota', {
 
 /** A regency asks the ministry for more days of a window. Problem masukan.tidak_sah. */
 export const askPerpanjangan = defineOfficeAct('permintaan', 'askPerpanjangan', {
+  correction: { final: 'permintaan' },
   oleh: REGENCY,
   dengan: 'kementerian',
   fields: {
@@ -85,6 +87,7 @@ async function ask(
  * extendWindow. Problem permintaan.tidak_ada.
  */
 export const refusePermintaan = defineOfficeAct('permintaan', 'refusePermintaan', {
+  correction: { final: 'ditolak' },
   oleh: ['pusdatin'],
   fields: { permintaan_id: Uuid, sebab_penolakan: Kata },
   run: (act, { permintaan_id, sebab_penolakan: sebab }) =>

@@ -26,6 +26,7 @@ const LOGO_PX = 88
  * logo the one before stays. Problem masukan.tidak_sah: the logo is no picture.
  */
 export const recordKantor = defineOfficeAct('kantor', 'recordKantor', {
+  correction: 'again',
   oleh: ['admin_kabkota'],
   fields: {
     kode_kabkota: KodeKabkota,
@@ -54,6 +55,7 @@ async function readLogo(act: Act, berkas: string): Promise<Buffer> {
 
 /** The same for the office of a village: people are sent there when they need help. */
 export const recordKantorDesa = defineOfficeAct('desa', 'recordKantorDesa', {
+  correction: 'again',
   oleh: ['operator_desa'],
   fields: { kode_desa: KodeDesa, ...CONTACT },
   run: (act, { kode_desa, ...said }) =>

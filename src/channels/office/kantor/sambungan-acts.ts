@@ -18,6 +18,7 @@ export const TestInput = Type.Object({ sambungan: Type.Enum([...SAMBUNGAN]), tuj
  * administrator's own telephone or mailbox, a message is sent too.
  */
 export const testSambungan = defineOfficeAct('sambungan', 'testSambungan', {
+  correction: { final: 'tanpa_ubah' },
   isFromRow: true,
   oleh: ['admin_kabkota'],
   fields: {

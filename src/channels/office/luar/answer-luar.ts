@@ -11,6 +11,7 @@ import { answerCell, listOutside, withRegionsOf } from './luar-store.ts'
  * their ticket, and the case keeps its status. Only an inspector answers a complaint. Problem perkara.tidak_ada.
  */
 export const answerLuar = defineOfficeAct('luar', 'answerLuar', {
+  correction: { final: 'keterangan' },
   isFromRow: true,
   isClaimedLast: true,
   oleh: ['verifikator', 'kepala_opd', 'pengawas'],

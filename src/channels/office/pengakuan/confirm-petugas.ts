@@ -13,6 +13,7 @@ import { findUnconfirmed, recordPengakuan } from '../../../core/petugas/pengakua
  * pengakuan.orang_sama.
  */
 export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
+  correction: { by: 'endPenugasan' },
   oleh: ['kepala_opd'],
   tanda: () => ({}),
   fields: { akun_diakui: Type.Array(Uuid, { minItems: 1, maxItems: 1000 }) },

@@ -15,6 +15,7 @@ import { say } from '../frame/words.ts'
  * a key already: a link for them would come from the first administrator, who could then be both.
  */
 export const appointAdmin = defineOfficeAct('admin', 'appointAdmin', {
+  correction: { by: 'endPenugasan' },
   pihak: 'kementerian',
   oleh: ['kepala_opd'],
   kedua: 'verifikator',

@@ -19,6 +19,7 @@ const MOST_LETTERS = 200_000
  * in since, is left out and named. Problems: those of invitePetugas.
  */
 export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk', {
+  correction: { by: 'endPenugasan' },
   oleh: ADMIN,
   fields: {
     daftar_petugas: Type.Optional(Type.String({ maxLength: MOST_LETTERS })),

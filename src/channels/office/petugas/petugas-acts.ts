@@ -41,6 +41,7 @@ const INVITED = { nama: Nama, ...TUGAS, surel: Type.Optional(SurelField) }
  * masukan.tidak_sah for an unknown region.
  */
 export const invitePetugas = defineOfficeAct('petugas', 'invitePetugas', {
+  correction: { by: 'endPenugasan' },
   tanda: TANDA,
   oleh: ADMIN,
   fields: INVITED,
@@ -64,6 +65,7 @@ export function invitedId(peristiwa_id: string): string {
 
 /** A new link for an officer who has no key yet, because the old one was lost or is too old. */
 export const renewUndangan = defineOfficeAct('petugas', 'renewUndangan', {
+  correction: 'again',
   isFromRow: true,
   tanda: TANDA,
   oleh: ADMIN,
@@ -79,6 +81,7 @@ export const renewUndangan = defineOfficeAct('petugas', 'renewUndangan', {
  * because one alone could take over the account.
  */
 export const recoverPetugas = defineOfficeAct('petugas', 'recoverPetugas', {
+  correction: 'again',
   isFromRow: true,
   tanda: TANDA,
   oleh: ['admin_kabkota', 'pusdatin'],
@@ -109,6 +112,7 @@ async function handLink(act: Act, kode: string, surel?: string): Promise<string>
  * also creates a token, as createToken does. Problems: those of invitePetugas.
  */
 export const appointPetugas = defineOfficeAct('petugas', 'appointPetugas', {
+  correction: { by: 'endPenugasan' },
   tanda: TANDA,
   oleh: ADMIN,
   fields: {
@@ -146,6 +150,7 @@ async function requireWilayah(act: Act, kode: string): Promise<void> {
 
 /** Ends a role: `sampai` is the first day without it. */
 export const endPenugasan = defineOfficeAct('petugas', 'endPenugasan', {
+  correction: { by: 'appointPetugas' },
   isFromRow: true,
   tanda: TANDA,
   oleh: ADMIN,
@@ -158,6 +163,7 @@ export const endPenugasan = defineOfficeAct('petugas', 'endPenugasan', {
  * only once.
  */
 export const createToken = defineOfficeAct('petugas', 'createToken', {
+  correction: { by: 'revokeToken' },
   tanda: TANDA,
   oleh: ADMIN,
   fields: { petugas_id: Uuid, hari: Hari, program_pemakai: Type.Optional(Nama), peran: Type.Optional(Peran) },
@@ -177,6 +183,7 @@ export const createToken = defineOfficeAct('petugas', 'createToken', {
 
 /** Revokes all tokens of an officer, and ends the sessions that were opened with them. */
 export const revokeToken = defineOfficeAct('petugas', 'revokeToken', {
+  correction: { by: 'createToken' },
   oleh: ADMIN,
   fields: { petugas_id: Uuid },
   async run(act, { petugas_id }) {

@@ -23,6 +23,7 @@ const PENELAAH_HARI = 14
  * case. An earlier reviewer of this appeal loses access. Problems: perkara.tidak_ada, penelaah.tidak_perlu.
  */
 export const invitePenelaah = defineOfficeAct('penelaah', 'invitePenelaah', {
+  correction: 'again',
   oleh: ['kepala_opd'],
   isFromRow: true,
   tanda: () => ({}),

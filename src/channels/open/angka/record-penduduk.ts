@@ -20,6 +20,7 @@ const FIELD = 'tabel_penduduk'
  * figures are then also given per population. With one error nothing is stored. Problem masukan.tidak_sah.
  */
 export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk', {
+  correction: 'again',
   oleh: ['admin_kabkota', 'pusdatin'],
   fields: {
     kode_kabkota: KodeKabkota,

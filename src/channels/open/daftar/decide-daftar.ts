@@ -11,6 +11,7 @@ import { findDeciders } from '../../../core/petugas/regency-signatures.ts'
  * it, and the minister decides. They are closed until somebody opens them, and earlier decisions stay on record.
  */
 export const decideDaftar = defineOfficeAct('daftar', 'decideDaftar', {
+  correction: 'again',
   oleh: ['menteri'],
   kedua: 'pusdatin',
   instead: BY_HEAD,

@@ -28,6 +28,7 @@ const MOST_SHOWN = 100
  * Problem masukan.tidak_sah: a day that has not come, or an unknown village.
  */
 export const recordPenjangkauan = defineOfficeAct('penjangkauan', 'recordPenjangkauan', {
+  correction: { final: 'catatan' },
   oleh: ['operator_desa', 'kepala_opd', 'admin_kabkota'],
   fields: {
     kode_desa: KodeDesa,

@@ -13,6 +13,7 @@ import { findImpor, lockImpor } from '../store/impor-store.ts'
  * impor.tidak_ada, impor.belum_diperiksa, perkara.orang_sama.
  */
 export const approveImpor = defineOfficeAct('impor', 'approveImpor', {
+  correction: { by: 'takeBackImpor' },
   oleh: ['admin_kabkota', 'pusdatin'],
   fields: { impor_id: Uuid },
   async run(act, { impor_id }) {
