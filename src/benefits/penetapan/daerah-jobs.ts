@@ -6,6 +6,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { withPencatatan } from '../../core/perkara/pencatatan.ts'
 import { DAERAH_JOB, kabkotaOf } from '../program/daerah.ts'
 import { SERVED } from '../program/load-programs.ts'
+import { updateHolds } from '../verifikasi/hold-usulan.ts'
 import { type Daerah, hasRule, listDaerah, listUndecided, noteLastMonths } from './daerah-store.ts'
 import { endSome, referSome } from './determine-daerah.ts'
 import { countDaerah, type DecidedDaerah, writeDaerah } from './write-daerah.ts'
@@ -22,6 +23,7 @@ export async function runDaerah(setara: ActDeps, sistem: Actor, isi: unknown): P
   const { kode_kabkota, usul_daerah_id } = isi
   const own = { ...sistem, kabkota: kode_kabkota }
   while ((await runAct(setara, own, (act) => referSome(act, kode_kabkota))) > 0);
+  await runAct(setara, own, (act) => updateHolds(act, kode_kabkota))
   const lists = await runAct(setara, own, (act) => listDaerah(act, kode_kabkota))
   await runAct(setara, own, (act) => noteLastMonths(act, lists))
   for (const list of lists.filter((one) => isUnwritten(one)))

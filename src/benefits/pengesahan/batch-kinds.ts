@@ -7,6 +7,7 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { takeAll } from '../../core/perkara/take.ts'
 import { admitPbi } from '../pbi/admit-pbi.ts'
 import { PBI_BATCH } from '../pbi/batch-steps.ts'
+import { admitUsulan } from './admit-usulan.ts'
 import { KELAYAKAN_BATCH, USULAN_BATCH } from './batch-steps.ts'
 import type { KegiatanPengesahan } from './pengesahan.ts'
 
@@ -52,7 +53,13 @@ export interface BatchKind {
   }
 }
 
-const USULAN = { jenis: 'usulan', siap: 'layak', keluar: ['ditarik', 'duplikat'], steps: USULAN_BATCH }
+const USULAN = {
+  jenis: 'usulan',
+  siap: 'layak',
+  keluar: ['ditarik', 'duplikat'],
+  steps: USULAN_BATCH,
+  admit: admitUsulan,
+}
 
 /** Every activity that has a batch and a letter of its own. */
 export const BATCH_KINDS: Readonly<Record<KegiatanPengesahan, BatchKind>> = {

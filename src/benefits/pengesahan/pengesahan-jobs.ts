@@ -31,6 +31,7 @@ const NO_FREEZE: readonly ProblemCode[] = [
   ...(['perkara.jendela_tutup', 'pengesahan.sudah_ada', 'pengesahan.kosong'] as const),
   ...(['kelayakan.terlalu_banyak', 'kelayakan.perlu_penjelasan'] as const),
   'pengesahan.perlu_izin',
+  'pengesahan.semua_ditahan',
   'pbi.tanpa_kuota',
   'pbi.kuota_penuh',
 ]

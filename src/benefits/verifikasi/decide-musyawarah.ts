@@ -4,6 +4,7 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { insertDissent, DissentList } from './dissent.ts'
+import { enqueueHolds } from './hold-usulan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
 import { Alasan } from './verifikasi.ts'
 
@@ -29,5 +30,6 @@ export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
         throw new Problem('musyawarah.desa_lain', { isian: 'musyawarah_id' })
     }
     await insertDissent(act, cases)
+    await enqueueHolds(act, cases)
   },
 })

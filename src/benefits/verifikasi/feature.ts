@@ -1,6 +1,7 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { allowMusyawarah, recordIzinMusyawarah } from './allow-musyawarah.ts'
 import { assignVisits } from './assign-visits.ts'
+import { HOLD_JOB, runHolds } from './hold-usulan.ts'
 import { lineRujukan } from './line-orang.ts'
 import { lineUsulan } from './line-usulan.ts'
 import { choosePengunjung, chooseVisitVillages, lookKunjungan } from './look-kunjungan.ts'
@@ -51,6 +52,10 @@ export const feature: Feature = {
       count: null,
     },
   ],
+  jobs: (deps, sistem) => ({
+    // started by a refusal; the schedule finds appeals, take-backs and people who changed their family
+    [HOLD_JOB]: { rank: 15, cron: '*/10 * * * *', run: (isi) => runHolds(deps, sistem, isi) },
+  }),
   routes: async () => {
     const { musyawarahRoutes } = await import('./musyawarah-routes.ts')
     return ({ db, keystore, berkas, wilayah }) => [musyawarahRoutes({ db, keystore, berkas, wilayah })]

@@ -5,14 +5,16 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { DAERAH_JOB, programsIn } from '../program/daerah.ts'
-import type { Usulan } from '../../intake/usulan/details.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
+import { enqueueHolds } from './hold-usulan.ts'
+import { findHouseholdRefusals, wasHeld } from './household-refusals.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 
 /**
  * The result of a verifikator's check at the desk. A refusal is only proposed: a second officer confirms it before
  * the person is told. Problem usulan.kunjungan_kurang: "not found" without two visits and another attempt.
+ * Problem usulan.keluarga_ditolak: a proposal that was held for its family is released only with a written reason.
  */
 export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   correction: 'takeBack',
@@ -22,12 +24,16 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
     perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) },
   },
   bulk: ['layak'],
-  check: requireSearch,
+  async check(act, one) {
+    await requireSearch(act, one)
+    if (one.input.ke === 'layak' && !one.input.bukti?.trim()) await requireUnheld(act, one)
+  },
   async write(act, cases) {
     await insertVerifikasi(act, usulan, 'meja', cases)
+    await enqueueHolds(act, cases)
     for (const { perkara } of cases) {
       const { kode_kabkota } = perkara
-      if (programsIn(kode_kabkota).some(({ program }) => program === (perkara.rinci as Usulan).program))
+      if (programsIn(kode_kabkota).some(({ program }) => program === perkara.rinci.program))
         await enqueue(act.tx, { nama: DAERAH_JOB, isi: { kode_kabkota }, key: kode_kabkota })
     }
   },
@@ -40,8 +46,16 @@ export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
   correction: 'takeBack',
   ke: { tidak_layak: Refusal, perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) } },
   check: requireSearch,
-  write: (act, cases) => insertVerifikasi(act, usulan, 'penegasan', cases),
+  async write(act, cases) {
+    await insertVerifikasi(act, usulan, 'penegasan', cases)
+    await enqueueHolds(act, cases)
+  },
 })
+
+async function requireUnheld(act: Act, { perkara: { perkara_id } }: Pick<Case, 'perkara'>): Promise<void> {
+  if ((await wasHeld(act, perkara_id)) && (await findHouseholdRefusals(act, [perkara_id])).size > 0)
+    throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
+}
 
 export async function requireSearch(
   act: Act,

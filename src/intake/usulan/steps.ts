@@ -93,6 +93,8 @@ export const usulan = defineKind('usulan', {
     { dari: ['perlu_verifikasi_ulang'], tindakan: 'missVisit', oleh: { petugas_lapangan: 'lapangan' }, ke: { perlu_verifikasi_ulang: '' } },
     { dari: ['terverifikasi_lapangan'], tindakan: 'verifyUsulan', oleh: VERIFIKATOR, ke: { layak: '', usul_tidak_layak: 'alasan+kata', perlu_verifikasi_ulang: '' } },
     { dari: ['usul_tidak_layak'], tindakan: 'confirmTidakLayak', oleh: HEADS, ke: { tidak_layak: 'alasan+kata', perlu_verifikasi_ulang: '' } },
+    { dari: ['layak', 'lolos_daerah'], tindakan: 'holdUsulan', oleh: SISTEM, ke: { terverifikasi_lapangan: '' } },
+    { dari: ['terverifikasi_lapangan'], tindakan: 'releaseUsulan', oleh: SISTEM, ke: { layak: '', lolos_daerah: '' }, syarat: 'kembali' },
     { dari: BEFORE_DAERAH, tindakan: 'referDaerah', oleh: SISTEM, ke: { lolos_daerah: '' } },
     { dari: ['lolos_daerah'], tindakan: 'determineDaerah', oleh: BUPATI, ke: { ditetapkan_daerah: '', tidak_ditetapkan_daerah: 'alasan' } },
     { dari: ['tidak_ditetapkan_daerah'], tindakan: 'determineDaerah', oleh: BUPATI, ke: { ditetapkan_daerah: '', lolos_daerah: '' } },

@@ -21,6 +21,7 @@ import { repairUsulan } from '../../records/padan/repair-usulan.ts'
 import { PERUBAHAN } from '../../records/perubahan/feature.ts'
 import { perubahan } from '../../records/perubahan/steps.ts'
 import { decideMusyawarah } from '../../benefits/verifikasi/decide-musyawarah.ts'
+import { holdUsulan, releaseUsulan } from '../../benefits/verifikasi/hold-usulan.ts'
 import { missVisit } from '../../benefits/verifikasi/miss-visit.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { confirmTidakLayak, verifyUsulan } from '../../benefits/verifikasi/verify-usulan.ts'
@@ -88,6 +89,8 @@ const USULAN = {
   missVisit,
   verifyUsulan,
   confirmTidakLayak,
+  holdUsulan,
+  releaseUsulan,
   takeBackDecision: reopenUsulan,
   ...USULAN_BATCH,
   skipPemadanan,

@@ -6,7 +6,7 @@ import { type Scene, scenesAfterLetter } from './month.ts'
 import { payInTime, payLate, rateAid } from './payments.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
 import { holdMeetings, sendFiles } from './village.ts'
-import { verify, visit, visitAgain } from './visits.ts'
+import { releaseHeld, verify, visit, visitAgain } from './visits.ts'
 
 type Play = (stage: Stage) => Promise<void>
 
@@ -47,6 +47,7 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
     [on('08'), '16:00', '', all(visitByHabit)],
     [on('12'), '09:00', '', all(verify)],
     ...(month === 1 ? [[on('12'), '09:00', '', elsewhere(visitAgain)] as const] : []),
+    [on('13'), '09:00', '', all(releaseHeld)],
     [on('14'), '15:00', '', elsewhere((stage) => printLetter(stage, 'usulan'))],
     [on('16'), '09:00', '', elsewhere((stage) => endorse(stage, 'usulan'))],
     [repaired, '10:00', '', elsewhere((stage) => repair(stage, 0))],

@@ -6,7 +6,7 @@ import { endorse, printLetter } from './letter.ts'
 import { beginNext, determine, interviewSample, promiseSeed, repair } from './ministry.ts'
 import type { Stage } from './stage.ts'
 import { holdMeetings, makeFirstLists, meetWithoutQuorum, sendFiles } from './village.ts'
-import { verify, visitLate, visitPeople } from './visits.ts'
+import { releaseHeld, verify, visitLate, visitPeople } from './visits.ts'
 
 /** Sets the demo clock and lets the program's background jobs run, including the night jobs of all days in between. */
 export interface Clock {
@@ -42,9 +42,11 @@ export function scenesUntilLetter(periode: string): readonly Scene[] {
     [on('05'), '09:00', 'Musyawarah desa dan kelurahan', (stage) => holdMeetings(stage)],
     [on('08'), '16:00', 'Kunjungan petugas lapangan', visitPeople],
     [on('12'), '09:00', 'Verifikasi, dua orang untuk setiap penolakan', verify],
+    [on('13'), '09:00', '', releaseHeld],
     [on('14'), '15:00', 'Daftar dibekukan, surat dicetak', (stage) => printLetter(stage, 'usulan')],
     [on('16'), '09:00', 'Surat pengesahan kepala daerah', (stage) => endorse(stage, 'usulan')],
     [on('17'), '15:00', 'Kunjungan yang terlambat', visitLate],
+    [on('17'), '16:00', '', releaseHeld],
   ]
 }
 

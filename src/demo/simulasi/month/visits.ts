@@ -97,7 +97,16 @@ export async function visitAgain(stage: Stage): Promise<void> {
   const { lapangan_lain, verifikator } = stage.team
   for (const { perkara_id, kode_desa } of await lapangan_lain.list('usulan', 'perlu_verifikasi_ulang')) {
     await visit(stage, lapangan_lain, { perkara_id, kode_desa })
-    await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
+    await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak', bukti: 'Sudah dikunjungi lagi.' })
+  }
+}
+
+/** The relatives of refused people have come back for another look, and are released. */
+export async function releaseHeld({ hari, team: { verifikator } }: Stage): Promise<void> {
+  const bukti = 'Tinggal dan makan terpisah dari anggota keluarga yang ditolak.'
+  for (const { perkara_id } of await verifikator.list('usulan', 'terverifikasi_lapangan')) {
+    const peristiwa_id = uuidFrom('releaseHeld', perkara_id, hari)
+    await verifikator.take(perkara_id, 'verifyUsulan', { peristiwa_id, ke: 'layak', bukti })
   }
 }
 

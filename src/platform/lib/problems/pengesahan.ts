@@ -6,6 +6,11 @@ export const pengesahan = {
     pesan: 'Belum ada kasus yang siap untuk daftar ini.',
     langkah: 'Selesaikan dahulu pemeriksaannya, lalu bekukan daftar.',
   },
+  'pengesahan.semua_ditahan': {
+    status: 409,
+    pesan: 'Semua usulan yang siap sedang ditahan, karena ada penolakan yang menyangkut seluruh keluarganya.',
+    langkah: 'Minta verifikator melihatnya lagi, lalu bekukan daftarnya.',
+  },
   'pengesahan.perlu_izin': {
     status: 409,
     pesan: 'Yang siap untuk daftar ini hanya orang yang dilindungi, dan mereka belum ditanya.',

@@ -16,6 +16,11 @@ export const usulan = {
     pesan: 'Bukti untuk langkah ini belum cukup.',
     langkah: 'Lengkapi bukti yang disebut, lalu ulangi. Data tetap tersimpan.',
   },
+  'usulan.keluarga_ditolak': {
+    status: 422,
+    pesan: 'Usulan ini ditahan: anggota keluarganya ditolak karena sebab yang menyangkut seluruh keluarga.',
+    langkah: 'Buka kasusnya. Tolak juga, atau tulis di Bukti mengapa sebab itu tidak berlaku.',
+  },
   'usulan.kunjungan_kurang': {
     status: 422,
     pesan:

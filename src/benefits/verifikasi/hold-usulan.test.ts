@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { test } from 'node:test'
+import { paraf, readCase, step, verify, WELL_OFF } from '../../../test/support/cases.ts'
+import { createVisitedFamily, type Member, sealMember } from '../../../test/support/household.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
+import { createPengesahanTest, dissolve, freeze } from '../../../test/support/pengesahan.ts'
+import { act, actor } from '../../../test/support/regency.ts'
+import { wordsOf } from '../../../test/support/small-office.ts'
+import { runDaerah } from '../penetapan/daerah-jobs.ts'
+import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
+import { runHolds } from './hold-usulan.ts'
+import { findHouseholdRefusals } from './household-refusals.ts'
+import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
+
+const { testDb, regency } = await createPengesahanTest()
+const ask = clientOf(createOfficeApp(doorsOf(regency)))
+const HERE = { kode_kabkota: '3201' }
+const runJob = () => runHolds(regency.setara, actor('sistem'), HERE)
+
+async function statusesOf(...members: Member[]): Promise<string[]> {
+  const statuses: string[] = []
+  for (const { perkara_id } of members) statuses.push((await readCase(regency, perkara_id)).status)
+  return statuses
+}
+
+/** As a program does it, person by person. Returns the code of the problem, if there is one. */
+async function decide({ perkara_id }: Member, input: object): Promise<string | undefined> {
+  const sent = { peristiwa_id: randomUUID(), perkara: [{ perkara_id, ...input }] }
+  const [verdict] = await act(regency, 'budi', (a) => verifyUsulan.call(a, sent))
+  return verdict?.masalah?.code
+}
+const pass = (member: Member, more = {}) => decide(member, { ke: 'layak', ...more })
+const refuse = (member: Member, alasan = 'mampu') =>
+  decide(member, { ke: 'usul_tidak_layak', ...WELL_OFF, alasan })
+
+/** The statuses of these members in a list that is frozen now, and dissolved again. */
+async function tryFreeze(...members: Member[]): Promise<string[]> {
+  const { pengesahan_id } = await freeze(regency, randomUUID())
+  const statuses = await statusesOf(...members)
+  await dissolve(regency, pengesahan_id)
+  return statuses
+}
+
+const [karto, sari, bayu] = await createVisitedFamily(regency, ['Pak Karto', 'Bu Sari', 'Bayu'])
+const FROZEN = 'menunggu_pengesahan'
+const HELD = 'terverifikasi_lapangan'
+
+test('wife and child of a head with a truck are in no list, whether they passed before or after him', async () => {
+  await pass(sari)
+  await refuse(karto)
+  await pass(bayu)
+  await assert.rejects(freeze(regency, 'ditahan'), { code: 'pengesahan.semua_ditahan' })
+  const [other] = await createVisitedFamily(regency, ['Bu Lain'])
+  await pass(other)
+  assert.deepEqual(await tryFreeze(sari, bayu, other), ['layak', 'layak', FROZEN])
+})
+
+test('they return to the verifikator with a due date, and their page says why', async () => {
+  await runJob()
+  assert.deepEqual(await statusesOf(sari, bayu), [HELD, HELD])
+  const { rows } = await testDb.owner.query('select from perkara where status = $1 and tenggat > jam()', [
+    HELD,
+  ])
+  assert.equal(rows.length, 2)
+  const page = wordsOf(await ask('budi', 'GET', `/petugas/kasus/${sari.perkara_id}`))
+  assert.match(page, /menyangkut seluruh keluarga Siapa Pak Karto.*belum memenuhi kriteria miskin/)
+  const seen = await act(regency, 'rina', (a) => findHouseholdRefusals(a, [sari.perkara_id]))
+  assert.equal(seen.size, 0, 'the village learns no reason')
+})
+
+test('only a written reason releases one, and confirming the refusal does not hold her again', async () => {
+  assert.equal(await pass(sari), 'usulan.keluarga_ditolak')
+  assert.equal(await pass(sari, { bukti: 'Sudah pisah rumah; truknya dibawa suaminya.' }), undefined)
+  await testDb.setJam('2026-11-10T11:00:00+07:00')
+  await verify(regency, karto.perkara_id, 'tidak_layak')
+  await runJob()
+  assert.deepEqual(await tryFreeze(sari, bayu), [FROZEN, HELD])
+})
+
+test('a granted appeal holds nobody', async () => {
+  await paraf(regency, karto.perkara_id, 'sri', 'grantKeberatan', 'layak')
+  await step(regency, karto.perkara_id, actor('yanto', 'kepala_opd'), 'grantKeberatan', 'layak')
+  await runJob()
+  assert.deepEqual(await statusesOf(karto, bayu), ['layak', 'layak'])
+})
+
+test('a refusal that the head does not confirm holds nobody', async () => {
+  const [head, wife] = await createVisitedFamily(regency, ['Pak Ragu', 'Bu Ragu'])
+  await pass(wife)
+  await refuse(head)
+  await runJob()
+  const again = {
+    perkara_id: head.perkara_id,
+    peristiwa_id: randomUUID(),
+    ke: 'perlu_verifikasi_ulang',
+  } as const
+  await act(regency, 'hendra', (a) => confirmTidakLayak.take(a, [again]))
+  await runJob()
+  assert.deepEqual(await statusesOf(wife), ['layak'])
+})
+
+test('a reason about one person, and any reason of a sealed member, holds nobody', async () => {
+  const [head, twin, hiding] = await createVisitedFamily(regency, ['Pak Tenang', 'Kembar', 'Bu Sembunyi'])
+  await sealMember(regency, hiding)
+  await pass(head)
+  await refuse(twin, 'ganda')
+  await refuse(hiding)
+  await runJob()
+  assert.deepEqual(await tryFreeze(head), [FROZEN])
+})
+
+test('a proposal that waits for a local programme is held before its list is written', async () => {
+  const [head, wife] = await createVisitedFamily(regency, ['Pak Daerah', 'Bu Daerah'])
+  await pass(wife)
+  await step(regency, wife.perkara_id, 'sistem', 'referDaerah', 'lolos_daerah')
+  await refuse(head)
+  await runDaerah(regency.setara, actor('sistem'), HERE)
+  assert.deepEqual(await statusesOf(wife), [HELD])
+})
+
+test('the automatic freeze leaves a held family out too', async () => {
+  const [head, wife] = await createVisitedFamily(regency, ['Pak Truk', 'Bu Truk'])
+  await refuse(head, 'upah_di_atas_ump')
+  await pass(wife)
+  await testDb.setJam('2026-11-16T00:02:00+07:00')
+  await runFreeze(regency.setara, actor('sistem'), { ...HERE, periode: '2026-11', kegiatan: 'usulan' })
+  assert.deepEqual(await statusesOf(wife, sari), ['layak', FROZEN])
+})

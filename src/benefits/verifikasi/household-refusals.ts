@@ -1,0 +1,118 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { ALASAN_TIDAK_LAYAK, isHouseholdReason } from '../../intake/usulan/alasan.ts'
+import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+
+/** The refusal of another proposal of the same family, for a reason that concerns the whole household. */
+export interface HouseholdRefusal {
+  /** The refused case. */
+  perkara_id: string
+  alasan: string
+  /** `usul_tidak_layak` while it is only proposed. */
+  status: string
+}
+
+const REASONS = Object.keys(ALASAN_TIDAK_LAYAK).filter(isHouseholdReason)
+const REFUSED = ['tidak_disepakati', 'usul_tidak_layak', 'tidak_layak']
+/** From here on an officer has found the proposal eligible, and no letter has endorsed it yet. */
+const ELIGIBLE = ['layak', 'menunggu_pengesahan', 'lolos_daerah']
+const UNDECIDED = [
+  'diajukan',
+  'perlu_dilengkapi',
+  'daftar_awal',
+  'daftar_akhir',
+  'terverifikasi_lapangan',
+  'perlu_verifikasi_ulang',
+]
+/** A refusal that is this much older than a proposal says little about the household any more. */
+const VALID_DAYS = 180
+
+/**
+ * Those of these proposals that a household refusal affects, each with the newest such refusal. A refusal that was taken
+ * back or overturned affects nobody, nor one after which an officer has knowingly released the proposal. Protected
+ * people neither affect others nor are affected, so their refusal shows nowhere. The village learns only of its own
+ * meeting's refusals.
+ */
+export async function findHouseholdRefusals(
+  act: Act,
+  perkara_ids: readonly string[],
+): Promise<ReadonlyMap<string, HouseholdRefusal>> {
+  if (perkara_ids.length === 0) return new Map()
+  return selectRefusals(act, sql`p.perkara_id = any (${perkara_ids}::uuid[])`)
+}
+
+/** The same for all open proposals of a regency in these statuses. */
+export function findRefusalsIn(
+  act: Act,
+  kode_kabkota: string,
+  statuses: readonly string[],
+): Promise<ReadonlyMap<string, HouseholdRefusal>> {
+  return selectRefusals(
+    act,
+    sql`p.kode_kabkota = ${kode_kabkota} and p.status = any (${statuses}::text[]) and p.tenggat is not null`,
+  )
+}
+
+async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map<string, HouseholdRefusal>> {
+  const { tx, actor } = act
+  const statuses = [...DECIDERS, 'sistem'].includes(actor.peran) ? REFUSED : ['tidak_disepakati']
+  // `e` is the step that refused `r`. `f` is the one that proposed it: a mere confirmation holds nobody a second time.
+  const { rows } = await sql<HouseholdRefusal & { affected: string }>`
+    select p.perkara_id as affected, r.perkara_id, r.status, e.alasan
+    from perkara p
+    join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota and b.sampai is null
+    join perkara r on r.individu_id = b.individu_id and r.kode_kabkota = b.kode_kabkota
+    join peristiwa e on e.perkara_id = r.perkara_id and e.kode_kabkota = r.kode_kabkota
+      and e.urutan = ${lastStepSql(tx, ['decideMusyawarah', 'verifyUsulan', 'confirmTidakLayak'])}
+    join peristiwa f on f.perkara_id = r.perkara_id and f.kode_kabkota = r.kode_kabkota
+      and f.urutan = ${lastStepSql(tx, ['decideMusyawarah', 'verifyUsulan'])}
+    where ${where} and ${inRegency(tx, 'p')} and p.jenis = 'usulan'
+      and p.status = any (${[...UNDECIDED, ...ELIGIBLE]}::text[])
+      and r.jenis = 'usulan' and r.status = any (${statuses}::text[]) and e.alasan = any (${REASONS}::text[])
+      and e.waktu > p.created_at - make_interval(days => ${VALID_DAYS})
+      and ${isUnprotectedSql(tx, 'p')} and ${isUnprotectedSql(tx, 'r')}
+      and not ${isOvertakenSql(tx)} and not ${isReleasedSql(tx)}
+    order by e.waktu, r.perkara_id`.execute(tx)
+  return new Map(rows.map(({ affected, ...refusal }) => [affected, refusal]))
+}
+
+function lastStepSql(tx: Act['tx'], acts: readonly string[]): RawBuilder<number> {
+  return sql`(select max(l.urutan) from peristiwa l where l.perkara_id = r.perkara_id and l.kode_kabkota = r.kode_kabkota
+    and ${inRegency(tx, 'l')} and l.tindakan = any (${acts}::text[]))`
+}
+
+function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
+  const column = (name: string) => sql.ref(`${table}.${name}`)
+  return sql`(${column('jalur')} <> 'khusus' and exists (select from individu i
+    where i.individu_id = ${column('individu_id')} and i.kode_kabkota = ${column('kode_kabkota')}
+      and ${inRegency(tx, 'i')} and i.protection_level = 'biasa'))`
+}
+
+/** The refused person was proposed anew after the refusal was final, and found eligible. */
+function isOvertakenSql(tx: Act['tx']): RawBuilder<boolean> {
+  return sql`exists (select from perkara n
+    where n.individu_id = r.individu_id and n.kode_kabkota = r.kode_kabkota and ${inRegency(tx, 'n')}
+      and n.jenis = 'usulan' and n.jalur <> 'khusus' and n.created_at > e.waktu and r.status <> 'usul_tidak_layak'
+      and n.status <> all (${[...UNDECIDED, ...REFUSED, 'ditarik', 'duplikat']}::text[]))`
+}
+
+/** Since the refusal, `p` has won its own appeal, or was found eligible again after it had been held. */
+function isReleasedSql(tx: Act['tx']): RawBuilder<boolean> {
+  return sql`exists (select from peristiwa v
+    where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'v')} and v.waktu >= f.waktu
+      and (v.tindakan = 'grantKeberatan'
+        or v.tindakan = 'verifyUsulan' and v.ke = 'layak' and p.status = any (${ELIGIBLE}::text[])
+          and exists (select from peristiwa h where h.perkara_id = v.perkara_id and h.kode_kabkota = v.kode_kabkota
+            and ${inRegency(tx, 'h')} and h.tindakan = 'holdUsulan' and h.urutan < v.urutan)))`
+}
+
+/** Whether the system has ever sent this proposal back because of its family. */
+export async function wasHeld(act: Act, perkara_id: string): Promise<boolean> {
+  const { rows } = await sql`select from peristiwa
+    where perkara_id = ${perkara_id} and ${inRegency(act.tx)} and tindakan = 'holdUsulan' limit 1`.execute(
+    act.tx,
+  )
+  return rows.length > 0
+}

@@ -1,0 +1,18 @@
+/** The programmes that a family gets as a whole, whichever member's proposal names them. */
+const FAMILY_PROGRAMS: readonly string[] = ['PKH', 'BPNT']
+
+/**
+ * The programmes that a proposal names: those for its person's family, and those for the person. A village's file may
+ * have several in one cell, in any case of letters.
+ */
+export function splitPrograms(program: string | null | undefined): { family: string[]; own: string[] } {
+  const named = (program ?? '')
+    .split(/[,;/+&]| dan /i)
+    .map((one) => one.trim())
+    .filter((one) => one !== '')
+  const codeOf = (one: string) => one.toUpperCase().replace(/^(PROGRAM )?SEMBAKO$/, 'BPNT')
+  return {
+    family: FAMILY_PROGRAMS.filter((kode) => named.some((one) => codeOf(one) === kode)),
+    own: named.filter((one) => !FAMILY_PROGRAMS.includes(codeOf(one))),
+  }
+}
