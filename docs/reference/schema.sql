@@ -663,6 +663,7 @@ create index individu_kunci_cari on individu using gin (kunci_cari) with (fastup
 create index individu_lahir_nama on individu (lahir_nama_bi) where (lahir_nama_bi is not null);
 create index individu_nik on individu (nik_bi) where (nik_bi is not null);
 create index individu_nomor_sementara on individu (nomor_sementara) where (nomor_sementara is not null);
+create index individu_tiada on individu (kode_kabkota) where (status_hidup = any (array['meninggal', 'pindah']));
 create policy buat on individu for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and ((not oleh_pendamping()) or (individu_id = any (individu_sesi())))
       and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])) and ((terdaftar_sejak is null)
@@ -5295,6 +5296,44 @@ create policy tutup on temuan_bukaan for update using (dalam_lingkup(kode_kabkot
     with check ((pemilik = peran_sesi()) and (ditutup_oleh = petugas_sesi()) and baru_saja(ditutup_pada));
 grant insert, select, update (ditutup_oleh, ditutup_pada, hasil, dasar) on temuan_bukaan to setara_nasional,
     setara_petugas;
+
+create table penyerahan_mutasi (
+  penyerahan_id uuid not null,
+  individu_id uuid not null,
+  urutan integer not null,
+  status_hidup text not null,
+  program text[] not null,
+  nomor_keluarga integer not null,
+  diketik boolean default false not null,
+  kode_kabkota text not null,
+  primary key (individu_id, urutan, kode_kabkota),
+  check ((status_hidup = any (array['meninggal', 'pindah', 'hidup']))),
+  check (urutan >= 1),
+  constraint penyerahan_mutasi_individu foreign key (individu_id, kode_kabkota)
+      references individu(individu_id, kode_kabkota) not valid,
+  constraint penyerahan_mutasi_induk foreign key (penyerahan_id, kode_kabkota)
+      references penyerahan(penyerahan_id, kode_kabkota) not valid
+);
+create index penyerahan_mutasi_isi on penyerahan_mutasi (penyerahan_id);
+create policy lingkup on penyerahan_mutasi using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])));
+grant insert, select, update (diketik) on penyerahan_mutasi to setara_petugas;
+
+create table kematian_anggota (
+  individu_id uuid not null,
+  urutan integer not null,
+  anggota_id uuid not null,
+  keluarga_id uuid,
+  hubungan_sebelum smallint,
+  hubungan_sesudah smallint,
+  versi_cerai_mati integer,
+  kode_kabkota text not null,
+  primary key (individu_id, urutan, anggota_id, kode_kabkota),
+  constraint kematian_anggota_kata foreign key (individu_id, urutan, kode_kabkota)
+      references kematian_keterangan(individu_id, urutan, kode_kabkota) not valid
+);
+create policy lingkup on kematian_anggota using dalam_lingkup(kode_kabkota, null);
+grant insert, select on kematian_anggota to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

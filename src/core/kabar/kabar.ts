@@ -45,6 +45,8 @@ export const KABAR = {
     'Ada jawaban atas permintaan perbaikan data Anda. Lihat alasannya dengan tiket dan PIN. Anda boleh mengajukan keberatan.',
   'individu.berubah':
     'Ada perubahan pada data Anda atau keluarga Anda. Tanya apa yang berubah di kantor desa atau Dinas Sosial. Bila keliru, perubahan bisa dibatalkan.',
+  'individu.masih_hidup':
+    'Kabar duka tentang Anda keliru dan sudah dibatalkan. Anda tercatat hidup. Bila ada bantuan yang terhenti, beri tahu kantor desa.',
   'individu.kabar_duka':
     'Ada kabar duka yang dicatat untuk keluarga Anda. Bila keliru, beri tahu kantor desa: satu kata dari keluarga cukup, dan semuanya kembali.',
   'keberatan.diterima': 'Keberatan Anda sudah kami terima. Dua petugas lain akan memeriksa lagi.',

@@ -6,10 +6,10 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { leaveByDeath, returnAlive } from './head-keluarga.ts'
 import { findProof, type KeteranganKematian } from './kematian.ts'
-import { markWidowed, unmarkWidowed } from './mark-widowed.ts'
+import { leaveByDeath } from './leave-by-death.ts'
 import { type IndividuRow, lockIndividu } from './open-individu.ts'
+import { returnAlive } from './return-alive.ts'
 
 /** Job: gives back what people lost who were said to have died (src/benefits/penetapan). */
 export const ALIVE_JOB = 'penetapan.hidup_lagi'
@@ -51,10 +51,7 @@ export async function recordKematian(act: Act, input: NewKeterangan): Promise<'h
   await insertKeterangan(act, individu, { ...input, urutan })
   const all = [...riwayat, { ...input, urutan, petugas_id: act.actor.petugas_id }]
   await followProof(act, individu, findProof(all))
-  // perhaps only one of the two knows the day
-  const died = findProof(all).findLast((one) => one.tanggal_meninggal)?.tanggal_meninggal ?? null
-  if (statusOf(all) !== statusOf(riwayat))
-    await followFamily(act, individu, statusOf(all), { ...input, died })
+  if (statusOf(all) !== statusOf(riwayat)) await followFamily(act, individu, input, riwayat, findProof(all))
   const { arah, sumber, individu_id: subject_id } = input
   const isi = { arah, sumber, berlaku: statusOf(all) === 'meninggal' }
   const { kode_kabkota } = individu
@@ -65,20 +62,26 @@ export async function recordKematian(act: Act, input: NewKeterangan): Promise<'h
 /** Only the dead person leaves the family. When they turn out to live, everything is as before: also what a month's decision took. */
 async function followFamily(
   act: Act,
-  individu: IndividuRow,
-  status: 'hidup' | 'meninggal',
-  { sumber, bukti, died }: NewKeterangan & { died: string | null },
+  { individu_id, kode_kabkota }: IndividuRow,
+  { sumber, bukti }: NewKeterangan,
+  earlier: readonly StoredKeterangan[],
+  proof: readonly Keterangan[],
 ): Promise<void> {
   const said = { sumber, ...(bukti && { bukti }) }
-  if (status === 'meninggal') {
-    await markWidowed(act, individu.individu_id, said)
-    await leaveByDeath(act, individu, died)
-  } else {
-    await returnAlive(act, individu)
-    await unmarkWidowed(act, individu.individu_id, said)
-    const { kode_kabkota } = individu
+  const effective = findEffective(earlier)
+  if (effective) {
+    await returnAlive(act, { individu_id, urutan: effective.urutan, kode_kabkota }, effective.hari, said)
     await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  } else {
+    // perhaps only one of the two knows the day
+    const died = proof.findLast((one) => one.tanggal_meninggal)?.tanggal_meninggal ?? null
+    await leaveByDeath(act, { individu_id, urutan: earlier.length + 1, kode_kabkota }, died, said)
   }
+}
+
+/** The statement since which the person counts as dead; undefined while they count as living. */
+export function findEffective<K extends Keterangan>(riwayat: readonly K[]): K | undefined {
+  return riwayat[riwayat.findLastIndex((_, n) => statusOf(riwayat.slice(0, n + 1)) === 'hidup') + 1]
 }
 
 const statusOf = (riwayat: readonly Keterangan[]) => (findProof(riwayat).length > 0 ? 'meninggal' : 'hidup')

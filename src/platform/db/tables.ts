@@ -837,6 +837,17 @@ export interface Kematian {
   kode_kabkota: string
 }
 
+export interface KematianAnggota {
+  individu_id: string
+  urutan: number
+  anggota_id: string
+  keluarga_id: string | null
+  hubungan_sebelum: number | null
+  hubungan_sesudah: number | null
+  versi_cerai_mati: number | null
+  kode_kabkota: string
+}
+
 export interface KematianKeterangan {
   individu_id: string
   urutan: number
@@ -1836,6 +1847,17 @@ export interface PenyerahanButir {
   kode_kabkota: string
 }
 
+export interface PenyerahanMutasi {
+  penyerahan_id: string
+  individu_id: string
+  urutan: number
+  status_hidup: string
+  program: string[]
+  nomor_keluarga: number
+  diketik: Generated<boolean>
+  kode_kabkota: string
+}
+
 export interface PenyerahanPetugas {
   penunjukan_id: string
   urutan: number
@@ -2703,6 +2725,7 @@ export interface DB {
   keluarga: Keluarga
   kemajuan: Kemajuan
   kematian: Kematian
+  kematian_anggota: KematianAnggota
   kematian_keterangan: KematianKeterangan
   kepesertaan: Kepesertaan
   kiriman: Kiriman
@@ -2783,6 +2806,7 @@ export interface DB {
   penyedia: Penyedia
   penyerahan: Penyerahan
   penyerahan_butir: PenyerahanButir
+  penyerahan_mutasi: PenyerahanMutasi
   penyerahan_petugas: PenyerahanPetugas
   penyerahan_templat: PenyerahanTemplat
   perawatan: Perawatan

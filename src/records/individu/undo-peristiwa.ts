@@ -3,7 +3,9 @@ import type { Act } from '../../platform/audit/act.ts'
 import { tellPhone } from '../../core/kabar/follow-phone.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { findMembers } from '../../core/penduduk/head-keluarga.ts'
 import { faktaOf, type IndividuFakta } from '../../core/penduduk/individu.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { endAnggota, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -58,6 +60,26 @@ async function restore(act: Act, event: Peristiwa, kode_kabkota: string, bukti: 
     await restorePlace(act, before, after, { mulai: event.mulai, kode_kabkota })
     if (!before) await voidKelahiran(act, event, after.individu_id, kode_kabkota)
   }
+  await requireOneHead(act, event, kode_kabkota)
+}
+
+/** Somebody has joined a family since, a newborn for example, who would stay behind without its head; or it has another head by now. */
+async function requireOneHead(
+  act: Act,
+  { sebelum, sesudah }: Peristiwa,
+  kode_kabkota: string,
+): Promise<void> {
+  const headsOf = (list: readonly Standing[]) => list.flatMap((one) => (isHead(one) && one.keluarga_id) || [])
+  const made = headsOf(sesudah).filter((id) => sebelum.every(({ keluarga_id }) => keluarga_id !== id))
+  for (const keluarga_id of [...made, ...headsOf(sebelum)]) {
+    const members = await findMembers(act, keluarga_id, kode_kabkota)
+    if (members.length > 0 && members.filter(isHead).length !== 1)
+      throw new Problem('peristiwa.sudah_berubah')
+  }
+}
+
+function isHead({ hubungan_keluarga }: Pick<Standing, 'hubungan_keluarga'>): boolean {
+  return hubungan_keluarga === HUBUNGAN.kepala_keluarga
 }
 
 /** Whoever was in no family before leaves this one. */
@@ -72,6 +94,8 @@ async function restorePlace(
   await moveAnggotaBulk(act, [{ individu_id, keluarga_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
   await sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
     where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(act.tx)
+  // only the family that the event itself moved: another may have moved since
+  if (keluarga_id !== after.keluarga_id) return
   await sql`update keluarga set kode_desa = ${kode_desa}
     where keluarga_id = ${keluarga_id} and kode_kabkota = ${kode_kabkota} and kode_desa <> ${kode_desa}`.execute(
     act.tx,

@@ -1,9 +1,9 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { recordKematian } from '../../core/penduduk/record-kematian.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
+import { followKematian } from './follow-kematian.ts'
 import { findSaidDead } from './perbaikan-store.ts'
 import { perbaikan } from './steps.ts'
 
@@ -36,7 +36,7 @@ async function tellAlive(
   for (const { perkara, input } of cases) {
     const individu_id = subjectOf(usulan, perkara)
     if (!dead.has(individu_id)) continue
-    await recordKematian(act, {
+    await followKematian(act, {
       ...{ keterangan_id: input.peristiwa_id, individu_id, arah: 'hidup', sumber: 'kunjungan' },
       bukti: `Dua petugas menyatakan orangnya masih hidup (${perkara.perkara_id}).`,
     })

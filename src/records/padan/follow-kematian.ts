@@ -1,7 +1,14 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
-import { isDead, type NewKeterangan, recordKematian } from '../../core/penduduk/record-kematian.ts'
+import { lockIndividu } from '../../core/penduduk/open-individu.ts'
+import {
+  findEffective,
+  findKematian,
+  type NewKeterangan,
+  recordKematian,
+} from '../../core/penduduk/record-kematian.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 
 interface Survivor {
@@ -15,15 +22,36 @@ interface Survivor {
  * theirs puts everything back. Returns whether the person counts as living.
  */
 export async function followKematian(act: Act, said: NewKeterangan): Promise<'hidup' | 'meninggal'> {
-  const before = await isDead(act, said.individu_id)
+  const person = await lockIndividu(act, said.individu_id)
+  const before = findEffective(await findKematian(act, said.individu_id))
   const status = await recordKematian(act, said)
+  if (status === 'hidup' && before) await retractKabarDuka(act, person, before.keterangan_id)
   if (status === 'hidup' || before) return status
   const notice = { kode: 'individu.kabar_duka', pembawa: 'desa', periode: periodeOf(act.now) } as const
   await insertKabar(
     act,
-    (await findHead(act, said.individu_id)).map((one) => ({ ...one, ...notice })),
+    (await findHead(act, said.individu_id)).map((one) => ({
+      ...one,
+      ...notice,
+      kabar_id: uuidFrom('kabar_duka', said.keterangan_id),
+    })),
   )
   return status
+}
+
+/** The notice of a wrong death is cancelled, or corrected if it may have arrived. */
+async function retractKabarDuka(
+  act: Act,
+  { individu_id, kode_desa, kode_kabkota }: Survivor,
+  keterangan_id: string,
+): Promise<void> {
+  const { numAffectedRows } = await sql`update kabar set status = 'batal'
+    where kabar_id = ${uuidFrom('kabar_duka', keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(
+    act.tx,
+  )
+  if (numAffectedRows) return
+  const notice = { kode: 'individu.masih_hidup', pembawa: 'desa', periode: periodeOf(act.now) } as const
+  await insertKabar(act, [{ ...notice, individu_id, kode_desa, kode_kabkota }])
 }
 
 /** The head of the family that the dead person has left; for somebody who lived alone, the letter goes to their own home. */
