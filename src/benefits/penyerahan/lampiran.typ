@@ -25,3 +25,13 @@ Lampiran ini memuat yang diserahkan kali ini. Jumlahnya bisa kurang dari jumlah 
     ..group.orang.flatten(),
   )
 ]
+
+#if isi.mutasi.len() > 0 [
+  == Laporan meninggal atau pindah
+  Ini laporan Dinas Sosial, bukan bagian dari surat pengesahan.
+  #table(
+    columns: (1.5fr, auto, 1.5fr, auto, 3fr),
+    table.header([Nama], [NIK], [Peristiwa], [Program], [Yang diminta]),
+    ..isi.mutasi.flatten(),
+  )
+]

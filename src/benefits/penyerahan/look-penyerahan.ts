@@ -8,6 +8,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { findPenyerah, isPenyerah } from './assign-penyerahan.ts'
+import { findDueMutasi } from './mutasi-store.ts'
 import { countDue, findDelivered, findPrepared, ITEMS, type Penyerahan } from './penyerahan-store.ts'
 import { lookTemplat } from './templat.ts'
 
@@ -32,13 +33,14 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
         mayTake ? prepare : 'Menunggu disiapkan',
       ])
   }
-  const tell = ({ penyerahan_id, kegiatan, jumlah }: Penyerahan): Cell[] => [
-    { text: KEGIATAN[kegiatan].nama, href: `${PENYERAHAN}/${penyerahan_id}` },
-    jumlah.toLocaleString('id'),
+  const tell = (one: Penyerahan): Cell[] => [
+    { text: formatPenyerahan(one), href: `${PENYERAHAN}/${one.penyerahan_id}` },
+    (one.jumlah + one.mutasi).toLocaleString('id'),
   ]
   return {
     sections: [
       { title: 'Disahkan, berkasnya belum disiapkan', columns: ['Daftar', 'Kasus', 'Langkah'], rows: due },
+      ...(await lookMutasi(act, kode_kabkota, mayTake)),
       {
         title: 'Berkasnya siap: serahkan, lalu catat harinya',
         columns: ['Daftar', 'Kasus', 'Disiapkan'],
@@ -57,6 +59,21 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
       ...(await lookTemplat(act, kode_kabkota)),
     ],
   }
+}
+
+const MUTASI = 'Laporan meninggal atau pindah'
+
+/** What a hand-over is called: by its activity, unless it holds only reports. */
+export function formatPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): string {
+  return jumlah === 0 && mutasi > 0 ? MUTASI : KEGIATAN[kegiatan].nama
+}
+
+async function lookMutasi(act: Act, kode_kabkota: string, mayTake: boolean): Promise<Section[]> {
+  const { length } = await findDueMutasi(act, kode_kabkota)
+  if (length === 0) return []
+  const prepare = { text: 'Siapkan sekarang', href: `${PENYERAHAN}/preparePenyerahan?kegiatan=kelayakan` }
+  const row = [MUTASI, length.toLocaleString('id'), mayTake ? prepare : 'Menunggu disiapkan']
+  return [{ title: 'Ikut penyerahan berikutnya', columns: ['Daftar', 'Orang', 'Langkah'], rows: [row] }]
 }
 
 /** The ministry does not learn by itself that somebody withdrew, or keeps their aid after all. */
@@ -81,17 +98,18 @@ export async function countPenyerahan(act: Act): Promise<number> {
   let count = (await findPrepared(act)).length
   if (!(await isPenyerah(act, act.actor.kabkota.slice(0, 4)))) return count
   for (const kegiatan of KEGIATAN_PENGESAHAN) if ((await countDue(act, kegiatan)) > 0) count += 1
+  if ((await findDueMutasi(act, act.actor.kabkota.slice(0, 4))).length > 0) count += 1
   return count
 }
 
 /** The hand-overs whose delivery can be recorded. */
 export async function choosePenyerahan(act: Act): Promise<Choice[]> {
-  return (await findPrepared(act)).map(({ penyerahan_id, kegiatan, jumlah, waktu }) => ({
-    value: penyerahan_id,
+  return (await findPrepared(act)).map((one) => ({
+    value: one.penyerahan_id,
     text: phrase('{daftar}: {jumlah} kasus, disiapkan {hari}', {
-      daftar: phrase(KEGIATAN[kegiatan].nama),
-      jumlah: jumlah.toLocaleString(bahasaShown()),
-      hari: formatTanggal(dateOf(waktu)),
+      daftar: phrase(formatPenyerahan(one)),
+      jumlah: (one.jumlah + one.mutasi).toLocaleString(bahasaShown()),
+      hari: formatTanggal(dateOf(one.waktu)),
     }),
   }))
 }

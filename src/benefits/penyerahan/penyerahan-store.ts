@@ -5,6 +5,7 @@ import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { isUndelivered, RENEWING } from '../pengesahan/hand-over-state.ts'
 import { mayLeave } from '../pengesahan/izin-store.ts'
 import type { KegiatanPengesahan } from '../pengesahan/pengesahan.ts'
+import { mutasiSql } from './mutasi-store.ts'
 
 /** Endorsed cases of one activity that leave for the ministry together. */
 export interface Penyerahan {
@@ -16,6 +17,8 @@ export interface Penyerahan {
   nomor: string | null
   /** How many cases it holds now. */
   jumlah: number
+  /** How many people it reports as dead, moved away, or alive after all. */
+  mutasi: number
   kode_kabkota: string
 }
 
@@ -23,6 +26,10 @@ export interface Penyerahan {
 const isCurrent = sql`not exists (select from peristiwa n
   where n.perkara_id = b.perkara_id and n.kode_kabkota = b.kode_kabkota and n.urutan > b.urutan
     and n.tindakan = any (${RENEWING}::text[]))`
+
+/** Case `p` asks for nothing in the name of somebody who has died. */
+const isAskable = sql`not ((p.jenis = 'usulan' or p.jalur = 'tambah') and exists (select from individu w
+  where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota and w.status_hidup = 'meninggal'))`
 
 /** Hand-over `h`, its items `b` and their cases `p`. */
 export const ITEMS = sql`penyerahan h
@@ -33,14 +40,14 @@ export const ITEMS = sql`penyerahan h
  * Is this item of ITEMS in the files? Before the delivery: while its case waits, as it was. Afterwards: if it was delivered. Never
  * once its person is protected and has not agreed.
  */
-export const isIncluded = sql`(${mayLeave} and case when h.pencatatan_id is null then ${isUndelivered} and ${isCurrent}
+export const isIncluded = sql`(${mayLeave} and case when h.pencatatan_id is null then ${isUndelivered} and ${isCurrent} and ${isAskable}
   else exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     and e.tindakan = 'recordPenyerahan' and e.acuan = h.penyerahan_id) end)`
 
 /** Case `p` of this activity waits for a hand-over, and is in none that is prepared. */
 export function isDue(kegiatan: KegiatanPengesahan) {
   const { jenis, jalur } = BATCH_KINDS[kegiatan]
-  return sql`p.jenis = ${jenis} and p.jalur = any (${jalur}::text[]) and ${isUndelivered} and ${mayLeave}
+  return sql`p.jenis = ${jenis} and p.jalur = any (${jalur}::text[]) and ${isUndelivered} and ${mayLeave} and ${isAskable}
     and not exists (select from penyerahan_butir b
       join penyerahan h on h.penyerahan_id = b.penyerahan_id and h.kode_kabkota = b.kode_kabkota
       where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota and h.pencatatan_id is null and ${isCurrent})`
@@ -62,15 +69,18 @@ async function selectPenyerahan(act: Act, where: ReturnType<typeof sql>): Promis
   const { rows } = await sql<Penyerahan>`
     select y.penyerahan_id, y.kegiatan, y.waktu, c.tanggal, c.nomor, y.kode_kabkota, (
       select count(*)::int from ${ITEMS}
-      where h.penyerahan_id = y.penyerahan_id and h.kode_kabkota = y.kode_kabkota and ${isIncluded}) as jumlah
+      where h.penyerahan_id = y.penyerahan_id and h.kode_kabkota = y.kode_kabkota and ${isIncluded}) as jumlah,
+      (select count(*)::int from ${mutasiSql(sql`y.penyerahan_id`, sql`y.kode_kabkota`)}) as mutasi
     from penyerahan y left join pencatatan c on c.pencatatan_id = y.pencatatan_id and c.kode_kabkota = y.kode_kabkota
     where ${where} order by y.waktu desc, y.penyerahan_id limit ${MOST}`.execute(act.tx)
   return rows
 }
 
-/** The hand-overs that are prepared, still hold a case, and are not recorded as delivered. */
+/** The hand-overs that are prepared, still hold a case or a report, and are not recorded as delivered. */
 export async function findPrepared(act: Act): Promise<Penyerahan[]> {
-  return (await selectPenyerahan(act, sql`y.pencatatan_id is null`)).filter(({ jumlah }) => jumlah > 0)
+  return (await selectPenyerahan(act, sql`y.pencatatan_id is null`)).filter(
+    ({ jumlah, mutasi }) => jumlah + mutasi > 0,
+  )
 }
 
 /** The newest hand-overs that were delivered. */
@@ -119,13 +129,16 @@ export async function findFamilies(act: Act, { penyerahan_id, kode_kabkota }: Pe
   const { rows } = await sql<Family>`
     select b.nomor_keluarga, bool_and(b.diketik) as diketik from ${ITEMS}
     where h.penyerahan_id = ${penyerahan_id} and h.kode_kabkota = ${kode_kabkota} and ${isIncluded}
-    group by b.nomor_keluarga order by b.nomor_keluarga`.execute(act.tx)
+    group by b.nomor_keluarga
+    union all select m.nomor_keluarga, m.diketik from ${mutasiSql(penyerahan_id, kode_kabkota)}
+    order by nomor_keluarga`.execute(act.tx)
   return rows
 }
 
 /** The officer's own tick. It tells nobody that anything was sent. */
 export async function tickFamily(act: Act, penyerahan: Penyerahan, family: Family): Promise<void> {
-  await sql`update penyerahan_butir set diketik = ${family.diketik}
+  for (const table of ['penyerahan_butir', 'penyerahan_mutasi'])
+    await sql`update ${sql.table(table)} set diketik = ${family.diketik}
     where penyerahan_id = ${penyerahan.penyerahan_id} and kode_kabkota = ${penyerahan.kode_kabkota}
       and nomor_keluarga = ${family.nomor_keluarga}`.execute(act.tx)
 }

@@ -10,11 +10,13 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { requirePenyerah } from './assign-penyerahan.ts'
+import { findDueMutasi, insertMutasi } from './mutasi-store.ts'
 import { findPenyerahan, isDue } from './penyerahan-store.ts'
 
 /**
  * Fixes which cases leave together: all endorsed ones of an activity that wait, also those of earlier letters that never left or were
- * repaired. Nobody is told anything yet. The id of the act is the id of the hand-over. Problems: penyerahan.bukan_penyerah,
+ * repaired. Deaths and moves that wait go along with any activity. Nobody is told anything yet.
+ * The id of the act is the id of the hand-over. Problems: penyerahan.bukan_penyerah,
  * penyerahan.kosong.
  */
 export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyerahan', {
@@ -38,7 +40,8 @@ export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyeraha
     )
     if (await findPenyerahan(act, penyerahan_id)) return { penyerahan_id }
     const items = await listItems(act, kode_kabkota, kegiatan)
-    if (items.length === 0) throw new Problem('penyerahan.kosong')
+    const mutasi = await findDueMutasi(act, kode_kabkota)
+    if (items.length + mutasi.length === 0) throw new Problem('penyerahan.kosong')
     const { petugas_id } = act.actor
     await insertRows(act.tx, 'penyerahan', [{ penyerahan_id, kegiatan, petugas_id, kode_kabkota }])
     await insertRows(
@@ -46,6 +49,7 @@ export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyeraha
       'penyerahan_butir',
       items.map((item) => ({ ...item, penyerahan_id, kode_kabkota })),
     )
+    await insertMutasi(act, { penyerahan_id, kode_kabkota }, mutasi, items.at(-1)?.nomor_keluarga ?? 0)
     const isi = { jumlah: items.length, kegiatan, penyerahan_id }
     await recordAudit(act, { jenis: 'penyerahan.prepare', kode_kabkota, subject_id: null, isi })
     return { penyerahan_id }

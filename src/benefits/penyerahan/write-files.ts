@@ -12,6 +12,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { openFoto } from '../../intake/usulan/foto-store.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { COLUMN_NAMES } from './columns.ts'
+import { asLeavingRow, MUTASI_COLUMNS, readMutasiRows } from './mutasi-rows.ts'
 import { findLetters, type Penyerahan } from './penyerahan-store.ts'
 import { type LeavingRow, listPhotos, type LeavingFoto, readRows } from './read-rows.ts'
 import { findTemplat } from './templat.ts'
@@ -35,9 +36,14 @@ export async function listFiles(act: Act, penyerahan: Penyerahan): Promise<strin
   return ['berkas.zip', ...more, ...(await listTables(act, penyerahan))]
 }
 
-async function listTables(act: Act, { kode_kabkota, kegiatan }: Penyerahan): Promise<string[]> {
+async function listTables(
+  act: Act,
+  { kode_kabkota, kegiatan, jumlah, mutasi }: Penyerahan,
+): Promise<string[]> {
+  const reports = mutasi > 0 ? ['mutasi.csv', 'mutasi.xlsx'] : []
+  if (jumlah === 0 && mutasi > 0) return ['lampiran.pdf', ...reports]
   const templat = await findTemplat(act, kode_kabkota, kegiatan)
-  const own = ['lampiran.pdf', 'daftar.csv', 'daftar.xlsx']
+  const own = ['lampiran.pdf', 'daftar.csv', 'daftar.xlsx', ...reports]
   return templat?.dipetakan ? [...own, 'templat.csv', 'templat.xlsx'] : own
 }
 
@@ -89,6 +95,13 @@ async function readPhotos(act: Act, photos: readonly LeavingFoto[], part: number
 
 async function writeTable(source: Source, nama: string, rows: readonly LeavingRow[]): Promise<Buffer> {
   if (nama === 'lampiran.pdf') return printAnnex(source, rows)
+  if (nama.startsWith('mutasi')) {
+    const reports = await readMutasiRows(source.act, source.penyerahan)
+    return writeCells(nama, [
+      [...MUTASI_COLUMNS],
+      ...reports.map((row) => MUTASI_COLUMNS.map((name) => row[name])),
+    ])
+  }
   const { kode_kabkota, kegiatan } = source.penyerahan
   const templat = nama.startsWith('templat') ? await findTemplat(source.act, kode_kabkota, kegiatan) : null
   const columns = templat?.kolom ?? COLUMN_NAMES.map((name) => ({ judul_kolom: name, isi_kolom: name }))
@@ -96,8 +109,12 @@ async function writeTable(source: Source, nama: string, rows: readonly LeavingRo
     columns.map(({ judul_kolom }) => judul_kolom),
     ...rows.map(({ cells }) => columns.map(({ isi_kolom }) => (isi_kolom && cells[isi_kolom]) ?? '')),
   ]
+  return writeCells(nama, table)
+}
+
+async function writeCells(nama: string, table: readonly string[][]): Promise<Buffer> {
   if (nama.endsWith('.csv')) return Buffer.from(table.map(csvLine).join(''))
-  return buffer(writeXlsx({ nama: 'Daftar', widths: columns.map(() => 20), rows: table }))
+  return buffer(writeXlsx({ nama: 'Daftar', widths: (table[0] ?? []).map(() => 20), rows: table }))
 }
 
 /** The font has Latin letters only, and a PDF for screen readers may hold no sign that it can't draw. */
@@ -133,6 +150,13 @@ async function printAnnex(
     daerah: wilayah.nama(penyerahan.kode_kabkota),
     kegiatan: KEGIATAN[penyerahan.kegiatan].nama,
     groups,
+    mutasi: (await readMutasiRows(act, penyerahan))
+      .map(asLeavingRow)
+      .map(({ cells }) =>
+        [cells.nama_lengkap, cells.nik || 'belum ada', cells.alasan, cells.program, cells.diminta].map(
+          (text) => printable(text),
+        ),
+      ),
   }
   return renderPdf(ANNEX, { isi: JSON.stringify(isi) }, penyerahan.waktu)
 }

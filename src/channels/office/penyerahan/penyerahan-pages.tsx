@@ -1,6 +1,5 @@
-import { KEGIATAN } from '../../../benefits/pengesahan/pengesahan.ts'
 import { COLUMN_NAMES, COLUMNS } from '../../../benefits/penyerahan/columns.ts'
-import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { formatPenyerahan, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
@@ -21,12 +20,13 @@ interface PenyerahanProps {
 /** A hand-over: its files, the way through it family by family, and the record of its delivery. It shows no names. */
 export function PenyerahanPage(props: PenyerahanProps) {
   const { frame, penyerahan, letters, files } = props
-  const { penyerahan_id, kegiatan, jumlah, tanggal, nomor } = penyerahan
-  const title = say('penyerahan.judul', { daftar: KEGIATAN[kegiatan].nama })
+  const { penyerahan_id, jumlah, mutasi, tanggal, nomor } = penyerahan
+  const title = say('penyerahan.judul', { daftar: formatPenyerahan(penyerahan) })
   const summary: Section = {
     title: say('penyerahan.isi'),
     rows: [
-      [say('jumlah'), jumlah.toLocaleString('id')],
+      ...(jumlah > 0 || mutasi === 0 ? [[say('jumlah'), jumlah.toLocaleString('id')]] : []),
+      ...(mutasi > 0 ? [[say('penyerahan.mutasi'), mutasi.toLocaleString('id')]] : []),
       ...letters.map(({ pengesahan_id, nomor_surat }) => [
         say('batch.surat'),
         { text: nomor_surat, href: `/petugas/pengesahan/${pengesahan_id}` },
@@ -103,7 +103,7 @@ export function FamilyPage(props: {
   return (
     <OfficePage frame={frame} title={title}>
       <div class="row">
-        <a href={page}>{`‹ ${KEGIATAN[penyerahan.kegiatan].nama}`}</a>
+        <a href={page}>{`‹ ${formatPenyerahan(penyerahan)}`}</a>
         <span class="last">
           {linkTo(families[at - 1], 'K', say('sebelumnya'))}{' '}
           {linkTo(families[at + 1], 'J', say('lewati_dulu'))}

@@ -8,6 +8,7 @@ import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { isPenyerah, requirePenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
 import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { asLeavingRow, readMutasiRows } from '../../../benefits/penyerahan/mutasi-rows.ts'
 import {
   findFamilies,
   findLetters,
@@ -85,7 +86,8 @@ function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const isi = { nomor_keluarga: nomor, penyerahan_id }
       await recordAudit(act, { jenis: 'penyerahan.take', kode_kabkota, subject_id: null, isi })
       const frame = await readFrame(act, deps, atOf(request))
-      const rows = await readRows(act, deps.wilayah, penyerahan, nomor)
+      const reports = await readMutasiRows(act, penyerahan, nomor)
+      const rows = [...(await readRows(act, deps.wilayah, penyerahan, nomor)), ...reports.map(asLeavingRow)]
       return renderPage(
         <FamilyPage frame={frame} penyerahan={penyerahan} families={families} at={at} rows={rows} />,
       )
