@@ -77,9 +77,9 @@ export async function bench(jumlah = 25_000_000): Promise<BenchRow[]> {
         largest = Math.max(largest, Buffer.byteLength(body))
         return body
       }
-      await nameCases(setara, testDb.owner, await open('/petugas/usulan'))
+      await nameCases(setara, testDb.owner, await open('/petugas/tugas?jenis=usulan'))
       const home = await measure(() => open('/petugas'))
-      const queue = await measure(() => open('/petugas/usulan'))
+      const queue = await measure(() => open('/petugas/tugas?jenis=usulan'))
       const find = await measure(() => open('/petugas/cari', { nama: 'Warga Bogor', wilayah: LARGEST }))
       measured.push({ who: officer.nama, home: home.p95, queue: queue.p95, find: find.p95, largest })
     }

@@ -64,7 +64,7 @@ test('a citizen corrects their date of birth, reads what was changed, and sees w
   await page.click('main form[method=post] button')
   const [tiket = '', pin = ''] = await page.locator('strong.kode').allInnerTexts()
 
-  const officer = await openAs('budi', '/petugas/perubahan')
+  const officer = await openAs('budi', '/petugas/tugas?jenis=perubahan')
   await officer.click('main a.button')
   assert.match(await officer.locator('main').innerText(), /Yang keliru\s+Lahir[\s\S]*17 Agustus 1961/)
   await officer.keyboard.press('1')

@@ -121,7 +121,7 @@ async function findStates(): Promise<State[]> {
     ['yanto', '/petugas/peran'],
     ['budi', '/petugas'],
     ['agus', '/petugas'],
-    ['budi', '/petugas/usulan?bagian=semua'],
+    ['budi', '/petugas/tugas?jenis=usulan&bagian=semua'],
     ['budi', kasus, 'button.send'],
     ['budi', '/petugas/usulan/verifyUsulan?tandai=semua'],
     ['budi', '/petugas/usulan/verifyUsulan', 'button.send'],
@@ -318,7 +318,7 @@ test('an objection from the queue to its result by keyboard, without scripts', a
   await withPage({ javaScriptEnabled: false }, async (page) => {
     for (const [who, langkah, words] of steps) {
       await signIn(page, who)
-      await page.goto(`${base}/petugas/sanggahan`)
+      await page.goto(`${base}/petugas/tugas?jenis=sanggahan`)
       await enter(page, `main td a[href="/petugas/kasus/${perkara_id}"]`)
       const choice = page.locator(`input[value="${langkah}"]`)
       await tabTo(page, 'input[type=radio]')

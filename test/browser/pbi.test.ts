@@ -120,7 +120,7 @@ test('a verifikator proposes the end from the person’s page; the head can’t 
   await page.fill('[name=kata]', 'Iuran Anda sudah dibayar pabrik tempat Anda bekerja.')
   await send(page)
   await shoot(page, 'usul-berhenti-tiket')
-  const head = await openAs('hendra', '/petugas/pbi?bagian=semua')
+  const head = await openAs('hendra', '/petugas/tugas?jenis=pbi&bagian=semua')
   await shoot(head, 'kepala-antrean')
   const { rows } = await testDb.owner.query('select perkara_id from perkara where individu_id = $1', [
     individu_id,

@@ -53,7 +53,7 @@ async function sitAs(who: OfficerName, path: string): Promise<void> {
 }
 
 async function openWaiting(nama: string): Promise<void> {
-  await sitAs('budi', '/petugas/pelayanan')
+  await sitAs('budi', '/petugas/tugas?jenis=pelayanan')
   await officer.go(nama)
 }
 

@@ -109,7 +109,7 @@ test('the regency brings its old register in: findings first, then the people; t
 })
 
 test('after a flood people are listed by name on a phone, verified, listed until a day, and asked again before it', async () => {
-  const ratna = await openAs('ratna', '/petugas/kejadian')
+  const ratna = await openAs('ratna', '/petugas/tugas?jenis=kejadian')
   await press(ratna, 'text=Buka pendataan kejadian')
   await ratna.selectOption('[name=kode_kabkota]', '3201')
   await ratna.selectOption('[name=jenis_kejadian]', 'bencana')
@@ -134,7 +134,7 @@ test('after a flood people are listed by name on a phone, verified, listed until
 
   const { rows } = await testDb.owner.query<{ perkara_id: string }>('select perkara_id from kejadian_orang')
   for (const { perkara_id } of rows) await visit(regency, perkara_id, 'dewi')
-  const budi = await openAs('budi', '/petugas/usulan')
+  const budi = await openAs('budi', '/petugas/tugas?jenis=usulan')
   await press(budi, 'a.button')
   for (const _ of rows) {
     await budi.keyboard.press('1')
@@ -144,7 +144,7 @@ test('after a flood people are listed by name on a phone, verified, listed until
   for (const { perkara_id } of rows) await walk(regency, usulan, perkara_id, wayTo(usulan, 'layak', decided))
   await playMonth(regency, NOVEMBER)
 
-  await ratna.goto(`${base}/petugas/kejadian`)
+  await ratna.goto(`${base}/petugas/tugas?jenis=kejadian`)
   await press(ratna, 'a.button')
   assert.match(await read(ratna), /30 Juni 2027[\s\S]*Terdaftar hanya karena kejadian ini\s+2/)
   await ratna.keyboard.press('1')
@@ -152,7 +152,7 @@ test('after a flood people are listed by name on a phone, verified, listed until
 
   await testDb.setJam('2027-05-01T06:00:00+07:00')
   await reviewKejadianPeople(regency.setara, actor('sistem'))
-  await budi.goto(`${base}/petugas/kelayakan`)
+  await budi.goto(`${base}/petugas/tugas?jenis=kelayakan`)
   assert.match(await read(budi), /Mak Iyah/)
   await press(budi, 'a.button')
   assert.match(await read(budi), /Pendataannya hanya untuk sementara[\s\S]*jalan terus/)

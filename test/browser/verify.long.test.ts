@@ -70,7 +70,7 @@ test('a verifikator decides twenty prepared cases with two keys each, and each i
   const cases = new Map<string, string>()
   for (const name of names)
     cases.set(name, (await createCase(regency, name, 'terverifikasi_lapangan')).perkara_id)
-  const page = await openAs('sri', '/petugas/usulan')
+  const page = await openAs('sri', '/petugas/tugas?jenis=usulan')
   await page.click('main a.button')
   const seen: string[] = []
   for (let n = 0; n < names.length; n++) {
@@ -78,7 +78,7 @@ test('a verifikator decides twenty prepared cases with two keys each, and each i
     await press(page, '1', 'Enter')
   }
   assert.deepEqual(seen.toSorted(), names, 'saving opens the next case, until there is none')
-  assert.equal(new URL(page.url()).pathname, '/petugas/usulan')
+  assert.equal(new URL(page.url()).pathname, '/petugas/tugas?jenis=usulan')
   for (const perkara_id of cases.values()) assert.equal((await readCase(regency, perkara_id)).status, 'layak')
 })
 
@@ -120,7 +120,7 @@ test('keyboard shortcuts can be switched off, and stay off', async () => {
 
 test('in the queue, J and X choose a case for an act on many, and each page lists its keys', async () => {
   await createCase(regency, 'Pak Dipilih', 'terverifikasi_lapangan')
-  const page = await openAs('sri', '/petugas/usulan?urut=lama')
+  const page = await openAs('sri', '/petugas/tugas?jenis=usulan&urut=lama')
   await page.keyboard.press('?')
   assert.match(await page.locator('.shortcuts').innerText(), /J\s+kasus atau baris berikutnya/)
   for (const key of ['j', 'x']) await page.keyboard.press(key)

@@ -285,7 +285,7 @@ test('a ministry that joins finds the appeals under way in its queue, and what i
   })
   assert.match(early.body, /belum_ditelaah/, 'the regency’s advice is no review by the ministry')
   const queues = ['diteruskan', 'ditelaah'].map((status) =>
-    ask('ratna', 'GET', `/petugas/keberatan?status=${status}`),
+    ask('ratna', 'GET', `/petugas/tugas?jenis=keberatan&status=${status}`),
   )
   const queued = (await Promise.all(queues)).map(({ body }) => body).join()
   for (const keberatan of appeals) {

@@ -62,7 +62,7 @@ export async function createHotPaths(
       assert.equal(answer.headers.location, '/usul/tanda-terima')
     },
     async openQueue() {
-      assert.match((await ask('budi', 'GET', '/petugas/usulan')).body, /Warga antre/)
+      assert.match((await ask('budi', 'GET', '/petugas/tugas?jenis=usulan')).body, /Warga antre/)
     },
     async decide() {
       const id = String(cases.pop())

@@ -142,7 +142,7 @@ test('a provider’s link shows nobody, changes no status, and ends when another
   assert.equal((await answer(' ')).statusCode, 422)
   for (const n of [1, 2, 3, 4, 5, 5]) assert.equal((await answer(`Stok habis ${n}`)).statusCode, 200)
   assert.match((await answer('Stok habis 6')).body, /belum tersimpan/)
-  assert.match(await read('budi', '/petugas/pelayanan'), /Mbah Surip .*sudah menjawab/)
+  assert.match(await read('budi', '/petugas/tugas?jenis=pelayanan'), /Mbah Surip .*sudah menjawab/)
   assert.match(await read('budi', `/petugas/kasus/${perkara_id}`), /Kami tidak sanggup. Stok habis 1/)
   assert.doesNotMatch((await openCase(site, made)).body, /Stok habis|Anda menjawab/)
   await take(perkara_id, 'answerPelayanan', { ke: 'ditindaklanjuti', kata: 'Stoknya habis.' })

@@ -4,11 +4,17 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { noteEnglish, phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
-import type { Cell, LookLines } from '../../core/perkara/look.ts'
+import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
+import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
+import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { splitPrograms } from '../../intake/usulan/family-program.ts'
+import { findHouseholdRefusals } from './household-refusals.ts'
 import { readLines, TAGS } from './line-orang.ts'
+import { findAdvice } from './temuan-store.ts'
 
 interface Row {
   perkara_id: string
+  kode_desa: string
   program: string | null
   anggota: number
   kriteria: number | null
@@ -20,32 +26,72 @@ interface Row {
 }
 
 /** Who is proposed, for what, what the visit found, and what needs a look: enough to choose a case from the list. */
-export const lineUsulan: LookLines = async (act, perkara_ids) => {
-  const people = await readLines(act, perkara_ids, 'daftar_usulan')
-  if (people.lines.size === 0) return people
+export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
+  const { peran } = act.actor
+  const mayName = peran === 'operator_desa' || (isOwnWork && peran === 'petugas_lapangan')
+  const people = await readLines(act, perkara_ids, 'daftar_usulan', mayName)
+  if (people.lines.size === 0 || peran === 'petugas_lapangan') return people
+  if (!DECIDERS.includes(peran)) return withRefusals(act, people, [...people.lines.keys()])
   const homeless = phrase(TAGS.tanpa_rumah.tag)
-  const twin: Cell = { text: '', tag: phrase('mungkin sudah ada'), tone: 'warn' }
-  const lines = (await readRows(act, [...people.lines.keys()])).flatMap((row) => {
+  const rows = await readRows(act, [...people.lines.keys()])
+  const advice = await findAdvice(
+    act,
+    rows.filter(({ hasil }) => hasil !== null),
+  )
+  const lines = rows.flatMap((row): [string, Line][] => {
     const line = people.lines.get(row.perkara_id)
     if (!line) return []
     const note = [line.note, tellFamily(row)].filter(Boolean).join(', ')
     // the column of the criteria says it already
-    const own = line.cells.flat().filter((cell) => typeof cell === 'string' || cell.tag !== homeless)
-    const marks = [...own, ...(row.ada_kembaran ? [twin] : [])]
-    const cells = [[row.program ?? 'DTKS'], tellVisit(row), [tellCriteria(row)], marks]
-    return [[row.perkara_id, { title: line.title, note, cells }] as const]
+    const marks = line.cells.flat().filter((cell) => typeof cell === 'string' || cell.tag !== homeless)
+    const advised = advice.get(row.perkara_id)
+    const visit = [
+      ...tellVisit(row),
+      ...(advised?.rekomendasi === 'layak' ? [tagOf(phrase('saran: layak'), 'good')] : []),
+    ]
+    const programs = Object.values(splitPrograms(row.program)).flat()
+    const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(row)], marks]
+    const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
+    return [[row.perkara_id, { title: line.title, note, cells, doubts }]]
   })
-  return {
-    columns: [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns],
-    lines: new Map(lines),
+  const columns = [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns]
+  const inFamilies = rows.flatMap(({ perkara_id, anggota }) => (anggota > 1 ? perkara_id : []))
+  return withRefusals(act, { columns, lines: new Map(lines) }, inFamilies)
+}
+
+/** Adds a doubt to those of these cases whose relative was refused for a reason that concerns the household. */
+async function withRefusals(act: Act, read: Lines, perkara_ids: readonly string[]): Promise<Lines> {
+  const lines = new Map(read.lines)
+  const doubt = tagOf(phrase('anggota keluarganya ditolak'), 'bad')
+  for (const perkara_id of (await findHouseholdRefusals(act, perkara_ids)).keys()) {
+    const line = lines.get(perkara_id)
+    if (line) lines.set(perkara_id, { ...line, doubts: [...(line.doubts ?? []), doubt] })
   }
+  return { ...read, lines }
+}
+
+/** What speaks against finding this case eligible with many others. */
+function listDoubts({ hasil, ada_kembaran }: Row, advised?: { rekomendasi: string; alasan: string }): Cell[] {
+  const doubts: Cell[] = []
+  if (advised?.rekomendasi === 'tidak_layak')
+    doubts.push(tagOf(phrase('saran: tidak layak'), 'bad', advised.alasan))
+  if (advised?.rekomendasi === 'ragu') doubts.push(tagOf(phrase('saran: ragu'), 'warn', advised.alasan))
+  if (hasil !== null && hasil !== 'ditemui') doubts.push(tagOf(phrase('tidak ditemukan'), 'warn'))
+  if (ada_kembaran) doubts.push(tagOf(phrase('mungkin sudah ada'), 'warn'))
+  return doubts
+}
+
+function tagOf(tag: string, tone: Tone, text = ''): Cell {
+  return { text, tag, tone }
 }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
   const { rows } = await sql<Row>`
-    select p.perkara_id, u.program,
+    select p.perkara_id, p.kode_desa, u.program,
       (select count(*)::int from anggota_keluarga a
-        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+        join individu m on m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota
+        where a.keluarga_id = ${familyOfCaseSql(act.tx)} and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+          and m.protection_level = 'biasa'
           and ${inRegency(act.tx, 'a')}) as anggota,
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,
@@ -79,15 +125,10 @@ function tellFamily({ anggota }: Row): string {
 
 function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
   if (hasil === null) return [phrase('belum')]
-  const isMet = hasil === 'ditemui'
-  const tag = {
-    text: '',
-    tag: isMet ? phrase('ditemui') : phrase('tidak ditemukan'),
-    tone: isMet ? 'good' : 'warn',
-  } as const
+  const met = hasil === 'ditemui' ? [tagOf(phrase('ditemui'), 'good')] : []
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
-  return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), tag]
+  return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), ...met]
 }
 
 function tellCriteria({ tanpa_rumah, kriteria }: Row): string {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { getSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 
@@ -58,6 +59,27 @@ export function findTemuan(
   const ofFamily = sql`t.keluarga_id = any (${keluarga_id === null ? [] : [keluarga_id]}::uuid[])`
   const ofCase = sql`t.kode_desa = ${kode_desa} and t.perkara && ${perkara_id ? [perkara_id] : []}::uuid[]`
   return readTemuan(act, sql`t.kode_kabkota = ${kode_desa.slice(0, 4)} and (${ofFamily} or ${ofCase})`, MOST)
+}
+
+/** The question under which findings hold the reason for the visitor's recommendation. */
+const WHY_ADVISED = 'Alasan rekomendasi'
+
+/** The visitor's newest recommendation for each of these cases, with its reason. Writes no audit entry. */
+export async function findAdvice(
+  act: Act,
+  cases: readonly { perkara_id: string; kode_desa: string }[],
+): Promise<ReadonlyMap<string, { rekomendasi: string; alasan: string }>> {
+  if (cases.length === 0) return new Map()
+  const where = sql`t.kode_desa = any (${[...new Set(cases.map((one) => one.kode_desa))]}::text[])
+    and t.perkara && ${cases.map((one) => one.perkara_id)}::uuid[] and ${inRegency(act.tx, 't')}`
+  return new Map(
+    (await readTemuan(act, where, null))
+      .toReversed()
+      .flatMap(({ perkara, isi: { rekomendasi, rincian } }) => {
+        const [, alasan = ''] = rincian.find(([question]) => question === WHY_ADVISED) ?? []
+        return rekomendasi === null ? [] : perkara.map((id) => [id, { rekomendasi, alasan }] as const)
+      }),
+  )
 }
 
 /** Where each family was last found, and on which day. Writes no audit entry. */

@@ -8,20 +8,17 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { findOptions } from '../../core/perkara/options.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
-import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import type { CaseRow } from './forms/act-form.tsx'
 import { pageOfThing } from './forms/read-usul.ts'
 import { ActPage, tellUsul } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { chooseOnly, readChoices } from './forms/choices.ts'
 import { addFormPage, type FormPage } from './forms/form-page.tsx'
-import { nameCases } from './name-cases.ts'
+import { bulkPage } from './queue/bulk-page.tsx'
+import { hrefOf } from './queue/queue-address.ts'
 import { kindsOf, type OfficeDeps, officeActsOf, requirePart } from './frame/office.ts'
-import { findTurns, PAGE, readQueue } from './frame/queue-store.ts'
-import { aloneFields, type FormBody, idOf, takeAlone, takeMarked } from './forms/take-form.ts'
+import { aloneFields, type FormBody, idOf, takeAlone } from './forms/take-form.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 
@@ -33,8 +30,8 @@ export function addActPages(scope: FastifyInstance, deps: OfficeDeps): void {
   for (const { kind, acts } of kindsOf(deps.acts))
     for (const declared of acts) {
       const path = `/petugas/${kind.jenis}/${declared.tindakan}`
-      if (declared.begin) addFormPage(scope, deps, alonePage(deps, path, declared, `/petugas/${kind.jenis}`))
-      else if (declared.bulk) addFormPage(scope, deps, markedPage(deps, path, declared))
+      if (declared.begin) addFormPage(scope, deps, alonePage(deps, path, declared, hrefOf(kind.jenis)))
+      else if (declared.bulk) addFormPage(scope, deps, bulkPage(deps, path, declared))
     }
   const office = officeActsOf(deps.acts)
   for (const declared of office) {
@@ -125,65 +122,8 @@ function askWho(fields: TProperties, isKnown: boolean): TProperties {
   return { ...Type.Required(Type.Object(isKnown ? { individu_id } : { nik })).properties, ...others }
 }
 
-/** The cases that wait for an act, each with the results that can be chosen for many at once. */
-function markedPage(deps: OfficeDeps, path: string, declared: CaseAct): FormPage {
-  return {
-    path,
-    acts: [declared],
-    async show(act, { request, frame, again }) {
-      requirePart(act, declared)
-      const { tandai, pilih, tersimpan: saved, ...chosen } = request.query
-      const picked = [pilih ?? []].flat().filter((id) => Value.Check(Uuid, id))
-      const cases = await findMarkable(act, declared, picked)
-      const marked = tandai === undefined && picked.length === 0 ? {} : markAll(cases)
-      const form = {
-        body: { ...request.query, ...marked, ...again?.body },
-        errors: errorsOf(again?.verdicts ?? [], declared.fields),
-        choices: await readChoices(act, deps, [declared.fields, ...Object.values(declared.ke)]),
-      }
-      const isEmpty = cases.length === 0
-      const search = new URLSearchParams({ ...chosen, tandai: 'semua' })
-      const shown = { frame, again, form, act: declared, cases, isEmpty, saved: Number(saved) || 0 }
-      return page(act, { ...shown, markAll: `${path}?${search}` })
-    },
-    async take(act, body, { query }) {
-      // the next page keeps the values chosen for all cases, but not the selection of cases
-      const { tandai: _marked, pilih: _picked, ...chosen } = query
-      const verdicts = await takeMarked(act, declared, body)
-      const search = new URLSearchParams({ ...chosen, tersimpan: String(verdicts.length) })
-      return { verdicts, next: async () => `${path}?${search}` }
-    },
-  }
-}
-
-/** Selects the first possible result for each case. */
-function markAll(cases: readonly CaseRow[]): Record<string, string> {
-  return Object.fromEntries(
-    cases.flatMap(({ perkara, options }) => {
-      const first = options.find(({ problem }) => problem === null)
-      return first ? [[`${perkara.perkara_id}.langkah`, first.langkah]] : []
-    }),
-  )
-}
-
 function page(act: Act, props: Omit<Parameters<typeof ActPage>[0], 'peristiwa_id'>): VNode {
   return <ActPage {...props} peristiwa_id={uuid7(act.now)} />
-}
-
-/** The cases that the officer picked in the queue, or the first that wait for this act. */
-async function findMarkable(act: Act, declared: CaseAct, picked: readonly string[]): Promise<CaseRow[]> {
-  const rows = picked.length > 0 ? [] : await readQueue(act, findTurns(act, [declared]), {})
-  const ids = picked.length > 0 ? picked.slice(0, PAGE) : rows.map(({ perkara_id }) => perkara_id)
-  const known = new Map((await readPerkara(act, declared.kind, ids)).map((one) => [one.perkara_id, one]))
-  const due = ids.flatMap((id) => known.get(id) ?? [])
-  const cases = (await nameCases(act, due)).map((one) => ({
-    ...one,
-    options: findOptions(act, one.perkara, [declared]).filter(
-      ({ step }) => step.peran !== 'luar' && declared.bulk?.includes(step.ke),
-    ),
-  }))
-  // a case that was picked for another act stays in its queue
-  return cases.filter(({ options }) => options.length > 0)
 }
 
 /** A person's page asks for a purpose, which the form had already, and says that the act was saved. */

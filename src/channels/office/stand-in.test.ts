@@ -40,7 +40,7 @@ test('menus offer what stands in for a party only while it is absent, and nothin
   for (const noun of ['mitra', 'admin', 'daftar', 'musyawarah'])
     assert.ok(pages.includes(`/petugas/${noun}`), noun)
   assert.doesNotMatch(await page('hendra', '/petugas/kantor'), /askKuota/)
-  assert.match(await page('hendra', '/petugas/kejadian'), /openKejadian/)
+  assert.match(await page('hendra', '/petugas/tugas?jenis=kejadian'), /openKejadian/)
   assert.doesNotMatch(await page('ratna', '/petugas'), /\/petugas\/(mitra|kuota|penetapan|kejadian)/)
 })
 

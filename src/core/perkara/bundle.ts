@@ -1,7 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { phrase } from '../../platform/lib/language.ts'
+import type { PerkaraRow } from './perkara-store.ts'
+import type { Kind } from './steps.ts'
 
 // A bundle is the cases of one kind and one family that stand at the same step. It is derived, never stored.
 
@@ -33,4 +36,79 @@ export async function findFamilyOfCases(
 /** "41 keluarga (123 orang)", in the language of the page. */
 export function formatFamilies(keluarga: number | string, orang: number | string): string {
   return phrase('{keluarga} keluarga ({orang} orang)', { keluarga, orang })
+}
+
+/** A case of a bundle. */
+export type Member = Pick<PerkaraRow, 'perkara_id' | 'urutan'>
+
+/**
+ * The bundle of each of these cases, the head of the family first. It holds only what the session may see. A case that
+ * stands alone has no entry.
+ */
+export async function findBundles(
+  act: Act,
+  kind: Kind,
+  perkara_ids: readonly string[],
+): Promise<Map<string, Member[]>> {
+  if (!kind.family || perkara_ids.length === 0) return new Map()
+  const branches = sql.join(kind.family.jalur.map((jalur) => sql.lit(jalur)))
+  // `offset 0` keeps the order of the lookups: under row policies the planner expects too few rows, and would scan
+  const { rows } = await sql<
+    Member & { asked: string; own: string; status: string; jalur: string }
+  >`${PLAN_ONCE}
+    select p.perkara_id as asked, p.jalur as own, p.status, s.perkara_id, s.urutan, s.jalur
+    from (select * from perkara where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} offset 0) p,
+    lateral (select keluarga_id from anggota_keluarga
+      where individu_id = p.individu_id and kode_kabkota = p.kode_kabkota and sampai is null
+        and ${inRegency(act.tx)} offset 0) own,
+    lateral (select individu_id, hubungan_keluarga from anggota_keluarga
+      where keluarga_id = own.keluarga_id and kode_kabkota = p.kode_kabkota and sampai is null
+        and ${inRegency(act.tx)} offset 0) a,
+    lateral (select * from perkara
+      where individu_id = a.individu_id and kode_kabkota = p.kode_kabkota and ${inRegency(act.tx)} offset 0) s,
+    lateral (select tanggal_lahir from individu
+      where individu_id = a.individu_id and kode_kabkota = p.kode_kabkota and protection_level = 'biasa'
+        and ${inRegency(act.tx)} offset 0) i
+    where s.jenis = p.jenis and s.status = p.status and s.kode_desa = p.kode_desa and s.jalur in (${branches})
+    order by a.hubungan_keluarga, i.tanggal_lahir, s.individu_id, s.created_at, s.perkara_id`.execute(act.tx)
+  const same = rows.filter(
+    ({ status, own, jalur }) => stepOf(kind, status, own) === stepOf(kind, status, jalur),
+  )
+  return new Map(
+    [...Map.groupBy(same, (row) => row.asked)]
+      // a sealed person's case is not among those of the family, and learns of none
+      .filter(([asked, members]) => members.length > 1 && members.some((one) => one.perkara_id === asked))
+      .map(([asked, members]) => [asked, members.map(({ perkara_id, urutan }) => ({ perkara_id, urutan }))]),
+  )
+}
+
+/** A value that is equal for the cases of one bundle, for counting those of one status. `p` is a row of `perkara`. */
+export function bundleOfCaseSql(tx: Act['tx'], kind: Kind, status: string, p = 'p'): RawBuilder<unknown> {
+  const column = (name: string) => sql.ref(`${p}.${name}`)
+  const alone = sql`${column('perkara_id')}::text`
+  if (!kind.family) return alone
+  const steps = kind.family.jalur.map(
+    (jalur) => sql`when ${sql.lit(jalur)} then ${sql.lit(stepOf(kind, status, jalur))}`,
+  )
+  return sql`coalesce(case ${column('jalur')} ${sql.join(steps, sql` `)} end || ${column('kode_desa')}
+    || ${familyOfCaseSql(tx, p)}::text, ${alone})`
+}
+
+/** Whether a page takes this act on the whole family. */
+export function isFamilyAct({ kind, tindakan }: { kind: Kind; tindakan: string }): boolean {
+  return kind.family?.acts.includes(tindakan) ?? false
+}
+
+const STEPS = new Map<string, string>()
+
+/** Branches stand at the same step where the same acts can follow. The first of them names it. */
+function stepOf(kind: Kind, status: string, jalur: string): string {
+  const key = `${kind.jenis} ${status} ${jalur}`
+  const actsOf = (branch: string) => {
+    const steps = kind.steps.filter((step) => step.jalur === branch && step.dari === status)
+    return [...new Set(steps.map(({ tindakan }) => tindakan))].toSorted().join()
+  }
+  const step = STEPS.get(key) ?? kind.family?.jalur.find((one) => actsOf(one) === actsOf(jalur)) ?? jalur
+  STEPS.set(key, step)
+  return step
 }

@@ -85,7 +85,7 @@ test('a family that is listed together is one family, not one for each child', a
 
 test('the regency’s page of the event says how far its people are; an office elsewhere can’t add to it', async () => {
   assert.match((await ask('budi', 'GET', '/petugas/pendataan')).body, /Banjir Cibinong/)
-  const queue = (await ask('ratna', 'GET', '/petugas/kejadian')).body
+  const queue = (await ask('ratna', 'GET', '/petugas/tugas?jenis=kejadian')).body
   assert.match(queue.replaceAll(/<[^>]+>/g, ' '), /Banjir Cibinong\s+6 orang terdata/)
   const { body } = await ask('ratna', 'GET', `/petugas/kasus/${kejadian_id}`)
   assert.match(body.replaceAll(/<[^>]+>/g, ' '), /Pondok Rajeg, Cibinong\s+diajukan\s+6/)

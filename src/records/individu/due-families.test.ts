@@ -123,7 +123,11 @@ test('visits are given from the list, each family once; after the visit the data
     ...{ peristiwa_id: uuidFrom('datang'), kunjungan_id: rows[0]?.kunjungan_id, hasil: 'ditemui' },
     ...{ mulai: '2026-11-10', kriteria: { lantai_tanah: true }, keraguan: 'Anaknya kini bekerja tetap.' },
   })
-  assert.match((await ask('budi', 'GET', '/petugas/kelayakan')).body, /Pak Sepuh/, 'others examine the doubt')
+  assert.match(
+    (await ask('budi', 'GET', '/petugas/tugas?jenis=kelayakan')).body,
+    /Pak Sepuh/,
+    'others examine the doubt',
+  )
   const state = await stateOf(keluarga_id)
   assert.deepEqual([state?.stale, state?.isAssigned], [0, false])
 })
@@ -148,7 +152,7 @@ test('a doubt about a family that has nothing to lose stands with its proposal, 
     ...{ peristiwa_id: kunjungan_id, kunjungan_id: rows[0]?.kunjungan_id, hasil: 'ditemui' },
     ...{ mulai: '2026-11-10', keraguan: 'Punya dua toko di pasar.' },
   })
-  assert.doesNotMatch((await ask('budi', 'GET', '/petugas/kelayakan')).body, /Bu Calon/)
+  assert.doesNotMatch((await ask('budi', 'GET', '/petugas/tugas?jenis=kelayakan')).body, /Bu Calon/)
   assert.match((await ask('budi', 'GET', `/petugas/kasus/${ids.perkara_id}`)).body, /Punya dua toko di pasar/)
 })
 

@@ -67,7 +67,7 @@ test('the village and the civil registry tick the papers by name, but not those 
   await createWaiting('Yance Tabuni')
   const ask = createOfficeClient(regency)
   for (const who of ['rina', 'putri'] as const) {
-    const { body } = await ask(who, 'GET', '/petugas/rujukan?status=dibuka')
+    const { body } = await ask(who, 'GET', '/petugas/tugas?jenis=rujukan&status=dibuka')
     assert.match(body, /Yance Tabuni/)
     assert.doesNotMatch(body, /Sinta/)
   }

@@ -21,7 +21,7 @@ import {
   officeActsOf,
 } from '../frame/office.ts'
 import { keyOf } from '../queue/queue-address.ts'
-import { findCases, QUEUE_QUERY } from '../queue/queue-routes.tsx'
+import { findCases, QUEUE_QUERY } from '../queue/find-cases.ts'
 import { keepsFile } from '../forms/take-form.ts'
 import { say } from '../frame/words.ts'
 
@@ -97,7 +97,8 @@ function listOperation(of: KindOfCase): Operation {
       sesudah: Type.Union([Type.String(), Type.Null()]),
     }),
     async run(act, { query }) {
-      const { rows: perkara, last } = await findCases(act, of, query)
+      const { rows, last } = await findCases(act, of, query)
+      const perkara = rows.map(({ jenis: _inPath, ...one }) => one)
       return { perkara, sesudah: last ? keyOf(last) : null }
     },
   }

@@ -139,7 +139,7 @@ test('somebody who is dead according to the registry: the village writes down wh
 test('a case that is due when a window closes names the last open day, on its page and in the list', async () => {
   const { perkara_id } = await createCase(regency, 'Bu Tepat', 'layak')
   assert.match((await ask('hendra', 'GET', `/petugas/kasus/${perkara_id}`)).body, /Jatuh tempo 17 Nov/)
-  assert.match((await ask('hendra', 'GET', '/petugas/usulan?bagian=semua')).body, /7 hari lagi/)
+  assert.match((await ask('hendra', 'GET', '/petugas/tugas?jenis=usulan&bagian=semua')).body, /7 hari lagi/)
 })
 
 test('without scripts, the text for a chosen reason appears when the form comes back, before it is saved', async () => {

@@ -9,24 +9,27 @@ import type { CaseView } from './case-store.ts'
 import { formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import { FotoForm, FotoPart } from './foto-form.tsx'
-import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Again, type Sent } from '../forms/again.tsx'
 import { documentHref, PreparedCard } from '../forms/prepared-card.tsx'
-import { MOST_COUNTED } from '../frame/queue-store.ts'
+import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
+import { Saved } from '../queue/bundle-parts.tsx'
+import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { findWords, say } from '../frame/words.ts'
 
 interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   frame: Frame
   view: CaseView
+  family: FamilyView | null
   village: string
   again: Sent | undefined
   /** The case that was saved just before this one was opened. */
   saved: string | undefined
   /** The result of uploading a photo, or ''; null when this officer can't add photos here. */
   foto: string | null
-  /** The queue that the officer works through, with its filters, and how many cases wait there. */
-  queue: Around & { href: string; text: string; jumlah: number | undefined }
+  /** The queue that the officer works through, with its filters, and how many wait there. */
+  queue: Around & { href: string; text: string; waiting: Waiting | undefined }
 }
 
 /** The pages of the cases before and after this one, and how many are more urgent (null: not counted). */
@@ -40,17 +43,8 @@ export interface Around {
 const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
 
 /** One case on one screen: the known data, and beside it the possible steps. */
-export function CasePage({
-  frame,
-  view,
-  village,
-  again,
-  saved,
-  queue,
-  foto,
-  form,
-  peristiwa_id,
-}: CasePageProps) {
+export function CasePage(props: CasePageProps) {
+  const { frame, view, family, village, again, saved, queue, foto, form } = props
   const { perkara, title, look, steps, others } = view
   const { status, tenggat, created_at } = perkara
   const last = steps.at(-1)
@@ -62,11 +56,7 @@ export function CasePage({
       <div class="row">
         <a href={queue.href}>{`‹ ${queue.text}`}</a>
         <Place {...queue} />
-        {saved !== undefined && (
-          <span class="tag good" role="status">
-            {say('tersimpan_satu', { kode: saved })}
-          </span>
-        )}
+        <Saved perkara_id={saved} />
         <span class="last">
           <Neighbour href={queue.previous} shortcut="K" text={say('sebelumnya')} />{' '}
           <Neighbour href={queue.next} shortcut="J" text={say('lewati_dulu')} />
@@ -104,11 +94,12 @@ export function CasePage({
       )}
       <div class="two">
         <div>
+          {family && <FamilyCard family={family} verdicts={again?.verdicts ?? []} />}
           <div class="facts">
             <Sections sections={look.sections} />
           </div>
         </div>
-        <Decide view={view} form={form} peristiwa_id={peristiwa_id} />
+        <Decide {...props} />
         <div>
           {foto !== null && <Foto view={view} result={foto} />}
           <History perkara_id={perkara.perkara_id} steps={steps} />
@@ -119,12 +110,13 @@ export function CasePage({
 }
 
 /** The possible steps, and above them a record that was prepared. */
-function Decide({ view, form, peristiwa_id }: Pick<CasePageProps, 'view' | 'form' | 'peristiwa_id'>) {
+function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const { perkara, options, prepared } = view
   // the id of a record belongs to that record, also after its confirmation failed
   const isUsed = form.body['peristiwa_id'] === prepared?.usul_id
   const own = isUsed ? { ...form, body: { ...form.body, peristiwa_id } } : form
-  const steps = <ActForm cases={[{ perkara, options }]} form={own} peristiwa_id={peristiwa_id} />
+  const members = family && <FamilyFields family={family} options={options} form={own} />
+  const steps = <ActForm cases={[{ perkara, options, members }]} form={own} peristiwa_id={peristiwa_id} />
   if (!prepared) return steps
   return (
     <div class="prepared">
@@ -150,9 +142,13 @@ function NotTaken({ sent, errors }: Parameters<typeof Again>[0]) {
 }
 
 /** "3 dari 312": where the case stands among those that wait. */
-function Place({ before, jumlah }: CasePageProps['queue']) {
-  if (typeof before !== 'number' || jumlah === undefined || before >= MOST_COUNTED) return null
-  return <span class="dim">{say('tempat_antrean', { nomor: before + 1, jumlah: tellCount(jumlah) })}</span>
+function Place({ before, waiting }: CasePageProps['queue']) {
+  if (typeof before !== 'number' || waiting === undefined || before >= waiting.jumlah) return null
+  return (
+    <span class="dim">
+      {say('tempat_antrean', { nomor: before + 1, jumlah: formatWaiting({ ...waiting, orang: null }) })}
+    </span>
+  )
 }
 
 function Neighbour({ href, shortcut, text }: { href: string | undefined; shortcut: string; text: string }) {

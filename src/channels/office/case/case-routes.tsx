@@ -6,22 +6,28 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import { findExceptions } from '../../../core/perkara/catatan.ts'
 import { findPrepared } from '../../../core/perkara/prepared-store.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
+import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { errorsOf } from '../forms/again.tsx'
 import { type Around, CasePage } from './case-page.tsx'
 import { type CaseView, openCase, readCase } from './case-store.ts'
 import { readChoices } from '../forms/choices.ts'
 import type { FormState } from '../forms/fields.tsx'
 import { addFormPage } from '../forms/form-page.tsx'
-import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import type { FamilyView } from './family-parts.tsx'
+import { type Relative, readRelatives } from './read-relatives.ts'
+import { takeChosen } from './take-family.ts'
 import { addCaseFoto, PHOTOGRAPHERS } from './foto-routes.ts'
 import { findNeighbours } from '../queue/queue-order.ts'
-import { withQuery } from '../queue/queue-address.ts'
-import { QUEUE_QUERY, type QueueQuery } from '../queue/queue-routes.tsx'
+import { readCaseLines } from '../queue/bundle-lines.ts'
+import { hrefOf as inboxHref, withQuery } from '../queue/queue-address.ts'
+import { QUEUE_QUERY, type QueueQuery } from '../queue/find-cases.ts'
 import { findTurns, type QueueRow } from '../frame/queue-store.ts'
 import { askAboutCase } from '../forms/sides.ts'
-import { idOf, takeChosen } from '../forms/take-form.ts'
+import { idOf } from '../forms/take-form.ts'
 import { say } from '../frame/words.ts'
 
 /**
@@ -58,21 +64,27 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       }
       const village = deps.wilayah.path(perkara.kode_desa).slice(-2).toReversed().join(', ')
       const isOnRoute = isVisit(act, view.kind)
-      const around = isOnRoute ? {} : await findAround(act, deps, perkara, part)
-      const jumlah = frame.waiting.find((one) => one.jenis === perkara.jenis && one.status === perkara.status)
+      const family = await readFamily(act, deps, view)
+      const around = isOnRoute
+        ? {}
+        : await findAround(act, view, family?.relatives ?? [{ perkara, leftOut: null }], part)
+      const waiting = frame.waiting.find(
+        (one) => one.jenis === perkara.jenis && one.status === perkara.status,
+      )
       const { baru: saved, foto: result = '' } = request.query
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
       const foto = mayAdd && perkara.tenggat !== null ? (again?.foto ?? result) : null
       const back = isOnRoute
         ? { href: '/petugas/rute', text: say('rute') }
-        : { href: queueOf(perkara, part), text: say(`jenis.${perkara.jenis}`) }
-      const queue = { ...around, ...back, jumlah: jumlah?.jumlah }
-      const shown = { frame, view, village, again, form, saved, foto, queue }
+        : { href: inboxHref(perkara.jenis, part), text: say(`jenis.${perkara.jenis}`) }
+      const queue = { ...around, ...back, waiting }
+      const shown = { frame, view, family, village, again, form, saved, foto, queue }
       return <CasePage {...shown} peristiwa_id={uuid7(act.now)} />
     },
     async take(act, body, request) {
       const { perkara_id } = request.params
       const { perkara, kind, acts: own } = await openCase(act, deps, perkara_id)
+      const relatives = await readRelatives(act, { kind, acts: own }, perkara)
       const verdicts = await takeChosen(act, own, perkara_id, body)
       return {
         verdicts,
@@ -81,7 +93,12 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
           if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
           // a referral reaches its provider only by this sheet
           if (body[`${perkara_id}.langkah`] === SENT_ON) return `/petugas/kasus/${perkara_id}/lembar`
-          return findNextPage(then, deps, kind, perkara, partOf(request.query))
+          const left = relatives.filter(
+            (one) =>
+              one.leftOut === null && !verdicts.some(({ perkara_id: id }) => id === one.perkara.perkara_id),
+          )
+          const baru = verdicts[0]?.perkara_id ?? perkara_id
+          return findNextPage(then, { kind, acts: own }, { relatives, left, baru }, partOf(request.query))
         },
       }
     },
@@ -90,18 +107,41 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
 
 const SENT_ON = 'sendPelayanan.dirujuk'
 
-/** Where the work goes on after a step: the route, the next case, or the queue. */
+/** The family of a case, for a kind that is worked on by family. A guest is shown the one case that waits for them. */
+async function readFamily(act: Act, deps: OfficeDeps, view: CaseView): Promise<FamilyView | null> {
+  const { kind, perkara, options } = view
+  if (!kind.family?.jalur.includes(perkara.jalur) || !FAMILY_READERS.includes(act.actor.peran)) return null
+  const relatives = await readRelatives(act, view, perkara)
+  const ids = relatives.flatMap((one) => (one.leftOut === 'lama' ? [] : one.perkara.perkara_id))
+  const lead = perkara.perkara_id
+  if (ids.length > 1) {
+    const mayAct = options.some(({ problem }) => problem === null)
+    return { lead, relatives, lines: await readCaseLines(act, deps, kind, ids, mayAct), exception: undefined }
+  }
+  const exception = (await findExceptions(act, kind, ids)).get(lead)
+  return { lead, relatives, lines: { columns: [], lines: new Map() }, exception }
+}
+
+const FAMILY_READERS: readonly string[] = [...DECIDERS, 'operator_desa', 'petugas_lapangan', 'dukcapil']
+
+/**
+ * Where the work goes on after a step: the route, the members who are `left`, the next family, or the queue. `baru`: a case that
+ * has just had the step.
+ */
 async function findNextPage(
   act: Act,
-  deps: OfficeDeps,
-  kind: Kind,
-  perkara: Perkara,
+  of: KindOfCase,
+  {
+    relatives,
+    left: [left],
+    baru,
+  }: { relatives: readonly Relative[]; left: readonly Relative[]; baru: string },
   part: Part,
 ): Promise<string> {
-  const baru = kodeOf(perkara.perkara_id)
-  if (isVisit(act, kind)) return `/petugas/rute?baru=${baru}`
-  const { next } = await findAround(act, deps, perkara, { ...part, baru })
-  return next ?? queueOf(perkara, part)
+  if (isVisit(act, of.kind)) return `/petugas/rute?baru=${kodeOf(baru)}`
+  if (left?.perkara.tenggat) return withQuery(`/petugas/kasus/${left.perkara.perkara_id}`, { ...part, baru })
+  const { next } = await findAround(act, of, relatives, { ...part, baru })
+  return next ?? inboxHref(of.kind.jenis, { ...part, baru })
 }
 
 /** The fields of the possible steps, and of the one that was prepared. */
@@ -149,23 +189,19 @@ function partOf({ wilayah, siapa, urut }: Readonly<Record<string, string>>): Par
   return Value.Check(QUEUE_QUERY, part) ? part : {}
 }
 
-function queueOf({ jenis }: Perkara, part: Part): string {
-  return withQuery(`/petugas/${jenis}`, part)
-}
-
-/** The pages of the cases around this one in the same part of the queue, and its place there. */
+/** The pages of the families around this one in the same part of the queue, and its place there. */
 async function findAround(
   act: Act,
-  { acts }: OfficeDeps,
-  { jenis, status, tenggat, ...perkara }: Perkara,
+  { acts }: KindOfCase,
+  relatives: readonly Relative[],
   { baru, ...part }: Part & { baru?: string },
 ): Promise<Around> {
-  const own = kindsOf(acts)
-    .filter(({ kind }) => kind.jenis === jenis)
-    .flatMap((one) => one.acts)
-  const turns = findTurns(act, own).filter((turn) => turn.status === status)
-  if (turns.length === 0 || tenggat === null) return {}
-  const found = await findNeighbours(act, turns, { ...perkara, status, tenggat }, part)
+  const [first, ...others] = relatives.flatMap(({ perkara: { tenggat, ...perkara }, leftOut }) =>
+    tenggat === null || leftOut === 'petugas' ? [] : [{ ...perkara, tenggat }],
+  )
+  const turns = findTurns(act, acts).filter((turn) => turn.status === first?.status)
+  if (!first || turns.length === 0) return {}
+  const found = await findNeighbours(act, turns, [first, ...others], part)
   const hrefOf = (row: QueueRow | undefined) =>
     row && withQuery(`/petugas/kasus/${row.perkara_id}`, { ...part, baru })
   return { next: hrefOf(found.next), previous: hrefOf(found.previous), before: found.before }

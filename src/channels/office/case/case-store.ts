@@ -23,7 +23,7 @@ import { say } from '../frame/words.ts'
 const GUESTS: readonly string[] = ['perguruan_tinggi', 'dukcapil', 'menteri']
 
 /** A case as its page shows it. */
-export interface CaseView extends Pick<KindOfCase, 'kind'> {
+export interface CaseView extends KindOfCase {
   perkara: Perkara
   /** The person's name, if this officer may know it. */
   title: string
@@ -66,6 +66,7 @@ export async function readCase(
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
     kind,
+    acts,
     prepared,
     options: prepared?.isWaiting ? options.filter(({ step }) => step.peran !== 'luar') : options,
     // anybody's NIK can be typed there, and must not tell where they live

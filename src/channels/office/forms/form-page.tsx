@@ -21,6 +21,7 @@ import { type OfficeDeps, requirePart } from '../frame/office.ts'
 import { runPage } from '../frame/run-page.ts'
 import type { Beside } from './sides.ts'
 import { PreviewPage, SignPage, type Told } from './sign-page.tsx'
+import { HalfDecided } from './take-bundles.ts'
 import {
   aloneFields,
   type FormBody,
@@ -187,6 +188,7 @@ async function readProposed(act: Act, acts: readonly AnyAct[], body: FormBody): 
 
 /** Converts an error of a rule or the database into a refusal of the whole form; other errors are thrown again. */
 function refusalOf(error: unknown): { verdicts: Verdict[]; next: () => Promise<string> } {
+  if (error instanceof HalfDecided) return { verdicts: error.verdicts, next: async () => '/petugas' }
   const masalah = error instanceof Problem ? error : problemOfDatabase(error)
   if (!masalah) throw error
   return { verdicts: [{ perkara_id: '', masalah }], next: async () => '/petugas' }

@@ -3,13 +3,13 @@ import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
+import type { AnyAct, CaseAct, CaseInput } from '../../../core/perkara/act.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
-import { readForm } from '../../../core/perkara/read-input.ts'
-import { takeOne } from '../../../core/perkara/record-step.ts'
+import { isUuidText, readForm } from '../../../core/perkara/read-input.ts'
 import { recordedSteps } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
+import { memberStepId, readShown, takeBundles } from './take-bundles.ts'
 
 /** A `TableField`: programs may send its text instead of a stored file. */
 const TABLE = 'text/csv'
@@ -18,13 +18,12 @@ export type FormBody = FormState['body']
 /** A form as it was sent: texts, and files that are not stored yet. */
 export type SentBody = Readonly<Record<string, string | readonly string[] | Buffer>>
 
-/** Takes the step that was chosen on the page of a case: `<case>.langkah` is `<act>.<result>`. */
-export function takeChosen(
-  act: Act,
+/** The step that was chosen on the page of a case, with its fields: `<case>.langkah` is `<act>.<result>`. */
+export function readChosen(
   acts: readonly CaseAct[],
   perkara_id: string,
   body: FormBody,
-): Promise<Verdict[]> {
+): { declared: CaseAct; input: Partial<CaseInput> } {
   const [tindakan, ke = ''] = String(body[`${perkara_id}.langkah`] ?? '').split('.')
   const declared = acts.find((one) => one.tindakan === tindakan)
   if (!declared)
@@ -35,19 +34,28 @@ export function takeChosen(
     body,
     perkara_id,
   )
-  return takeOne(act, declared, { ...typed, ke, peristiwa_id: idOf(body) })
+  return { declared, input: { ...typed, ke } }
 }
 
-/** Takes one act on every selected case; fields that are asked once apply to all of them. */
+/** Takes one act on every selected family; fields that are asked once apply to all of them. */
 export function takeMarked(act: Act, declared: CaseAct, body: FormBody): Promise<Verdict[]> {
-  const marked = Object.entries(body).filter(([name, value]) => name.endsWith('.langkah') && value !== '')
+  const marked = listMarked(body)
   if (marked.length === 0) throw new Problem('masukan.tidak_sah', {}, undefined, { langkah: 'galat.tandai' })
-  const perkara = marked.map(([name, langkah]) => {
-    const [, ke = ''] = String(langkah).split('.')
+  const once = readForm(declared.fields, body, '')
+  const bundles = marked.map((lead) => {
+    const [, ke = ''] = String(body[`${lead}.langkah`]).split('.')
     if (!declared.bulk?.includes(ke)) throw new Problem('perkara.satu_satu')
-    return { ...readCase(declared.ke[ke] ?? {}, body, name.slice(0, -'.langkah'.length)), ke }
+    const typed = readCase(declared.ke[ke] ?? {}, body, lead)
+    const shown = readShown(body, lead) ?? { all: [lead], taken: [typed] }
+    return { lead, shown, input: { ...once, ...typed, ke } }
   })
-  return declared.call(act, { ...readForm(declared.fields, body, ''), peristiwa_id: idOf(body), perkara })
+  return takeBundles(act, declared, bundles, memberStepId(idOf(body)))
+}
+
+/** The first case of each family that was selected on a page with many. */
+export function listMarked(body: FormBody): string[] {
+  const marked = Object.entries(body).filter(([name, value]) => name.endsWith('.langkah') && value !== '')
+  return marked.map(([name]) => name.slice(0, -'.langkah'.length)).filter(isUuidText)
 }
 
 /** Performs an act that begins a case, or that is not about a case. */

@@ -25,15 +25,15 @@ function langOfText(html: string, text: string): string | undefined {
 }
 
 test('the address chooses the language, the browser keeps it, and the switch leads back to the same page', async () => {
-  const before = await open('budi', '', '/petugas/usulan?urut=desa')
+  const before = await open('budi', '', '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(
     before.body,
     /<html lang="id".*href="\/en\/petugas\/usulan\?urut=desa"[^>]* lang="en"[^>]*>English</,
   )
-  const { headers } = await open('budi', '', '/en/petugas/usulan?urut=desa')
-  assert.equal(headers.location, '/petugas/usulan?urut=desa')
+  const { headers } = await open('budi', '', '/en/petugas/tugas?jenis=usulan&urut=desa')
+  assert.equal(headers.location, '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(String(headers['set-cookie']), /^bahasa=en;.*Max-Age=31536000/)
-  const { body } = await open('budi', 'en', '/petugas/usulan?urut=desa')
+  const { body } = await open('budi', 'en', '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(
     body,
     /<html lang="en".*href="\/id\/petugas\/usulan\?urut=desa"[^>]* lang="id".*<h1>Proposals</,
@@ -97,16 +97,16 @@ test('a page without English is marked as Indonesian inside the English frame, w
 
 test('dates follow the language', async () => {
   await createCase(regency, 'Pak Slamet', 'terverifikasi_lapangan')
-  assert.match((await open('budi', 'en', '/petugas/usulan')).body, /closes \d+ Nov, 23:59 WIB/)
-  assert.match((await open('budi', '', '/petugas/usulan')).body, /ditutup \d+ Nov, 23\.59 WIB/)
+  assert.match((await open('budi', 'en', '/petugas/tugas?jenis=usulan')).body, /closes \d+ Nov, 23:59 WIB/)
+  assert.match((await open('budi', '', '/petugas/tugas?jenis=usulan')).body, /ditutup \d+ Nov, 23\.59 WIB/)
 })
 
 test('a refusal is English, and so is the page for who has not signed in', async () => {
-  const refused = await open('rina', 'en', '/petugas/pengaduan')
+  const refused = await open('rina', 'en', '/petugas/tugas?jenis=pengaduan')
   assert.equal(refused.statusCode, 403)
   assert.equal(langOfText(refused.body, 'This task is not for your role.'), 'en')
   const { body } = await app.inject({
-    url: '/petugas/usulan',
+    url: '/petugas/tugas?jenis=usulan',
     headers: { cookie: 'bahasa=en', accept: 'text/html' },
   })
   assert.equal(langOfText(body, 'Sign in first'), 'en')
@@ -115,7 +115,7 @@ test('a refusal is English, and so is the page for who has not signed in', async
 
 test('pages that are read at the same time keep their languages apart', async () => {
   const chosen = ['en', '', 'en', '', '', 'en']
-  const pages = await Promise.all(chosen.map((bahasa) => open('budi', bahasa, '/petugas/usulan')))
+  const pages = await Promise.all(chosen.map((bahasa) => open('budi', bahasa, '/petugas/tugas?jenis=usulan')))
   assert.deepEqual(
     pages.map(({ body }) => [body.includes('days left'), body.includes('hari lagi')]),
     chosen.map((bahasa) => [bahasa === 'en', bahasa === '']),

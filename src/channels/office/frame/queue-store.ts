@@ -3,10 +3,11 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findOnlyRegency, inRegency } from '../../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
+import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
 
-/** Cases per page. */
+/** Rows per page. */
 export const PAGE = 25
 /**
  * Counting stops here and shows "more than", because counting all cases takes time and nobody can work on four hundred
@@ -20,6 +21,7 @@ export const MOST_COUNTED = 400
  */
 export interface QueueRow {
   perkara_id: string
+  jenis: string
   status: string
   kode_desa: string
   created_at: Date
@@ -31,8 +33,22 @@ export interface QueueRow {
 export interface Waiting {
   jenis: string
   status: string
-  /** At most MOST_COUNTED. */
+  /** Families; cases, for a kind that is not worked on by family. */
   jumlah: number
+  /** The people in those families; null for another kind. */
+  orang: number | null
+  /** Counting stopped at MOST_COUNTED cases. */
+  isMore: boolean
+}
+
+/** "41 keluarga (123 orang)", or the number of cases. */
+export function formatWaiting({
+  jumlah,
+  orang,
+  isMore,
+}: Pick<Waiting, 'jumlah' | 'orang' | 'isMore'>): string {
+  const more = isMore ? '+' : ''
+  return orang === null ? `${jumlah}${more}` : formatFamilies(`${jumlah}${more}`, `${orang}${more}`)
 }
 
 /** A status in which cases of a kind wait for this officer, with the officer's possible steps. */
@@ -79,14 +95,25 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
   if (turns.length === 0) return []
   const counts = turns.map((turn) => {
     const parts = regionsOf(act).map(
-      (region) => sql`(${selectTurn(act, turn, region)} limit ${sql.lit(MOST_COUNTED)})`,
+      (region) => sql`(${selectTurn(act, turn, region, COUNTED)} limit ${sql.lit(MOST_COUNTED)})`,
     )
-    const cases = sql`select w.perkara_id from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
-    return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status, count(*)::int as jumlah
+    const cases = sql`select * from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
+    const people = turn.kind.family ? sql`count(distinct coalesce(w.individu_id, w.perkara_id))` : sql`null`
+    return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status,
+        ${countBundles(act, turn)} as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
       from (${cases}) w`
   })
   const { rows } = await sql<Waiting>`${planFor(act)}${sql.join(counts, sql` union all `)}`.execute(act.tx)
   return rows.filter(({ jumlah }) => jumlah > 0)
+}
+
+/** The columns that `countBundles` reads. */
+const COUNTED = sql`p.perkara_id, p.individu_id, p.jalur, p.kode_desa, p.kode_kabkota from perkara p`
+
+/** How many rows of the queue the cases `w` of one turn make. */
+function countBundles({ tx }: Act, { kind, status }: Turn): RawBuilder<unknown> {
+  if (!kind.family) return sql`count(*)::int`
+  return sql`count(distinct ${bundleOfCaseSql(tx, kind, status, 'w')} collate "C")::int`
 }
 
 /**
@@ -104,15 +131,14 @@ async function withOpenCases({ tx, actor }: Act, turns: readonly Turn[]): Promis
 }
 
 /** The case with the earliest due date in each status, the most urgent first. */
-export async function findFirst(act: Act, turns: readonly Turn[]): Promise<(QueueRow & { jenis: string })[]> {
+export async function findFirst(act: Act, turns: readonly Turn[]): Promise<QueueRow[]> {
   if (turns.length === 0) return []
   const parts = turns.flatMap((turn) =>
     regionsOf(act).map(
-      (region) => sql`(select ${turn.kind.jenis}::text as jenis, q.* from (${selectTurn(act, turn, region)}
-        order by p.tenggat, p.perkara_id limit 1) q)`,
+      (region) => sql`(${selectTurn(act, turn, region)} order by p.tenggat, p.perkara_id limit 1)`,
     ),
   )
-  const { rows } = await sql<QueueRow & { jenis: string }>`
+  const { rows } = await sql<QueueRow>`
     select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`.execute(act.tx)
   return rows
 }
@@ -160,17 +186,35 @@ export async function readQueue(
   return before ? rows.toReversed() : rows
 }
 
-/** How many cases of the queue are more urgent than this one, at most MOST_COUNTED. */
-export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKey): Promise<number> {
-  const parts = turns.flatMap((turn) =>
+/** Those of these cases that wait in these turns. */
+export async function findWaitingAmong(
+  act: Act,
+  turns: readonly Turn[],
+  perkara_ids: readonly string[],
+): Promise<QueueRow[]> {
+  if (perkara_ids.length === 0 || turns.length === 0) return []
+  // `offset 0`: the cases are found by their ids, never by reading a queue
+  const named = sql`${LISTED} from (select * from perkara
+    where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} offset 0) p`
+  const parts = turns.map((turn) => sql`(${selectTurn(act, turn, [], named)})`)
+  return (await sql<QueueRow>`${PLAN_ONCE}${sql.join(parts, sql` union all `)}`.execute(act.tx)).rows
+}
+
+/** How many rows of the queue are more urgent than this case; null when there are too many to count. */
+export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKey): Promise<number | null> {
+  const counts = turns.flatMap((turn) =>
     regionsOf(act).map(
-      (region) => sql`(${selectTurn(act, turn, [...region, isBefore(one)])} limit ${sql.lit(MOST_COUNTED)})`,
+      (region) => sql`select ${countBundles(act, turn)} as jumlah, count(*)::int as kasus
+        from (${selectTurn(act, turn, [...region, isBefore(one)], COUNTED)} limit ${sql.lit(MOST_COUNTED)}) w`,
     ),
   )
-  if (parts.length === 0) return 0
-  const { rows } = await sql<{ jumlah: number }>`${planFor(act)}
-    select count(*)::int as jumlah from (${sql.join(parts, sql` union all `)}) q`.execute(act.tx)
-  return Math.min(rows[0]?.jumlah ?? 0, MOST_COUNTED)
+  if (counts.length === 0) return 0
+  const { rows } = await sql<{ jumlah: number; kasus: number }>`${planFor(act)}
+    select sum(jumlah)::int as jumlah, sum(kasus)::int as kasus from (${sql.join(counts, sql` union all `)}) q`.execute(
+    act.tx,
+  )
+  const { jumlah = 0, kasus = 0 } = rows[0] ?? {}
+  return kasus < MOST_COUNTED ? jumlah : null
 }
 
 /**
@@ -200,8 +244,19 @@ function isRegion(kode: string): RawBuilder<unknown> {
   return kode.length === 2 ? sql`p.kode_provinsi = ${kode}` : sql`p.kode_kabkota = ${kode}`
 }
 
-/** The open cases of a status that wait for this officer; all open cases when the turn has no steps. */
-function selectTurn(act: Act, { kind, status, steps }: Turn, where: readonly RawBuilder<unknown>[]) {
+/** The columns of a QueueRow. */
+const LISTED = sql`p.perkara_id, p.jenis, p.status, p.kode_desa, p.created_at, p.tenggat`
+
+/**
+ * The open cases of a status that wait for this officer; all open cases when the turn has no steps. `from`: the columns, and
+ * the cases `p` to choose from.
+ */
+function selectTurn(
+  act: Act,
+  { kind, status, steps }: Turn,
+  where: readonly RawBuilder<unknown>[],
+  from: RawBuilder<unknown> = sql`${LISTED} from perkara p`,
+) {
   const ways = [...Map.groupBy(steps, wayOf).values()].map((same) => isTurn(act, same))
   const branches = [...new Set(steps.map(({ jalur }) => jalur))]
   const all = [
@@ -211,8 +266,7 @@ function selectTurn(act: Act, { kind, status, steps }: Turn, where: readonly Raw
     ...where,
     ...(ways.length > 0 ? [sql`(${sql.join(ways, sql` or `)})`] : villagesOf(act.actor.tugas)),
   ]
-  return sql`select p.perkara_id, p.status, p.kode_desa, p.created_at, p.tenggat from perkara p
-    where ${sql.join(all, sql` and `)}`
+  return sql`select ${from} where ${sql.join(all, sql` and `)}`
 }
 
 /**

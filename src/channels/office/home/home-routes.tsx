@@ -17,7 +17,7 @@ import { findFirst, findTurns, type Turn, type Waiting } from '../frame/queue-st
 import { findWaitingRecords } from '../forms/waiting-records.ts'
 import { lookStuck } from '../stuck/look-stuck.ts'
 import { listStarts } from '../tasks/list-tasks.ts'
-import { withCases } from '../queue/queue-routes.tsx'
+import { withCases } from '../queue/find-cases.ts'
 
 /** /petugas: the work that waits for an officer. */
 export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {

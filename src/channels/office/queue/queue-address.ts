@@ -14,9 +14,12 @@ export interface QueueQuery {
   sesudah?: string | undefined
 }
 
-/** The page of a queue with these filters. */
-export function hrefOf(jenis: string, query: QueueQuery): string {
-  return withQuery(`/petugas/${jenis}`, { ...query })
+/** The one page for the waiting cases of every kind. */
+export const INBOX = '/petugas/tugas'
+
+/** The inbox with these filters. Without `jenis` it has every kind. */
+export function hrefOf(jenis: string | undefined, query: QueueQuery & { baru?: string } = {}): string {
+  return withQuery(INBOX, { jenis, ...query })
 }
 
 /** An address with these parameters, without the empty ones. */

@@ -32,7 +32,7 @@ const newNik = () => `32010141019000${String(++nomor).padStart(2, '0')}`
 
 /** The names in the queue with this filter. */
 async function namesOf(siapa: string): Promise<string[]> {
-  const { statusCode, body } = await ask('budi', 'GET', `/petugas/usulan?siapa=${siapa}`)
+  const { statusCode, body } = await ask('budi', 'GET', `/petugas/tugas?jenis=usulan&siapa=${siapa}`)
   assert.equal(statusCode, 200)
   return [...body.matchAll(/<td><a href="\/petugas\/kasus\/[^"]+">([^<]+)</g)]
     .map(([, nama = '']) => nama)
@@ -71,17 +71,17 @@ test('a verifikator filters the queue by person; each filter tells how many, and
     anomali: [],
   }
   for (const [siapa, names] of Object.entries(found)) assert.deepEqual(await namesOf(siapa), names, siapa)
-  const { body } = await ask('budi', 'GET', '/petugas/usulan')
+  const { body } = await ask('budi', 'GET', '/petugas/tugas?jenis=usulan')
   assert.match(body, /siapa=disabilitas">Disabilitas 1</)
   assert.doesNotMatch(body, /siapa=anomali/, 'a filter that finds nobody is left out')
 })
 
 test('who visits, and who is a neighbour, can’t filter by person', async () => {
   for (const who of ['asep', 'rina'] as const) {
-    assert.equal((await ask(who, 'GET', '/petugas/usulan?siapa=disabilitas')).statusCode, 403)
-    assert.doesNotMatch((await ask(who, 'GET', '/petugas/usulan')).body, /siapa=/)
+    assert.equal((await ask(who, 'GET', '/petugas/tugas?jenis=usulan&siapa=disabilitas')).statusCode, 403)
+    assert.doesNotMatch((await ask(who, 'GET', '/petugas/tugas?jenis=usulan')).body, /siapa=/)
   }
-  assert.equal((await ask('budi', 'GET', '/petugas/usulan?siapa=miskin')).statusCode, 422)
+  assert.equal((await ask('budi', 'GET', '/petugas/tugas?jenis=usulan&siapa=miskin')).statusCode, 422)
 })
 
 test('the next page goes on after the last person of this one', async () => {

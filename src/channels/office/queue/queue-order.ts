@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Mark } from '../../../benefits/verifikasi/marks.ts'
+import { type Bundle, type BundlePage, groupRows, pickBundles, readBundles } from './queue-bundles.ts'
 import { pickMarked, type QueuePart, READ, readMarked } from './queue-marks.ts'
 import { countBefore, PAGE, type QueueRow, readQueue, type Turn } from '../frame/queue-store.ts'
 
@@ -51,7 +52,26 @@ export async function readSorted(
   return { rows, last: sorted.length > from + PAGE ? rows.at(-1) : undefined }
 }
 
-/** Where a case stands in a queue. */
+/** The same, with one row a family. */
+export async function readSortedBundles(
+  act: Act,
+  turns: readonly Turn[],
+  view: QueueView,
+  after?: string,
+): Promise<BundlePage> {
+  const sorted = sortCases(await readPart(act, turns, view), view.urut)
+  const from = after ? sorted.findIndex(({ perkara_id }) => perkara_id === after) + 1 : 0
+  return pickBundles(act, turns, { rows: sorted.slice(from), hasMore: false }, PAGE, atFirstOf(sorted))
+}
+
+/** A bundle stands at the place of its first case in this list. */
+function atFirstOf(sorted: readonly QueueRow[]): (bundle: Bundle, row: QueueRow) => boolean {
+  const places = new Map(sorted.map(({ perkara_id }, at) => [perkara_id, at]))
+  const placeOf = ({ perkara_id }: QueueRow) => places.get(perkara_id) ?? sorted.length
+  return ({ members }, row) => members.every((one) => placeOf(one) >= placeOf(row))
+}
+
+/** Where a bundle stands in a queue. */
 export interface Neighbours {
   next: QueueRow | undefined
   previous: QueueRow | undefined
@@ -59,23 +79,44 @@ export interface Neighbours {
   before: number | null
 }
 
-/** The cases around this one, also when it has just left the queue. After the last one comes the first. */
+/**
+ * The bundles around the one of these cases, also when they have just left the queue. After the last one comes the
+ * first.
+ */
 export async function findNeighbours(
   act: Act,
   turns: readonly Turn[],
-  current: QueueRow,
+  members: readonly [QueueRow, ...QueueRow[]],
   view: QueueView,
 ): Promise<Neighbours> {
   const { wilayah = '', siapa, urut } = view
-  const isOther = ({ perkara_id }: QueueRow) => perkara_id !== current.perkara_id
+  const [current = members[0]] = sortCases(members, urut)
+  const isOther = (row: QueueRow) => members.every(({ perkara_id }) => perkara_id !== row.perkara_id)
   if (siapa || urut) {
-    const rows = await readPart(act, turns, view)
-    const sorted = sortCases([...rows.filter(isOther), current], urut)
+    const sorted = sortCases([...(await readPart(act, turns, view)).filter(isOther), current], urut)
     const at = sorted.indexOf(current)
-    return { next: sorted[at + 1] ?? sorted.find(isOther), previous: sorted[at - 1], before: null }
+    const firstOf = async (rows: readonly QueueRow[]) =>
+      (await pickBundles(act, turns, { rows, hasMore: false }, 1, atFirstOf(sorted))).bundles[0]?.lead
+    const next = await firstOf([...sorted.slice(at + 1), ...sorted.slice(0, at)])
+    return { next, previous: await firstOf(sorted.slice(0, at).toReversed()), before: null }
   }
-  const [behind] = await readQueue(act, turns, { wilayah, after: current }, 1)
-  const [previous] = await readQueue(act, turns, { wilayah, before: current }, 1)
-  const next = behind ?? (await readQueue(act, turns, { wilayah }, 2)).find(isOther)
-  return { next, previous, before: wilayah ? null : await countBefore(act, turns, current) }
+  const behind = await readQueue(act, turns, { wilayah, after: current }, NEAR)
+  const ahead = (await readQueue(act, turns, { wilayah, before: current }, NEAR)).toReversed()
+  const near = [...behind, ...ahead].filter(isOther)
+  const starts = (await groupRows(act, turns, near)).filter(({ first }, n) => first === near[n])
+  const nearest = async (rows: readonly QueueRow[], place: { after: QueueRow } | { before: QueueRow }) => {
+    const found = starts.find(({ first }) => rows.includes(first))
+    if (found || rows.length < NEAR) return found?.lead
+    const { bundles } = await readBundles(act, turns, { wilayah, ...place }, 2)
+    return bundles.map(({ lead }) => lead).find(isOther)
+  }
+  const top = async () => (await readBundles(act, turns, { wilayah }, 2)).bundles.map(({ lead }) => lead)
+  return {
+    next: (await nearest(behind, { after: current })) ?? (await top()).find(isOther),
+    previous: await nearest(ahead, { before: current }),
+    before: wilayah ? null : await countBefore(act, turns, current),
+  }
 }
+
+/** Among so many cases to each side there is mostly one that begins another bundle. */
+const NEAR = 3

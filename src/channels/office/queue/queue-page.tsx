@@ -1,60 +1,85 @@
 import { langOf } from '../../../platform/lib/language.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
-import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
-import { caseHref, hrefOf, keyOf, type QueueQuery } from './queue-address.ts'
+import type { OfficeFrame } from '../frame/frame-store.ts'
+import { caseHref, hrefOf, INBOX, keyOf, type QueueQuery } from './queue-address.ts'
+import { Saved } from './bundle-parts.tsx'
 import type { MarkCounts } from './queue-marks.ts'
 import { ORDER_NAMES } from './queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
-import type { QueueRow, Waiting } from '../frame/queue-store.ts'
+import { formatWaiting, type QueueRow, type Waiting } from '../frame/queue-store.ts'
 import { say } from '../frame/words.ts'
 
 interface QueuePageProps extends RowsProps {
-  frame: Frame
+  title: string
+  /** The case that was saved just before. */
+  saved: string | undefined
+  frame: OfficeFrame
+  /** The kinds of case that this officer works on. */
+  kinds: readonly string[]
   /** The case after which the next page begins. */
   last: QueueRow | undefined
   /** How many people have which mark; null for officers who may not filter by them. */
   marks: MarkCounts | null
-  waiting: readonly Waiting[]
   /** Places within the officer's region, as a filter. */
   places: readonly Choice[]
   /** Acts that begin a case. */
   begin: readonly CaseAct[]
 }
 
-/** The waiting cases of a kind, earliest due date first. */
+/** The waiting families and cases, earliest due date first. */
 export function QueuePage(props: QueuePageProps) {
-  const { frame, jenis, query, rows, last, waiting, bulk, begin } = props
-  const title = say(`jenis.${jenis}`)
-  const [first] = rows
+  const { title, jenis, query, bundles, last, bulk, begin } = props
+  const [first] = bundles
   return (
-    <OfficePage frame={frame} title={title}>
+    <>
       <div class="row">
         <h1>{title}</h1>
+        <Saved perkara_id={props.saved} />
         {first && (
-          <a class="button last" href={caseHref(first.perkara_id, query)}>
+          <a class="button last" href={caseHref(first.lead.perkara_id, query)}>
             {say('mulai_mendesak')}
           </a>
         )}
       </div>
       <div class="filters">
-        <Filters {...{ jenis, query, waiting, frame }} />
+        <Kinds {...props} />
+      </div>
+      <div class="filters">
+        {jenis !== undefined && <Filters {...props} />}
         <People {...props} />
       </div>
       <div class="filters">
         <Places {...props} />
         <Orders jenis={jenis} query={query} />
-        <Acts jenis={jenis} title={say('sekaligus')} acts={bulk} />
-        <Acts jenis={jenis} title={say('baru')} acts={begin} />
+        <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => declared)} />
+        <Acts title={say('baru')} acts={begin} />
       </div>
-      {rows.length === 0 ? <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p> : <Rows {...props} />}
+      {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
       {last && (
         <p>
           <a href={hrefOf(jenis, { ...query, sesudah: keyOf(last) })}>{say('halaman_berikutnya')}</a>
         </p>
       )}
-    </OfficePage>
+    </>
   )
+}
+
+/** Filters by kind of case, each with how many rows wait there. */
+function Kinds({ jenis, kinds, query: { wilayah, urut }, frame: { waiting } }: QueuePageProps) {
+  if (kinds.length < 2) return null
+  const chips = [undefined, ...kinds].map((one) => {
+    const { jumlah, isMore } = sumWaiting(waiting.filter((turn) => one === undefined || turn.jenis === one))
+    const name = say(one === undefined ? 'kotak_tugas.semua' : `jenis.${one}`)
+    const text = jumlah === 0 ? name : `${name} ${formatWaiting({ jumlah, isMore, orang: null })}`
+    return { text, isNow: one === jenis, href: hrefOf(one, { wilayah, urut }) }
+  })
+  return <Chips label={say('kotak_tugas.jenis')} chips={chips} />
+}
+
+function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang' | 'isMore'> {
+  const sum = (key: 'jumlah' | 'orang') => waiting.reduce((all, one) => all + (one[key] ?? 0), 0)
+  return { jumlah: sum('jumlah'), orang: sum('orang') || null, isMore: waiting.some(({ isMore }) => isMore) }
 }
 
 /** The order of the list; the chosen one is no link. */
@@ -76,34 +101,29 @@ function Orders({ jenis, query }: Pick<QueuePageProps, 'jenis' | 'query'>) {
   )
 }
 
-function Acts({ jenis, title, acts }: { jenis: string; title: string; acts: readonly CaseAct[] }) {
+function Acts({ title, acts }: { title: string; acts: readonly CaseAct[] }) {
   if (acts.length === 0) return null
   return (
     <p>
       {`${title}: `}
-      {acts.map(({ tindakan }, n) => (
+      {acts.map(({ kind, tindakan }, n) => (
         <>
           {n > 0 && ', '}
-          <a href={`/petugas/${jenis}/${tindakan}`}>{say(tindakan)}</a>
+          <a href={`/petugas/${kind.jenis}/${tindakan}`}>{say(tindakan)}</a>
         </>
       ))}
     </p>
   )
 }
 
-function Filters({
-  jenis,
-  query,
-  waiting,
-  frame,
-}: Pick<QueuePageProps, 'jenis' | 'query' | 'waiting' | 'frame'>) {
+function Filters({ jenis, query, frame }: QueuePageProps) {
+  const waiting = frame.waiting.filter((one) => one.jenis === jenis)
   // all open cases of the nation are no list that anybody reads: the ministry chooses a region first
   const mayAll = query.wilayah || !frame.officer.tugas.includes('')
-  const all = waiting.reduce((sum, { jumlah }) => sum + jumlah, 0)
   const links = [
-    { text: `${say('menunggu_anda')} ${tellCount(all)}`, change: {} },
-    ...waiting.map(({ status, jumlah }) => ({
-      text: `${say(`status.${status}`)} ${tellCount(jumlah)}`,
+    { text: `${say('menunggu_anda')} ${formatWaiting(sumWaiting(waiting))}`, change: {} },
+    ...waiting.map(({ status, jumlah, isMore }) => ({
+      text: `${say(`status.${status}`)} ${formatWaiting({ jumlah, isMore, orang: null })}`,
       change: { status },
     })),
     ...(mayAll ? [{ text: say('semua_berjalan'), change: { bagian: 'semua' } }] : []),
@@ -158,8 +178,8 @@ function Places({ jenis, query, places }: QueuePageProps) {
   const { wilayah = '', sesudah: _last, ...others } = query
   if (places.length === 0) return null
   return (
-    <form class="row" action={`/petugas/${jenis}`}>
-      {Object.entries(others).map(
+    <form class="row" action={INBOX}>
+      {Object.entries({ jenis, ...others }).map(
         ([name, value]) => value && <input type="hidden" name={name} value={value} />,
       )}
       <label for="wilayah">{say('wilayah')}</label>

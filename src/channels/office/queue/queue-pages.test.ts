@@ -85,7 +85,7 @@ test('two proposals of one person: the merge waits for the head of the office on
   } as const
   await act(regency, 'rina', (a) => submitUsulan.take(a, [{ ...twin, ...asked, periode: '2026-11' }]))
   const marked = async (status: string) =>
-    /mungkin sudah ada/.test(await read('sri', `/petugas/usulan?bagian=semua&status=${status}`))
+    /mungkin sudah ada/.test(await read('sri', `/petugas/tugas?jenis=usulan&bagian=semua&status=${status}`))
   assert.deepEqual([await marked('daftar_awal'), await marked('diajukan')].toSorted(), [false, true])
   const waits = async () => /Gabungkan, orangnya sama/.test((await ask('hendra', 'GET', '/petugas')).body)
   assert.equal(await waits(), false)
@@ -106,10 +106,10 @@ test('cases of another regency are not counted', async () => {
 })
 
 test('the ministry chooses a province, then one of its regencies, and only then sees all open cases', async () => {
-  const first = await read('ratna', '/petugas/usulan')
+  const first = await read('ratna', '/petugas/tugas?jenis=usulan')
   assert.match(first, /<option value="32">/)
   assert.doesNotMatch(first, /bagian=semua|<option value="3201">/)
-  const province = await read('ratna', '/petugas/usulan?wilayah=32')
+  const province = await read('ratna', '/petugas/tugas?jenis=usulan&wilayah=32')
   assert.match(province, /<option value="3201">/)
   const [all = ''] = /\/petugas\/usulan\?[^"]*bagian=semua[^"]*/.exec(province) ?? []
   assert.match(await read('ratna', all.replaceAll('&amp;', '&')), /\/petugas\/kasus\//)
@@ -118,7 +118,7 @@ test('the ministry chooses a province, then one of its regencies, and only then 
 test('for officers who visit, a list has no names, and shows neither how a person is visited nor that they are sealed', async () => {
   const plain = await createCase(regency, 'Bu Wati', 'diajukan', 'langsung')
   const other = await createCase(regency, 'Kak Sinta', 'diajukan', 'khusus')
-  const list = await read('asep', '/petugas/usulan')
+  const list = await read('asep', '/petugas/tugas?jenis=usulan')
   const rowOf = (id: string) => {
     const rows = list.split('<tr>').slice(1)
     const row = rows.find((part) => part.includes(id)) ?? assert.fail('not in the list')
@@ -129,12 +129,12 @@ test('for officers who visit, a list has no names, and shows neither how a perso
   const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
   const { individu_id } = other.warga
   await act(regency, 'budi', (a) => sealIndividu(a, { individu_id, ...source }))
-  assert.equal(await read('asep', '/petugas/usulan'), list)
+  assert.equal(await read('asep', '/petugas/tugas?jenis=usulan'), list)
 })
 
 test('a verifikator chooses from the list: who, how old, what the visit found, what needs a look', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Nenek Sumi', 'terverifikasi_lapangan')
-  const list = await read('budi', '/petugas/usulan')
+  const list = await read('budi', '/petugas/tugas?jenis=usulan')
   const row =
     list
       .split('<tr>')
@@ -151,11 +151,11 @@ test('a verifikator chooses from the list: who, how old, what the visit found, w
     return rows.length
   }
   assert.equal(await shown(), 1, 'she can read who saw her name')
-  await read('budi', '/petugas/usulan')
+  await read('budi', '/petugas/tugas?jenis=usulan')
   assert.equal(await shown(), 1, 'once a day for each officer')
   const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
   await act(regency, 'budi', (a) => sealIndividu(a, { individu_id: warga.individu_id, ...source }))
-  const sealed = await read('budi', '/petugas/usulan')
+  const sealed = await read('budi', '/petugas/tugas?jenis=usulan')
   assert.doesNotMatch(sealed, /Nenek Sumi/)
   assert.match(sealed, new RegExp(`Buka ${kodeOf(perkara_id)}`))
 })
@@ -167,13 +167,13 @@ test('pages of twenty-five cases, earliest due date first, and each case on exac
     await createCase(regency, `Warga ${letter}`, 'diajukan', 'langsung')
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   const { perkara_id } = await createCase(regency, 'Bu Terakhir', 'diajukan', 'langsung')
-  const first = await read('asep', '/petugas/usulan')
+  const first = await read('asep', '/petugas/tugas?jenis=usulan')
   assert.equal(idsOn(first).length, PAGE)
   const next = /href="([^"]+)">Halaman berikutnya/.exec(first)?.[1]?.replaceAll('&amp;', '&') ?? ''
   const second = await read('asep', next)
   assert.equal(idsOn(second).at(-1), perkara_id)
   assert.equal(new Set([...idsOn(first), ...idsOn(second)]).size, 28)
   assert.doesNotMatch(second, /Halaman berikutnya/)
-  const broken = `/petugas/usulan?sesudah=${'9'.repeat(24)}_${perkara_id}`
+  const broken = `/petugas/tugas?jenis=usulan&sesudah=${'9'.repeat(24)}_${perkara_id}`
   assert.equal((await ask('asep', 'GET', broken)).statusCode, 422)
 })

@@ -1,85 +1,108 @@
-import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { langOf } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
-import type { Lines } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
+import type { BundleLine, BundleLines } from './bundle-lines.ts'
+import { Cells, Doubts, Note, Who } from './bundle-parts.tsx'
 import { caseHref, type QueueQuery } from './queue-address.ts'
-import type { QueueRow } from '../frame/queue-store.ts'
-import { CellText } from '../frame/sections.tsx'
+import type { Bundle } from './queue-bundles.ts'
 import { say } from '../frame/words.ts'
 
 export interface RowsProps {
-  jenis: string
+  /** The chosen kind; undefined when the list has every kind. */
+  jenis: string | undefined
   query: QueueQuery
-  rows: readonly QueueRow[]
+  bundles: readonly Bundle[]
   /** Acts that can be taken on many cases at once, and the statuses in which cases wait for them. */
-  bulk: readonly CaseAct[]
-  choosable: ReadonlySet<string>
+  bulk: readonly { declared: CaseAct; statuses: readonly string[] }[]
   now: Date
   /** Village and district. */
   villageOf: (kode: string) => readonly string[]
   /** What this officer may know about the cases before opening them. */
-  lines: Lines
+  lines: BundleLines
 }
 
-/** The cases of a page, each with a box to choose it for an act on many. */
+/** The families of a page, each with a box to choose it for an act on many. */
 export function Rows(props: RowsProps) {
-  const { jenis, rows, query, now, bulk, choosable, villageOf, lines: own } = props
-  const { columns, lines } = own
+  const { jenis, bundles, bulk, lines } = props
   // otherwise each row would say the same
-  const hasStatus = new Set(rows.map(({ status }) => status)).size > 1
-  const hasBoxes = rows.some(({ status }) => choosable.has(status))
-  const titleOf = (id: string) => lines.get(id)?.title ?? say('buka', { kode: kodeOf(id) })
+  const hasStatus = jenis === undefined || new Set(bundles.map(({ lead }) => lead.status)).size > 1
+  const possible = bulk.filter((one) => bundles.some((bundle) => isWaitingFor(one, bundle)))
+  const hasBoxes = possible.length > 0
   return (
     <form class="queue">
       <div class="slide" tabIndex={0} role="region" aria-label={say('daftar')}>
         <table class="stack">
-          <Head columns={columns} hasStatus={hasStatus} hasBoxes={hasBoxes} />
+          <Head columns={lines.columns} hasStatus={hasStatus} hasBoxes={hasBoxes} />
           <tbody>
-            {rows.map(({ perkara_id, status, kode_desa, created_at, tenggat }) => (
-              <tr>
-                {hasBoxes && (
-                  <td>
-                    {choosable.has(status) && <Box perkara_id={perkara_id} title={titleOf(perkara_id)} />}
-                  </td>
-                )}
-                <td>
-                  <a href={caseHref(perkara_id, query)}>
-                    <Marked text={titleOf(perkara_id)} />
-                  </a>
-                  <Note text={lines.get(perkara_id)?.note} />
-                </td>
-                <td>
-                  <Marked text={villageOf(kode_desa)[0] ?? ''} />
-                  <Note text={villageOf(kode_desa)[1]} />
-                </td>
-                {columns.map((name, n) => (
-                  <td data-kolom={name}>
-                    {lines.get(perkara_id)?.cells[n]?.map((cell) => (
-                      <>
-                        <CellText cell={cell} />{' '}
-                      </>
-                    ))}
-                  </td>
-                ))}
-                {hasStatus && <td>{say(`status.${status}`)}</td>}
-                <td class="n" data-kolom={say('kolom.tenggat')}>
-                  <Due tenggat={tenggat} now={now} />
-                  <Note text={say('masuk_pada', { kapan: formatDay(created_at) })} />
-                </td>
-              </tr>
-            ))}
+            {bundles.map((bundle) => {
+              const line = lines.lines.get(bundle.lead.perkara_id)
+              return (
+                line && (
+                  <Row {...props} bundle={bundle} line={line} hasStatus={hasStatus} hasBoxes={hasBoxes} />
+                )
+              )
+            })}
           </tbody>
         </table>
       </div>
-      {(hasBoxes ? bulk : []).map(({ tindakan }) => (
-        <button class="plain" formaction={`/petugas/${jenis}/${tindakan}`}>
+      {possible.map(({ declared: { kind, tindakan } }) => (
+        <button class="plain" formaction={`/petugas/${kind.jenis}/${tindakan}`}>
           {say('untuk_yang_dipilih', { tindakan: say(tindakan) })}
         </button>
       ))}
     </form>
+  )
+}
+
+function isWaitingFor({ declared, statuses }: RowsProps['bulk'][number], { lead }: Bundle): boolean {
+  return declared.kind.jenis === lead.jenis && statuses.includes(lead.status)
+}
+
+function Row(props: RowsProps & { bundle: Bundle; line: BundleLine; hasStatus: boolean; hasBoxes: boolean }) {
+  const { bundle, line, query, now, bulk, villageOf, lines, hasStatus, hasBoxes } = props
+  const { perkara_id, jenis, status, kode_desa } = bundle.lead
+  const [village = '', district] = villageOf(kode_desa)
+  // doubts stand with what needs a look, or else below the name
+  const doubts = <Doubts doubts={line.doubts} />
+  return (
+    <tr>
+      {hasBoxes && (
+        <td>
+          {bulk.some((one) => isWaitingFor(one, bundle)) && (
+            <Box perkara_id={perkara_id} title={line.title} />
+          )}
+        </td>
+      )}
+      <td>
+        <a href={caseHref(perkara_id, query)}>
+          <Marked text={line.title} />
+        </a>
+        <Who line={line} />
+        {lines.columns.length === 0 && doubts}
+      </td>
+      <td>
+        <Marked text={village} />
+        <Note text={district} />
+      </td>
+      {lines.columns.map((name, n) => (
+        <td data-kolom={name}>
+          <Cells cells={line.cells[n] ?? []} />
+          {n === lines.columns.length - 1 && doubts}
+        </td>
+      ))}
+      {hasStatus && (
+        <td>
+          {say(`status.${status}`)}
+          {props.jenis === undefined && <Note text={say(`jenis.${jenis}`)} />}
+        </td>
+      )}
+      <td class="n" data-kolom={say('kolom.tenggat')}>
+        <Due tenggat={bundle.first.tenggat} now={now} />
+        <Note text={say('masuk_pada', { kapan: formatDay(bundle.first.created_at) })} />
+      </td>
+    </tr>
   )
 }
 
@@ -117,14 +140,6 @@ function Box({ perkara_id, title }: { perkara_id: string; title: string }) {
       aria-label={say('pilih', { nama: title })}
     />
   )
-}
-
-function Note({ text }: { text: string | undefined }) {
-  return text ? (
-    <span class="hint" lang={langOf(text)}>
-      {text}
-    </span>
-  ) : null
 }
 
 /** The remaining days, or how late the case is. */

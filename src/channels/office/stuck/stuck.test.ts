@@ -70,13 +70,13 @@ test('an appeal against the only verifier stands on the head’s home page, and 
 
 test('the reviewer’s pages show the appeal with its evidence, and no other case or person', async () => {
   assert.match(await readPage(reviewer, '/petugas'), /Telaah/)
-  assert.match(await readPage(reviewer, '/petugas/keberatan'), /Bu Sariyem/)
+  assert.match(await readPage(reviewer, '/petugas/tugas?jenis=keberatan'), /Bu Sariyem/)
   const page = await readPage(reviewer, `/petugas/kasus/${perkara_id}`)
   assert.match(page, /Bu Sariyem .* Rumah itu milik kakak saya\..* Rumah dua lantai/)
   for (const path of [
     `/petugas/kasus/${other.perkara_id}`,
     `/petugas/individu/${other.warga.individu_id}`,
-    '/petugas/usulan?bagian=semua',
+    '/petugas/tugas?jenis=usulan&bagian=semua',
     '/petugas/cari',
   ])
     assert.equal((await reviewer.browser.get(path)).statusCode, 403, path)

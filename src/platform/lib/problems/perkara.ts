@@ -16,6 +16,13 @@ export const perkara = {
     pesan: 'Petugas lain baru saja mengubah kasus ini.',
     langkah: 'Lihat keadaannya yang baru. Yang Anda tulis masih ada di bawah.',
   },
+  'perkara.keluarga_berubah': {
+    status: 409,
+    pesan:
+      'Keluarga ini berubah sejak halaman dibuka: ada anggota yang pindah, meninggal, baru diusulkan, atau sudah diputuskan.',
+    langkah:
+      'Belum ada yang disimpan untuk keluarga ini. Lihat anggotanya sekarang, lalu kirim lagi. Yang Anda tulis masih ada.',
+  },
   'perkara.isi_lain': {
     status: 409,
     pesan: 'Kiriman dengan id ini sudah diterima dengan isi yang lain. Isi yang baru ini belum disimpan.',

@@ -154,7 +154,7 @@ function CariForm({ isian, kabkota, galat = {} }: CariProps) {
 function Places({ places = [], namaDesa }: CariProps) {
   return places.map((kode) => (
     <p class="govuk-body">
-      <a class="govuk-link" href={`/petugas/usulan?wilayah=${kode}`}>
+      <a class="govuk-link" href={`/petugas/tugas?jenis=usulan&wilayah=${kode}`}>
         {phrase('Usulan dari {desa}', { desa: namaDesa(kode) })}
       </a>
     </p>

@@ -1,0 +1,53 @@
+import { langOf } from '../../../platform/lib/language.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
+import { isUuidText } from '../../../core/perkara/read-input.ts'
+import { CellText } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+import type { BundleLine } from './bundle-lines.ts'
+
+/** Below the first name of a row: a few words about that person, and who else belongs to it. */
+export function Who({ line: { note, others } }: { line: BundleLine }) {
+  return (
+    <>
+      <Note text={note} />
+      {others.length > 0 && <Note text={say('keluarga.bersama', { nama: others.join(', ') })} />}
+    </>
+  )
+}
+
+export function Note({ text }: { text: string | undefined }) {
+  return text ? (
+    <span class="hint" lang={langOf(text)}>
+      {text}
+    </span>
+  ) : null
+}
+
+export function Cells({ cells }: { cells: readonly Cell[] }) {
+  return cells.map((cell) => (
+    <>
+      <CellText cell={cell} />{' '}
+    </>
+  ))
+}
+
+/** Why a case needs a look: the short word first, then what somebody wrote. */
+export function Doubts({ doubts }: { doubts: readonly Cell[] }) {
+  return doubts.map((cell) => (
+    <div class="doubt">
+      <CellText cell={typeof cell === 'string' ? cell : { ...cell, text: '' }} />
+      {typeof cell !== 'string' && <Note text={cell.text} />}
+    </div>
+  ))
+}
+
+/** On the page after a decision: that it was saved, and the way back to its case, where a wrong one is taken back. */
+export function Saved({ perkara_id }: { perkara_id: string | undefined }) {
+  if (!isUuidText(perkara_id)) return null
+  return (
+    <span role="status">
+      <span class="tag good">{say('tersimpan_tadi')}</span>{' '}
+      <a href={`/petugas/kasus/${perkara_id}`}>{say('tersimpan.keliru')}</a>
+    </span>
+  )
+}
