@@ -1139,7 +1139,7 @@ create table catatan (
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   primary key (catatan_id, kode_kabkota),
-  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai']))),
+  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan']))) not valid,
   constraint catatan_perkara foreign key (perkara_id, akar_id, kode_kabkota)
       references perkara(perkara_id, akar_id, kode_kabkota)
 );
@@ -1262,14 +1262,24 @@ create table kabar (
   sampai_pada timestamptz,
   kode_desa text not null,
   kode_kabkota text not null,
+  cetakan_id uuid,
+  dicetak_pada timestamptz,
+  surat_id uuid,
+  diserahkan_id uuid,
   primary key (kabar_id, kode_kabkota),
-  check ((kanal = any (array['sms', 'surat']))),
+  check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
   check ((pembawa = any (array['desa', 'tim']))),
   constraint kabar_sampai check (((status = 'sampai') = (sampai_pada is not null))),
   check ((status = any (array['antre', 'terkirim', 'sampai', 'batal']))) not valid,
   constraint kabar_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index kabar_antre on kabar (kode_kabkota, kanal, created_at) where (status = 'antre');
+create index kabar_cetakan on kabar (cetakan_id) where (cetakan_id is not null);
+create index kabar_dicetak on kabar (kode_kabkota, kode_desa) where ((status = 'antre') and (kanal = 'surat')
+    and (cetakan_id is not null));
+create index kabar_diserahkan on kabar (kode_kabkota, sampai_pada) where (diserahkan_id is not null);
+create index kabar_giliran on kabar (kode_kabkota, (perkara_id is null), kode_desa, created_at)
+    where ((status = 'antre') and (kanal = 'surat'));
 create index kabar_orang on kabar (individu_id);
 create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antre') and (kanal = 'surat'));
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
@@ -1279,9 +1289,11 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
+grant update (pembawa, status, sampai_pada) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pembawa, status, sampai_pada) on kabar to setara_nasional, setara_petugas;
 grant update (kanal, pembawa, status, sampai_pada) on kabar to setara_pekerja;
+grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id,
+    diserahkan_id) on kabar to setara_petugas;
 
 create table sms_tujuan (
   individu_id uuid not null,
@@ -3357,8 +3369,11 @@ create table diberitahu (
 create policy baca on diberitahu for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 create policy buat on diberitahu for insert with check (dalam_lingkup(kode_kabkota, null)
     and perkara_tampak(perkara_id) and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(waktu));
+create policy hapus on diberitahu for delete using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and (petugas_id is not null) and (peran_sesi() = any (array['operator_desa', 'petugas_lapangan', 'verifikator',
+      'kepala_opd'])));
 grant select on diberitahu to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on diberitahu to setara_petugas;
+grant delete, insert on diberitahu to setara_petugas;
 
 create table kelayakan (
   perkara_id uuid not null,

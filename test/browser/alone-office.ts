@@ -102,15 +102,15 @@ export async function handLetters(site: Site): Promise<string[]> {
   const rina = await at(site, 'Rina')
   await rina.go('Layani warga', 'Surat untuk diserahkan')
   const letters = readBoldText(await rina.download('Cetak'))
-  await rina.go('Catat surat yang sudah diserahkan')
-  for (const box of await rina.page.locator('[name=kabar_id]').all()) await box.check()
   await rina.send()
   return letters
 }
 
 /** The ticket and PIN that stand in a letter to this person. */
 export function findTicket(letters: readonly string[], nama: string): Ticket {
-  const printed = new RegExp(`Kabar untuk ${nama} (?:(?!Kabar).)*(3201 \\w{4} \\w{4}) (\\d{6})`)
+  // in a letter of their own, or behind their name in the family's
+  const before = `(?:Kabar untuk ${nama} (?:(?!Kabar).)*|${nama}[^\\d:]* )`
+  const printed = new RegExp(`${before}(3201 \\w{4} \\w{4}) (\\d{6})`)
   const [, tiket = '', pin = ''] = printed.exec(letters.join('\n')) ?? assert.fail(letters.join('\n'))
   return { tiket, pin }
 }

@@ -61,8 +61,7 @@ test('Budi proposes that she leaves, with a reason and words for her', async () 
 test('Rina of the village hands over the letter', async () => {
   const rina = await at('rina', '/petugas/kabar')
   assert.match(await rina.read(), /Bu Sariyem/)
-  await rina.press('Catat surat yang sudah diserahkan')
-  await rina.mark(/Bu Sariyem.* 1 Des/)
+  await rina.download('Cetak')
   await rina.send()
 })
 

@@ -82,6 +82,7 @@ const CHANGEABLE = [
   'delete fakta_pecah',
   'delete fakta_program',
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
+  'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
   'delete pesan_dijawab', // ids of messages that can't come again
@@ -108,7 +109,7 @@ const CHANGEABLE = [
   'update isian', // the answers so far
   'update jawaban_butir', // who closed its task, once
   'update jawaban_kementerian', // its stage and cursor; the records that carry it out and take it back
-  'update kabar', // sent, delivered
+  'update kabar', // sent, printed, delivered
   'update keberatan', // withdrawn
   'update kejadian', // prolonged by a decree; open or closed
   'update kelayakan', // whose wish it is; why the person leaves; that the case has ended

@@ -1,3 +1,6 @@
+import { recordCetakan } from '../../src/channels/office/kabar/cetakan-store.ts'
+import { findSurat } from '../../src/channels/office/kabar/surat.ts'
+import { handLetter } from './kelayakan.ts'
 import type { Samples } from './forms.ts'
 import { Readable } from 'node:stream'
 import { sql } from 'kysely'
@@ -80,6 +83,27 @@ export async function letterOf({ regency, periode }: Occasion): Promise<string> 
     [perkara_id],
   )
   return rows[0]?.kabar_id ?? ''
+}
+
+/** A print with a letter that waits in Rina's village. */
+export async function printOf({ regency, periode }: Occasion): Promise<string> {
+  await createCase(regency, `Surat dicetak ${periode}`, 'tidak_disepakati')
+  const cetakan_id = uuidFrom('cetakan', periode)
+  await act(regency, 'rina', async (rina) =>
+    recordCetakan(rina, cetakan_id, await findSurat(rina, cetakan_id)),
+  )
+  return cetakan_id
+}
+
+/** A letter that Rina has recorded as handed over. */
+export async function deliveryOf({ regency, periode }: Occasion): Promise<string> {
+  const { perkara_id } = await createCase(regency, `Salah catat ${periode}`, 'tidak_disepakati')
+  await handLetter(regency, perkara_id)
+  const { rows } = await regency.testDb.owner.query<{ surat_id: string }>(
+    'select surat_id from kabar where perkara_id = $1',
+    [perkara_id],
+  )
+  return rows[0]?.surat_id ?? ''
 }
 
 export async function pairOf({ regency, periode }: Occasion): Promise<string> {

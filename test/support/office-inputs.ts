@@ -31,7 +31,9 @@ import {
   batchOf,
   clientOf,
   imporOf,
+  deliveryOf,
   letterOf,
+  printOf,
   lived,
   pairOf,
   patientOf,
@@ -247,6 +249,8 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     penerus_id: at.regency.petugas.rina,
   }),
   handKabar: async (at) => ({ kabar_id: [await letterOf(at)] }),
+  handCetakan: async (at) => ({ cetakan_id: await printOf(at) }),
+  undoHandKabar: async (at) => ({ salah_catat: [await deliveryOf(at)] }),
   async freezeBatch(at) {
     await createCase(at.regency, `Layak ${at.periode}`, 'layak')
     return { ...BOGOR, periode: at.periode, kegiatan: 'usulan' }

@@ -241,7 +241,7 @@ test('no month is decided while the file of a programme is missing that the last
   await decideMonth(own, DESEMBER)
 })
 
-test('a programme that is decided for the first time: only who gets it now is told', async () => {
+test('a programme that is decided for the first time: only who gets it now is told, not who had it by a file of that month', async () => {
   const own = await openRegency()
   const { owner: db } = own.testDb
   await db.query(`update usulan set jenis_usulan = 'masuk_dtks', program = null`)
@@ -252,7 +252,7 @@ test('a programme that is decided for the first time: only who gets it now is to
   await playMonth(own, { ...NOVEMBER, kuota: null })
   await db.query(
     `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
-     values (gen_random_uuid(), 'BPNT', 'ikut', $1, 'daftar lama', '2026-01-01', '3201')`,
+     values (gen_random_uuid(), 'BPNT', 'ikut', $1, 'daftar lama', '2026-12-01', '3201')`,
     [uuidFrom('keluarga', 'Yohanes')],
   )
   await playMonth(own, { ...DESEMBER, kuota: 2 })

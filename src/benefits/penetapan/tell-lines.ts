@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { setLocal } from '../../platform/db/citus.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
 import type { Scope } from './scope.ts'
 import { codesOf, type Listed } from './programs.ts'
@@ -8,10 +9,10 @@ import { DTKS, TOLD } from './rule.ts'
 const PEOPLE_AT_ONCE = 5_000
 
 /**
- * Sends one notice to each person whose lines are new or different from last month. Where a programme is decided for the first time,
- * only who gets it now: the others have what they had, and are most of a register that was brought in. People in `told` already got a
- * notice about their case with the same text. Somebody with a case on the special path hears it from their case team.
- * Returns the number of notices.
+ * Sends one notice to each person for whom the list changes something: their listing, or a place that they get, lose or must have
+ * examined. A place that they had by an imported file or a recorded answer is no change. Who had no place and gets none is told only
+ * if they asked. People in `told` already got a notice about their case with the same text. Somebody with a case on the special path
+ * hears it from their case team. Returns the number of notices.
  */
 export async function tellLines(
   act: Act,
@@ -21,6 +22,10 @@ export async function tellLines(
 ): Promise<number> {
   const [kode_kabkota, periode] = [sql.lit(scope.kode_kabkota), sql.lit(scope.periode)]
   const first = programs.filter(({ isFirst }) => isFirst).map(({ rule }) => rule.program)
+  const personal = programs.filter(({ rule }) => rule.isPersonal).map(({ rule }) => rule.program)
+  const isFirst = sql`b.program = any (${sql.lit(`{${first.join()}}`)}::text[])`
+  // the lines are new and have no statistics: a nested loop would read all facts for each of them
+  await setLocal(act.tx, { enable_nestloop: 'off' })
   // Uses a cursor, because it can be most of a regency.
   await sql`
     declare kabar_baru no scroll cursor for
@@ -28,10 +33,18 @@ export async function tellLines(
       case when exists (select from perkara p where p.individu_id = b.individu_id and p.kode_kabkota = b.kode_kabkota
         and right(p.jalur, 6) = 'khusus') then 'tim' else 'desa' end as pembawa
     from penetapan_butir b
+    left join (
+      select program, id, kode_kabkota, bool_or(hal = 'kembali') as is_held, bool_or(minta or keluar) as has_case
+      from fakta_program where kode_kabkota = ${kode_kabkota} and hal in ('kembali', 'kehendak')
+      group by program, id, kode_kabkota) f on f.kode_kabkota = b.kode_kabkota and f.program = b.program
+      and f.id = case when b.program = any (${sql.lit(`{${personal.join()}}`)}::text[]) then b.individu_id else b.keluarga_id end
     where b.kode_kabkota = ${kode_kabkota} and b.periode = ${periode} and b.baru
       and b.program = any (${sql.lit(`{${codesOf(scope, programs).join()}}`)}::text[])
-      and (b.program <> all (${sql.lit(`{${first.join()}}`)}::text[]) or b.nomor is not null and b.sejak = b.periode)
+      and case when b.program = ${sql.lit(DTKS)} then true
+        when b.nomor is null then not ${isFirst} and coalesce(f.has_case, false)
+        else not (${isFirst} and coalesce(f.is_held, false)) end
     order by b.individu_id, b.program = ${sql.lit(DTKS)}`.execute(act.tx)
+  await setLocal(act.tx, { enable_nestloop: 'on' })
   let count = 0
   for (;;) {
     const { rows } = await sql<Omit<NewKabar, 'kode'>>`

@@ -15,9 +15,10 @@ import {
 } from './bukaan/look-temuan.ts'
 import { closeTemuanBukaan, recordTemuanBukaan } from './bukaan/temuan-acts.ts'
 import { BULAN_SECTION } from './bulan/bulan.ts'
-import { handKabar } from './kabar/hand-kabar.ts'
-import { chooseKabar, lookKabar } from './kabar/look-kabar.ts'
+import { handCetakan, handKabar } from './kabar/hand-kabar.ts'
+import { chooseCetakan, chooseDelivered, chooseKabar, chooseUndelivered } from './kabar/look-kabar.ts'
 import { countSurat } from './kabar/surat.ts'
+import { undoHandKabar } from './kabar/undo-delivery.ts'
 import { handOverWork } from './kantor/hand-over.ts'
 import { addHoliday, lookHolidays, removeHoliday } from './kantor/holiday-acts.ts'
 import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
@@ -59,7 +60,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
   acts: [
     { rank: 345, list: [addHoliday, removeHoliday] },
     { rank: 170, list: [answerLuar] },
-    { rank: 210, list: [handKabar, recordKantorDesa] },
+    { rank: 210, list: [handKabar, handCetakan, undoHandKabar, recordKantorDesa] },
     {
       rank: 310,
       list: [
@@ -92,7 +93,6 @@ export const feature: Feature<unknown, OfficeDoors> = {
     admin: lookAdmin,
     petugas: lookPetugas,
     pengakuan: lookPengakuan,
-    kabar: lookKabar,
     luar: lookLuar,
     bukaan: lookBukaan,
     temuan_bukaan: lookTemuanBukaan,
@@ -105,6 +105,9 @@ export const feature: Feature<unknown, OfficeDoors> = {
   choices: {
     kerja_id: chooseKerja,
     kabar_id: chooseKabar,
+    cetakan_id: chooseCetakan,
+    belum_sampai: chooseUndelivered,
+    salah_catat: chooseDelivered,
     kasus_luar_id: chooseLuar,
     petugas_id: choosePetugas,
     admin_id: chooseAdmin,
@@ -152,7 +155,6 @@ export const feature: Feature<unknown, OfficeDoors> = {
     {
       rank: 90,
       path: '/petugas/kabar',
-      isDerived: true,
       nama: 'Surat untuk diserahkan',
       keterangan: 'Waktu warga untuk menjawab baru berjalan sesudah suratnya sampai.',
       peran: handKabar.oleh,

@@ -13,6 +13,7 @@ import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
 import { addGate } from './forms/expired.tsx'
 import { addDesaPages } from './desa/desa-routes.tsx'
+import { addKabarPages } from './kabar/kabar-routes.tsx'
 import { addKantorPage } from './kantor/kantor-routes.tsx'
 import { addDuePage } from './individu/due-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
@@ -63,6 +64,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addJawabanPage(scope, deps)
       addBulanPage(scope, deps)
       addDesaPages(scope, deps)
+      addKabarPages(scope, deps)
       addKantorPage(scope, deps)
       addPersonPage(scope, deps)
       addDuePage(scope, deps)

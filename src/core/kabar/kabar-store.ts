@@ -4,6 +4,7 @@ import { findOnlyRegency, inRegency, runUnscoped } from '../../platform/db/citus
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { type KodeKabar, LETTER_ONLY, type Pembawa, SMS_ONLY } from './kabar.ts'
+import { NEWS } from './kabar-rules.ts'
 
 /** A new notice: which text (kabar.ts), to whom, about what. */
 export interface NewKabar {
@@ -17,17 +18,28 @@ export interface NewKabar {
   periode: string
   kode_desa: string
   kode_kabkota: string
+  /** Only for the correction of a notice: it goes on paper if that one did, and never if that one was news. */
+  corrects?: 'letter' | 'news'
+}
+
+interface Addressee {
+  individu_id: string
+  isSealed: boolean
+  isVoid: boolean
+  isDead: boolean
+  hasSms: boolean
 }
 
 /**
  * The only function that creates notices, in the transaction of the act that they are about. People who asked for SMS
- * get an SMS; the others get a letter, which `pembawa` hands over. The village never brings one to a sealed person,
- * nor to one with a case on the special path. Nobody writes to a child who was recorded by mistake.
+ * get an SMS; the others get a letter, which `pembawa` hands over, unless it is only news. The village never brings one to a
+ * sealed person, nor to one with a case on the special path. Nobody writes to a child who was recorded by mistake.
  */
 export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<void> {
   if (list.length === 0) return
-  const { rows } = await sql<{ individu_id: string; isSealed: boolean; isVoid: boolean; hasSms: boolean }>`
+  const { rows } = await sql<Addressee>`
     select i.individu_id, i.protection_level = 'tersegel' as "isSealed", i.status_hidup = 'batal' as "isVoid",
+      i.status_hidup = 'meninggal' as "isDead",
       exists (select from sms_tujuan t where t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota
         and t.berhenti is null) as "hasSms"
     from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])
@@ -44,7 +56,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
       ...{ kabar_id: more.kabar_id ?? uuid7(act.now), individu_id, perkara_id, kode, alasan, periode },
       ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
       pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
-      kanal: known.get(individu_id)?.hasSms && !LETTER_ONLY.includes(kode) ? 'sms' : 'surat',
+      kanal: chooseKanal(kode, more.corrects, known.get(individu_id)),
     })),
     sql`do nothing`,
   )
@@ -52,6 +64,18 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     act,
     told.map(({ individu_id }) => individu_id),
   )
+}
+
+function chooseKanal(
+  kode: KodeKabar,
+  corrects: NewKabar['corrects'],
+  person: Addressee | undefined,
+): 'sms' | 'surat' | 'halaman' {
+  if (NEWS.includes(kode) || corrects === 'news') return person?.hasSms ? 'sms' : 'halaman'
+  // an SMS speaks to the person; only the report of their death must reach their telephone, because it may be false
+  const isForFamily = person?.isDead && kode !== 'individu.kabar_duka'
+  const needsPaper = LETTER_ONLY.includes(kode) || corrects === 'letter' || isForFamily
+  return person?.hasSms && !needsPaper ? 'sms' : 'surat'
 }
 
 /** Of these people, those with a case on the special path get all their waiting letters from their case team. */

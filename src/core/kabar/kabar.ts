@@ -1,6 +1,6 @@
 /**
  * The texts of notices: what happened, what comes next, and that nothing was lost. They contain no name, no NIK and
- * no program.
+ * no program. Each code also has a rule in kabar-rules.ts.
  */
 export const KABAR = {
   'usulan.perlu_dilengkapi':

@@ -2,7 +2,11 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { SMS_ONLY } from './kabar.ts'
+import { NEWS } from './kabar-rules.ts'
 import { senderIndex } from './sms-target.ts'
+
+/** Where notice `p` goes when it can't go by SMS. */
+export const FALLBACK = sql`case when p.kode = any (${NEWS}::text[]) then 'halaman' else 'surat' end`
 
 export interface KabarKey {
   kabar_id: string
@@ -45,8 +49,8 @@ async function findAwaited(act: Act, { ids, numbers }: CarrierId): Promise<Kabar
 }
 
 /**
- * The first result of a notice stays. One that did not arrive becomes a letter, unless the person has seen the case
- * since, or it was called wrong since. One that arrived stays `terkirim`: telephones are shared and the message has no
+ * The first result of a notice stays. One that did not arrive becomes a letter, unless it is only news, the person has seen
+ * the case since, or it was called wrong since. One that arrived stays `terkirim`: telephones are shared and the message has no
  * reasons, so it starts no time limit.
  */
 export async function recordOutcome(
@@ -65,7 +69,7 @@ export async function recordOutcome(
     await sql`update kabar p set status = 'terkirim'
       where ${these} and p.kanal = 'sms' and p.status = 'antre'`.execute(act.tx)
   else
-    await sql`update kabar p set kanal = 'surat', status = 'antre'
+    await sql`update kabar p set kanal = ${FALLBACK}, status = 'antre'
       where ${these} and p.status in ('antre', 'terkirim') and p.kode <> all (${SMS_ONLY}::text[])
         and not exists (select from kabar r where r.individu_id = p.individu_id and r.kode_kabkota = p.kode_kabkota
           and r.perkara_id = p.perkara_id and r.kode = 'kabar.ralat' and r.created_at > p.created_at)`.execute(

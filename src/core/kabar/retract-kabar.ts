@@ -2,13 +2,14 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { KodeKabar } from './kabar.ts'
+import { NEWS } from './kabar-rules.ts'
 import { insertKabar, type NewKabar } from './kabar-store.ts'
 
 type Sent = Required<Pick<NewKabar, 'kabar_id'>> & Omit<NewKabar, 'kode'>
 
 /**
  * Notices of these codes about these cases were wrong. One that still waits is cancelled; who got one is told once that it
- * was wrong.
+ * was wrong, on paper if it was a letter. A printed letter may be in their hands before its delivery is recorded.
  */
 export async function retractKabar(
   act: Act,
@@ -18,10 +19,12 @@ export async function retractKabar(
   if (cases.length === 0) return
   const wrong = sql`k.individu_id = any (${cases.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
     and k.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and k.kode = any (${kodeList}::text[])`
+  const onPaper = sql`(k.kanal = 'surat')`
   const { rows } = await sql<Sent>`
-    select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota
-    from kabar k where ${wrong} and k.status in ('terkirim', 'sampai')
-    order by k.perkara_id, k.created_at desc`.execute(act.tx)
+    select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota,
+      case when ${onPaper} then 'letter' when k.kode = any (${NEWS}::text[]) then 'news' end as corrects
+    from kabar k where ${wrong} and (k.status in ('terkirim', 'sampai') or k.status = 'antre' and k.cetakan_id is not null)
+    order by k.perkara_id, ${onPaper} desc, k.kode = any (${NEWS}::text[]), k.created_at desc`.execute(act.tx)
   await sql`update kabar k set status = 'batal' where ${wrong} and k.status = 'antre'`.execute(act.tx)
   await insertKabar(
     act,

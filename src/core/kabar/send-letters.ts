@@ -2,7 +2,9 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { SMS_ONLY } from './kabar.ts'
-import { type KabarKey, recordOutcome } from './record-report.ts'
+import { NEWS } from './kabar-rules.ts'
+import { isOvertakenSql } from './overtaken.ts'
+import { FALLBACK, type KabarKey, recordOutcome } from './record-report.ts'
 import { CHOSE_WHATSAPP } from './sms-target.ts'
 
 export const LETTER_JOB = 'kabar.surat'
@@ -15,6 +17,8 @@ const SMS_HOURS = 24
 const ANSWER_MINUTES = 5
 /** A telephone may be off for a weekend. After that, no report counts as not delivered. */
 const REPORT_HOURS = 72
+/** An overtaken letter is kept so long, because the step that overtook it may be taken back. */
+const OVERTAKEN_DAYS = 90
 const AT_ONCE = 5_000
 
 /** Which carriers are set up. */
@@ -25,12 +29,26 @@ interface Carriers {
 
 /**
  * Job kabar.surat: a notice that can't go by SMS becomes a letter. There is no operator, the number has said STOP,
- * the operator has not taken it, or has never reported its delivery. Notices about payments never become letters.
+ * the operator has not taken it, or has never reported its delivery. News never becomes a letter.
  */
 export async function sendLetters(setara: ActDeps, sistem: Actor, carriers: Carriers): Promise<void> {
   for (let turned = AT_ONCE; turned === AT_ONCE; )
     turned = await runAct(setara, sistem, (act) => turnSome(act, carriers))
   for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, turnUnreported)
+  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireLetters)
+}
+
+/** Letters that nobody will print leave the indexes of waiting letters: news of earlier versions, and old overtaken ones. */
+async function retireLetters({ tx, now }: Act): Promise<number> {
+  const old = new Date(now.getTime() - OVERTAKEN_DAYS * 86_400_000)
+  const { rows } = await sql<{ kabar_id: string }>`
+    select p.kabar_id from kabar p where p.kanal = 'surat' and p.status = 'antre'
+      and (p.kode = any (${NEWS}::text[]) or p.created_at <= ${old} and ${isOvertakenSql('p')})
+    limit ${AT_ONCE}`.execute(tx)
+  if (rows.length === 0) return 0
+  await sql`update kabar set kanal = 'halaman'
+    where kabar_id = any (${rows.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'antre'`.execute(tx)
+  return rows.length
 }
 
 async function turnUnreported(act: Act): Promise<number> {
@@ -60,7 +78,7 @@ async function turnSome({ tx, now }: Act, { hasSms, hasWhatsapp }: Carriers): Pr
         or t.individu_id is null or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
     limit ${AT_ONCE}`.execute(tx)
   if (rows.length === 0) return 0
-  await sql`update kabar set kanal = 'surat'
+  await sql`update kabar p set kanal = ${FALLBACK}
     where kabar_id = any (${rows.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'antre'`.execute(tx)
   return rows.length
 }

@@ -17,7 +17,7 @@ import { root } from './setara.ts'
 
 /** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
 const INDONESIAN_ONLY =
-  /^(api\.|surel\.(undangan|ingat|darurat|uji)|surat_netral|surat_tanya|galat\.berkas_ditolak)/
+  /^(api\.|surel\.(undangan|ingat|darurat|uji)|surat_(netral|tanya|untuk|mendiang|putusan)|galat\.berkas_ditolak)/
 
 const words: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.entries(COLUMNS).map(([name, text]) => [`isi_kolom.${name}`, text])),

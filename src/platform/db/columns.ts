@@ -613,6 +613,10 @@ export const COLUMNS = {
     sampai_pada: 'timestamp with time zone',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    cetakan_id: 'uuid',
+    dicetak_pada: 'timestamp with time zone',
+    surat_id: 'uuid',
+    diserahkan_id: 'uuid',
   },
   kantor: {
     kantor_id: 'uuid',

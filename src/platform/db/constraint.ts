@@ -21,6 +21,8 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   paraf_wilayah: 'perkara.wilayah_lain',
   pbi_pasangan_satu: 'pbi.sudah_berpasangan',
   pbi_reaktivasi_terbuka: 'pbi.sudah_ada',
+  pbi_setuju_diberitahu: 'kabar.sudah_dipakai',
+  setuju_diberitahu: 'kabar.sudah_dipakai',
   pbi_terbuka: 'pbi.sudah_ada',
   pencatatan_untuk: 'perkara.usul_ditolak',
   pencatatan_diakui: 'petugas.belum_diakui',

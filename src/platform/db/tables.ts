@@ -664,6 +664,10 @@ export interface Kabar {
   sampai_pada: Date | null
   kode_desa: string
   kode_kabkota: string
+  cetakan_id: string | null
+  dicetak_pada: Date | null
+  surat_id: string | null
+  diserahkan_id: string | null
 }
 
 export interface Kantor {

@@ -1,5 +1,6 @@
 import { impor } from './problems/impor.ts'
 import { pbi } from './problems/pbi.ts'
+import { kabar } from './problems/kabar.ts'
 import { kelayakan } from './problems/kelayakan.ts'
 import { pendamping } from './problems/pendamping.ts'
 import { penduduk } from './problems/penduduk.ts'
@@ -53,6 +54,7 @@ export const PROBLEMS = {
   ...peta,
   ...perubahan,
   ...pbi,
+  ...kabar,
   ...kelayakan,
   ...mitra,
   ...telaah,

@@ -60,7 +60,7 @@ async function statusOf(individu_id: string) {
   return rows[0]
 }
 
-test('people who asked for SMS get the text of the catalogue once; the others get it at the counter', async () => {
+test('people who asked for SMS get the text of the catalogue once; for the others news stands on their page', async () => {
   const sariyem = await tell('Bu Sariyem', '62800000001')
   const made = await tell('Pak Made', null)
   assert.equal(await send(), 1)
@@ -69,7 +69,7 @@ test('people who asked for SMS get the text of the catalogue once; the others ge
     [['62800000001', KABAR['usulan.disahkan']]],
   )
   assert.deepEqual(await statusOf(sariyem), { kanal: 'sms', status: 'terkirim', percobaan: 1 })
-  assert.deepEqual(await statusOf(made), { kanal: 'surat', status: 'antre', percobaan: null })
+  assert.deepEqual(await statusOf(made), { kanal: 'halaman', status: 'antre', percobaan: null })
   assert.equal(await send(), 0)
   const { rows } = await testDb.owner.query(
     `select peran from audit where jenis = 'kabar.kirim' and subject_id = $1`,

@@ -5,6 +5,7 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { KABAR } from '../../../core/kabar/kabar.ts'
+import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
 import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
 import { CHOSE_WHATSAPP, targetCell } from '../../../core/kabar/sms-target.ts'
 import { type Carrier, Refused } from './carrier.ts'
@@ -77,6 +78,7 @@ const DUE = sql`
   join sms_tujuan t using (individu_id, kode_kabkota)
   left join sms_kirim k using (kabar_id, kode_kabkota)
   where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null and k.hasil is null
+    and not ${isOvertakenSql('p')}
     and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
 

@@ -1,9 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -12,11 +10,9 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { runPage } from '../frame/run-page.ts'
-import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 import { DESA, DesaPage } from './desa-page.tsx'
 import { type DesaQuery, findOwnKantor, listUsulanDesa, type Stage, STAGES } from './desa-store.ts'
-import { handKabar } from '../kabar/hand-kabar.ts'
-import { printKabar } from '../kabar/print-kabar.ts'
 
 /** A form sends empty fields as ''. */
 const Query = Type.Object({
@@ -28,7 +24,7 @@ const Query = Type.Object({
 /** Number of past months in the filter; the next month is also included. */
 const MONTHS = 12
 
-/** /petugas/desa: the proposals of the operator's villages. /petugas/kabar/surat.pdf: the letters to hand over. */
+/** /petugas/desa: the proposals of the operator's villages. */
 export function addDesaPages(scope: FastifyInstance, deps: OfficeDeps): void {
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
   typed.get(DESA, { schema: { querystring: Query } }, async (request, reply) => {
@@ -45,11 +41,5 @@ export function addDesaPages(scope: FastifyInstance, deps: OfficeDeps): void {
       return renderPage(<DesaPage {...{ frame, query, rows, months }} kantor={await findOwnKantor(act)} />)
     })
     return sendAnswer(reply, htmlAnswer(html))
-  })
-  scope.get('/petugas/kabar/surat.pdf', async (request, reply) => {
-    const actor = requireActor(request)
-    if (!hasPart(handKabar, actor.peran)) throw new Problem('sesi.peran_salah')
-    const pdf = await runAct(deps, actor, (act) => printKabar(act, deps.wilayah))
-    return sendDownload(reply, { name: 'surat-warga.pdf', type: 'application/pdf', body: pdf })
   })
 }

@@ -134,14 +134,14 @@ test('a letter that is no longer true is not carried: what was asked is there, o
         { ...warga, perkara_id, kode, pembawa: 'desa', periode: '2026-11', kode_kabkota: '3201' },
       ]),
     )
-  await tell('usulan.disahkan')
+  await tell('usulan.tidak_layak')
   assert.equal(await waits(), 1)
   await testDb.setJam('2026-11-11T09:00:00+07:00')
   await tell('usulan.tidak_layak')
   assert.equal(await waits(), 1)
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   await tell('usulan.disahkan')
-  assert.equal(await waits(), 2, 'a decision is always carried')
+  assert.equal(await waits(), 1, 'later news does not replace a decision')
 })
 
 test('who was proposed in a file has a PIN since the first letter, the same in each print', async () => {

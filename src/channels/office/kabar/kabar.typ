@@ -1,5 +1,4 @@
-// Surat untuk warga tanpa telepon. All changing text comes in as data (src/channels/office/kabar/print-kabar.ts), never as
-// markup.
+// Surat untuk warga. All changing text comes in as data (src/channels/office/kabar/write-letter.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
 #set document(title: "Surat untuk warga", author: "Setara", date: none)
@@ -8,23 +7,51 @@
 #set par(justify: false, leading: 0.65em, spacing: 1em)
 #show heading: set text(size: 17pt)
 
-#if isi.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
-#for (n, s) in isi.enumerate() {
-  block(height: 12.4cm, breakable: false)[
-    = Kabar untuk #s.nama
-    #if s.desa != none [#s.desa, ]#s.tanggal
+#let WIDTH = 17cm
+#let HALF = 12.4cm
 
-    #s.kata
+#let tickets(s) = if s.tiket.len() == 1 and s.tiket.first().nama == s.untuk {
+  let t = s.tiket.first()
+  if t.pin != none [Tiket Anda: *#t.tiket*. PIN: *#t.pin*.] else [Tiket Anda: *#t.tiket*. PIN-nya yang dulu Anda pilih atau terima.]
+} else {
+  for t in s.tiket [Tiket *#t.nama*: *#t.tiket*.#if t.pin != none [ PIN: *#t.pin*.] \ ]
+  if s.tiket.any(t => t.pin != none) [Berikan tiket dan PIN kepada orangnya. Ia bisa mengganti PIN-nya. ]
+  if s.tiket.any(t => t.pin == none) [PIN yang tidak tertulis di sini: yang dulu dipilih atau diterima.]
+}
 
-    #if s.usul != none and s.usul.tentang != none [Tentang: *#s.usul.tentang*.]
+#let letter(s) = [
+  = Kabar untuk #s.untuk
+  #s.tempat
 
-    #if s.alasan != none [Alasannya: #s.alasan #if s.usul != none [#s.usul.kata] Anda boleh menjawab di balik surat ini, atau lisan kepada petugas.]
+  #for k in s.kabar [
+    #if k.nama != none [*#k.nama:* ]#k.kata
 
-    #if s.penolakan != none { text(size: 12pt, weight: "bold", s.penolakan) }
+    #if k.tentang != none [Tentang: *#k.tentang*.]
 
-    #if s.pin != none [Tiket Anda: *#s.tiket*. PIN: *#s.pin*.] else if s.tiket != none [Tiket Anda: *#s.tiket*. PIN-nya yang dulu Anda pilih atau terima.] #if s.tiket != none and s.halaman != none [Buka di #s.halaman.]
+    #if k.alasan != none [Alasannya: #k.alasan Anda boleh menjawab di balik surat ini, atau lisan kepada petugas.]
 
-    #s.tanya Semua layanan ini gratis.
+    #if k.penolakan != none { text(size: 12pt, weight: "bold", k.penolakan) }
+
   ]
-  if calc.even(n) and n + 1 < isi.len() { pdf.artifact(line(length: 100%, stroke: (thickness: 0.6pt, dash: "dashed"))) }
+
+  #if s.tiket.len() > 0 [#tickets(s) #if isi.halaman != none [Buka di #isi.halaman.]]
+
+  #s.tanya Semua layanan ini gratis.
+]
+
+#if isi.surat.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
+// Two letters share a sheet. One that needs more than half gets sheets of its own, so no cut goes through it.
+#context {
+  let isLowerFree = false
+  for s in isi.surat {
+    let body = letter(s)
+    let isShort = measure(block(width: WIDTH, body)).height <= HALF
+    if isShort and isLowerFree {
+      pdf.artifact(line(length: 100%, stroke: (thickness: 0.6pt, dash: "dashed")))
+    } else {
+      pagebreak(weak: true)
+    }
+    if isShort { block(height: HALF, breakable: false, body) } else { body }
+    isLowerFree = isShort and not isLowerFree
+  }
 }

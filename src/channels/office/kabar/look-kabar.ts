@@ -1,59 +1,114 @@
+import { sql } from 'kysely'
+import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KABAR } from '../../../core/kabar/kabar.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
-import { daysUntil, formatDay } from '../frame/clock.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import type { Choice, FindChoices } from '../../../core/perkara/look.ts'
+import { formatDay, formatMinute } from '../frame/clock.ts'
 import { say } from '../frame/words.ts'
-import { findSurat, isVillage, LETTER_DAYS, MOST_LETTERS, type Surat } from './surat.ts'
+import { arrangeLetters, type Letter } from './arrange-letters.ts'
+import { type Cetakan, listCetakan } from './cetakan-store.ts'
+import { findPrinted, findSurat, MOST_LETTERS, readNotices, type Surat } from './surat.ts'
+import { isUndoable } from './undo-delivery.ts'
+import { NOTICES } from './waiting.ts'
 
-/** The waiting letters, each with its day, the day by which it should arrive, and its text; and a link to print them all. */
-export async function lookKabar(act: Act): Promise<Look> {
-  const letters = await findSurat(act)
-  const isWide = !isVillage(act)
-  const columns = ['nama', ...(isWide ? ['desa'] : []), 'tanggal', 'serahkan', 'isi'].map((key) =>
-    say(`kolom.${key}`),
-  )
-  const rows = letters.map((one) => [
-    linkOf(one),
-    ...(isWide ? [one.isOpen ? one.desa : ''] : []),
-    formatDay(one.created_at),
-    dueOf(act, one),
-    KABAR[one.kode],
-  ])
-  const print = { text: say('cetak_surat', { jumlah: rows.length }), href: '/petugas/kabar/surat.pdf' }
-  const more = rows.length === MOST_LETTERS ? [[say('surat_lebih', { jumlah: MOST_LETTERS })]] : []
-  if (rows.length === 0) return { sections: [{ title: say('surat_habis'), rows: [] }] }
-  return {
-    sections: [
-      { title: say('surat_menunggu'), rows: [[print], ...more] },
-      { title: say('surat_isinya'), columns, rows },
-    ],
-  }
-}
-
-/** The letters as options, to tick after they were handed over. Somebody may have two of one day, so each has its first sentence. */
+/** Single notices as options, to tick after they were handed over. Somebody may have two of one day, so each has its first sentence. */
 export async function chooseKabar(act: Act): Promise<Choice[]> {
-  const letters = await findSurat(act)
-  return letters.map((one) => ({
+  const notices = (await findSurat(act)).slice(0, MOST_LETTERS)
+  return notices.map((one) => ({
     value: one.kabar_id,
-    text: `${nameOf(one)}: ${formatDay(one.created_at)}. ${KABAR[one.kode].split('.')[0]}`,
+    text: `${formatName(one)}: ${formatDay(one.created_at)}. ${formatSubject(one)}`,
   }))
 }
 
-function dueOf({ now }: Act, { created_at }: Surat): Cell {
-  const due = new Date(created_at.getTime() + LETTER_DAYS * 86_400_000)
-  const left = daysUntil(now, due)
-  if (left >= 0) return formatDay(due)
-  return { text: `${formatDay(due)} `, tag: say('terlambat', { hari: -left }), tone: 'warn' }
+type Typed = Parameters<FindChoices>[2]
+
+/** The print that a form is about: the one that its page named, or else the oldest. */
+async function findChosen(act: Act, typed: Typed): Promise<Cetakan | undefined> {
+  const [prints, named] = [await listCetakan(act), typed?.['cetakan_id']]
+  return Value.Check(Uuid, named) ? prints.find(({ cetakan_id }) => cetakan_id === named) : prints[0]
 }
 
-function linkOf(one: Surat): Cell {
-  const text = nameOf(one)
-  return one.perkara_id === null ? text : { text, href: `/petugas/kasus/${one.perkara_id}` }
+export async function chooseCetakan(act: Act, _chosen?: string, typed?: Typed): Promise<Choice[]> {
+  const print = await findChosen(act, typed)
+  return print ? [{ value: print.cetakan_id, text: formatCetakan(print) }] : []
+}
+
+/** The letters of that print, to tick those that were not delivered. */
+export async function chooseUndelivered(act: Act, _chosen?: string, typed?: Typed): Promise<Choice[]> {
+  const print = await findChosen(act, typed)
+  const letters = print ? await arrangeLetters(act, await findPrinted(act, print.cetakan_id)) : []
+  return letters.map((letter) => ({ value: letter.surat_id, text: formatLetter(letter) }))
+}
+
+/** So many of the newest records can be chosen. */
+const MOST_RECORDS = 10
+
+/** The newest recorded deliveries, each as a whole; and the single letters of the one that the page named, or of the newest. */
+export async function chooseDelivered(act: Act, _chosen?: string, typed?: Typed): Promise<Choice[]> {
+  const named = typed?.['diserahkan_id']
+  const records = await listDeliveries(act)
+  const record = records.find(({ diserahkan_id }) => diserahkan_id === named) ?? records[0]
+  if (!record) return []
+  const { rows } = await sql<{ kabar_id: string }>`
+    select k.kabar_id from ${NOTICES}
+    where ${isUndoable(act)} and k.sampai_pada = ${record.sampai_pada} and k.diserahkan_id = ${record.diserahkan_id}`.execute(
+    act.tx,
+  )
+  const ids = rows.map(({ kabar_id }) => kabar_id)
+  const letters = await arrangeLetters(act, await readNotices(act, ids, sql`k.surat_id`))
+  const single = letters.map((letter) => ({ value: letter.surat_id, text: formatLetter(letter) }))
+  const text = say('surat_semua_dicatat', { jumlah: record.jumlah, kapan: formatMinute(record.sampai_pada) })
+  return single.length > 1 ? [{ value: record.diserahkan_id, text }, ...single] : single
+}
+
+/** One act's record of delivered letters. */
+export interface Delivery {
+  diserahkan_id: string
+  sampai_pada: Date
+  jumlah: number
+}
+
+/** The notices of MOST_RECORDS full prints. */
+const MOST_DELIVERED = 5_000
+
+/** The newest records that this officer may take back. */
+export async function listDeliveries(act: Act): Promise<Delivery[]> {
+  const { rows } = await sql<Delivery>`
+    select diserahkan_id, sampai_pada, count(distinct surat_id)::int as jumlah from (
+      select k.diserahkan_id, k.sampai_pada, k.surat_id from ${NOTICES} where ${isUndoable(act)}
+      order by k.sampai_pada desc limit ${MOST_DELIVERED}) n
+    group by 1, 2 order by 2 desc, 1 desc limit ${MOST_RECORDS}`.execute(act.tx)
+  return rows
+}
+
+export function formatCetakan({ dicetak_pada, jumlah }: Cetakan): string {
+  return say('surat_dicetak', { kapan: formatMinute(dicetak_pada), jumlah })
+}
+
+/** Whom a letter is for. */
+export function formatAddressee({ first, isForFamily }: Letter): string {
+  const nama = formatName(first)
+  if (first.isDead) return say('surat_keluarga_mendiang', { nama })
+  return isForFamily ? say('surat_keluarga', { nama }) : nama
+}
+
+/** The first sentence of each different notice in it. */
+export function formatSubjects({ notices }: Letter): string {
+  return [...new Set(notices.map(formatSubject))].join('. ')
+}
+
+function formatLetter(letter: Letter): string {
+  return `${formatAddressee(letter)}: ${formatSubjects(letter)}`
+}
+
+function formatSubject({ kode }: Surat): string {
+  return KABAR[kode].split('.')[0] ?? ''
 }
 
 /** A sealed person is in no list by name: the code of the case is enough for who works on it. */
-function nameOf({ nama_lengkap, lahir, perkara_id, individu_id }: Surat): string {
+function formatName({ nama_lengkap, tanggal_lahir, perkara_id, individu_id }: Surat): string {
   if (nama_lengkap === null) return say('surat_kode', { kode: kodeOf(perkara_id ?? individu_id) })
-  return [nama_lengkap, lahir].filter(Boolean).join(', ')
+  return [nama_lengkap, tanggal_lahir?.slice(0, 4)].filter(Boolean).join(', ')
 }

@@ -1,145 +1,38 @@
 import { readFileSync } from 'node:fs'
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { KABAR, type KodeKabar, LETTER_ONLY } from '../../../core/kabar/kabar.ts'
-import { nameOfTarget } from '../../../benefits/kelayakan/look-kelayakan.ts'
-import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
-import { pbi } from '../../../benefits/pbi/steps.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { formatTanggal } from '../../../core/periode/calendar.ts'
-import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { readSteps } from '../../../core/perkara/read-steps.ts'
-import { handTiket, issuePin, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
-import { findAlasan } from '../../../benefits/program/alasan.ts'
-import { findCriterion, sayCriterion } from '../../../benefits/program/criterion.ts'
-import { findText } from '../../../platform/web/words/words.ts'
-import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
-import { usulan } from '../../../intake/usulan/steps.ts'
-import { say } from '../frame/words.ts'
-import { findSurat, type Surat } from './surat.ts'
+import { arrangeLetters } from './arrange-letters.ts'
+import { findLetterIds, recordCetakan } from './cetakan-store.ts'
+import { readDetails } from './letter-details.ts'
+import { findPrinted, findSurat, findUnprinted, type Surat } from './surat.ts'
+import { writeLetter } from './write-letter.ts'
 
 const TEMPLATE = readFileSync(new URL('kabar.typ', import.meta.url), 'utf8')
 
 /**
- * The first PINs of tickets that the person never saw, so that they can answer at home. One that the person has changed since
- * then opens nothing.
+ * Letters as a PDF, to cut and fold. With a new id: those that nobody has printed. With the id of a print: what still waits of it, so
+ * that a second click gives the same letters. Without an id: the first that wait, printed or not.
  */
-async function findPins(act: Act, letters: readonly Surat[]): Promise<ReadonlyMap<string, string | null>> {
-  const list = letters.flatMap(({ kode, perkara_id, kiriman_id, kode_kabkota }) =>
-    LETTER_ONLY.includes(kode) && perkara_id !== null && kiriman_id !== null
-      ? [{ perkara_id, kiriman_id, kode_kabkota, sebagai: 'subjek' as const }]
-      : [],
-  )
-  const first = await handTiket(act, list)
-  return new Map([...first, ...(await givePins(act, letters))].map(({ tiket, pin }) => [tiket, pin]))
-}
-
-/** Who was proposed in a file gets the PIN with the first letter; printed again, it is the same, until the person changes it. */
-async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]> {
-  const byCase = new Map(
-    letters.flatMap(({ perkara_id, kiriman_id, isFromFile, ...one }) =>
-      isFromFile && perkara_id !== null && kiriman_id !== null
-        ? [[perkara_id, { ...one, perkara_id, kiriman_id, sebagai: 'pembuat' as const }] as const]
-        : [],
-    ),
-  )
-  const given: Receipt[] = []
-  for (const first of await handTiket(act, [...byCase.values()])) {
-    const { perkara_id, tiket, pin } = first
-    const one = byCase.get(perkara_id)
-    if (!one || pin === null) continue
-    if (one.pin_bi === null) await issuePin(act, usulan, one, { tiket, pin })
-    if (one.pin_bi === null || pinIndex(act.keystore, tiket, pin).equals(one.pin_bi)) given.push(first)
-  }
-  return given
-}
-
-/** So much of the officer's words fits on half a sheet. */
-const MOST_WORDS = 300
-
-/** What may end, and why in the officer's own words, so that somebody without a telephone knows what to answer. */
-async function readProposals(
-  act: Act,
-  letters: readonly Surat[],
-): Promise<ReadonlyMap<string, { tentang: string | null; kata: string }>> {
-  const asked = letters.flatMap(({ kode, perkara_id, ...one }) =>
-    LETTER_ONLY.includes(kode) && perkara_id !== null
-      ? [{ ...one, perkara_id, isPbi: kode.startsWith('pbi.') }]
-      : [],
-  )
-  const { rows } = await sql<{ perkara_id: string; program: string }>`
-    select perkara_id, program from kelayakan
-    where perkara_id = any (${asked.map((one) => one.perkara_id)}::uuid[])`.execute(act.tx)
-  const targets = new Map(rows.map(({ perkara_id, program }) => [perkara_id, nameOfTarget(program)]))
-  const found = new Map<string, { tentang: string | null; kata: string }>()
-  for (const one of asked) {
-    const steps = await readSteps(act, one.isPbi ? pbi : kelayakan, one)
-    const kata = steps.findLast(({ alasan }) => alasan !== null)?.kata ?? ''
-    const short = kata.length > MOST_WORDS ? `${kata.slice(0, MOST_WORDS)} …` : kata
-    found.set(one.perkara_id, { tentang: targets.get(one.perkara_id) ?? null, kata: short })
-  }
-  return found
-}
-
-const REFUSALS: readonly KodeKabar[] = [
-  'usulan.tidak_layak',
-  'pbi.ditolak',
-  'kelayakan.berhenti',
-  'penetapan.hasil',
-]
-
-/** Why a case was refused, and by which criterion: who gets a letter may have no way to open the case's page. */
-async function readRefusals(act: Act, letters: readonly Surat[]): Promise<ReadonlyMap<string, string>> {
-  const found = new Map<string, string>()
-  for (const { kabar_id, kode, perkara_id, kode_kabkota, alasan, created_at, isOpen } of letters) {
-    if (!isOpen || perkara_id === null || alasan === null || !REFUSALS.includes(kode)) continue
-    const criterion = await findCriterion(act, {
-      perkara_id,
-      kode_kabkota,
-      alasan,
-      periode: periodeOf(created_at),
-    })
-    const isOfficers = Object.hasOwn(ALASAN_TIDAK_LAYAK, alasan)
-    const lines = [
-      isOfficers && findAlasan(alasan).kata,
-      criterion && sayCriterion(criterion, (key) => findText('id', key)),
-    ]
-    found.set(kabar_id, lines.filter(Boolean).join(' '))
-  }
-  return found
-}
-
-/**
- * The waiting letters as a PDF, two per sheet, to cut and fold. What a case team brings says neither what it is about nor
- * where the person lives, and never sends anybody to the village office.
- */
-export async function printKabar(act: Act, wilayah: WilayahList): Promise<Buffer> {
-  const letters = await findSurat(act)
-  const sealed = letters.flatMap((one) => (one.nama_lengkap === null ? one.individu_id : []))
+export async function printKabar(act: Act, wilayah: WilayahList, asked?: string): Promise<Buffer> {
+  const cetakan_id = asked ?? uuid7(act.now)
+  const notices = asked ? await findOfPrint(act, asked) : await findSurat(act, cetakan_id)
+  await recordCetakan(act, cetakan_id, notices)
+  const sealed = notices.flatMap((one) => (one.nama_lengkap === null ? one.individu_id : []))
   const facts = await findFaktaBulk(act, sealed)
-  const pins = await findPins(act, letters)
-  const proposals = await readProposals(
-    act,
-    letters.filter(({ isOpen }) => isOpen),
-  )
-  const refusals = await readRefusals(act, letters)
+  const named = notices.map((one) => ({
+    ...one,
+    nama_lengkap: one.nama_lengkap ?? facts.get(one.individu_id)?.nama_lengkap ?? '',
+  }))
+  const details = await readDetails(act, named)
+  const surat = (await arrangeLetters(act, named)).map((letter) => writeLetter(letter, details, wilayah))
   const halaman = act.asal ? `${act.asal.origin.replace(/^https?:\/\//, '')}/kasus` : null
-  const isi = letters.map(
-    ({ individu_id, nama_lengkap, perkara_id, kode_desa, created_at, kode, isOpen, ...one }) => ({
-      nama: nama_lengkap ?? facts.get(individu_id)?.nama_lengkap ?? '',
-      desa: isOpen ? wilayah.path(kode_desa).slice(-2).toReversed().join(', ') : null,
-      ...{ tanggal: formatTanggal(dateOf(created_at)), kata: isOpen ? KABAR[kode] : say('surat_netral') },
-      alasan:
-        isOpen && LETTER_ONLY.includes(kode) && one.alasan !== null ? findAlasan(one.alasan).kata : null,
-      penolakan: refusals.get(one.kabar_id) || null,
-      usul: proposals.get(perkara_id ?? '') ?? null,
-      pin: pins.get(one.tiket ?? '') ?? null,
-      tiket: one.tiket && `${one.tiket.slice(0, 4)} ${one.tiket.slice(4, 8)} ${one.tiket.slice(8)}`,
-      halaman,
-      tanya: say(isOpen ? 'surat_tanya.desa' : 'surat_tanya.tim'),
-    }),
-  )
-  return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) })
+  return renderPdf(TEMPLATE, { isi: JSON.stringify({ surat, halaman }) })
+}
+
+async function findOfPrint(act: Act, cetakan_id: string): Promise<Surat[]> {
+  const isKnown = (await findLetterIds(act, cetakan_id)).length > 0
+  return isKnown ? findPrinted(act, cetakan_id, true) : findUnprinted(act, cetakan_id)
 }

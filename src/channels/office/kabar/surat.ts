@@ -2,18 +2,28 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
-import { caresFor, NEIGHBOURS } from '../../../records/individu/case-team.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
-import { isWithin } from '../frame/queue-store.ts'
+import {
+  IS_OPEN,
+  IS_PRINTED,
+  IS_WAITING,
+  LETTER_DAYS,
+  LETTER_KEY,
+  letterIdSql,
+  NOTICES,
+  waitsFor,
+} from './waiting.ts'
 
 /** Maximum number of letters on a page and in one print. */
 export const MOST_LETTERS = 100
-/** A letter should reach the person within these days. After that it also waits for the head of the social office. */
-export const LETTER_DAYS = 7
+/** So many notices are read to find the letters of one print. */
+const MOST_NOTICES = 500
 
-/** A notice on paper, because the person has no telephone. */
+/** A notice on paper. */
 export interface Surat {
   kabar_id: string
+  /** The notices of one letter have the same. */
+  surat_id: string
   individu_id: string
   /** Null for a monthly result of somebody without a case. */
   perkara_id: string | null
@@ -25,9 +35,12 @@ export interface Surat {
   desa: string
   /** Only a letter that the village office may bring says what it is about. */
   isOpen: boolean
+  isDead: boolean
   /** Null for a sealed person. */
   nama_lengkap: string | null
-  lahir: string | null
+  tanggal_lahir: string | null
+  /** Their place in the family; the head has 1. */
+  hubungan_keluarga: number | null
   /** Why, for a notice that the person may answer. */
   alasan: string | null
   /** The person's ticket of the case, unless somebody outside the family made the proposal. */
@@ -40,35 +53,87 @@ export interface Surat {
   pin_bi: Buffer | null
 }
 
-/** Does the village office hand over this officer's letters? The others are those of a case team. */
-export function isVillage({ actor }: Pick<Act, 'actor'>): boolean {
-  return NEIGHBOURS.includes(actor.peran)
+/** The notices of the first letters that wait for this officer, printed or not, as letters of this print. */
+export async function findSurat(act: Act, cetakan_id = ''): Promise<Surat[]> {
+  return readNotices(act, await pickNotices(act, sql`true`), letterIdSql(sql`${cetakan_id}`))
+}
+
+/** The same of those that nobody has printed yet. */
+export async function findUnprinted(act: Act, cetakan_id: string): Promise<Surat[]> {
+  return readNotices(act, await pickNotices(act, sql`not ${IS_PRINTED}`), letterIdSql(sql`${cetakan_id}`))
+}
+
+/** The notices of a print that still wait. `isAgain`: for printing again, by the households of today. */
+export async function findPrinted(act: Act, cetakan_id: string, isAgain = false): Promise<Surat[]> {
+  const { rows } = await sql<{ kabar_id: string }>`
+    select k.kabar_id from ${NOTICES}
+    where k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and ${waitsFor(act)}`.execute(act.tx)
+  const ids = rows.map(({ kabar_id }) => kabar_id)
+  return readNotices(act, ids, isAgain ? letterIdSql(sql`${cetakan_id}`) : sql`k.surat_id`)
+}
+
+interface Picked {
+  kabar_id: string
+  individu_id: string
+  letter: string
 }
 
 /**
- * The letters that this officer hands over and that are not handed over yet, oldest first. Those about a case come before monthly
- * results, because the time to answer runs. This is logged for each person.
+ * The notices of at most MOST_LETTERS whole letters, village by village. Those about a case come before monthly results, because
+ * the time to answer runs. Reads a fixed number of rows, however many wait.
  */
-export async function findSurat(act: Act): Promise<Surat[]> {
+async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
+  const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
+    where ${which} and ${waitsFor(act)}`
+  const { rows } = await sql<Picked>`${waiting}
+    order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
+  const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
+  const idsOf = (list: readonly Picked[]): string[] =>
+    list.filter(({ letter }) => letters.has(letter)).map(({ kabar_id }) => kabar_id)
+  if (rows.length < MOST_NOTICES) return idsOf(rows)
+  // these households may have more notices further back
+  const people = rows.filter(({ letter }) => letters.has(letter)).map(({ individu_id }) => individu_id)
+  const families = [...letters].map((letter) => letter.split(' ')[1])
+  const members = await sql<{ individu_id: string }>`
+    select individu_id from anggota_keluarga where keluarga_id = any (${families}::uuid[]) and sampai is null`.execute(
+    act.tx,
+  )
+  const everybody = [...people, ...members.rows.map(({ individu_id }) => individu_id)]
+  const whole = await sql<Picked>`${waiting} and k.individu_id = any (${everybody}::uuid[])`.execute(act.tx)
+  return idsOf(whole.rows)
+}
+
+/** These notices, oldest first. This is logged for each person. */
+export async function readNotices(
+  act: Act,
+  ids: readonly string[],
+  letterId: RawBuilder<unknown>,
+): Promise<Surat[]> {
+  if (ids.length === 0) return []
   const { rows } = await sql<Surat>`
-    select k.kabar_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota, w.nama as desa,
-      k.pembawa = 'desa' and i.protection_level = 'biasa' as "isOpen", i.nama_lengkap,
-      left(i.tanggal_lahir::text, 4) as lahir, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
+    select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
+      w.nama as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
+      i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
-    from kabar k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
+    from ${NOTICES}
     join wilayah w on w.kode = k.kode_desa
+    left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     left join lateral (
       select t.tiket, t.kiriman_id, t.pin_bi from tiket t
       where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
-        and t.sebagai = case when k.kode ~ '^(kelayakan|pbi)[.]' then 'subjek' else 'pembuat' end
+        and t.sebagai = case when p.jenis in ('kelayakan', 'pbi', 'sanggahan') then 'subjek' else 'pembuat' end
       order by t.created_at limit 1) t on true
-    where ${waitsFor(act)}
-    order by k.perkara_id is null, k.created_at, k.kabar_id limit ${MOST_LETTERS}`.execute(act.tx)
+    where k.kabar_id = any (${ids}::uuid[])
+    order by k.created_at, k.kabar_id`.execute(act.tx)
+  const opened = new Map(rows.map((row) => [`${row.individu_id} ${row.perkara_id}`, row]))
   await recordAuditBulk(
     act,
-    rows.map(({ individu_id: subject_id, perkara_id, kode_kabkota }) => ({
-      ...{ jenis: 'individu.open', kode_kabkota, subject_id, perkara_id },
+    [...opened.values()].map(({ individu_id, perkara_id, kode_kabkota }) => ({
+      jenis: 'individu.open',
+      kode_kabkota,
+      subject_id: individu_id,
+      perkara_id,
       isi: { keperluan: 'surat' satisfies Keperluan },
     })),
   )
@@ -77,14 +142,21 @@ export async function findSurat(act: Act): Promise<Surat[]> {
 
 /** Beyond this the exact number helps nobody, and it is counted for each first page. */
 const MOST_COUNTED = 1_000
+/** The notices that are read to count so many letters: first as many, and then enough for large families. */
+const COUNTED_NOTICES = [MOST_COUNTED, 8 * MOST_COUNTED]
 
-/** How many letters wait for this officer. */
+/** How many letters wait for this officer, up to MOST_COUNTED. */
 export async function countSurat(act: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from (
-      select k.kabar_id from kabar k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-      where ${waitsFor(act)} limit ${MOST_COUNTED}) n`.execute(act.tx)
-  return rows[0]?.jumlah ?? 0
+  let letters = 0
+  for (const most of COUNTED_NOTICES) {
+    const { rows } = await sql<{ jumlah: number; kabar: number }>`
+      select count(distinct letter)::int as jumlah, count(*)::int as kabar from (
+        select case when ${IS_PRINTED} then k.surat_id::text else ${LETTER_KEY} end as letter from ${NOTICES}
+        where ${waitsFor(act)} limit ${most}) n`.execute(act.tx)
+    letters = rows[0]?.jumlah ?? 0
+    if (letters >= MOST_COUNTED || (rows[0]?.kabar ?? 0) < most) break
+  }
+  return Math.min(letters, MOST_COUNTED)
 }
 
 /** How many letters of a regency nobody has handed over yet, and when the oldest is late. */
@@ -93,51 +165,9 @@ export async function countUndelivered(
   kode_kabkota: string,
 ): Promise<{ jumlah: number; tenggat: Date | null }> {
   const { rows } = await sql<{ jumlah: number; sejak: Date | null }>`
-    select count(*)::int as jumlah, min(k.created_at) as sejak from kabar k
-    where k.kode_kabkota = ${kode_kabkota} and k.kanal = 'surat' and k.status = 'antre' and not ${isOutdated}`.execute(
-    tx,
-  )
+    select count(distinct case when ${IS_PRINTED} then k.surat_id::text else ${LETTER_KEY} end)::int as jumlah,
+      min(k.created_at) as sejak
+    from ${NOTICES} where k.kode_kabkota = ${kode_kabkota} and ${IS_WAITING}`.execute(tx)
   const { jumlah = 0, sejak = null } = rows[0] ?? {}
   return { jumlah, tenggat: sejak && new Date(sejak.getTime() + LETTER_DAYS * 86_400_000) }
-}
-
-/** These ask or promise something for as long as the proposal has the status of their name. */
-const WHILE: readonly KodeKabar[] = [
-  ...(['usulan.perlu_dilengkapi', 'usulan.perlu_perbaikan', 'usulan.menunggu_nik'] as const),
-]
-/** These only tell how far a proposal is: the next notice about it says more. */
-const PASSING: readonly KodeKabar[] = [
-  'usulan.belum_ditemui',
-  'usulan.disahkan',
-  'usulan.dikirim',
-  'penyerahan.dikirim',
-  'usulan.bergeser',
-  ...WHILE,
-]
-
-/** Is letter `k` no longer true? Nobody is sent to carry it. */
-const isOutdated = sql`(
-  k.kode = any (${WHILE}::text[]) and exists (
-    select from perkara p where p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-      and p.status <> split_part(k.kode, '.', 2))
-  or k.kode = any (${PASSING}::text[]) and exists (
-    select from kabar n where n.individu_id = k.individu_id and n.kode_kabkota = k.kode_kabkota
-      and n.perkara_id = k.perkara_id and n.created_at > k.created_at))`
-
-/**
- * Is letter `k` to person `i` one that this officer hands over? The village office brings those of its own people, and
- * whoever is appointed for a district or a regency those of all its villages. For sealed people, people on the special path and
- * objections it is whoever works on the person's cases. After LETTER_DAYS each letter also waits for the head of the social office:
- * a village may have no officer yet.
- */
-export function waitsFor(act: Act): RawBuilder<unknown> {
-  const { tugas, peran, kabkota } = act.actor
-  const waits = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode_kabkota = any (${kabkota.split(',')}::text[])
-    and not ${isOutdated}`
-  if (isVillage(act))
-    return sql`${waits} and ${isWithin(tugas, 'k')} and k.pembawa = 'desa' and i.protection_level = 'biasa'`
-  const late = new Date(act.now.getTime() - LETTER_DAYS * 86_400_000)
-  return peran === 'kepala_opd'
-    ? sql`${waits} and (k.created_at <= ${late} or k.pembawa = 'tim' and ${caresFor(act)})`
-    : sql`${waits} and k.pembawa = 'tim' and ${caresFor(act)}`
 }

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { NEWS } from '../../../core/kabar/kabar-rules.ts'
 import { countsIn, inMonth, type Month, type Rows, STANDS, within } from './month.ts'
 
 const CASE = sql`'' as program, p.kode_desa, p.individu_id, p.keluarga_id, p.perkara_id`
@@ -49,11 +50,12 @@ export const interviewRows: Rows = (_act, month) => sql`
 
 const DAY_14 = sql`k.created_at + interval '14 days'`
 
-/** Notices that become 14 days old and were not taken back. */
+/** Decisions and tasks that become 14 days old and were not taken back. Nobody carries news, so its arrival is seldom known. */
 export const kabarRows: Rows = (_act, month) => sql`
   select '' as program, k.kode_desa, k.individu_id, null::uuid as keluarga_id, k.perkara_id,
     coalesce(k.sampai_pada <= ${DAY_14}, false) as is_sampai
-  from kabar k where k.kode_kabkota = ${month.kode_kabkota} and k.status <> 'batal' and ${inMonth(month, DAY_14)}`
+  from kabar k where k.kode_kabkota = ${month.kode_kabkota} and k.status <> 'batal' and k.kode <> all (${NEWS}::text[])
+    and ${inMonth(month, DAY_14)}`
 
 export const musyawarahRows: Rows = (_act, month) => sql`
   select '' as program, m.kode_desa, null::uuid as individu_id, null::uuid as keluarga_id, null::uuid as perkara_id,

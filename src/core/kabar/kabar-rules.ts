@@ -1,0 +1,83 @@
+import type { KodeKabar } from './kabar.ts'
+
+/** How the notices of one code travel, and for how long they are true. */
+export interface KabarRule {
+  /** A decision, or something that the reader must do, goes on paper. News stands on the page and goes by SMS. */
+  kind: 'decision' | 'task' | 'news'
+  /** It never shares a letter with another person's notices. */
+  isPrivate: boolean
+  /** The statuses of its case in which it is true. Null for a notice that is about no case, or that always holds. */
+  during: readonly string[] | null
+  /** More statuses, in which it is true only if it has no reason, and so was no refusal. */
+  duringUnrefused?: readonly string[]
+  /** A later notice of this code to the same person replaces it, also one about another case. */
+  replacedBy?: KodeKabar
+  /** What the family reads when the person has died. Without it, a task is dropped and a decision has general words. */
+  toFamily?: string
+}
+
+const SENT = ['dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'] as const
+const MAY_END =
+  'Petugas mengusulkan bantuan atau pendataan atas namanya diakhiri. Sekarang belum ada yang berubah. Bila keluarga tidak setuju, segera beri tahu kantor desa.'
+const HAS_ENDED = 'Bantuan atau pendataan atas namanya sudah berakhir. Keluarga boleh mengajukan keberatan.'
+
+/** Every code of `KABAR` needs a rule: the compiler refuses one without. */
+// biome-ignore format: one code, one line
+export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
+  'usulan.perlu_dilengkapi': { kind: 'task', isPrivate: false, during: ['perlu_dilengkapi'] },
+  'usulan.belum_ditemui': { kind: 'task', isPrivate: false, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
+  'usulan.tidak_disepakati': { kind: 'decision', isPrivate: false, during: ['tidak_disepakati'] },
+  'usulan.tidak_layak': { kind: 'decision', isPrivate: false, during: ['tidak_layak'] },
+  'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
+  'usulan.duplikat': { kind: 'news', isPrivate: false, during: ['duplikat'] },
+  'usulan.disahkan': { kind: 'news', isPrivate: false, during: ['disahkan', ...SENT] },
+  'usulan.dikirim': { kind: 'news', isPrivate: false, during: SENT },
+  'penyerahan.dikirim': { kind: 'news', isPrivate: true, during: ['disahkan'] },
+  'usulan.bergeser': { kind: 'news', isPrivate: false, during: ['layak', 'menunggu_pengesahan'] },
+  'usulan.perlu_perbaikan': { kind: 'task', isPrivate: false, during: ['perlu_perbaikan'] },
+  'usulan.menunggu_nik': { kind: 'news', isPrivate: false, during: ['menunggu_nik'] },
+  'rujukan.kurang': { kind: 'task', isPrivate: false, during: ['dibuka'] },
+  'rujukan.selesai': { kind: 'news', isPrivate: false, during: ['selesai'] },
+  'sanggahan.jawab': { kind: 'task', isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'Data atas namanya sedang diperiksa lagi.' },
+  'sanggahan.kunjungan': { kind: 'task', isPrivate: true, during: ['menunggu_kunjungan'] },
+  'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik'] },
+  'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
+  'perubahan.menunggu_dukcapil': { kind: 'task', isPrivate: false, during: ['menunggu_dukcapil'] },
+  // it stands for many answers, among them those that may be appealed, and says nothing that a later step could make untrue
+  'perubahan.kabar': { kind: 'decision', isPrivate: true, during: null },
+  'perubahan.ditolak': { kind: 'decision', isPrivate: false, during: ['ditolak'] },
+  // the only way in which somebody learns of a change that they did not ask for
+  'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
+  'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'Ada kabar duka yang dicatat atas namanya. Bila keliru, beri tahu kantor desa: satu kata dari keluarga cukup, dan semuanya kembali.' },
+  'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
+  'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
+  'keberatan.dijawab': { kind: 'decision', isPrivate: true, during: ['dikabulkan', 'ditolak'] },
+  'keberatan.dikabulkan': { kind: 'decision', isPrivate: true, during: ['dikabulkan'] },
+  'keberatan.ditolak': { kind: 'decision', isPrivate: true, during: ['ditolak'] },
+  'pbi.akan_berakhir': { kind: 'task', isPrivate: true, during: ['penghapusan_diusulkan'], toFamily: 'Jaminan kesehatan atas namanya diusulkan berhenti. Jaminan anggota keluarga lain tidak ikut berhenti.' },
+  'pbi.aktif': { kind: 'decision', isPrivate: true, during: ['aktif'], replacedBy: 'pbi.berakhir' },
+  'pbi.berakhir': { kind: 'decision', isPrivate: true, during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'Jaminan kesehatan atas namanya sudah berakhir.' },
+  'pbi.ditolak': { kind: 'decision', isPrivate: true, during: ['ditolak'] },
+  'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
+  'kelayakan.diusulkan': { kind: 'task', isPrivate: false, during: ['diusulkan_tidak_layak'], toFamily: MAY_END },
+  'kelayakan.tetap': { kind: 'decision', isPrivate: false, during: ['layak'] },
+  'kelayakan.disetujui': { kind: 'decision', isPrivate: false, during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
+  'kelayakan.berhenti': { kind: 'decision', isPrivate: false, during: ['dikecualikan'], toFamily: HAS_ENDED },
+  'kelayakan.dipulihkan': { kind: 'decision', isPrivate: false, during: ['dipulihkan'] },
+  'kelayakan.dihentikan': { kind: 'decision', isPrivate: false, during: ['dihentikan'], toFamily: HAS_ENDED },
+  'kelayakan.dilanjutkan': { kind: 'decision', isPrivate: false, during: ['dilanjutkan'] },
+  // as private as its case
+  'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'Kabar kami yang lalu tentang dirinya salah catat. Mohon maaf.' },
+  'individu.darurat': { kind: 'decision', isPrivate: true, during: null },
+  'pembayaran.dibayar': { kind: 'news', isPrivate: false, during: null },
+  'pembayaran.tertahan': { kind: 'news', isPrivate: false, during: null },
+  'penetapan.hasil': { kind: 'decision', isPrivate: false, during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
+}
+
+/** The codes whose rule passes a test. */
+export function codesWhere(test: (rule: KabarRule) => boolean): string[] {
+  return Object.entries(KABAR_RULES).flatMap(([kode, rule]) => (test(rule) ? [kode] : []))
+}
+
+/** The codes that never go on paper. */
+export const NEWS: readonly string[] = codesWhere(({ kind }) => kind === 'news')
