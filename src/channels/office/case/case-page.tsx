@@ -28,8 +28,14 @@ interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   saved: string | undefined
   /** The result of uploading a photo, or ''; null when this officer can't add photos here. */
   foto: string | null
-  /** The queue that the officer works through, with its filters, and how many wait there. */
-  queue: Around & { href: string; text: string; waiting: Waiting | undefined }
+  queue: CaseQueue
+}
+
+/** The queue that the officer works through, with its filters, and how many wait there. */
+export interface CaseQueue extends Around {
+  href: string
+  text: string
+  waiting: Waiting | undefined
 }
 
 /** The pages of the cases before and after this one, and how many are more urgent (null: not counted). */
@@ -53,15 +59,7 @@ export function CasePage(props: CasePageProps) {
   const seen = Number(again?.body[`${perkara.perkara_id}.urutan`])
   return (
     <OfficePage frame={frame} title={title}>
-      <div class="row">
-        <a href={queue.href}>{`‹ ${queue.text}`}</a>
-        <Place {...queue} />
-        <Saved perkara_id={saved} />
-        <span class="last">
-          <Neighbour href={queue.previous} shortcut="K" text={say('sebelumnya')} />{' '}
-          <Neighbour href={queue.next} shortcut="J" text={say('lewati_dulu')} />
-        </span>
-      </div>
+      <QueueRow queue={queue} saved={saved} />
       <div class="row">
         <h1 lang={langOf(title)}>{title}</h1>
         <span class="tag info">{say(`status.${status}`)}</span>
@@ -109,6 +107,21 @@ export function CasePage(props: CasePageProps) {
   )
 }
 
+/** Above the case: the way back to its queue, and to the cases around it. */
+function QueueRow({ queue, saved }: Pick<CasePageProps, 'queue' | 'saved'>) {
+  return (
+    <div class="row">
+      <a href={queue.href}>{`‹ ${queue.text}`}</a>
+      <Place {...queue} />
+      <Saved perkara_id={saved} />
+      <span class="last">
+        <Neighbour href={queue.previous} shortcut="K" text={say('sebelumnya')} />{' '}
+        <Neighbour href={queue.next} shortcut="J" text={say('lewati_dulu')} />
+      </span>
+    </div>
+  )
+}
+
 /** The possible steps, and above them a record that was prepared. */
 function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const { perkara, options, prepared } = view
@@ -142,7 +155,7 @@ function NotTaken({ sent, errors }: Parameters<typeof Again>[0]) {
 }
 
 /** "3 dari 312": where the case stands among those that wait. */
-function Place({ before, waiting }: CasePageProps['queue']) {
+function Place({ before, waiting }: CaseQueue) {
   if (typeof before !== 'number' || waiting === undefined || before >= waiting.jumlah) return null
   return (
     <span class="dim">

@@ -11,11 +11,12 @@ import { findPrepared } from '../../../core/perkara/prepared-store.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { errorsOf } from '../forms/again.tsx'
-import { type Around, CasePage } from './case-page.tsx'
+import { type Around, CasePage, type CaseQueue } from './case-page.tsx'
 import { type CaseView, openCase, readCase } from './case-store.ts'
 import { readChoices } from '../forms/choices.ts'
 import type { FormState } from '../forms/fields.tsx'
 import { addFormPage } from '../forms/form-page.tsx'
+import type { OfficeFrame } from '../frame/frame-store.ts'
 import { type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import type { FamilyView } from './family-parts.tsx'
 import { type Relative, readRelatives } from './read-relatives.ts'
@@ -63,21 +64,11 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
         choices: { ...(await readChoices(act, deps, fieldsOf(view))), ...look.choices },
       }
       const village = deps.wilayah.path(perkara.kode_desa).slice(-2).toReversed().join(', ')
-      const isOnRoute = isVisit(act, view.kind)
       const family = await readFamily(act, deps, view)
-      const around = isOnRoute
-        ? {}
-        : await findAround(act, view, family?.relatives ?? [{ perkara, leftOut: null }], part)
-      const waiting = frame.waiting.find(
-        (one) => one.jenis === perkara.jenis && one.status === perkara.status,
-      )
+      const queue = await findQueue(act, view, { family, frame, part })
       const { baru: saved, foto: result = '' } = request.query
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
       const foto = mayAdd && perkara.tenggat !== null ? (again?.foto ?? result) : null
-      const back = isOnRoute
-        ? { href: '/petugas/rute', text: say('rute') }
-        : { href: inboxHref(perkara.jenis, part), text: say(`jenis.${perkara.jenis}`) }
-      const queue = { ...around, ...back, waiting }
       const shown = { frame, view, family, village, again, form, saved, foto, queue }
       return <CasePage {...shown} peristiwa_id={uuid7(act.now)} />
     },
@@ -93,16 +84,25 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
           if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
           // a referral reaches its provider only by this sheet
           if (body[`${perkara_id}.langkah`] === SENT_ON) return `/petugas/kasus/${perkara_id}/lembar`
-          const left = relatives.filter(
-            (one) =>
-              one.leftOut === null && !verdicts.some(({ perkara_id: id }) => id === one.perkara.perkara_id),
-          )
-          const baru = verdicts[0]?.perkara_id ?? perkara_id
-          return findNextPage(then, { kind, acts: own }, { relatives, left, baru }, partOf(request.query))
+          const taken = verdicts.map((one) => one.perkara_id)
+          return findNextPage(then, { kind, acts: own }, { relatives, taken }, partOf(request.query))
         },
       }
     },
   })
+}
+
+/** The queue that a case's page belongs to, and the case's place in it. */
+async function findQueue(
+  act: Act,
+  view: CaseView,
+  { family, frame, part }: { family: FamilyView | null; frame: OfficeFrame; part: Part },
+): Promise<CaseQueue> {
+  const { perkara, kind } = view
+  const waiting = frame.waiting.find((one) => one.jenis === perkara.jenis && one.status === perkara.status)
+  if (isVisit(act, kind)) return { href: '/petugas/rute', text: say('rute'), waiting }
+  const around = await findAround(act, view, family?.relatives ?? [{ perkara, leftOut: null }], part)
+  return { ...around, href: inboxHref(kind.jenis, part), text: say(`jenis.${kind.jenis}`), waiting }
 }
 
 const SENT_ON = 'sendPelayanan.dirujuk'
@@ -125,19 +125,19 @@ async function readFamily(act: Act, deps: OfficeDeps, view: CaseView): Promise<F
 const FAMILY_READERS: readonly string[] = [...DECIDERS, 'operator_desa', 'petugas_lapangan', 'dukcapil']
 
 /**
- * Where the work goes on after a step: the route, the members who are `left`, the next family, or the queue. `baru`: a case that
- * has just had the step.
+ * Where the work goes on after a step: the route, the rest of the family, the next family, or the queue. `taken`: the cases that
+ * have just had the step.
  */
 async function findNextPage(
   act: Act,
   of: KindOfCase,
-  {
-    relatives,
-    left: [left],
-    baru,
-  }: { relatives: readonly Relative[]; left: readonly Relative[]; baru: string },
+  { relatives, taken }: { relatives: readonly Relative[]; taken: readonly string[] },
   part: Part,
 ): Promise<string> {
+  const [baru = ''] = taken
+  const left = relatives.find(
+    ({ perkara, leftOut }) => leftOut === null && !taken.includes(perkara.perkara_id),
+  )
   if (isVisit(act, of.kind)) return `/petugas/rute?baru=${kodeOf(baru)}`
   if (left?.perkara.tenggat) return withQuery(`/petugas/kasus/${left.perkara.perkara_id}`, { ...part, baru })
   const { next } = await findAround(act, of, relatives, { ...part, baru })

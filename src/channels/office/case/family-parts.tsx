@@ -1,14 +1,16 @@
+import { isDeepStrictEqual } from 'node:util'
 import { phrase } from '../../../platform/lib/language.ts'
+import type { Problem } from '../../../platform/lib/problem.ts'
 import { isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
-import type { Lines } from '../../../core/perkara/look.ts'
+import type { Cell, Lines } from '../../../core/perkara/look.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { Fields, type FormState } from '../forms/fields.tsx'
 import { formatShown, SHOWN_FIELD } from '../forms/take-bundles.ts'
 import { Marked } from '../frame/in-language.tsx'
 import { findWords, say, sayFault } from '../frame/words.ts'
-import { joinLines } from '../queue/bundle-lines.ts'
+import { type BundleLine, joinLines } from '../queue/bundle-lines.ts'
 import { Cells, Doubts, Note } from '../queue/bundle-parts.tsx'
 import type { Relative } from './read-relatives.ts'
 import { ALL_OTHERS, EXCEPT_FIELD, WHY_FIELD } from './take-family.ts'
@@ -36,56 +38,64 @@ export function FamilyCard({ family, verdicts }: { family: FamilyView; verdicts:
     )
   if (members.length < 2) return null
   const title = say('keluarga.di_langkah', { jumlah: countPeople(members) })
+  const own = members.map(({ perkara }) => joinLines([perkara.perkara_id], lines))
   // what the whole family shares is said once, above the names
-  const { doubts } = joinLines(
-    members.map(({ perkara }) => perkara.perkara_id),
-    lines,
-  )
-  const ownDoubts = (id: string) => lines.lines.get(id)?.doubts?.map((cell) => JSON.stringify(cell)) ?? []
-  const shared = doubts.filter((cell) =>
-    members.every(({ perkara }) => ownDoubts(perkara.perkara_id).includes(JSON.stringify(cell))),
-  )
-  const isOwn = (cell: unknown) => shared.every((one) => JSON.stringify(one) !== JSON.stringify(cell))
+  const isShared = (cell: Cell) =>
+    own.every(({ doubts }) => doubts.some((one) => isDeepStrictEqual(one, cell)))
   return (
     <section class="card" aria-label={title}>
       <h2>{title}</h2>
-      <Doubts doubts={shared} />
+      <Doubts doubts={own[0]?.doubts.filter(isShared) ?? []} />
       <table>
         <tbody>
-          {members.map(({ perkara: { perkara_id }, leftOut }) => {
+          {members.map((member) => {
+            const { perkara_id } = member.perkara
             const line = joinLines([perkara_id], lines)
-            const problem = verdicts.find(
-              (one) => one.perkara_id === perkara_id && perkara_id !== lead,
-            )?.masalah
+            const problem = verdicts.find((one) => one.perkara_id === perkara_id)?.masalah
+            const doubts = line.doubts.filter((cell) => !isShared(cell))
             return (
-              <tr>
-                <th scope="row">
-                  <a
-                    href={`/petugas/kasus/${perkara_id}`}
-                    aria-current={perkara_id === lead ? 'page' : undefined}
-                  >
-                    <Marked text={line.title} />
-                  </a>
-                </th>
-                <td>
-                  <Marked text={line.note} />
-                </td>
-                <td>
-                  <Cells cells={line.cells.at(-1) ?? []} />
-                  <Doubts doubts={line.doubts.filter(isOwn)} />
-                  {leftOut && <Note text={say(`keluarga.tidak_ikut.${leftOut}`)} />}
-                  {problem && (
-                    <strong class="galat">
-                      {findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.pesan)}
-                    </strong>
-                  )}
-                </td>
-              </tr>
+              <MemberRow
+                member={member}
+                line={{ ...line, doubts }}
+                isLead={perkara_id === lead}
+                problem={problem}
+              />
             )
           })}
         </tbody>
       </table>
     </section>
+  )
+}
+
+function MemberRow(props: {
+  member: Relative
+  line: BundleLine
+  isLead: boolean
+  problem: Problem | undefined
+}) {
+  const { member, line, isLead, problem } = props
+  return (
+    <tr>
+      <th scope="row">
+        <a href={`/petugas/kasus/${member.perkara.perkara_id}`} aria-current={isLead ? 'page' : undefined}>
+          <Marked text={line.title} />
+        </a>
+      </th>
+      <td>
+        <Marked text={line.note} />
+      </td>
+      <td>
+        <Cells cells={line.cells.at(-1) ?? []} />
+        <Doubts doubts={line.doubts} />
+        {member.leftOut && <Note text={say(`keluarga.tidak_ikut.${member.leftOut}`)} />}
+        {problem && !isLead && (
+          <strong class="galat">
+            {findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.pesan)}
+          </strong>
+        )}
+      </td>
+    </tr>
   )
 }
 

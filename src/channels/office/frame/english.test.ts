@@ -28,7 +28,7 @@ test('the address chooses the language, the browser keeps it, and the switch lea
   const before = await open('budi', '', '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(
     before.body,
-    /<html lang="id".*href="\/en\/petugas\/usulan\?urut=desa"[^>]* lang="en"[^>]*>English</,
+    /<html lang="id".*href="\/en\/petugas\/tugas\?jenis=usulan&amp;urut=desa"[^>]* lang="en"[^>]*>English</,
   )
   const { headers } = await open('budi', '', '/en/petugas/tugas?jenis=usulan&urut=desa')
   assert.equal(headers.location, '/petugas/tugas?jenis=usulan&urut=desa')
@@ -36,7 +36,7 @@ test('the address chooses the language, the browser keeps it, and the switch lea
   const { body } = await open('budi', 'en', '/petugas/tugas?jenis=usulan&urut=desa')
   assert.match(
     body,
-    /<html lang="en".*href="\/id\/petugas\/usulan\?urut=desa"[^>]* lang="id".*<h1>Proposals</,
+    /<html lang="en".*href="\/id\/petugas\/tugas\?jenis=usulan&amp;urut=desa"[^>]* lang="id".*<h1>Proposals</,
   )
   for (const other of ['id', 'jv'])
     assert.match(
@@ -110,7 +110,7 @@ test('a refusal is English, and so is the page for who has not signed in', async
     headers: { cookie: 'bahasa=en', accept: 'text/html' },
   })
   assert.equal(langOfText(body, 'Sign in first'), 'en')
-  assert.match(body, /href="\/id\/petugas\/usulan"/)
+  assert.match(body, /href="\/id\/petugas\/tugas\?jenis=usulan"/)
 })
 
 test('pages that are read at the same time keep their languages apart', async () => {

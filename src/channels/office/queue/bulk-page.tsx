@@ -67,12 +67,7 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
       const { tandai: _marked, pilih: _picked, ...chosen } = query
       const verdicts = await takeMarked(act, declared, body)
       const next = async (then: Act) => {
-        const cases = await readPerkara(
-          then,
-          declared.kind,
-          verdicts.map(({ perkara_id }) => perkara_id),
-        )
-        const orang = new Set(cases.map(({ individu_id }) => individu_id)).size
+        const orang = await countPeople(then, declared, verdicts)
         return withQuery(path, {
           ...chosen,
           tersimpan: String(listMarked(body).length),
@@ -82,6 +77,15 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
       return { verdicts, next }
     },
   }
+}
+
+async function countPeople(
+  act: Act,
+  { kind }: CaseAct,
+  cases: readonly { perkara_id: string }[],
+): Promise<number> {
+  const ids = cases.map(({ perkara_id }) => perkara_id)
+  return new Set((await readPerkara(act, kind, ids)).map(({ individu_id }) => individu_id)).size
 }
 
 /** What the last form saved, and the way to those cases: a wrong tick is taken back on the page of its case. */

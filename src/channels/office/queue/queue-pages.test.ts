@@ -29,7 +29,9 @@ const read = async (nama: OfficerName, url: string) => (await ask(nama, 'GET', u
 /** The waiting work on the home page: cases by kind and status, and other counted work. */
 async function waits(nama: OfficerName): Promise<Record<string, number>> {
   const body = await read(nama, '/petugas')
-  const queues = body.matchAll(/"\/petugas\/(\w+)\?status=(\w+)">[\s\S]*?<td class="n"[^>]*>(\d+)</g)
+  const queues = body.matchAll(
+    /"\/petugas\/tugas\?jenis=(\w+)&amp;status=(\w+)">[\s\S]*?<td class="n"[^>]*>(\d+)/g,
+  )
   const others = body.matchAll(/<p><a href="[^"]+">([^<]+)<\/a> <span class="tag [^"]*">(\d+)</g)
   return Object.fromEntries([
     ...[...queues].map(([, jenis, status, n]) => [`${jenis} ${status}`, Number(n)]),
@@ -111,25 +113,40 @@ test('the ministry chooses a province, then one of its regencies, and only then 
   assert.doesNotMatch(first, /bagian=semua|<option value="3201">/)
   const province = await read('ratna', '/petugas/tugas?jenis=usulan&wilayah=32')
   assert.match(province, /<option value="3201">/)
-  const [all = ''] = /\/petugas\/usulan\?[^"]*bagian=semua[^"]*/.exec(province) ?? []
+  const [all = ''] = /\/petugas\/tugas\?[^"]*bagian=semua[^"]*/.exec(province) ?? []
   assert.match(await read('ratna', all.replaceAll('&amp;', '&')), /\/petugas\/kasus\//)
 })
 
-test('for officers who visit, a list has no names, and shows neither how a person is visited nor that they are sealed', async () => {
+test('who visits and the village read names, but not how a person is visited, and no sealed name', async () => {
   const plain = await createCase(regency, 'Bu Wati', 'diajukan', 'langsung')
   const other = await createCase(regency, 'Kak Sinta', 'diajukan', 'khusus')
   const list = await read('asep', '/petugas/tugas?jenis=usulan')
-  const rowOf = (id: string) => {
+  const rowOf = (id: string, nama: string) => {
     const rows = list.split('<tr>').slice(1)
-    const row = rows.find((part) => part.includes(id)) ?? assert.fail('not in the list')
-    return row.split('</tr>')[0]?.replaceAll(id, '').replace(kodeOf(id), '')
+    const row =
+      rows.find((part) => part.includes(id) && part.includes(nama)) ?? assert.fail('not in the list')
+    return row.split('</tr>')[0]?.replaceAll(id, '').replace(nama, '')
   }
-  assert.equal(rowOf(other.perkara_id), rowOf(plain.perkara_id))
-  assert.doesNotMatch(list, /Wati|Sinta|Sariyem/)
+  assert.equal(rowOf(other.perkara_id, 'Kak Sinta'), rowOf(plain.perkara_id, 'Bu Wati'))
+  const village = await read('rina', '/petugas/tugas?jenis=usulan&bagian=semua')
+  assert.match(village, /Bu Wati/)
+  assert.doesNotMatch(village, /Sinta|Buka [0-9A-F]{6}/)
+  const all = await read('asep', '/petugas/tugas?jenis=usulan&bagian=semua')
+  assert.doesNotMatch(all, /Wati|Sinta/, 'cases that do not wait for him')
   const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
   const { individu_id } = other.warga
   await act(regency, 'budi', (a) => sealIndividu(a, { individu_id, ...source }))
-  assert.equal(await read('asep', '/petugas/tugas?jenis=usulan'), list)
+  assert.doesNotMatch(await read('asep', '/petugas/tugas?jenis=usulan'), /Sinta/)
+})
+
+test('the inbox has every kind, and the address of a kind’s queue leads to its filter', async () => {
+  const inbox = await read('sri', '/petugas/tugas')
+  for (const row of [/Mama Yohana.*?Usulan</, /Siti Sariyem.*?Sanggahan</, /Pak Made.*?Keberatan</])
+    assert.match(inbox, row)
+  const { statusCode, headers } = await ask('sri', 'GET', '/petugas/sanggahan?urut=lama')
+  assert.deepEqual([statusCode, headers.location], [303, '/petugas/tugas?jenis=sanggahan&urut=lama'])
+  assert.doesNotMatch(await read('sri', String(headers.location)), /Mama Yohana/)
+  assert.equal((await ask('rina', 'GET', '/petugas/pengaduan')).statusCode, 403)
 })
 
 test('a verifikator chooses from the list: who, how old, what the visit found, what needs a look', async () => {
