@@ -896,7 +896,8 @@ create table alur (
   syarat text not null,
   primary key (jenis, jalur, dari, tindakan, ke, peran, kelas, peran_kedua, kelas_kedua, jendela, beralasan, syarat),
   check ((beralasan = any (array['', 'alasan', 'kata', 'alasan+kata']))),
-  check (((syarat = any (array['', 'sekali', 'kembali', 'desa_lain'])) or starts_with(syarat, 'tanpa_')))
+  check (((syarat = any (array['', 'sekali', 'kembali', 'desa_lain', 'pulih', 'ulang']))
+      or starts_with(syarat, 'tanpa_'))) not valid
 );
 grant select on alur to setara_nasional, setara_pekerja, setara_petugas;
 
@@ -1000,13 +1001,17 @@ create table paraf (
   constraint paraf_pelaku foreign key (akar_id, petugas_id, kelas, kode_kabkota)
       references pelaku(akar_id, petugas_id, kelas, kode_kabkota)
 );
+create index paraf_penarikan on paraf (kode_kabkota) where (tindakan = 'takeBackStep');
 create policy baca on paraf for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on paraf for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 create policy penelaah_baca on paraf for select to setara_petugas using ditelaah_sesi(perkara_id);
 create policy penelaah_buat on paraf for insert to setara_petugas with check (ditelaah_sesi(perkara_id)
     and (tindakan = 'grantKeberatan') and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy tarik on paraf for delete using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (petugas_id = petugas_sesi()));
 grant insert, select on paraf to setara_nasional, setara_pekerja, setara_petugas;
+grant delete on paraf to setara_nasional, setara_petugas;
 
 create table peristiwa (
   perkara_id uuid not null,
@@ -1043,6 +1048,9 @@ create table peristiwa (
   pencatatan_id uuid,
   pihak_luar text,
   untuk text default '' not null,
+  tenggat_sebelum timestamptz,
+  mengenali boolean,
+  urutan_pulih integer,
   primary key (perkara_id, urutan, kode_kabkota),
   constraint peristiwa_sekali_kirim unique (peristiwa_id, kode_kabkota),
   constraint peristiwa_ujung unique (perkara_id, urutan, ke, kode_kabkota),
@@ -1053,6 +1061,8 @@ create table peristiwa (
       or diakui_sesi())) not valid,
   constraint peristiwa_disiapkan check (((untuk = '') or (not starts_with(untuk, (perkara_id)))
       or (untuk = (((perkara_id) || '/') || (urutan))))) not valid,
+  constraint peristiwa_ditarik check ((((urutan_pulih is not null) = ((tindakan = 'takeBackStep')
+      or (syarat = 'pulih'))) and (urutan_pulih < urutan))) not valid,
   constraint peristiwa_dua_orang check ((((kelas_kedua = '') = (petugas_kedua_id is null))
       and (petugas_kedua_id <> petugas_id))),
   constraint peristiwa_orang check ((((petugas_id is null) = (tugas is null)) and ((petugas_id is not null)
@@ -1086,6 +1096,8 @@ create table peristiwa (
       references pencatatan(pencatatan_id, pihak, untuk, kode_kabkota) not valid,
   constraint peristiwa_perkara foreign key (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota)
       references perkara(perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
+  constraint peristiwa_pulih foreign key (perkara_id, urutan_pulih, ke, kode_kabkota)
+      references peristiwa(perkara_id, urutan, ke, kode_kabkota) not valid,
   constraint peristiwa_rantai foreign key (perkara_id, urutan_sebelum, dari, kode_kabkota)
       references peristiwa(perkara_id, urutan, ke, kode_kabkota)
 );

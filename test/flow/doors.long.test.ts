@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { ACTS, STEP_TABLES } from '../../src/main/assembly/features.ts'
+import { ACTS, KINDS } from '../../src/main/assembly/features.ts'
 import { officeActsOf } from '../../src/channels/office/frame/office.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'
 import { type Kind, type Step, tanpaOf } from '../../src/core/perkara/steps.ts'
@@ -25,7 +25,7 @@ const ask = clientOf(app)
 type Door = 'api' | 'page'
 
 /** For each kind: the steps of officers where everybody is on the installation, and those that stand in for somebody. */
-const TABLES = STEP_TABLES.flatMap((kind) => {
+const TABLES = KINDS.flatMap(({ kind }) => {
   const human = kind.steps.filter(({ peran }) => isOfficer(peran) || peran === 'luar')
   const byParty = Map.groupBy(human, (step) =>
     tanpaOf(step) === null ? '' : ` (${step.peran}, ${step.syarat})`,

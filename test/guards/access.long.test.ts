@@ -8,7 +8,7 @@ import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import type { AnyAct, CaseAct, OfficeAct } from '../../src/core/perkara/act.ts'
 import { getRow } from '../../src/core/perkara/perkara-store.ts'
-import { stepsOn } from '../../src/core/perkara/steps.ts'
+import { isOn, stepsOfAct } from '../../src/core/perkara/steps.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
@@ -320,8 +320,7 @@ function nounOf(act: AnyAct): string {
 }
 
 function humansOf(act: AnyAct): Role[] {
-  const steps =
-    'kind' in act ? stepsOn((act as CaseAct).kind, []).filter((step) => step.tindakan === act.tindakan) : []
+  const steps = 'kind' in act ? stepsOfAct(act as CaseAct).filter((step) => isOn(step, [])) : []
   const { oleh = [], kedua = '' } = act as Partial<OfficeAct>
   const roles: string[] = [...steps.flatMap((step) => [step.peran, step.peran_kedua]), ...oleh, kedua]
   return ALL.filter((role) => roles.includes(role))

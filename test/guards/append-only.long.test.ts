@@ -60,7 +60,6 @@ const WRITTEN_ONCE = {
   audit: 'jenis',
   peristiwa: 'alasan',
   pelaku: 'kelas',
-  paraf: 'tindakan',
   verifikasi: 'hasil',
   musyawarah: 'kuorum_inklusi',
   musyawarah_kelompok: 'hadir',
@@ -84,6 +83,7 @@ const CHANGEABLE = [
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
+  'delete paraf', // one's own initials that no step has used; the audit trail keeps them
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
   'delete pesan_dijawab', // ids of messages that can't come again
   'delete petugas_perangkat', // browsers of an officer who lost all keys

@@ -75,5 +75,12 @@ function fingerprint(): string {
   ]) {
     hash.update(readFileSync(join(root, file)))
   }
+  // the steps that take others back follow from the acts' declarations
+  for (const line of readCorrections()) hash.update(line)
   return hash.digest('hex').slice(0, 16)
+}
+
+function readCorrections(): string[] {
+  const files = globSync('src/{intake,records,benefits,oversight}/*/*.ts', { cwd: root }).toSorted()
+  return files.flatMap((file) => readFileSync(join(root, file), 'utf8').match(/^.*'takeBack'.*$/gm) ?? [])
 }

@@ -12,7 +12,7 @@ import { handTiket } from '../../core/perkara/tiket.ts'
 import { KunjunganList, Refusal, requirePast } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { requireSearch } from '../verifikasi/verify-usulan.ts'
-import { closeKelayakan } from './end-kelayakan.ts'
+import { closeKelayakan, reopenKelayakan } from './end-kelayakan.ts'
 import { findPlaces } from './find-places.ts'
 import { kelayakan } from './steps.ts'
 
@@ -80,6 +80,7 @@ export const assessKelayakan = defineAct(kelayakan, 'assessKelayakan', {
     })
     await insertKabar(act, notices)
   },
+  restore: reopenKelayakan,
 })
 
 /** From now on it is known whose wish this is, and no other case about the same may be open. */

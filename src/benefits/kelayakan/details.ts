@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 /** What somebody can leave: the register itself (`DTKS`), or a programme. */
 export const PROGRAM_KELAYAKAN: readonly string[] = [
@@ -63,6 +64,7 @@ export async function readKelayakan(
       d.hari + ${ANSWER_DAYS}::int as jawab_sampai, (
         select v.verifikasi_id from verifikasi v
         where v.perkara_id = k.perkara_id and v.kode_kabkota = k.kode_kabkota and v.hasil = 'ditemui'
+          and ${verifikasiStandsSql()}
         order by v.waktu desc limit 1) as ditemui_id
     from kelayakan k
     left join lateral (

@@ -11,6 +11,8 @@ import { Refusal } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
+import { retractNotices } from '../../core/perkara/retract-notices.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -42,6 +44,7 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
       cases.filter(({ input }) => input.ke === 'layak'),
     )
   },
+  restore: reopenKelayakan,
 })
 
 async function insertConsent(act: Act, cases: readonly (Ended & { input: { alasan?: string } })[]) {
@@ -113,6 +116,15 @@ export async function closeKelayakan(
   if (cases.length === 0) return
   await sql`update kelayakan set terbuka = false
     where perkara_id = any (${cases.map(({ perkara }) => perkara.perkara_id)}::uuid[])`.execute(act.tx)
+}
+
+/** The decision that the person stays is taken back, with its notice. Problem kelayakan.sudah_ada when another case has begun since. */
+export async function reopenKelayakan(act: Act, cases: readonly Perkara<Kelayakan>[]): Promise<void> {
+  for (const perkara of cases.filter(({ status }) => status === 'layak')) {
+    await sql`update kelayakan set terbuka = true
+      where perkara_id = ${perkara.perkara_id} and kode_kabkota = ${perkara.kode_kabkota}`.execute(act.tx)
+    await retractNotices(act, perkara, 'kelayakan.tetap')
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /**
  * Notices of these cases have reached their people, by a letter or on the case's page: notes the day, once, when it
@@ -15,6 +16,7 @@ export async function recordDiberitahu(act: Act, perkara_ids: readonly string[])
       and k.status = 'sampai' and k.created_at >= e.waktu
     where p.perkara_id = any (${perkara_ids}::uuid[])
       and (p.status, k.kode) in (('diusulkan_tidak_layak', 'kelayakan.diusulkan'), ('penghapusan_diusulkan', 'pbi.akan_berakhir'))
+      and ${standsSql()}
     group by p.perkara_id, p.status, p.kode_kabkota`.execute(act.tx)
   const { petugas_id } = act.actor
   await insertRows(

@@ -11,6 +11,7 @@ import { namePenyedia, PELAYANAN_WORDS } from './penyedia-store.ts'
 import { findReferrals } from './request-store.ts'
 import { pelayanan } from './steps.ts'
 import { type Fact, findAidFacts, findListFacts, findRanks, findVisits, type Whose } from './welfare-store.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 const MOST_FACTS = 60
 
@@ -79,7 +80,7 @@ async function findServices(act: Act, { records }: Person, { people, kode_kabkot
     select p.perkara_id, p.individu_id, p.kode_kabkota, e.urutan, e.hari, e.tindakan, e.ke from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where p.individu_id = any (${people}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pelayanan'
-      and (p.jalur = 'umum' or p.individu_id = any (${records}::uuid[])) and e.dari <> e.ke
+      and (p.jalur = 'umum' or p.individu_id = any (${records}::uuid[])) and e.dari <> e.ke and ${standsSql()}
     order by e.waktu, e.urutan`.execute(act.tx)
   if (rows.length === 0) return []
   const referrals = await findReferrals(act, rows)

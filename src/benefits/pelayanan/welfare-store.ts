@@ -7,6 +7,7 @@ import type { Cell } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact {
@@ -148,6 +149,7 @@ export async function findVisits({ tx }: Act, whose: Whose): Promise<Fact[]> {
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where p.individu_id = any (${whose.people}::uuid[]) and p.kode_kabkota = ${whose.kode_kabkota}
       and p.jenis = 'usulan' and right(p.jalur, 6) <> 'khusus' and e.tindakan in ('recordVerifikasiLapangan', 'missVisit')
+      and ${standsSql()}
     order by 1, 2`.execute(tx)
   return rows.map(({ hari, hasil }) => ({
     hari,

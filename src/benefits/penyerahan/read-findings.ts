@@ -7,6 +7,7 @@ import { SUMBER } from '../pbi/look-pbi.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Kunjungan } from '../verifikasi/verifikasi.ts'
 import type { Column } from './columns.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 export interface CaseItem {
   perkara_id: string
@@ -42,7 +43,7 @@ export async function readRequests(
   const { rows } = await sql<Asked>`
     select p.perkara_id, p.jenis, p.jalur, u.jenis_usulan, u.program, d.sumber_pbi, (
       select e.alasan from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-        and e.alasan is not null order by e.urutan desc limit 1) as alasan
+        and e.alasan is not null and ${standsSql()} order by e.urutan desc limit 1) as alasan
     from perkara p
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     left join pbi d on d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
@@ -82,7 +83,7 @@ export async function readFindings(
     join peristiwa e on e.peristiwa_id = v.verifikasi_id and e.kode_kabkota = v.kode_kabkota
     left join hunian w on w.hunian_id = v.hunian_id and w.kode_kabkota = v.kode_kabkota
     where v.perkara_id = any (${items.map(({ perkara_id }) => perkara_id)}::uuid[]) and v.kode_kabkota = ${kode_kabkota}
-      and v.jenis = 'lapangan'
+      and v.jenis = 'lapangan' and ${standsSql()}
     order by v.perkara_id, e.urutan desc, w.versi desc`.execute(act.tx)
   const subjects = new Map(
     items

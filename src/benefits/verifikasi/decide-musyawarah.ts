@@ -4,7 +4,7 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { insertDissent, DissentList } from './dissent.ts'
-import { enqueueHolds } from './hold-usulan.ts'
+import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
 import { Alasan } from './verifikasi.ts'
 
@@ -15,6 +15,7 @@ import { Alasan } from './verifikasi.ts'
  */
 export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
   correction: 'takeBack',
+  restore: recheckHolds,
   fields: { musyawarah_id: Uuid },
   ke: {
     daftar_akhir: { tidak_setuju: Type.Optional(DissentList) },

@@ -6,6 +6,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-stor
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
+import { stepStandsSql } from '../../core/perkara/standing.ts'
 
 /** Who at the meeting disagreed with the decision about one person, and why. */
 export const DissentList = Type.Array(
@@ -45,8 +46,10 @@ export async function findDissent(
 ): Promise<ReadonlyMap<string, Dissent>> {
   const subjects = new Map(cases.map((one) => [one.perkara_id, subjectOf(usulan, one)]))
   const { rows } = await sql<{ perkara_id: string; peristiwa_id: string; isi_enc: Buffer }>`
-    select perkara_id, peristiwa_id, isi_enc from musyawarah_beda
-    where perkara_id = any (${[...subjects.keys()]}::uuid[])`.execute(act.tx)
+    select perkara_id, peristiwa_id, isi_enc from musyawarah_beda b
+    where perkara_id = any (${[...subjects.keys()]}::uuid[]) and ${stepStandsSql('b', 'peristiwa_id')}`.execute(
+    act.tx,
+  )
   const keys = await openSubjectKeys(act, [...subjects.values()])
   return new Map(
     rows.flatMap(({ perkara_id, peristiwa_id, isi_enc }) => {

@@ -36,6 +36,12 @@ export async function enqueueHolds(act: Act, cases: readonly Case[]): Promise<vo
     await enqueue(act.tx, { nama: HOLD_JOB, isi: { kode_kabkota }, key: kode_kabkota })
 }
 
+/** After a decision was taken back: the relatives whom it held go on, and those whom it had freed are held again. */
+export async function recheckHolds(act: Act, cases: readonly { kode_kabkota: string }[]): Promise<void> {
+  for (const kode_kabkota of new Set(cases.map((one) => one.kode_kabkota)))
+    await enqueue(act.tx, { nama: HOLD_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}
+
 const Regency = Type.Object({ kode_kabkota: Type.String() })
 
 /** Job verifikasi.tahan: `updateHolds` in a regency. Without one, enqueues a job for each that may have work. */

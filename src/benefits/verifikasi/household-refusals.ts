@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { ALASAN_TIDAK_LAYAK, isHouseholdReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** The refusal of another proposal of the same family, for a reason that concerns the whole household. */
 export interface HouseholdRefusal {
@@ -80,7 +81,7 @@ async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map
 
 function lastStepSql(tx: Act['tx'], acts: readonly string[]): RawBuilder<number> {
   return sql`(select max(l.urutan) from peristiwa l where l.perkara_id = r.perkara_id and l.kode_kabkota = r.kode_kabkota
-    and ${inRegency(tx, 'l')} and l.tindakan = any (${acts}::text[]))`
+    and ${inRegency(tx, 'l')} and l.tindakan = any (${acts}::text[]) and ${standsSql('l', tx)})`
 }
 
 function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
@@ -102,6 +103,7 @@ function isOvertakenSql(tx: Act['tx']): RawBuilder<boolean> {
 function isReleasedSql(tx: Act['tx']): RawBuilder<boolean> {
   return sql`exists (select from peristiwa v
     where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'v')} and v.waktu >= f.waktu
+      and ${standsSql('v', tx)}
       and (v.tindakan = 'grantKeberatan'
         or v.tindakan = 'verifyUsulan' and v.ke = 'layak' and p.status = any (${ELIGIBLE}::text[])
           and exists (select from peristiwa h where h.perkara_id = v.perkara_id and h.kode_kabkota = v.kode_kabkota

@@ -10,6 +10,7 @@ import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findDissent } from './dissent.ts'
 import type { Kunjungan } from './verifikasi.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 const JENIS: Readonly<Record<string, string>> = {
   lapangan: 'Kunjungan',
@@ -52,9 +53,8 @@ export async function lookVerifikasi(
   const { rows } = await sql<Row>`
     select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc
     from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
-    where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} order by v.waktu desc`.execute(
-    act.tx,
-  )
+    where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and ${verifikasiStandsSql('v', act.tx)}
+    order by v.waktu desc`.execute(act.tx)
   const subject = subjectOf(kind, perkara)
   const key = (await openSubjectKeys(act, [subject])).get(subject)
   const looks = rows.map(({ verifikasi_id, jenis, hasil, kunjungan, oleh, ...sealed }) => {

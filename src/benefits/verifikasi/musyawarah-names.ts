@@ -5,6 +5,7 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { findDissent } from './dissent.ts'
 import type { MusyawarahRow } from './musyawarah-store.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** A person on the papers of a village meeting. */
 export interface Named {
@@ -30,7 +31,7 @@ export function findDecided(
   ke: 'daftar_akhir' | 'tidak_disepakati',
 ): Promise<Named[]> {
   const decided = sql`exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-    and e.tindakan = 'decideMusyawarah' and e.acuan = ${musyawarah_id} and e.ke = ${ke})`
+    and e.tindakan = 'decideMusyawarah' and e.acuan = ${musyawarah_id} and e.ke = ${ke} and ${standsSql()})`
   return findNames(act, kode_desa, sql`${decided} order by i.nama_lengkap, p.perkara_id`)
 }
 

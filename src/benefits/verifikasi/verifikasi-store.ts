@@ -6,6 +6,7 @@ import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import type { Kunjungan } from './verifikasi.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 /** An officer's findings on a case, stored with the step that they belong to. */
 export interface NewVerifikasi {
@@ -71,8 +72,8 @@ export async function findVisits(
   { perkara_id, kode_kabkota }: Pick<Perkara, 'perkara_id' | 'kode_kabkota'>,
 ): Promise<Kunjungan[]> {
   const { rows } = await sql<{ kunjungan: Kunjungan[] }>`
-    select kunjungan from verifikasi
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis = 'lapangan'`.execute(
+    select kunjungan from verifikasi v
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis = 'lapangan' and ${verifikasiStandsSql()}`.execute(
     act.tx,
   )
   return rows.flatMap((row) => row.kunjungan)

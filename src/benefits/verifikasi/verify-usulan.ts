@@ -6,7 +6,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { DAERAH_JOB, programsIn } from '../program/daerah.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { enqueueHolds } from './hold-usulan.ts'
+import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findHouseholdRefusals, wasHeld } from './household-refusals.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
@@ -18,6 +18,7 @@ import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
  */
 export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   correction: 'takeBack',
+  restore: recheckHolds,
   ke: {
     layak: { bukti: Type.Optional(Catatan) },
     usul_tidak_layak: Refusal,
@@ -44,6 +45,7 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
  */
 export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
   correction: 'takeBack',
+  restore: recheckHolds,
   ke: { tidak_layak: Refusal, perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) } },
   check: requireSearch,
   async write(act, cases) {

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Kunjungan } from './verifikasi.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 /** The act that ends a visit, for roles that go to people's homes. The university interviews those who were drawn. */
 export const VISIT_OF: Readonly<Record<string, string>> = {
@@ -14,9 +15,9 @@ export async function findTries(
   cases: readonly { perkara_id: string }[],
 ): Promise<ReadonlyMap<string, Kunjungan[]>> {
   const { rows } = await sql<{ perkara_id: string; kunjungan: Kunjungan[] }>`
-    select perkara_id, kunjungan from verifikasi
+    select perkara_id, kunjungan from verifikasi v
     where perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[]) and jenis = 'lapangan'
-      and hasil = 'tidak_ditemukan' order by waktu`.execute(act.tx)
+      and hasil = 'tidak_ditemukan' and ${verifikasiStandsSql()} order by waktu`.execute(act.tx)
   return new Map(
     [...Map.groupBy(rows, (row) => row.perkara_id)].map(([id, own]) => [
       id,

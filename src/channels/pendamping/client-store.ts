@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { wordsCell } from '../../core/perkara/write-steps.ts'
 import type { Way } from './pendamping.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** A client's case as its companion may see it: without PIN, NIK and texts that were written only for the client. */
 export interface ClientCase {
@@ -72,8 +73,10 @@ export async function getClientCase(act: Act, typed: string): Promise<OpenClient
   const [kasus] = await nameRows(act, rows)
   if (!row || !kasus) throw new Problem('perkara.tidak_ada')
   const steps = await sql<ClientStep>`
-    select tindakan, waktu from peristiwa
-    where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak' order by urutan`.execute(act.tx)
+    select tindakan, waktu from peristiwa e
+    where perkara_id = ${row.perkara_id} and ke <> 'usul_tidak_layak' and ${standsSql()} order by urutan`.execute(
+    act.tx,
+  )
   const { untrue } = await findShown(act, row, steps.rows)
   const langkah = steps.rows.filter(({ tindakan }) => !untrue.includes(tindakan))
   const mayComplete = row.keperluan.includes('melengkapi')
@@ -83,14 +86,15 @@ export async function getClientCase(act: Act, typed: string): Promise<OpenClient
 }
 
 /** What is missing, in the officer's words. Only for a companion who may complete the case. */
-async function findAsked(act: Act, { perkara_id, individu_id, urutan }: Row): Promise<string | null> {
-  const { rows } = await sql<{ kata_enc: Buffer | null }>`
-    select kata_enc from peristiwa where perkara_id = ${perkara_id} and urutan = ${urutan}`.execute(act.tx)
+async function findAsked(act: Act, { perkara_id, individu_id }: Row): Promise<string | null> {
+  const { rows } = await sql<{ urutan: number; kata_enc: Buffer | null }>`
+    select urutan, kata_enc from peristiwa e where perkara_id = ${perkara_id} and ${standsSql()}
+    order by urutan desc limit 1`.execute(act.tx)
   const [last] = rows
   if (!last?.kata_enc) return null
   return act.keystore.decryptField(
     await getSubjectKey(act, individu_id),
-    wordsCell(perkara_id, urutan),
+    wordsCell(perkara_id, last.urutan),
     last.kata_enc,
   )
 }

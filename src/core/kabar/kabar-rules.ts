@@ -68,6 +68,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'kelayakan.dilanjutkan': { kind: 'decision', isPrivate: false, during: ['dilanjutkan'] },
   // as private as its case
   'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'Kabar kami yang lalu tentang dirinya salah catat. Mohon maaf.' },
+  'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'Kabar kami yang lalu tentang dirinya salah catat. Mohon maaf.' },
   'individu.darurat': { kind: 'decision', isPrivate: true, during: null },
   'pembayaran.dibayar': { kind: 'news', isPrivate: false, during: null },
   'pembayaran.tertahan': { kind: 'news', isPrivate: false, during: null },

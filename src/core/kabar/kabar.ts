@@ -81,6 +81,8 @@ export const KABAR = {
     'Nama Anda ada lagi di daftar Kementerian Sosial. Lihat dengan tiket dan PIN, atau tanya di kantor desa.',
   'kabar.ralat':
     'Kabar kami tentang keputusan Kementerian Sosial salah catat. Mohon maaf. Lihat yang benar dengan tiket dan PIN, atau tanya di kantor desa.',
+  'kabar.ditarik':
+    'Kabar terakhir dari kami keliru dan tidak berlaku. Mohon maaf. Lihat yang benar dengan tiket dan PIN, atau tanya di kantor desa.',
   'individu.darurat':
     'Data Anda yang dilindungi dibuka petugas selama satu jam karena keadaan darurat. Dua petugas menyetujuinya. Tanya sebabnya di Dinas Sosial.',
   'pembayaran.dibayar':

@@ -72,7 +72,7 @@ export async function recordOutcome(
     await sql`update kabar p set kanal = ${FALLBACK}, status = 'antre'
       where ${these} and p.status in ('antre', 'terkirim') and p.kode <> all (${SMS_ONLY}::text[])
         and not exists (select from kabar r where r.individu_id = p.individu_id and r.kode_kabkota = p.kode_kabkota
-          and r.perkara_id = p.perkara_id and r.kode = 'kabar.ralat' and r.created_at > p.created_at)`.execute(
+          and r.perkara_id = p.perkara_id and r.kode in ('kabar.ralat', 'kabar.ditarik') and r.created_at > p.created_at)`.execute(
       act.tx,
     )
   const { rows } = await sql<{ kabar_id: string; subject_id: string; perkara_id: string | null }>`

@@ -7,6 +7,14 @@ import { insertKabar, type NewKabar } from './kabar-store.ts'
 
 type Sent = Required<Pick<NewKabar, 'kabar_id'>> & Omit<NewKabar, 'kode'>
 
+interface Retracted {
+  /** The notice that corrects one which has arrived. */
+  ralat?: KodeKabar
+  /** Only notices that were written from this time on, and before that one. */
+  dari?: string
+  sampai?: string
+}
+
 /**
  * Notices of these codes about these cases were wrong. One that still waits is cancelled; who got one is told once that it
  * was wrong, on paper if it was a letter. A printed letter may be in their hands before its delivery is recorded.
@@ -15,10 +23,12 @@ export async function retractKabar(
   act: Act,
   cases: readonly { perkara_id: string; individu_id: string | null }[],
   kodeList: readonly KodeKabar[],
+  { ralat = 'kabar.ralat', dari = '-infinity', sampai = 'infinity' }: Retracted = {},
 ): Promise<void> {
   if (cases.length === 0) return
   const wrong = sql`k.individu_id = any (${cases.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
-    and k.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and k.kode = any (${kodeList}::text[])`
+    and k.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and k.kode = any (${kodeList}::text[])
+    and k.created_at >= ${dari}::timestamptz and k.created_at < ${sampai}::timestamptz`
   const onPaper = sql`(k.kanal = 'surat')`
   const { rows } = await sql<Sent>`
     select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota,
@@ -28,6 +38,6 @@ export async function retractKabar(
   await sql`update kabar k set status = 'batal' where ${wrong} and k.status = 'antre'`.execute(act.tx)
   await insertKabar(
     act,
-    rows.map((row) => ({ ...row, kabar_id: uuidFrom('ralat', row.kabar_id), kode: 'kabar.ralat' })),
+    rows.map((row) => ({ ...row, kabar_id: uuidFrom('ralat', row.kabar_id), kode: ralat })),
   )
 }

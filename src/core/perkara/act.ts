@@ -13,7 +13,7 @@ import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-sto
 import { readOffice, renameFields } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { Roots } from './roots.ts'
-import type { ActName, Kind, Outcome, OutcomeFields, Peran, StepTable } from './steps.ts'
+import type { ActName, Kind, Outcome, OutcomeFields, Peran, Step, StepTable } from './steps.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, lockAnswers, requireAsProposed } from './same-answers.ts'
 
@@ -48,7 +48,7 @@ interface Rules<P, I, R> {
   refer?(perkara: P, input: I): string | null
   /**
    * Why this case can't have this act, or this outcome `ke` of it, yet. Pages show it instead of the form, and the act
-   * checks it again.
+   * checks it again. The take-back of its step asks it too.
    */
   blocked?(perkara: P, act: Act, ke: string): ProblemCode | null
   /**
@@ -59,6 +59,11 @@ interface Rules<P, I, R> {
   check?(act: Act, one: Case<P, I>): Promise<void> | void
   /** Writes the rows of this step for all cases that passed the checks. A Problem here rolls all of them back. */
   write?(act: Act, cases: readonly Case<P, I>[]): Promise<void>
+  /**
+   * For an act that is corrected by `takeBack`: undoes what `write` changed outside the case's own row and its history. The cases are
+   * as they were before the take-back. Throws perkara.sudah_dilanjutkan when something was built on the step.
+   */
+  restore?(act: Act, cases: readonly P[]): Promise<void>
   /** The results for the caller, in the order of the cases. A retry gets the same results. */
   hand?(act: Act, cases: readonly Case<P, I>[]): Promise<readonly R[]>
 }
@@ -107,6 +112,18 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly kabar?: KodeKabar
   /** `batch`: one audit entry holds the hash of all steps, and the caller writes what the batch is. */
   readonly audit?: 'case' | 'batch'
+  /** For an act that follows from the declarations of others, and so has no rows in the step table. */
+  readonly derived?: Derived
+  /** The case stays as it is: only the act's `write` runs. */
+  readonly writesNoStep?: true
+}
+
+interface Derived {
+  readonly steps: readonly Step[]
+  /** Those of its steps in which this actor has a part on this case. */
+  find(perkara: Perkara, act: Act): readonly Step[]
+  /** The answer to a call when there is none. */
+  readonly absent: ProblemCode
 }
 
 /** The input for one case: only the fields of the chosen outcome. */
@@ -131,8 +148,19 @@ export function defineAct<
   > &
     Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
 ) {
-  const declared: CaseAct & { tindakan: T } = {
-    ...{ fields: {}, ...spec, tindakan, kind, noun: 'perkara' },
+  const declared = { ...withCall({ fields: {}, ...spec, tindakan, kind, noun: 'perkara' }), tindakan }
+  /**
+   * For imports, jobs and other acts, whose input comes from code. All or nothing: the first failure rolls everything
+   * back.
+   */
+  const take = (act: Act, inputs: readonly InputOf<F, O>[]) => takeAll<Static<R>>(act, declared, inputs)
+  return { ...declared, take }
+}
+
+/** Gives an act on cases its door for pages and the API. */
+export function withCall(rules: Omit<CaseAct, 'call'>): CaseAct {
+  const declared: CaseAct = {
+    ...rules,
     call(act, { perkara = [], peristiwa_id, ...once }) {
       const idOf = ({ perkara_id = '' }: Partial<CaseInput>) =>
         peristiwa_id === undefined ? {} : { peristiwa_id: uuidFrom(peristiwa_id, perkara_id) }
@@ -140,12 +168,7 @@ export function defineAct<
       return takeEach(act, declared, inputs)
     },
   }
-  /**
-   * For imports, jobs and other acts, whose input comes from code. All or nothing: the first failure rolls everything
-   * back.
-   */
-  const take = (act: Act, inputs: readonly InputOf<F, O>[]) => takeAll<Static<R>>(act, declared, inputs)
-  return { ...declared, take }
+  return declared
 }
 
 /** An act that is not about a case, as pages and the API see it. */

@@ -7,6 +7,8 @@ import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { ActsOf, AnyAct, CaseAct } from './act.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from './look.ts'
 import type { Kind } from './steps.ts'
+import { deriveTakeBack } from './take-back.ts'
+import { deriveWithdrawParaf } from './withdraw-paraf.ts'
 
 /**
  * All that a folder adds to the program (docs/manual/adding-a-feature.md). `ForJobs` and `ForRoutes` name what its jobs
@@ -41,9 +43,11 @@ export interface KindWithActs {
   look: LookCase
 }
 
-/** Does not compile while an act of the step table is missing. */
+/** Does not compile while an act of the step table is missing. Adds the acts that correct the others. */
 export function withActs<K extends Kind>(kind: K, acts: ActsOf<K>, look: LookCase): KindWithActs {
-  return { kind, acts: Object.values<CaseAct>(acts), look }
+  const declared = Object.values<CaseAct>(acts)
+  const stepping = [...declared, ...deriveTakeBack(kind, declared)]
+  return { kind, acts: [...stepping, ...deriveWithdrawParaf(kind, stepping)], look }
 }
 
 /** One kind of job. Jobs are idempotent: they may be retried at any point, and skip finished work. */

@@ -2,7 +2,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import type { CaseAct } from './act.ts'
-import type { Perkara } from './perkara-store.ts'
+import type { LastStep, Perkara } from './perkara-store.ts'
+import { TAKE_BACK } from './standing.ts'
 import { isOn, RECORDERS, type Step } from './steps.ts'
 
 /** A possible next step for a case, and why this officer can't take it now. */
@@ -15,6 +16,8 @@ export interface Option {
   isParaf: boolean
   /** It is the step of an outside party: this officer prepares its record, and a head confirms it. */
   isPreparing: boolean
+  /** For a take-back: the step that it undoes. */
+  undone?: LastStep
   problem: Problem | null
 }
 
@@ -25,9 +28,12 @@ export interface Option {
 export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]): Option[] {
   return acts.flatMap((declared) => {
     const only = declared.follow?.(perkara)
-    const steps = declared.kind
-      .find(declared.tindakan, perkara.jalur, perkara.status)
+    const here =
+      declared.derived?.find(perkara, act) ??
+      declared.kind.find(declared.tindakan, perkara.jalur, perkara.status)
+    const steps = here
       .filter((step) => isOn(step, act.luar) && (!declared.follow || step.ke === only))
+      .map((step) => afterTakeBack(perkara, step))
     // Several rows may lead to the same outcome for other roles or windows. Use the one that this officer can take.
     return [...Map.groupBy(steps, (step) => step.ke).values()].flatMap((rows) => {
       const { peran } = takerOf(act, rows)
@@ -41,6 +47,13 @@ export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]
       return options.find(({ problem }) => problem === null) ?? options.slice(0, 1)
     })
   })
+}
+
+/** The keys of `kembali` and `sekali` count rows, also those that were taken back. There the step is stored without them. */
+function afterTakeBack({ urutan, last, langkah_ditarik, langkah_saya }: Perkara, step: Step): Step {
+  if (step.syarat === 'kembali' && last && last.urutan < urutan) return { ...step, syarat: 'pulih' }
+  const isRepeated = langkah_ditarik?.includes(step.tindakan) && !langkah_saya.includes(step.tindakan)
+  return step.syarat === 'sekali' && isRepeated ? { ...step, syarat: 'ulang' } : step
 }
 
 /** Who takes one of these steps: the outside party if the act carries its record, otherwise the actor. */
@@ -59,7 +72,15 @@ function optionOf(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Op
     ? findRecordProblem(act, perkara, declared, step)
     : findProblem(act, perkara, declared, step, isParaf)
   const isPreparing = isRecord && act.actor.peran === 'verifikator'
-  return { act: declared, step, langkah: `${step.tindakan}.${step.ke}`, isParaf, isPreparing, problem }
+  const option = {
+    act: declared,
+    step,
+    langkah: `${step.tindakan}.${step.ke}`,
+    isParaf,
+    isPreparing,
+    problem,
+  }
+  return step.tindakan === TAKE_BACK && perkara.last ? { ...option, undone: perkara.last } : option
 }
 
 /** Whether this officer is one of the two who record this step for one case, and has not confirmed a record yet. */

@@ -6,7 +6,8 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { requireServed } from '../wilayah/require-served.ts'
 import type { CaseAct, CaseInput } from './act.ts'
 import type { Roots } from './roots.ts'
-import type { Kind } from './steps.ts'
+import { standsSql } from './standing.ts'
+import type { Kind, Step } from './steps.ts'
 
 export type Kanal = 'web' | 'kertas' | 'sms' | 'loket' | 'suara' | 'impor' | 'pendamping' | 'sistem'
 
@@ -34,16 +35,30 @@ export interface PerkaraRow {
 export interface Perkara<D = unknown> extends PerkaraRow {
   /** The status before the last step. */
   asal: string
+  /** The last step that stands and did more than carry the case along. A new case has none. */
+  last?: LastStep | null
   /** The class in which each officer has acted on this case and its related cases. */
   pelaku: Readonly<Record<string, string>>
   /** Which officers have initialled which acts since the last change of the case. */
   paraf: readonly { tindakan: string; petugas_id: string }[]
   /** Acts that an officer can do only once, and that this officer has done. */
   langkah_saya: readonly string[]
+  /** Such acts of this officer that were taken back. */
+  langkah_ditarik?: readonly string[]
   /** Windows for the case's month that are open today, each with the region that it applies to. */
   jendela: readonly { jendela: string; kode_wilayah: string; periode: string }[]
   /** Data that only this kind of case has. */
   rinci: D
+}
+
+/** What a take-back needs to know of a step. Times are ISO texts. */
+export interface LastStep extends Pick<Step, 'tindakan' | 'dari' | 'ke' | 'peran' | 'kelas'> {
+  urutan: number
+  waktu: string
+  /** The due date before it; null also for a step of an earlier release. */
+  tenggat_sebelum: string | null
+  /** The step said whom the case is about. */
+  mengenali: boolean | null
 }
 
 /** The data of a new case, given by the act that creates it. */
@@ -58,11 +73,15 @@ export type Begun = Pick<
 /** Reads cases with everything that the rules need, sorted by id. */
 export async function readPerkara<D>(
   act: Act,
-  kind: Pick<Kind<never, D>, 'jenis' | 'details'>,
+  kind: Pick<Kind<never, D>, 'jenis' | 'details' | 'passing'>,
   perkara_ids: readonly string[],
 ): Promise<Perkara<D>[]> {
   if (perkara_ids.length === 0) return []
-  return withDetails(act, kind, await selectPerkara<D>(act, sql`p.perkara_id = any (${perkara_ids}::uuid[])`))
+  return withDetails(
+    act,
+    kind,
+    await selectPerkara<D>(act, kind, sql`p.perkara_id = any (${perkara_ids}::uuid[])`),
+  )
 }
 
 /**
@@ -117,6 +136,7 @@ export async function lockPerkara(
     locked.push(
       ...(await selectPerkara(
         act,
+        kind,
         sql`p.perkara_id = any (${own}::uuid[]) and p.kode_kabkota = ${kode_kabkota}`,
       )),
     )
@@ -125,25 +145,41 @@ export async function lockPerkara(
   return new Map(cases.map((row) => [row.perkara_id, row]))
 }
 
-async function selectPerkara<D>(act: Act, where: RawBuilder<unknown>): Promise<Omit<Perkara<D>, 'rinci'>[]> {
-  const { rows } = await sql<Omit<Perkara<D>, 'rinci'>>`${PLAN_ONCE}
-    select p.*, coalesce(e.dari, 'belum_ada') as asal,
+async function selectPerkara<D>(
+  act: Act,
+  { passing = [] }: Pick<Kind, 'passing'>,
+  where: RawBuilder<unknown>,
+): Promise<Omit<Perkara<D>, 'rinci'>[]> {
+  const { rows } = await sql<Selected<D>>`${PLAN_ONCE}
+    select p.*,
+      (select jsonb_build_object('urutan', e.urutan, 'tindakan', e.tindakan, 'dari', e.dari, 'ke', e.ke, 'peran', e.peran,
+          'kelas', e.kelas, 'waktu', e.waktu, 'tenggat_sebelum', e.tenggat_sebelum, 'mengenali', e.mengenali)
+        from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'e')}
+          and e.tindakan <> all (${passing}::text[]) and ${standsSql('e', act.tx)}
+        order by e.urutan desc limit 1) as last,
       (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
         where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'a')}) as pelaku,
       (select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
         from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota
           and ${inRegency(act.tx, 'f')}) as paraf,
-      array(select o.tindakan from peristiwa o where o.perkara_id = p.perkara_id and o.kode_kabkota = p.kode_kabkota
-        and ${inRegency(act.tx, 'o')}
-        and o.syarat = 'sekali' and o.petugas_id::text = ${act.actor.petugas_id ?? ''}) as langkah_saya,
+      (select coalesce(jsonb_agg(jsonb_build_object('tindakan', o.tindakan, 'stands', ${standsSql('o', act.tx)})), '[]')
+        from peristiwa o where o.perkara_id = p.perkara_id and o.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'o')}
+          and o.syarat in ('sekali', 'ulang') and o.petugas_id::text = ${act.actor.petugas_id ?? ''}) as sekali,
       (select coalesce(jsonb_agg(jsonb_build_object('jendela', j.jendela, 'kode_wilayah', j.kode_wilayah,
           'periode', j.periode)), '[]') from jendela_hari j
         where j.hari = (jam() at time zone 'Asia/Jakarta')::date and j.kode_wilayah in ('0000', p.kode_kabkota)) as jendela
     from perkara p
-    left join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
-      and ${inRegency(act.tx, 'e')}
     where ${where} and ${inRegency(act.tx, 'p')} order by p.perkara_id`.execute(act.tx)
-  return rows
+  return rows.map(({ sekali, ...row }) => ({
+    ...row,
+    asal: row.last?.dari ?? 'belum_ada',
+    langkah_saya: sekali.filter(({ stands }) => stands).map(({ tindakan }) => tindakan),
+    langkah_ditarik: sekali.filter(({ stands }) => !stands).map(({ tindakan }) => tindakan),
+  }))
+}
+
+type Selected<D> = Omit<Perkara<D>, 'rinci' | 'asal' | 'langkah_saya' | 'langkah_ditarik'> & {
+  sekali: readonly { tindakan: string; stands: boolean }[]
 }
 
 async function withDetails<D>(

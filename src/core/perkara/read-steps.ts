@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import { type Pencatatan, readPencatatan } from './read-pencatatan.ts'
+import { standsSql } from './standing.ts'
 import type { Kind } from './steps.ts'
 import { wordsCell, subjectOf } from './write-steps.ts'
 
@@ -15,21 +16,31 @@ export interface TakenStep {
   waktu: Date
   alasan: string | null
   kata: string | null
+  /** False for a step that was taken back, and for the take-back. */
+  stands: boolean
   /** For the step of an outside party. */
   pencatatan?: Pencatatan | undefined
 }
 
-/** The steps of a case, oldest first. Their texts are decrypted, so call it only for people who may read them. */
-export async function readSteps(
+type Which = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>
+
+/** The steps of a case that stand, oldest first. Their texts are decrypted, so call it only for people who may read them. */
+export async function readSteps(act: Act, kind: Pick<Kind, 'subject'>, perkara: Which): Promise<TakenStep[]> {
+  return (await readHistory(act, kind, perkara)).filter(({ stands }) => stands)
+}
+
+/** The same with the steps that were taken back, and the take-backs. The `kata` of these is their reason, which is for officers only. */
+export async function readHistory(
   act: Act,
   kind: Pick<Kind, 'subject'>,
-  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>,
+  perkara: Which,
 ): Promise<TakenStep[]> {
   const { perkara_id, kode_kabkota } = perkara
   const { rows } = await sql<
     Omit<TakenStep, 'kata'> & { kata_enc: Buffer | null; pencatatan_id: string | null }
   >`
-    select urutan, tindakan, ke, peran, waktu, alasan, kata_enc, pencatatan_id from peristiwa
+    select urutan, tindakan, ke, peran, waktu, alasan, kata_enc, pencatatan_id, ${standsSql('e', act.tx)} as stands
+    from peristiwa e
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
   const subject = subjectOf(kind, perkara)
   // the steps of an erased person stay, without their texts

@@ -60,7 +60,8 @@ export interface Step {
   kelas_kedua: string
   jendela: WindowedKegiatan | ''
   beralasan: ReasonNeeded
-  syarat: Requirement | `tanpa_${string}`
+  /** `pulih` and `ulang` stand for `kembali` and `sekali` after a take-back (migration 0080). */
+  syarat: Requirement | 'pulih' | 'ulang' | `tanpa_${string}`
   /** Not stored: a step that was taken stays true when its party leaves. */
   dengan?: Pihak
 }
@@ -80,6 +81,8 @@ interface KindSpec<S extends StepTable, D> {
    * on the whole family. Every other act is about one person.
    */
   family?: { readonly jalur: readonly string[]; readonly acts: readonly string[] }
+  /** Acts that only carry a case along. They decide nothing, so the step before them can still be taken back. */
+  passing?: readonly string[]
   /** Whose key encrypts the texts: the person's, or the case's own. */
   subject: 'individu' | 'perkara'
   /** Reads the data that only this kind has, for all cases at once. */
@@ -158,11 +161,19 @@ export function stepsOn({ steps }: Pick<Kind, 'steps'>, luar: readonly string[])
 export const RECORDERS: readonly string[] = ['verifikator', 'kepala_opd']
 
 /** The steps of an act that are recorded case by case. Those of whole lists come `through` an office act. */
-export function recordedSteps(declared: { kind: Kind; tindakan: string; through?: string }): Step[] {
-  if (declared.through) return []
-  return declared.kind.steps.filter(
-    ({ tindakan, peran }) => peran === 'luar' && tindakan === declared.tindakan,
-  )
+export function recordedSteps(declared: Declared & { through?: string }): Step[] {
+  return declared.through ? [] : stepsOfAct(declared).filter(({ peran }) => peran === 'luar')
+}
+
+interface Declared {
+  kind: Kind
+  tindakan: string
+  derived?: { steps: readonly Step[] }
+}
+
+/** All steps of an act: its rows of the step table, or those that were derived for it. */
+export function stepsOfAct({ kind, tindakan, derived }: Declared): readonly Step[] {
+  return derived?.steps ?? kind.steps.filter((step) => step.tindakan === tindakan)
 }
 
 /** The names of all acts in a table. Each act needs a declaration. */

@@ -6,6 +6,7 @@ import { findOptions, type Option } from './options.ts'
 import { beginPerkara, findTaken, lockPerkara, type Perkara } from './perkara-store.ts'
 import { readInput } from './read-input.ts'
 import { Roots } from './roots.ts'
+import { stepsOfAct } from './steps.ts'
 import { writeSteps } from './write-steps.ts'
 import { keepAnswers, requireSameAnswers, type SentAct } from './same-answers.ts'
 
@@ -19,6 +20,8 @@ export interface Verdict<R = unknown> {
 
 interface Passed extends Case {
   option: Option
+  /** The step says whom the case is about. */
+  mengenali: boolean
 }
 
 /** For pages and the API: validates each input against its schema, and returns a result for each case. */
@@ -27,8 +30,9 @@ export async function takeEach(
   declared: CaseAct,
   sent: readonly Partial<CaseInput>[],
 ): Promise<Verdict[]> {
-  const steps = declared.kind.steps.filter(({ tindakan }) => tindakan === declared.tindakan)
-  const isParaf = steps.every(({ peran }) => peran !== act.actor.peran)
+  const steps = stepsOfAct(declared)
+  // in a derived act one role may initial some steps and take others, so its `check` demands the fields
+  const isParaf = declared.derived !== undefined || steps.every(({ peran }) => peran !== act.actor.peran)
   const read = []
   for (const one of sent) read.push(await admit(act, declared, readInput(declared, one, isParaf)))
   return decide(act, declared, read, sent)
@@ -99,7 +103,8 @@ async function decideAll<R>(
       const before = taken.get(input.peristiwa_id)
       if (sent && before !== undefined) await requireSameAnswers(act, sentOf(declared, { perkara, input }))
       const option = before === undefined ? await judge(act, declared, { perkara, input }) : null
-      if (option && !hasInitialled(act, perkara, option)) passed.push({ perkara, input, option })
+      const mengenali = found.individu_id !== perkara.individu_id
+      if (option && !hasInitialled(act, perkara, option)) passed.push({ perkara, input, option, mengenali })
       known.push({ perkara, input })
       verdicts.push({ perkara_id, status: option?.isParaf ? perkara.status : (before ?? input.ke) })
     } catch (error) {
@@ -133,7 +138,7 @@ function placePerkara(found: Perkara, { periode, individu_id }: CaseInput): Perk
 async function writePassed(act: Act, declared: CaseAct, passed: readonly Passed[]): Promise<void> {
   if (passed.length === 0) return
   const stepped = passed.filter(({ option }) => !option.isParaf)
-  await writeSteps(act, declared, passed)
+  if (!declared.writesNoStep) await writeSteps(act, declared, passed)
   if (stepped.length > 0) await declared.write?.(act, stepped)
 }
 
@@ -158,8 +163,8 @@ function hasInitialled({ actor }: Act, { paraf }: Perkara, { isParaf, step }: Op
 async function judge(act: Act, declared: CaseAct, { perkara, input }: Case): Promise<Option> {
   if (input.urutan !== undefined && input.urutan !== perkara.urutan) throw new Problem('perkara.berubah')
   const option = findOptions(act, perkara, [declared]).find(({ step }) => step.ke === input.ke)
-  if (!option)
-    throw new Problem('perkara.langkah_salah', { status: perkara.status, tindakan: declared.tindakan })
+  const absent = declared.derived?.absent ?? 'perkara.langkah_salah'
+  if (!option) throw new Problem(absent, { status: perkara.status, tindakan: declared.tindakan })
   if (option.problem) throw option.problem
   if (option.isPreparing) throw new Problem('perkara.satu_satu')
   if (!option.isParaf) await declared.check?.(act, { perkara, input })

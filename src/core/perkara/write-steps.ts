@@ -16,9 +16,14 @@ import type { Case, CaseAct, CaseInput } from './act.ts'
 import { type DueRule, dueOf, isHourly, isInWorkingDays } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
+import { TAKE_BACK } from './standing.ts'
 import { isOn, type Kind, tanpaOf } from './steps.ts'
 
-type Taken = Case<Perkara, CaseInput & { alasan?: string; kata?: string }> & { option: Option }
+interface Taken
+  extends Case<Perkara, CaseInput & { alasan?: string; kata?: string; sebab_ditarik?: string }> {
+  option: Option
+  mengenali: boolean
+}
 
 /**
  * Writes the steps of one act for all cases together: initials, rows, statuses, due dates, audit entries and notices.
@@ -114,9 +119,10 @@ async function insertPerkara(act: Act, taken: readonly Taken[], holidays: readon
 
 /**
  * When the next step is due; null when the case has ended. If the status does not change, the due date does not
- * change either.
+ * change either, and a take-back restores the one that the case had.
  */
 function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: readonly Holiday[]): Date | null {
+  if (option.undone?.tenggat_sebelum) return new Date(option.undone.tenggat_sebelum)
   if (option.step.ke === option.step.dari && input.periode === undefined) return perkara.tenggat
   const own = ruleOf({ perkara, option })
   if (own === undefined) return null
@@ -143,12 +149,14 @@ function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule
 
 async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
   const keyOf = await openKeys(act, declared.kind, taken)
-  const rows = taken.map(({ perkara, input, option }) => {
+  const rows = taken.map(({ perkara, input, option, mengenali }) => {
     const { dengan: _notStored, ...step } = option.step
     const { perkara_id, akar_id, periode, kode_desa, kode_kabkota } = perkara
     const { petugas_id, dasar = null } = takerOf(act, [step])
     const urutan = perkara.urutan + 1
-    if (step.beralasan.endsWith('kata') && !input.kata?.trim())
+    const kata = wordsOf(input)
+    const restored = option.undone ?? (step.syarat === 'pulih' ? perkara.last : null)
+    if (step.beralasan.endsWith('kata') && !kata?.trim())
       throw new Problem('perkara.alasan_kosong', { isian: 'kata' })
     return {
       ...{ ...step, perkara_id, akar_id, periode, kode_desa, kode_kabkota, petugas_id, dasar, urutan },
@@ -163,17 +171,23 @@ async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Take
       tugas: petugas_id === null ? null : tugasFor(act, perkara, step),
       petugas_kedua_id: step.peran_kedua === '' ? null : findParaf(perkara, step, petugas_id)?.petugas_id,
       jendela_wilayah: step.jendela === '' ? null : findOpen(perkara, step)?.kode_wilayah,
-      kata_enc: input.kata
-        ? act.keystore.encryptField(keyOf(perkara), wordsCell(perkara_id, urutan), input.kata)
-        : null,
+      kata_enc: kata ? act.keystore.encryptField(keyOf(perkara), wordsCell(perkara_id, urutan), kata) : null,
+      tenggat_sebelum: perkara.tenggat,
+      mengenali: mengenali || null,
+      urutan_pulih: restored ? restored.urutan - 1 : null,
     }
   })
   await insertRows(act.tx, 'peristiwa', rows)
 }
 
+/** The text of a step: for the person, or the reason of a take-back, which only officers read. */
+function wordsOf({ kata, sebab_ditarik }: Taken['input']): string | undefined {
+  return sebab_ditarik ?? kata
+}
+
 /** Opens the keys that encrypt the texts of these steps. */
 async function openKeys(act: Act, kind: Kind, taken: readonly Taken[]) {
-  const worded = taken.filter(({ input }) => input.kata)
+  const worded = taken.filter(({ input }) => wordsOf(input))
   const subjects = worded.map(({ perkara }) => subjectOf(kind, perkara))
   if (kind.subject === 'perkara') {
     const fresh = taken.filter(({ perkara }) => perkara.urutan === 0).map(({ perkara }) => perkara)
@@ -212,10 +226,14 @@ async function movePerkara(act: Act, taken: readonly Taken[], holidays: readonly
         individu_id = n.individu_id
       from unnest(${column((one) => one.perkara.perkara_id)}::uuid[], ${column((one) => one.option.step.ke)}::text[],
         ${column((one) => one.perkara.urutan + 1)}::int[], ${column((one) => one.perkara.periode)}::text[],
-        ${column((one) => tenggatOf(act, one, holidays))}::timestamptz[], ${column((one) => one.perkara.individu_id)}::uuid[])
+        ${column((one) => tenggatOf(act, one, holidays))}::timestamptz[], ${column(individuAfter)}::uuid[])
         as n (perkara_id, status, urutan, periode, tenggat, individu_id)
       where p.perkara_id = n.perkara_id and p.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   }
+}
+
+function individuAfter({ perkara, option }: Taken): string | null {
+  return option.undone?.mengenali ? null : perkara.individu_id
 }
 
 /** The audit entry of a step, encrypted with the same key as its texts. */
@@ -249,6 +267,8 @@ function sealsOf(taken: readonly Taken[]) {
 }
 
 async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
+  // the person was told of the earlier status when the case first reached it
+  if (declared.tindakan === TAKE_BACK) return
   const told = taken.flatMap(({ perkara, input, option: { step } }) => {
     const kode = declared.kabar ?? declared.kind.kabar?.[step.ke]
     const { individu_id } = perkara

@@ -54,5 +54,6 @@ export const mergeUsulan = defineAct(usulan, 'mergeUsulan', {
   ke: { duplikat: {} },
   aside: true,
   refer: ({ rinci }) => rinci.kembaran,
-  blocked: ({ rinci }) => (rinci.kembaran === null ? 'perkara.belum_ganda' : null),
+  blocked: ({ rinci, status }) =>
+    rinci.kembaran === null && status !== 'duplikat' ? 'perkara.belum_ganda' : null,
 })

@@ -47,6 +47,7 @@ export const usulan = defineKind('usulan', {
     ],
   },
   details: readUsulan,
+  passing: ['freezeBatch', 'dissolveBatch', 'rollOver', 'referDaerah'],
   tempo: {
     diajukan: { desa: 3, '': 10 },
     perlu_dilengkapi: 14,

@@ -1,5 +1,4 @@
 import type { AnyAct } from '../../core/perkara/act.ts'
-import type { Kind } from '../../core/perkara/steps.ts'
 import { refuseUsulOf } from '../../core/perkara/refuse-usul.ts'
 import { feature as perkara } from '../../core/perkara/feature.ts'
 import { feature as usulan } from '../../intake/usulan/feature.ts'
@@ -88,9 +87,6 @@ export const {
   lines: LINES,
   menu: OFFICE_SECTIONS,
 } = joined
-
-/** The step tables of all kinds, for the reference table `alur`. */
-export const STEP_TABLES: readonly Kind[] = KINDS.map(({ kind }) => kind)
 
 /** Every act: those on cases, then the others. */
 export const ACTS: readonly AnyAct[] = [

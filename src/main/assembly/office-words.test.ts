@@ -40,12 +40,12 @@ function optionKey(name: string, value: string): string {
 test('every act, result, field, option, status and role has a text', () => {
   const acts = [...kinds.flatMap((one) => one.acts), ...office]
   const keys = [
-    ...acts.flatMap(({ tindakan, ke, fields, hands }) => [
+    ...acts.flatMap(({ tindakan, ke, fields, hands, ...act }) => [
       tindakan,
       ...keysOf(fields),
       ...resultsOf(hands),
       ...Object.entries(ke).flatMap(([one, own]) => [
-        ...(Object.keys(ke).length > 1 ? [`${tindakan}.${one}`] : []),
+        ...(Object.keys(ke).length > 1 && !('derived' in act) ? [`${tindakan}.${one}`] : []),
         ...keysOf(own),
       ]),
     ]),

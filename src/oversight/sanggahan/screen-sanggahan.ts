@@ -8,6 +8,7 @@ import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import { readTexts, sayComplaint } from './isi.ts'
 import { endSanggahan, enqueueFollow, regroup } from './open-store.ts'
 import { sanggahan } from './steps.ts'
+import { forgetPerson, reopenSanggahan } from './restore-sanggahan.ts'
 
 /**
  * An officer reads the objection for abuse and private information, and chooses the person when the form did not
@@ -32,6 +33,7 @@ export const screenSanggahan = defineAct(sanggahan, 'screenSanggahan', {
     await regroup(act, named)
     await enqueueFollow(act)
   },
+  restore: forgetPerson,
 })
 
 /**
@@ -72,4 +74,5 @@ export const closeSanggahan = defineAct(sanggahan, 'closeSanggahan', {
   ke: { tidak_cukup_bukti: { kata: Kata } },
   aside: true,
   write: endSanggahan,
+  restore: reopenSanggahan,
 })

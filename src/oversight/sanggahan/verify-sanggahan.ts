@@ -6,6 +6,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { endSanggahan } from './open-store.ts'
 import { sanggahan } from './steps.ts'
+import { reopenSanggahan } from './restore-sanggahan.ts'
 
 /** An officer of another village has visited. `kata`: what they saw and heard. */
 export const verifySanggahan = defineAct(sanggahan, 'verifySanggahan', {
@@ -26,6 +27,7 @@ export const concludeSanggahan = defineAct(sanggahan, 'concludeSanggahan', {
       cases.filter(({ perkara, input }) => perkara.jalur === 'tidak_layak' && input.ke === 'terbukti'),
     )
   },
+  restore: reopenSanggahan,
 })
 
 /**

@@ -1776,6 +1776,9 @@ export const COLUMNS = {
     pencatatan_id: 'uuid',
     pihak_luar: 'text',
     untuk: 'text',
+    tenggat_sebelum: 'timestamp with time zone',
+    mengenali: 'boolean',
+    urutan_pulih: 'integer',
   },
   peristiwa_penting: {
     peristiwa_penting_id: 'uuid',

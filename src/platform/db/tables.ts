@@ -1927,6 +1927,9 @@ export interface Peristiwa {
   pencatatan_id: string | null
   pihak_luar: string | null
   untuk: Generated<string>
+  tenggat_sebelum: Date | null
+  mengenali: boolean | null
+  urutan_pulih: number | null
 }
 
 export interface PeristiwaPenting {

@@ -8,6 +8,7 @@ import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
 import type { FamilyState } from './rank-families.ts'
 import { FRESH_MONTHS } from './rank-families.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** Sources behind which no human looked at the person: a file that was imported again, a record that moved. */
 export const MACHINES: readonly string[] = ['impor', 'daerah_asal']
@@ -53,7 +54,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
     kasus as (
       select p.individu_id, max(e.hari) as hari from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
       where p.kode_desa = ${kode_desa} and p.kode_kabkota = ${kode_kabkota}
-        and e.tindakan in ('recordVerifikasiLapangan', 'verifyUsulan') group by 1),
+        and e.tindakan in ('recordVerifikasiLapangan', 'verifyUsulan') and ${standsSql()} group by 1),
     hidup as (
       select p.individu_id, max(p.hari) filter (where p.petugas_id is not null) as hari,
         max(p.tinjau_pada) filter (where p.tinjau_pada <= ${today}::date and b.membatalkan_id is null) as tinjau

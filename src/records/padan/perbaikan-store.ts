@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { USABLE } from '../../intake/rujukan/open-rujukan.ts'
 import type { PadanColumn } from './pemadanan.ts'
+import { standsSql } from '../../core/perkara/standing.ts'
 
 /** Fields that only these tasks have: names of the columns that differ. */
 export interface Perbaikan {
@@ -54,7 +55,7 @@ export async function findUnattended(
         select from perkara p
         left join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
           and e.tindakan in ('acceptMatch', 'acceptDifference', 'acceptWithoutNik') and e.waktu >= m.waktu
-        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and (e.perkara_id is not null
+        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and (e.perkara_id is not null and ${standsSql()}
           or (p.jenis = 'perbaikan' and p.tenggat is not null)
           or (p.jenis = 'rujukan' and p.status <> 'selesai')
           or (p.jenis = 'usulan' and p.status in ('perlu_perbaikan', 'menunggu_nik'))))`.execute(act.tx)

@@ -92,7 +92,9 @@ async function findWaiting(
     select p.perkara_id, p.individu_id, p.kode_kabkota, p.status, p.urutan, e.waktu, u.desil_semula,
       k.hasil as kunjungan, k.dikunjungi_pada
     from perkara p join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
+    join peristiwa l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota and l.urutan = p.urutan
+    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+      and e.urutan = coalesce(l.urutan_pulih, l.urutan)
     left join kunjungan_keluarga k on k.kunjungan_id = u.kunjungan_id and k.kode_kabkota = u.kode_kabkota
     where p.jenis = 'perubahan' and p.tenggat is not null and p.status = any (${statuses}::text[])
       ${people ? sql`and p.individu_id = any (${people}::uuid[])` : sql``}`.execute(tx)

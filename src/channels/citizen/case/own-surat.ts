@@ -4,6 +4,7 @@ import { findListed, giveSurat, type Surat } from '../../../records/individu/sur
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Holder } from './holder.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 type Asked = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'jenis' | 'status' | 'kode_kabkota'>
 
@@ -37,7 +38,9 @@ export async function isAskerKnown(
   if (jenis === 'perubahan') return status === 'diubah'
   if (jenis !== 'usulan') return false
   const { rows } = await sql`
-    select from peristiwa
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and ke = 'layak' limit 1`.execute(tx)
+    select from peristiwa e
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and ke = 'layak' and ${standsSql()} limit 1`.execute(
+    tx,
+  )
   return rows.length > 0
 }

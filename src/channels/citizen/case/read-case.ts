@@ -34,6 +34,7 @@ import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
+import { standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
 
 interface Step {
   perkara_id: string
@@ -44,6 +45,10 @@ interface Step {
   alasan: string | null
   kata_enc: Buffer | null
   pencatatan_id: string | null
+  /** False for a step that was taken back, and for the take-back. */
+  stands: boolean
+  /** Of a take-back: the step before the one that it undid. */
+  urutan_pulih: number | null
 }
 
 /** Kinds of case whose reasons are in the catalogue (src/intake/usulan/alasan.ts). */
@@ -64,7 +69,8 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const child = isForPerson ? await findChild(act, perkara, acts, sebagai) : null
   const rujukan = jenis === 'usulan' && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
-  const steps = await findSteps(act, family)
+  const history = await findSteps(act, family)
+  const steps = history.filter(({ stands }) => stands)
   const own = steps.filter((step) => step.perkara_id === perkara.perkara_id)
   const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
   const shown = await findShown(act, perkara, own)
@@ -87,11 +93,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     created_at,
     ...dueOf(act, audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
     end: jenis === 'sanggahan' && sebagai === 'pembuat' && perkara.tenggat ? latestEndOf(created_at) : null,
-    steps: steps.filter(
-      (step) =>
-        !shown.untrue.includes(step.tindakan) &&
-        (step.perkara_id === perkara.perkara_id ? audience : child?.audience)?.hears(step),
-    ),
+    steps: findHeard(history, shown.untrue, (id) => (id === perkara.perkara_id ? audience : child?.audience)),
     luar: act.luar,
     notes: await findNotes(act, perkara),
     ...(isLost ? { reason: findAlasan('meninggal') } : await readReason(act, perkara, told)),
@@ -112,6 +114,22 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     bantuan,
     ...(await readDetails(act, perkara, sebagai, isBrief)),
   }
+}
+
+/** The steps that the holder reads. One that was taken back is left out; who could read it reads that a step was taken back. */
+function findHeard(
+  history: readonly Step[],
+  untrue: readonly string[],
+  audienceFor: (perkara_id: string) => Audience | undefined,
+): Step[] {
+  const hears = (step: Step) => !untrue.includes(step.tindakan) && audienceFor(step.perkara_id)?.hears(step)
+  return history.filter((step) => {
+    if (step.tindakan !== TAKE_BACK) return step.stands && hears(step)
+    const { perkara_id, urutan_pulih } = step
+    return history.some(
+      (one) => one.perkara_id === perkara_id && one.urutan - 1 === urutan_pulih && hears(one),
+    )
+  })
 }
 
 async function findContestEnd(act: Act, perkara: Perkara): Promise<string | null> {
@@ -285,7 +303,8 @@ function dueOf({ now }: Act, until: Date | null): Pick<OwnCase, 'due' | 'isLate'
 
 async function findSteps(act: Act, cases: readonly Perkara[]): Promise<Step[]> {
   const { rows } = await sql<Step>`
-    select perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc, pencatatan_id from peristiwa
+    select perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc, pencatatan_id, urutan_pulih, ${standsSql()} as stands
+    from peristiwa e
     where perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[]) and kode_kabkota = ${cases[0]?.kode_kabkota}
     order by waktu, perkara_id <> akar_id, urutan`.execute(act.tx)
   const records = await readPencatatan(act, cases[0]?.kode_kabkota ?? '', rows)

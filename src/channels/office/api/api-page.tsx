@@ -40,7 +40,7 @@ export function ApiPage(props: { context: PageContext; operations: readonly Oper
   )
 }
 
-function Entry({ method, path, summary, roles = [], body, query = {} }: Operation) {
+function Entry({ method, path, summary, corrections = [], roles = [], body, query = {} }: Operation) {
   const asked = { ...query, ...fieldsOf(body) }
   return (
     <details class="tindakan">
@@ -50,6 +50,9 @@ function Entry({ method, path, summary, roles = [], body, query = {} }: Operatio
       {roles.length > 0 && (
         <p class="govuk-body">{`${say('api.oleh')}: ${roles.map((role) => say(`peran.${role}`)).join(', ')}`}</p>
       )}
+      {corrections.map((line) => (
+        <p class="govuk-body">{line}</p>
+      ))}
       <ul class="govuk-list govuk-list--bullet">
         {Object.entries(asked).map(([name, schema]) => (
           <li>

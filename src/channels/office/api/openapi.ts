@@ -36,6 +36,7 @@ function describe({
   method,
   path,
   summary,
+  corrections = [],
   roles,
   tag,
   query = {},
@@ -50,7 +51,10 @@ function describe({
     operationId: [method.toLowerCase(), ...name.slice(2)].join('_'),
     summary,
     ...(roles && {
-      description: `${say('api.oleh')}: ${roles.map((role) => say(`peran.${role}`)).join(', ')}`,
+      description: [
+        `${say('api.oleh')}: ${roles.map((role) => say(`peran.${role}`)).join(', ')}`,
+        ...corrections,
+      ].join('\n\n'),
     }),
     tags: [tag],
     parameters: [

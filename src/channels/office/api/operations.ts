@@ -5,9 +5,10 @@ import { Problem, PROBLEMS } from '../../../platform/lib/problem.ts'
 import type { AnyAct, CaseAct, Sent } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
-import { outcomeFields, renameFields, strict } from '../../../core/perkara/read-input.ts'
+import { getRow } from '../../../core/perkara/perkara-store.ts'
+import { isUuidText, outcomeFields, renameFields, strict } from '../../../core/perkara/read-input.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
-import { recordedSteps } from '../../../core/perkara/steps.ts'
+import { recordedSteps, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { indikatorOperation } from './indikator-operation.ts'
 import { readCase } from '../case/case-store.ts'
@@ -22,6 +23,7 @@ import {
 } from '../frame/office.ts'
 import { keyOf } from '../queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../queue/find-cases.ts'
+import { formatActCorrections } from '../forms/correction-words.ts'
 import { keepsFile } from '../forms/take-form.ts'
 import { say } from '../frame/words.ts'
 
@@ -39,6 +41,8 @@ export interface Operation {
   path: string
   tag: string
   summary: string
+  /** How a mistake in it is corrected. */
+  corrections?: readonly string[]
   /** Roles that may call it; undefined means every officer. */
   roles?: readonly string[]
   query?: TProperties
@@ -55,7 +59,8 @@ export function operationsOf(deps: OfficeDeps): Operation[] {
   return [
     ...kinds.map(listOperation),
     readOperation(deps),
-    ...kinds.flatMap(({ acts }) => acts.map(oneOperation)),
+    ...kinds.flatMap(({ acts }) => acts.filter(({ derived }) => !derived).map(oneOperation)),
+    ...derivedOperations(kinds),
     ...kinds.flatMap(({ acts }) => acts.filter(({ bulk }) => bulk).map(manyOperation)),
     ...officeActsOf(deps.acts).map(officeOperation),
     fileOperation(deps),
@@ -151,6 +156,7 @@ function oneOperation(declared: CaseAct): Operation {
   const ids = { peristiwa_id: Uuid, urutan: Type.Optional(Type.Integer()) }
   return {
     ...{ method: 'POST', path: `${CASE}/${tindakan}`, tag: kind.jenis, summary: say(tindakan) },
+    corrections: formatActCorrections(declared),
     roles: [...new Set(rolesOf(declared))],
     body: anyOf([
       ...outcomesOf(declared).map((own) => strict({ ...ids, ...fields, ...own })),
@@ -166,6 +172,28 @@ function oneOperation(declared: CaseAct): Operation {
   }
 }
 
+/** A derived act has the same name, and so the same address, in every kind: the case says which is meant. */
+function derivedOperations(kinds: readonly KindOfCase[]): Operation[] {
+  const derived = kinds.flatMap(({ acts }) => acts.filter((one) => one.derived))
+  return [...Map.groupBy(derived, ({ tindakan }) => tindakan).values()].flatMap((same) => {
+    const [first] = same
+    if (!first) return []
+    const steps = same.flatMap(stepsOfAct)
+    const ke = Object.fromEntries(steps.map((step) => [step.ke, {}]))
+    const joined = { ...first, ke, ...(first.derived && { derived: { ...first.derived, steps } }) }
+    const run: Operation['run'] = async (act, call) => {
+      requirePart(act, joined)
+      const perkara_id = call.params['perkara_id'] ?? ''
+      if (!isUuidText(perkara_id)) throw new Problem('perkara.tidak_ada')
+      const { jenis } = await getRow(act, perkara_id)
+      const own = same.find(({ kind }) => kind.jenis === jenis)
+      if (!own || !hasPart(own, act.actor.peran)) throw new Problem('perkara.tidak_ada')
+      return oneOperation(own).run(act, call)
+    }
+    return [{ ...oneOperation(joined), tag: 'perkara', run }]
+  })
+}
+
 /** An act on many cases, with the results that can be chosen for many. Fields beside `perkara` apply to all cases. */
 function manyOperation(declared: CaseAct): Operation {
   const { tindakan, kind, fields, bulk = [] } = declared
@@ -173,6 +201,7 @@ function manyOperation(declared: CaseAct): Operation {
   return {
     ...{ method: 'POST', path: `/api/v1/${kind.jenis}/${tindakan}`, tag: kind.jenis },
     summary: say('api.sekaligus', { tindakan: say(tindakan) }),
+    corrections: formatActCorrections(declared, bulk),
     roles: [...new Set(rolesOf(declared))],
     body: strict({ peristiwa_id: Uuid, ...fields, perkara: Type.Array(one, { maxItems: MOST_CASES }) }),
     answer: Type.Array(verdictOf(declared)),
@@ -198,6 +227,7 @@ function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Ope
   const former = Object.entries(formerly ?? {}).map(([was, is]) => [is, was])
   return {
     ...{ method: 'POST', path: `/api/v1/${noun}/${tindakan}`, tag: noun, summary: say(tindakan) },
+    corrections: formatActCorrections(declared),
     roles: [...new Set(rolesOf(declared))],
     body: anyOf([
       strict(today),

@@ -5,6 +5,7 @@ import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { addPeriode, dateOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { isWithin } from '../frame/queue-store.ts'
 import type { Month, OpenCases } from './bulan.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 /** This month in a regency, with its open cases of all months. */
 export async function readMonth(act: Act, kode_kabkota: string): Promise<Month> {
@@ -27,7 +28,7 @@ function isAnswering(now: Date) {
           and d.hari + ${ANSWER_DAYS}::int < ${dateOf(now)}::date
           and d.urutan = (select max(e.urutan) from peristiwa e
             where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-              and e.tindakan in ('assessKelayakan', 'proposePenghapusan')))
+              and e.tindakan in ('assessKelayakan', 'proposePenghapusan') and ${standsSql()}))
     else false end`
 }
 
@@ -44,6 +45,7 @@ export async function countTaken(
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}
       and (p.tenggat is not null or p.periode >= ${addPeriode(periode, -MONTHS_BACK)}) and e.waktu >= ${startOfDate(`${periode}-01`)}
+      and ${standsSql()}
     group by e.jenis, e.tindakan`.execute(tx)
   return new Map(rows.map(({ jenis, tindakan, jumlah }) => [`${jenis} ${tindakan}`, jumlah]))
 }

@@ -2,11 +2,12 @@ import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { phrase } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
-import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { tellSend, tellStep } from './button-words.ts'
+import { formatActCorrections, formatOptionCorrection, formatUndone } from './correction-words.ts'
 import { Fields, type FormState } from './fields.tsx'
 import { findWords, say, sayFault } from '../frame/words.ts'
 
@@ -51,6 +52,8 @@ export function ActForm({ cases, once, isProposed = false, form, peristiwa_id }:
     >
       {!once && <h2 id="langkah">{say(isPossible ? 'putuskan' : 'tidak_ada_langkah')}</h2>}
       {hint && <p class="hint">{hint}</p>}
+      {once &&
+        formatActCorrections(once, (once as Partial<CaseAct>).bulk).map((line) => <p class="hint">{line}</p>)}
       {once && <NothingChosen id="langkah" fault={form.errors['langkah']} />}
       <input type="hidden" name="peristiwa_id" value={String(form.body['peristiwa_id'] ?? peristiwa_id)} />
       {once && <input type="hidden" name="tindakan" value={once.tindakan} />}
@@ -138,8 +141,17 @@ function CaseSteps({
       )}
       <Fields properties={joinFields(asked)} at={at} form={form} shownFor={shownFor} {...only} />
       {members}
+      {!isMany && <Corrections open={open} />}
       <Closed options={options} />
     </fieldset>
+  )
+}
+
+/** How the chosen step is corrected. Like a field, each line shows while one of its steps is chosen. */
+function Corrections({ open }: { open: readonly Option[] }) {
+  const lines = Map.groupBy(open.entries(), ([, option]) => formatOptionCorrection(option))
+  return [...lines].map(
+    ([line, own]) => line && <p class={`field hint ${own.map(([n]) => `f${n + 1}`).join(' ')}`}>{line}</p>,
   )
 }
 
@@ -165,6 +177,7 @@ function Choice(props: {
   const { option, n, name, checked, type, hasKey, button } = props
   const { langkah, isParaf, step } = option
   const hint = isParaf ? say('paraf', { peran: step.peran }) : findWords(`${langkah}.petunjuk`)
+  const undone = formatUndone(option)
   const record = option.isPreparing && say('pencatatan.siapkan', { pihak: step.kelas })
   return (
     <label class="pilih">
@@ -178,6 +191,7 @@ function Choice(props: {
       <strong>{say([langkah, step.tindakan])}</strong>
       {hasKey && ' '}
       {hasKey && <kbd>{n}</kbd>}
+      {undone && <span class="hint">{undone}</span>}
       {hint && <span class="hint">{hint}</span>}
       {record && <span class="hint">{record}</span>}
     </label>

@@ -122,6 +122,8 @@ export interface UsulView
   isOwn: boolean
   /** The page of the thing that the act is about, if it has its own. */
   page: string | undefined
+  /** How the act is corrected once it is confirmed. */
+  correction?: string | undefined
 }
 
 export function tellUsul({ tindakan, waktu }: Pick<Usul, 'tindakan' | 'waktu'>): string {
@@ -130,7 +132,7 @@ export function tellUsul({ tindakan, waktu }: Pick<Usul, 'tindakan' | 'waktu'>):
 
 /** An act sent by the first officer, for the second one to read and confirm. */
 export function UsulCard(props: UsulView) {
-  const { usul_id, noun, tindakan, isi, isMine, isOwn, page, sebab_penolakan } = props
+  const { usul_id, noun, tindakan, isi, isMine, isOwn, page, correction, sebab_penolakan } = props
   const said = Object.entries(isi).filter(([, value]) => !NOT_SAID.test(String(value)))
   const rows: Cell[][] = said.map(([name, value]) => [say(name), sayValue(name, String(value))])
   if ('berkas_dokumen' in isi)
@@ -151,6 +153,7 @@ export function UsulCard(props: UsulView) {
         </p>
       ) : (
         <>
+          {isMine && correction && <p class="hint">{correction}</p>}
           {isMine ? <button class="send">{say('ambil')}</button> : <p class="dim">{say('menunggu_kedua')}</p>}
           {(isMine || isOwn) && (
             <p>

@@ -9,6 +9,7 @@ import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say, sayValue } from '../frame/words.ts'
+import { formatActCorrections } from './correction-words.ts'
 
 /** The newest record that was prepared for a case and is not confirmed. */
 export interface PreparedView extends Prepared {
@@ -53,6 +54,7 @@ export function PreparedCard({ view, choices }: { view: PreparedView; choices: F
           <input type="hidden" name="peristiwa_id" value={usul_id} />
           <input type="hidden" name={`${input.perkara_id}.langkah`} value={`${tindakan}.${input.ke}`} />
           <p class="hint">{say('pencatatan.bandingkan')}</p>
+          <p class="hint">{formatActCorrections(view.declared, [input.ke])[0]}</p>
           <button class="send">{say('ambil')}</button>
         </>
       )}

@@ -6,6 +6,7 @@ import { mayTake, type OfficeDeps } from '../frame/office.ts'
 import { isClosedTo, tellWhom } from './waiting-records.ts'
 import type { UsulView } from './act-page.tsx'
 import { readChoices } from './choices.ts'
+import { formatActCorrections } from './correction-words.ts'
 
 /** Acts of these kinds that were proposed and wait for a second officer, and one's own that were refused. */
 export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<UsulView[]> {
@@ -19,7 +20,10 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
     const isi: object = { ...whom, ...(await tellInput(act, deps, declared, one.isi)) }
     const isOwn = one.petugas_id === act.actor.petugas_id
     const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
-    views.push({ ...one, isi, isMine, isOwn, page: href })
+    const [correction] = acts
+      .filter(({ tindakan }) => tindakan === one.tindakan)
+      .flatMap((own) => formatActCorrections(own))
+    views.push({ ...one, isi, isMine, isOwn, page: href, correction })
   }
   return views
 }

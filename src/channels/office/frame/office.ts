@@ -13,7 +13,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from '../../../core/perkara/look.ts'
 import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
 import type { Usul } from '../../../core/perkara/usul-store.ts'
-import { isOn, type Kind, PIHAK_OF, RECORDERS, type Step } from '../../../core/perkara/steps.ts'
+import { isOn, type Kind, PIHAK_OF, RECORDERS, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
@@ -87,8 +87,8 @@ export function rolesOf(act: AnyAct, luar?: Act['luar']): string[] {
     return takers.flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
   }
   if (!isCaseAct(act)) return []
-  return act.kind.steps
-    .filter((step) => isStepOf(act, step) && (!luar || isOn(step, luar)))
+  return stepsOfAct(act)
+    .filter((step) => !luar || isOn(step, luar))
     .flatMap((step) => [
       ...(step.peran === 'luar' && !act.through ? RECORDERS : [step.peran]),
       step.peran_kedua,
@@ -165,13 +165,9 @@ export function mayTake(
   return oleh.some((one) => one === peran) && (usul.peran ?? kedua) === kedua
 }
 
-function isStepOf({ tindakan }: CaseAct, step: Step): boolean {
-  return step.tindakan === tindakan
-}
-
 /** Roles that are not officers: citizens have their own pages, and the system needs none. */
 const OTHERS: readonly string[] = ['pembuat', 'subjek', 'sistem']
 
-function isHuman({ kind, tindakan, through }: CaseAct): boolean {
-  return !through && kind.steps.some((step) => step.tindakan === tindakan && !OTHERS.includes(step.peran))
+function isHuman(act: CaseAct): boolean {
+  return !act.through && stepsOfAct(act).some((step) => !OTHERS.includes(step.peran))
 }

@@ -6,6 +6,7 @@ import type { CaseAct } from '../../../core/perkara/act.ts'
 import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 /** Rows per page. */
 export const PAGE = 25
@@ -302,7 +303,8 @@ function isTurn({ actor, tx }: Act, steps: readonly Step[]): RawBuilder<unknown>
       ? [
           sql`not exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
             and ${inRegency(tx, 'e')}
-            and e.petugas_id = ${own} and e.tindakan = ${sql.lit(step.tindakan)} and e.syarat = 'sekali')`,
+            and e.petugas_id = ${own} and e.tindakan = ${sql.lit(step.tindakan)} and e.syarat in ('sekali', 'ulang')
+            and ${standsSql('e', tx)})`,
         ]
       : []),
     ...(step.peran_kedua === '' ? [] : [hasParaf(tx, step, initials, own)]),

@@ -6,6 +6,7 @@ import { isOn, type Step } from '../../../core/perkara/steps.ts'
 import { isPeranPetugas } from '../../../core/petugas/petugas.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 /** Open cases that are alike in all that decides who may go on. */
 interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
@@ -94,7 +95,7 @@ async function readAlike(
         case when ${hasSekali} then (
           select coalesce(jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id)), '[]')
           from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-            and e.syarat = 'sekali') else '[]' end as sekali
+            and e.syarat in ('sekali', 'ulang') and ${standsSql()}) else '[]' end as sekali
       from perkara p where p.kode_kabkota = ${kode_kabkota} and ${where}) c
     group by jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, sendiri`.execute(tx)
   return rows

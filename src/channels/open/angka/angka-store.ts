@@ -14,6 +14,7 @@ import {
   type Penduduk,
   type PerKabkota,
 } from './angka.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 /** Regencies with people in the register. */
 export async function findKabkota({ tx }: Act): Promise<string[]> {
@@ -55,8 +56,8 @@ interface Month {
 }
 
 const REFUSED = sql`('tidak_ditetapkan', 'tidak_ditetapkan_daerah', 'tidak_layak', 'tidak_disepakati')`
-/** Step `e` is not a recorded answer that was taken back: the ministry never decided that. */
-const STANDS = sql`not exists (select from peristiwa t
+/** Step `e` was not taken back, by itself or with a recorded answer: nobody decided that. */
+const STANDS = sql`${standsSql()} and not exists (select from peristiwa t
   where t.perkara_id = e.perkara_id and t.kode_kabkota = e.kode_kabkota and t.urutan = e.urutan + 1
     and t.tindakan = 'takeBackDecision')`
 const VISITS = sql`('recordVerifikasiLapangan', 'verifyUsulan')`
@@ -132,7 +133,7 @@ function selectKeberatan(month: Month) {
     select count(*)::int as keberatan, (count(*) filter (where e.ke = 'dikabulkan'))::int as dikabulkan
     from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
     where ${within(month, 'p')} and p.jenis = 'keberatan' and e.ke in ('dikabulkan', 'ditolak')
-      and ${inMonth(month, 'e.waktu')}`
+      and ${inMonth(month, 'e.waktu')} and ${STANDS}`
 }
 
 /**
@@ -209,6 +210,7 @@ function selectPeople(month: Month) {
       select p.individu_id from perkara p
       join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
       where ${within(month, 'p')} and p.jenis = 'usulan' and e.tindakan in ${VISITS} and ${inMonth(month, 'e.waktu')}
+        and ${STANDS}
     )
     select count(*)::int as individu_awal, count(s.individu_id)::int as diperbarui
     from individu i

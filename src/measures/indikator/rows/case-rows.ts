@@ -33,7 +33,7 @@ export const keberatanRows: Rows = (_act, month) => sql`
   select ${CASE}, e.ke = 'dikabulkan' as is_dikabulkan
   from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
   where ${within(month, 'p')} and p.jenis = 'keberatan' and e.ke in ('dikabulkan', 'ditolak')
-    and ${inMonth(month, sql`e.waktu`)}`
+    and ${inMonth(month, sql`e.waktu`)} and ${STANDS}`
 
 /** Complaints that something was taken from the aid. */
 export const deductionRows: Rows = (_act, month) => sql`

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 /** A finished month of one regency, as it is counted. */
 export interface Month {
@@ -77,7 +78,7 @@ export function mergedSql(month: Month): RawBuilder<unknown> {
       select m.* from menunjuk m where not exists (select from menunjuk n where n.individu_id = m.akar))`
 }
 
-/** Step `e` is not a recorded answer that was taken back: the ministry never decided that. */
-export const STANDS = sql`not exists (select from peristiwa t
+/** Step `e` was not taken back, by itself or with a recorded answer: nobody decided that. */
+export const STANDS = sql`${standsSql()} and not exists (select from peristiwa t
   where t.perkara_id = e.perkara_id and t.kode_kabkota = e.kode_kabkota and t.urutan = e.urutan + 1
     and t.tindakan = 'takeBackDecision')`

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { addPeriode, dateOf, nextPeriode } from '../../../core/periode/wib.ts'
 import { MACHINES } from '../../../records/individu/due-families.ts'
 import { endOf, mergedSql, type Month, type Rows, startOf, within } from './month.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 
 const FRESH_MONTHS = 24
 
@@ -46,5 +47,5 @@ function checksSql(month: Month) {
     select p.individu_id, e.waktu from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where ${within(month, 'p')} and p.jenis = 'usulan' and e.tindakan in ('recordVerifikasiLapangan', 'verifyUsulan')
-      and ${isRecent('e.waktu')}`
+      and ${isRecent('e.waktu')} and ${standsSql()}`
 }

@@ -54,6 +54,33 @@ export const perkara = {
     pesan: 'Usul ini sudah ditolak atau ditarik kembali.',
     langkah: 'Bila masih perlu, isi lagi formulirnya. Alasannya ada di halaman tempat Anda mengusulkan.',
   },
+  'perkara.tak_bisa_ditarik': {
+    status: 409,
+    pesan:
+      'Langkah itu tidak bisa Anda tarik kembali: sudah dilanjutkan, sudah ditarik, atau bukan langkah peran Anda.',
+    langkah: 'Lihat riwayat kasus. Langkah yang lebih baru harus ditarik lebih dulu oleh yang mengambilnya.',
+  },
+  'perkara.sudah_dilanjutkan': {
+    status: 409,
+    pesan:
+      'Langkah ini tidak bisa ditarik lagi: sesudahnya sudah ada keberatan atau kasus lain yang bergantung padanya.',
+    langkah: 'Buka halaman orangnya, dan betulkan lewat kasus yang lebih baru itu. Tidak ada yang diubah.',
+  },
+  'perkara.di_daftar': {
+    status: 409,
+    pesan: 'Kasus ini sudah masuk daftar yang dibekukan. Minta kepala dinas membubarkan daftarnya dulu.',
+    langkah: 'Sesudah daftar dibubarkan, langkah ini bisa ditarik kembali.',
+  },
+  'perkara.orang_berubah': {
+    status: 409,
+    pesan: 'Kasus ini tidak bisa dibuka lagi: orangnya tercatat meninggal, pindah, atau salah catat.',
+    langkah: 'Bila catatan itu keliru, betulkan dulu di halaman orangnya.',
+  },
+  'perkara.paraf_tidak_ada': {
+    status: 409,
+    pesan: 'Tidak ada paraf Anda yang menunggu: sudah ditarik, atau kasusnya sudah berlanjut.',
+    langkah: 'Lihat riwayat kasus untuk tahu keadaannya sekarang.',
+  },
   'perkara.tanpa_paraf': {
     status: 409,
     pesan: 'Langkah ini perlu dua petugas, dan petugas pertama belum memaraf.',
