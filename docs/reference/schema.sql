@@ -804,6 +804,7 @@ create table desil (
   desil smallint,
   kode_kabkota text not null,
   desil_sampai smallint,
+  impor_id uuid,
   primary key (keluarga_id, sumber, versi, kode_kabkota),
   check (((desil >= 1) and (desil <= 10))),
   constraint desil_rentang check (((desil_sampai is null) or ((desil is not null) and (desil_sampai > desil)
@@ -2214,6 +2215,8 @@ create table impor (
   penolakan_teks jsonb,
   macet_di integer,
   sidik_lama bytea,
+  berjejak boolean,
+  anomali_dibuka boolean,
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -2237,7 +2240,8 @@ create policy lingkup on impor using (dalam_lingkup(kode_kabkota, null) and ((pe
       or ((peran_sesi() = 'pusdatin') and (terdaftar_sejak is not null))));
 grant insert, select, update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan,
     jumlah_diperbarui, jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id,
-      selesai_at, rincian_enc, penolakan_teks, macet_di) on impor to setara_nasional, setara_pekerja, setara_petugas;
+      selesai_at, rincian_enc, penolakan_teks, macet_di, berjejak, anomali_dibuka) on impor to setara_nasional,
+      setara_pekerja, setara_petugas;
 
 create table impor_baris (
   impor_id uuid not null,
@@ -5324,6 +5328,67 @@ create policy tutup on temuan_bukaan for update using (dalam_lingkup(kode_kabkot
 grant insert, select, update (ditutup_oleh, ditutup_pada, hasil, dasar) on temuan_bukaan to setara_nasional,
     setara_petugas;
 
+create table impor_jejak (
+  impor_id uuid not null,
+  hal text not null,
+  individu_id uuid not null,
+  keluarga_id uuid,
+  hubungan_keluarga smallint,
+  kode_kabkota text not null,
+  primary key (impor_id, hal, individu_id, kode_kabkota),
+  check ((hal = any (array['terdaftar', 'penerima', 'anggota', 'kartu', 'tetap'])))
+);
+create policy baca on impor_jejak for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem'])));
+create policy buat on impor_jejak for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (((hal = any (array['anggota', 'kartu'])) and (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])))
+      or ((hal = 'terdaftar') and (current_user = 'setara_nasional')) or ((hal = any (array['penerima', 'tetap']))
+      and (current_user = 'setara_pekerja'))));
+grant insert, select on impor_jejak to setara_nasional, setara_pekerja, setara_petugas;
+
+create table impor_tarik (
+  tarik_id uuid not null,
+  impor_id uuid not null,
+  sidik_bi bytea not null,
+  sebab text not null,
+  menentukan boolean not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  selesai_at timestamptz,
+  kode_kabkota text not null,
+  primary key (tarik_id, kode_kabkota),
+  constraint impor_tarik_diakui check (diakui_sesi()),
+  foreign key (impor_id, kode_kabkota) references impor(impor_id, kode_kabkota)
+);
+create policy baca on impor_tarik for select using ((dalam_lingkup(kode_kabkota, null) or (kode_kabkota = '0000'))
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem'])));
+create policy buat on impor_tarik for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and baru_saja(waktu) and (selesai_at is null)
+      and (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])));
+create policy selesai on impor_tarik for update using dalam_lingkup(kode_kabkota, null);
+grant select on impor_tarik to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on impor_tarik to setara_nasional, setara_petugas;
+grant update (selesai_at) on impor_tarik to setara_pekerja;
+
+create table anomali_individu (
+  individu_id uuid not null,
+  kode text[] not null,
+  tenggat timestamptz,
+  created_at timestamptz default jam() not null,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (individu_id, kode_kabkota),
+  constraint anomali_individu_terbuka check (((tenggat is null) = (cardinality(kode) = 0))),
+  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+);
+create index anomali_individu_antrean on anomali_individu (kode_kabkota, tenggat, individu_id)
+    where (tenggat is not null);
+create index anomali_individu_desa on anomali_individu (kode_desa, tenggat, individu_id) where (tenggat is not null);
+create policy lingkup on anomali_individu using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'dukcapil', 'admin_kabkota', 'pusdatin', 'sistem'])));
+grant insert, select, update (kode, tenggat, kode_desa) on anomali_individu to setara_nasional, setara_pekerja,
+    setara_petugas;
+
 create table penyerahan_mutasi (
   penyerahan_id uuid not null,
   individu_id uuid not null,
@@ -6089,3 +6154,75 @@ begin
   return jumlah;
 end $$;
 -- may call it: setara_petugas
+
+create or replace function tarik_impor(berkas uuid, kabkota text, batal uuid, dibuat uuid[], lama uuid[],
+    keluarga_dibuat uuid[], keluarga_lama uuid[], senama boolean)
+      returns void language plpgsql security definer set search_path to 'pg_catalog',
+      'public' set plan_cache_mode to 'force_custom_plan' as $$
+declare
+  b record;
+  sejak timestamptz;
+  awal uuid;
+  akhir uuid;
+  setuju integer;
+  nik bytea[];
+begin
+  select i.sidik_bi, i.asal, i.tanggal::text as versi, i.terdaftar_sejak, i.created_at, i.selesai_at into b from public.impor i
+  where i.impor_id = berkas and i.tahap = 'selesai' and i.tujuan <> 'usulan' and i.kode_kabkota in (kabkota, '0000');
+  select case when bool_or(t.menentukan) then count(distinct t.petugas_id) else 0 end into setuju
+  from public.impor_tarik t where t.impor_id = berkas;
+  if b.selesai_at is null or setuju < (case when b.terdaftar_sejak is null then 1 else 2 end) then
+    raise insufficient_privilege using message = 'this import was not taken back';
+  end if;
+  select coalesce(min(s.waktu), b.created_at) into sejak from public.impor_setuju s where s.impor_id = berkas;
+  awal := rpad(left(encode(b.sidik_bi, 'hex'), 6), 32, '0')::uuid;
+  akhir := rpad(left(encode(b.sidik_bi, 'hex'), 6), 32, 'f')::uuid;
+  if exists (select from unnest(dibuat || keluarga_dibuat) as d (id) where d.id not between awal and akhir) then
+    raise insufficient_privilege using message = 'this import did not make them';
+  end if;
+
+  nik := array(select i.nik_bi from public.individu i
+    where i.individu_id = any (dibuat) and i.kode_kabkota = kabkota and i.nik_bi is not null);
+  update public.individu i set batal_id = batal, terdaftar_sejak = null, nama_norm = null, kunci_cari = null,
+    lahir_nama_bi = null, nama_ibu_kandung_bi = null, nik_bi = null, nomor_sementara = null, rentan_enc = null
+  where i.individu_id = any (dibuat) and i.kode_kabkota = kabkota;
+  delete from public.nik_indeks n where n.nik_bi = any (nik) and n.individu_id between awal and akhir;
+
+  update public.individu i set terdaftar_sejak = null from public.impor_jejak j
+  where j.impor_id = berkas and j.hal in ('terdaftar', 'penerima') and j.kode_kabkota = kabkota and j.individu_id = any (lama)
+    and i.individu_id = j.individu_id and i.kode_kabkota = j.kode_kabkota;
+  update public.anggota_keluarga a set keluarga_id = j.keluarga_id, hubungan_keluarga = j.hubungan_keluarga
+  from public.impor_jejak j
+  where j.impor_id = berkas and j.hal = 'anggota' and j.kode_kabkota = kabkota and j.individu_id = any (lama)
+    and j.keluarga_id is not null and a.individu_id = j.individu_id and a.kode_kabkota = j.kode_kabkota and a.sampai is null;
+  delete from public.anggota_keluarga a using public.impor_jejak j
+  where j.impor_id = berkas and j.hal = 'anggota' and j.kode_kabkota = kabkota and j.individu_id = any (lama)
+    and j.keluarga_id is null and a.individu_id = j.individu_id and a.kode_kabkota = j.kode_kabkota and a.sampai is null;
+  delete from public.anggota_keluarga a where a.individu_id = any (dibuat) and a.kode_kabkota = kabkota and a.sampai is null;
+  delete from public.anggota_keluarga a
+  where a.keluarga_id = any (keluarga_dibuat) and a.kode_kabkota = kabkota and a.sampai is null;
+  update public.keluarga k set no_kk_bi = null, no_kk_enc = null from public.impor_jejak j
+  where j.impor_id = berkas and j.hal = 'kartu' and j.kode_kabkota = kabkota and j.keluarga_id = any (keluarga_lama)
+    and k.keluarga_id = j.keluarga_id and k.kode_kabkota = j.kode_kabkota;
+  -- without its card, the next file does not find the emptied family
+  update public.keluarga k set no_kk_bi = null, no_kk_enc = null
+  where k.keluarga_id = any (keluarga_dibuat) and k.kode_kabkota = kabkota;
+
+  delete from public.kepesertaan f
+  where f.kode_kabkota = kabkota and f.sumber in ('impor', 'ralat') and f.pencatatan_id is null
+    and (f.individu_id = any (dibuat) or f.keluarga_id = any (keluarga_dibuat));
+  delete from public.kepesertaan f
+  where f.kode_kabkota = kabkota and f.sumber in ('impor', 'ralat') and f.pencatatan_id is null
+    and f.created_at between sejak and b.selesai_at and (f.individu_id = any (lama) or f.keluarga_id = any (keluarga_lama));
+  delete from public.hunian h where h.keluarga_id = any (keluarga_dibuat) and h.kode_kabkota = kabkota and h.sumber = 'impor';
+  -- a file that completes a dwelling keeps its source and date
+  delete from public.hunian h
+  where h.keluarga_id = any (keluarga_lama) and h.kode_kabkota = kabkota and h.created_at between sejak and b.selesai_at
+    and (h.sumber = 'impor' or exists (select from public.hunian e
+      where e.hunian_id = h.hunian_id and e.versi = h.versi - 1 and e.kode_kabkota = h.kode_kabkota
+        and e.sumber = h.sumber and e.tanggal_sumber = h.tanggal_sumber));
+  delete from public.desil d where d.keluarga_id = any (keluarga_dibuat) and d.kode_kabkota = kabkota;
+  delete from public.desil d where d.keluarga_id = any (keluarga_lama) and d.kode_kabkota = kabkota
+    and (d.impor_id = berkas or senama and d.impor_id is null and d.sumber = b.asal and d.versi in (b.versi, b.versi || '.1'));
+end $$;
+-- may call it: setara_pekerja

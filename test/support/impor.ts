@@ -4,6 +4,9 @@ import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
 import { continueImpor, IMPOR_JOB } from '../../src/intake/impor/impor-jobs.ts'
 import { listRecipients, RECIPIENTS_JOB } from '../../src/intake/impor/register/list-recipients.ts'
 import { imporRoutes } from '../../src/intake/impor/pages/impor-routes.tsx'
+import { IDLE_JOB } from '../../src/intake/impor/take-back/close-opened.ts'
+import { runTakeBack, TAKE_BACK_JOB } from '../../src/intake/impor/take-back/run-take-back.ts'
+import { runIdle } from '../../src/records/padan/pemadanan-jobs.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { drainQueue } from './queue.ts'
 import { actor, type OfficerName, type Regency } from './regency.ts'
@@ -40,6 +43,8 @@ export async function createImporClient(regency: Regency) {
       drainQueue(regency.testDb, {
         [IMPOR_JOB]: (isi) => continueImpor(deps, actor('sistem'), isi),
         [RECIPIENTS_JOB]: (isi) => listRecipients(deps, actor('sistem'), isi),
+        [TAKE_BACK_JOB]: (isi) => runTakeBack(deps, actor('sistem'), isi),
+        [IDLE_JOB]: (isi) => runIdle(deps, actor('sistem'), isi),
       }),
     close: () => app.close(),
   }

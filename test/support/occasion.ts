@@ -9,7 +9,10 @@ import { insertRows } from '../../src/platform/db/insert-rows.ts'
 import { assignFamilies } from '../../src/records/individu/assign-families.ts'
 import { createKelompok } from '../../src/records/kelompok/acts.ts'
 import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
-import { type ImporInput, runImpor } from '../../src/intake/impor/run-impor.ts'
+import { runAct } from '../../src/platform/audit/act.ts'
+import { approveImpor } from '../../src/intake/impor/register/approve-impor.ts'
+import { getImpor } from '../../src/intake/impor/store/impor-store.ts'
+import { type ImporInput, resumeImpor, runImpor } from '../../src/intake/impor/run-impor.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { appointPenandatangan, freeze } from './pengesahan.ts'
 import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-store.ts'
@@ -73,6 +76,16 @@ export async function imporOf(
   const input = { chunks, nama_berkas: `usulan-${periode}.csv`, tanggal: hari, ...purpose }
   const { impor_id } = await run(deps, actor(nama), input)
   return impor_id
+}
+
+/** `runImpor` for a register that its sender has stored. */
+export const storeRegister: typeof runImpor = async (deps, sender, input) => {
+  const { impor_id } = await runImpor(deps, sender, input)
+  const approved = await runAct(deps, sender, async (act) => {
+    await approveImpor.run(act, { peristiwa_id: uuidFrom(impor_id), impor_id }, null)
+    return getImpor(act, impor_id)
+  })
+  return resumeImpor(deps, sender, approved)
 }
 
 /** A meeting rejected a person without a telephone, and the letter about it is waiting. */

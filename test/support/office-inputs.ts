@@ -39,6 +39,7 @@ import {
   patientOf,
   type Prepare,
   shelterOf,
+  storeRegister,
   visitOf,
 } from './occasion.ts'
 
@@ -244,6 +245,16 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     impor_id: await imporOf(at, 'agus', { tujuan: 'register', asal: 'SIKS-NG' }),
   }),
   takeBackImpor: async (at) => ({ impor_id: await imporOf(at) }),
+  async takeBackRegister(at) {
+    const impor_id = await imporOf(
+      { ...at, periode: `${at.periode} keliru` },
+      'agus',
+      { tujuan: 'register', asal: 'SIKS-NG' },
+      storeRegister,
+    )
+    return { impor_id }
+  },
+  referDesa: async () => ({ kode_desa: DESA_LAIN }),
   handOverImpor: async (at) => ({
     impor_id: await imporOf(at, 'rina', {}, startImpor),
     penerus_id: at.regency.petugas.rina,

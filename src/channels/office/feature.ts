@@ -1,6 +1,7 @@
 import { runAct } from '../../platform/audit/act.ts'
 import { BUKAAN_JOB, deleteOldHours } from '../../platform/audit/opening-budget.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { countUnqueued } from './repair/board-store.ts'
 import { mendIndividu } from '../../records/individu/mend-individu.ts'
 import { checkBukaan } from './bukaan/check-bukaan.ts'
 import { extendBukaan } from './bukaan/extend-bukaan.ts'
@@ -167,7 +168,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'Perbaiki data',
       keterangan: 'Semua yang keliru di satu papan: anomali, beda dengan Dukcapil, dan orang tanpa NIK.',
       peran: mendIndividu.oleh,
-      count: null,
+      count: countUnqueued,
     },
     {
       rank: 130,

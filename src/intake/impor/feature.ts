@@ -4,13 +4,17 @@ import { handOverImpor } from './hand-over-impor.ts'
 import { continueImpor, IMPOR_JOB } from './impor-jobs.ts'
 import { approveImpor } from './register/approve-impor.ts'
 import { listRecipients, RECIPIENTS_JOB } from './register/list-recipients.ts'
+import { ANOMALI_JOB, runRegisterAnomali } from './register/register-anomali.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
 import type { ImporDeps } from './store/impor-run.ts'
 import { countReadImpor, findLeftImpor } from './store/impor-store.ts'
+import { runTakeBack, TAKE_BACK_JOB } from './take-back/run-take-back.ts'
+import { takeBackRegister } from './take-back/take-back-register.ts'
+import { countAwaitedTarik } from './take-back/tarik-store.ts'
 import { takeBackImpor } from './take-back-impor.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
-  acts: [{ rank: 220, list: [approveImpor, takeBackImpor, handOverImpor] }],
+  acts: [{ rank: 220, list: [approveImpor, takeBackImpor, takeBackRegister, handOverImpor] }],
   choices: { impor_id: chooseImpor },
   menu: [
     {
@@ -21,7 +25,8 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
       peran: ['operator_desa', 'verifikator', 'pusdatin', 'admin_kabkota'],
       count: async (act) =>
         (await findLeftImpor(act)).length +
-        (REGISTER_ROLES.includes(act.actor.peran) ? await countReadImpor(act) : 0),
+        (REGISTER_ROLES.includes(act.actor.peran) ? await countReadImpor(act) : 0) +
+        (await countAwaitedTarik(act)),
     },
     {
       rank: 310,
@@ -35,6 +40,8 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
   jobs: (deps, sistem) => ({
     [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(deps.impor, sistem, isi) },
     [RECIPIENTS_JOB]: { run: (isi) => listRecipients(deps, sistem, isi) },
+    [TAKE_BACK_JOB]: { atStart: true, run: (isi) => runTakeBack(deps, sistem, isi) },
+    [ANOMALI_JOB]: { atStart: true, cron: '37 18 * * *', run: () => runRegisterAnomali(deps, sistem) },
   }),
   officePages: async () => {
     const { imporRoutes } = await import('./pages/impor-routes.tsx')

@@ -27,6 +27,7 @@ import {
 } from './store/impor-store.ts'
 import type { CheckCounts, Tujuan } from './check/check-types.ts'
 import { enqueueRecipients } from './register/list-recipients.ts'
+import { openRegisterAnomali, recheckAll } from './register/register-anomali.ts'
 import { kabkotaOf, wilayahOf } from './import-regency.ts'
 import { type Refusal, refuse } from './read/refusal.ts'
 import { checkDesil } from './register/check-desil.ts'
@@ -156,9 +157,15 @@ async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?:
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
     await recordDone(act, begun)
-    if (begun.tujuan === 'register') await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
+    if (begun.tujuan !== 'register') return
+    await openRegisterAnomali(act, checked)
+    await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
   })
-  return reread()
+  const done = await reread()
+  // it may have completed the people of an earlier register; the nation's findings wait for the nightly job
+  if (done.tujuan === 'register' && done.jumlah_diperbarui > 0 && actor.kabkota !== '*')
+    await recheckAll((fn) => run.act(fn))
+  return done
 }
 
 /** The original file of an import. */

@@ -23,7 +23,8 @@ export const takeBackImpor = defineOfficeAct('impor', 'takeBackImpor', {
   hands: Type.Object({ ditarik: Type.Integer() }),
   async run(act, { peristiwa_id, impor_id }) {
     const impor = await findImpor(act, impor_id)
-    if (!impor || impor.mengganti_id !== null) throw new Problem('impor.tidak_ada')
+    if (!impor || impor.mengganti_id !== null || impor.tujuan !== 'usulan')
+      throw new Problem('impor.tidak_ada')
     const { tahap } = await lockImpor(act, impor)
     if (tahap === 'ditarik') return { ditarik: impor.jumlah_tersimpan }
     if (tahap !== 'selesai') throw new Problem('impor.belum_diperiksa')

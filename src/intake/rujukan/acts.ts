@@ -22,3 +22,6 @@ export const closeRujukan = defineAct(rujukan, 'closeRujukan', {
   ke: { ditutup_atas_permintaan: {} },
   aside: true,
 })
+
+/** The file that brought the person in, or listed them, was taken back. */
+export const cancelRujukan = defineAct(rujukan, 'cancelRujukan', { ke: { ditarik: {} } })

@@ -25,5 +25,6 @@ export const rujukan = defineKind('rujukan', {
     { dari: OPEN, tindakan: 'finishRujukan', oleh: { ...DUKCAPIL, ...VILLAGE, sistem: 'sistem', luar: 'dukcapil' }, ke: { selesai: '' } },
     { dari: OPEN, tindakan: 'closeRujukan', oleh: { subjek: 'pengisi', pembuat: 'pengisi' }, ke: { ditutup_atas_permintaan: '' } },
     { dari: OPEN, tindakan: 'closeRujukan', oleh: VILLAGE, ke: { ditutup_atas_permintaan: '' }, kedua: { verifikator: 'verifikator' } },
+    { dari: OPEN, tindakan: 'cancelRujukan', oleh: { sistem: 'sistem' }, ke: { ditarik: '' } },
   ],
 })

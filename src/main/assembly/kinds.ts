@@ -1,5 +1,5 @@
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
-import { closeRujukan, returnRujukan, sendRujukan } from '../../intake/rujukan/acts.ts'
+import { cancelRujukan, closeRujukan, returnRujukan, sendRujukan } from '../../intake/rujukan/acts.ts'
 import { lookRujukan } from '../../intake/rujukan/look-rujukan.ts'
 import { openRujukan } from '../../intake/rujukan/open-rujukan.ts'
 import { rujukan } from '../../intake/rujukan/steps.ts'
@@ -109,7 +109,7 @@ const USULAN = {
 }
 
 /** The acts on a referral of somebody without a NIK. */
-const RUJUKAN = { openRujukan, sendRujukan, returnRujukan, finishRujukan, closeRujukan }
+const RUJUKAN = { openRujukan, sendRujukan, returnRujukan, finishRujukan, closeRujukan, cancelRujukan }
 
 /** The acts on the question whether somebody still qualifies. */
 const KELAYAKAN = {

@@ -76,6 +76,14 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
+  anomali_individu: {
+    individu_id: 'uuid',
+    kode: 'text[]',
+    tenggat: 'timestamp with time zone',
+    created_at: 'timestamp with time zone',
+    kode_desa: 'text',
+    kode_kabkota: 'text',
+  },
   audit: {
     audit_id: 'uuid',
     n: 'bigint',
@@ -230,6 +238,7 @@ export const COLUMNS = {
     desil: 'smallint',
     kode_kabkota: 'text',
     desil_sampai: 'smallint',
+    impor_id: 'uuid',
   },
   diberitahu: {
     perkara_id: 'uuid',
@@ -416,12 +425,22 @@ export const COLUMNS = {
     penolakan_teks: 'jsonb',
     macet_di: 'integer',
     sidik_lama: 'bytea',
+    berjejak: 'boolean',
+    anomali_dibuka: 'boolean',
   },
   impor_baris: {
     impor_id: 'uuid',
     baris: 'integer',
     kode: 'text',
     perkara_id: 'uuid',
+    kode_kabkota: 'text',
+  },
+  impor_jejak: {
+    impor_id: 'uuid',
+    hal: 'text',
+    individu_id: 'uuid',
+    keluarga_id: 'uuid',
+    hubungan_keluarga: 'smallint',
     kode_kabkota: 'text',
   },
   impor_orang: {
@@ -442,6 +461,17 @@ export const COLUMNS = {
     impor_id: 'uuid',
     petugas_id: 'uuid',
     waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
+  impor_tarik: {
+    tarik_id: 'uuid',
+    impor_id: 'uuid',
+    sidik_bi: 'bytea',
+    sebab: 'text',
+    menentukan: 'boolean',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    selesai_at: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
   indikator: {

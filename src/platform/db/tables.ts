@@ -86,6 +86,15 @@ export interface Anomali {
   kode_kabkota: string
 }
 
+export interface AnomaliIndividu {
+  individu_id: string
+  kode: string[]
+  tenggat: Date | null
+  created_at: Generated<Date>
+  kode_desa: string
+  kode_kabkota: string
+}
+
 export interface Audit {
   audit_id: string
   n: GeneratedAlways<string>
@@ -254,6 +263,7 @@ export interface Desil {
   desil: number | null
   kode_kabkota: string
   desil_sampai: number | null
+  impor_id: string | null
 }
 
 export interface Diberitahu {
@@ -451,6 +461,8 @@ export interface Impor {
   penolakan_teks: Json | null
   macet_di: number | null
   sidik_lama: Buffer | null
+  berjejak: boolean | null
+  anomali_dibuka: boolean | null
 }
 
 export interface ImporBaris {
@@ -458,6 +470,15 @@ export interface ImporBaris {
   baris: number
   kode: Generated<string>
   perkara_id: string | null
+  kode_kabkota: string
+}
+
+export interface ImporJejak {
+  impor_id: string
+  hal: string
+  individu_id: string
+  keluarga_id: string | null
+  hubungan_keluarga: number | null
   kode_kabkota: string
 }
 
@@ -481,6 +502,18 @@ export interface ImporSetuju {
   impor_id: string
   petugas_id: string
   waktu: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface ImporTarik {
+  tarik_id: string
+  impor_id: string
+  sidik_bi: Buffer
+  sebab: string
+  menentukan: boolean
+  petugas_id: string
+  waktu: Generated<Date>
+  selesai_at: Date | null
   kode_kabkota: string
 }
 
@@ -2676,6 +2709,7 @@ export interface DB {
   angka_berjalan: AngkaBerjalan
   angka_daerah: AngkaDaerah
   anomali: Anomali
+  anomali_individu: AnomaliIndividu
   audit: Audit
   batas_wilayah: BatasWilayah
   benih: Benih
@@ -2703,9 +2737,11 @@ export interface DB {
   hunian: Hunian
   impor: Impor
   impor_baris: ImporBaris
+  impor_jejak: ImporJejak
   impor_orang: ImporOrang
   impor_ralat: ImporRalat
   impor_setuju: ImporSetuju
+  impor_tarik: ImporTarik
   indikator: Indikator
   individu: Individu
   individu_versi: IndividuVersi

@@ -3,6 +3,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
 import { findAnomali, recheckAnomali } from '../../intake/impor/check/recheck-anomali.ts'
+import { findPeopleAnomali, recheckPeople } from '../../intake/impor/check/recheck-people.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { correctIndividu, CORRECTION, type Correction } from '../padan/correct-individu.ts'
 import { enqueueCheck } from '../padan/enqueue-padan.ts'
@@ -30,11 +31,14 @@ export const mendIndividu = defineOfficeAct('anomali', 'mendIndividu', {
     const { individu_id, records, kode_kabkota } = await findPerson(act, asked)
     const anomali = await findAnomali(act, records)
     const repairs = await findRepairs(act, records)
-    if (anomali.length + repairs.length === 0) throw new Problem('individu.tanpa_perbaikan')
+    const ofRegister = await findPeopleAnomali(act, records)
+    if (anomali.length + ofRegister.length + repairs.length === 0)
+      throw new Problem('individu.tanpa_perbaikan')
     const known = await findFakta(act, individu_id)
     const changed = Object.entries(typed).filter(([name, value]) => known[name as keyof Correction] !== value)
     const kolom = await correctIndividu(act, individu_id, Object.fromEntries(changed))
     await recheckAnomali(act, anomali, await findFakta(act, individu_id), { kolom, benar })
+    await recheckPeople(act, records, benar)
     await enqueueCheck(act.tx, { individu_id, kode_kabkota })
   },
 })

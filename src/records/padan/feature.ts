@@ -1,9 +1,12 @@
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
+import { IDLE_JOB } from '../../intake/impor/take-back/close-opened.ts'
 import { acceptDifference } from './accept-difference.ts'
 import { takeDaftarPadan } from './daftar-padan.ts'
 import { lookBerkasPadan } from './look-berkas-padan.ts'
 import { lookPerbaikan } from './look-perbaikan.ts'
 import { closePerbaikan, openPerbaikan } from './open-perbaikan.ts'
+import { runIdle } from './pemadanan-jobs.ts'
+import { referDesa } from './refer-desa.ts'
 import { recordBerkasPadan } from './record-berkas-padan.ts'
 import { recordJawabanDukcapil, repairIndividu } from './repair-individu.ts'
 import { settleKematian, tellKematian } from './settle-kematian.ts'
@@ -23,9 +26,11 @@ export const feature: Feature = {
   kinds: [{ ...withActs(perbaikan, PERBAIKAN, lookPerbaikan), rank: 20 }],
   acts: [
     { rank: 60, list: [tellKematian] },
+    { rank: 85, list: [referDesa] },
     { rank: 90, list: [takeDaftarPadan, recordBerkasPadan] },
   ],
   nouns: { pemadanan: lookBerkasPadan },
+  jobs: (deps, sistem) => ({ [IDLE_JOB]: { run: (isi) => runIdle(deps, sistem, isi) } }),
   routes: async () => {
     const { dukcapilRoutes } = await import('./dukcapil-routes.ts')
     return ({ db, keystore }) => [dukcapilRoutes({ db, keystore })]

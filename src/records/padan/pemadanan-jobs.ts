@@ -3,12 +3,13 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { runAct } from '../../platform/audit/act.ts'
+import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { enqueueMatch, PEMADANAN_PUTARAN } from './enqueue-padan.ts'
 import { matchUsulan, type PadanDeps } from './match-usulan.ts'
+import { closeIdle } from './record-padan.ts'
 import { findPopulatedKabkota } from './round-store.ts'
 import { checkOrang, runPutaran } from './run-round.ts'
 
@@ -70,4 +71,11 @@ export async function runCheck(deps: PadanDeps, sistem: Actor, isi: unknown, nom
   const { kode_kabkota, individu_id } = Value.Parse(CheckInput, isi)
   const own = { ...sistem, kabkota: kode_kabkota }
   if (!(await checkOrang(deps, own, { individu_id, nomor }))) throw new Problem('gangguan')
+}
+
+/** Job pemadanan.tutup: closes a regency's tasks about people who are no longer asked about, without waiting for a round. */
+export async function runIdle(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const { kode_kabkota } = Value.Parse(JobInput, isi)
+  if (kode_kabkota !== undefined)
+    await runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => closeIdle(act, kode_kabkota))
 }

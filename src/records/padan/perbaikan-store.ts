@@ -57,7 +57,7 @@ export async function findUnattended(
           and e.tindakan in ('acceptMatch', 'acceptDifference', 'acceptWithoutNik') and e.waktu >= m.waktu
         where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and (e.perkara_id is not null and ${standsSql()}
           or (p.jenis = 'perbaikan' and p.tenggat is not null)
-          or (p.jenis = 'rujukan' and p.status <> 'selesai')
+          or (p.jenis = 'rujukan' and p.status not in ('selesai', 'ditarik'))
           or (p.jenis = 'usulan' and p.status in ('perlu_perbaikan', 'menunggu_nik'))))`.execute(act.tx)
   return new Set(rows.map((row) => row.individu_id))
 }
@@ -78,13 +78,13 @@ export async function findUnreferred(
   return new Map(rows.map((row) => [row.individu_id, row.perkara_id]))
 }
 
-/** Open tasks about people of a regency whose record was merged into another one, or who count as dead. */
+/** Open tasks about people of a regency whose record was merged into another one or is void, or who count as dead. */
 export async function findIdle(act: Act, kode_kabkota: string): Promise<string[]> {
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'perbaikan' and p.tenggat is not null
-      and (i.digabung_ke is not null or i.status_hidup = 'meninggal')`.execute(act.tx)
+      and (i.digabung_ke is not null or i.status_hidup in ('meninggal', 'batal'))`.execute(act.tx)
   return rows.map((row) => row.perkara_id)
 }
 

@@ -2,6 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { followKematian } from './follow-kematian.ts'
 import { openRujukan, referUsulan } from '../../intake/rujukan/open-rujukan.ts'
+import { findProtected } from '../../intake/impor/take-back/find-kept.ts'
 import { closePerbaikan, openPerbaikan } from './open-perbaikan.ts'
 import {
   closeAnomali,
@@ -119,8 +120,8 @@ async function closeTasks(
 }
 
 /**
- * Opens tasks for people with a difference who have none yet, and referrals for people without a NIK. Who has an open proposal
- * gets the proposal's own referral, which they can see, and which the proposal would open later.
+ * Opens tasks for people with a difference who have none yet, and the referral of an open proposal without a NIK, which the
+ * proposal would open later. Other people without one wait for `referDesa`, unless they are protected and so in no village's count.
  */
 async function openTasks(act: Act, kode_kabkota: string, standing: readonly PadanResult[]): Promise<void> {
   const differing = standing.filter((hasil) => !isAgreed(hasil))
@@ -148,11 +149,14 @@ async function openTasks(act: Act, kode_kabkota: string, standing: readonly Pada
     act,
     [...usulanOf].map(([individu_id, perkara_id]) => ({ individu_id, perkara_id, bukti: [] })),
   )
+  const others = withoutNik.map(({ individu_id }) => individu_id).filter((id) => !usulanOf.has(id))
   await openRujukan.take(
     act,
-    withoutNik
-      .filter(({ individu_id }) => !usulanOf.has(individu_id))
-      .map(({ individu_id }) => ({ ...newIds(), ke: 'dibuka' as const, individu_id })),
+    [...(await findProtected(act, kode_kabkota, others))].map((individu_id) => ({
+      ...newIds(),
+      ke: 'dibuka' as const,
+      individu_id,
+    })),
   )
 }
 

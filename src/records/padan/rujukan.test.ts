@@ -9,6 +9,7 @@ import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individ
 import { getRow, readPerkara } from '../../core/perkara/perkara-store.ts'
 import { closeRujukan, returnRujukan, sendRujukan } from '../../intake/rujukan/acts.ts'
 import { lookRujukan } from '../../intake/rujukan/look-rujukan.ts'
+import { referDesa } from './refer-desa.ts'
 import { openRujukan, referUsulan } from '../../intake/rujukan/open-rujukan.ts'
 import { rujukan } from '../../intake/rujukan/steps.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
@@ -153,10 +154,17 @@ function runRound({ individu_id, kode_desa }: { individu_id: string; kode_desa: 
   return act(regency, 'sistem', (a) => recordRound(a, [{ pemadanan_id: randomUUID(), ...person, ...said }]))
 }
 
-test('a round opens one referral for a person without NIK, and none after the person said no', async () => {
+test('a round opens no referral by itself; the village gets one for a person without NIK, and none after the person said no', async () => {
   const warga = await createCitizen(regency, 'Paijah')
   const { individu_id } = warga
-  const round = () => runRound(warga)
+  await runRound(warga)
+  assert.deepEqual(await referralsOf(individu_id), [])
+  const round = async () => {
+    await runRound(warga)
+    await act(regency, 'rina', (a) =>
+      referDesa.run(a, { peristiwa_id: randomUUID(), kode_desa: warga.kode_desa }, null),
+    )
+  }
   await round()
   await round()
   const [first, ...more] = await referralsOf(individu_id)

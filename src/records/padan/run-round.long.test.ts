@@ -133,11 +133,12 @@ test('history, register and summary give the same result for each person', async
 test('nobody was removed, refused or marked as dead; each person with a difference has exactly one task', async () => {
   assert.equal(await count('individu'), people)
   assert.equal(await count(`individu where status_hidup <> 'hidup'`), 0)
-  const without = await count(`${STAND} where s.status <> 'padan' and not exists (
+  const without = await count(`${STAND} where s.status not in ('padan', 'tanpa_dokumen') and not exists (
     select from perkara k where k.individu_id = s.individu_id and k.kode_kabkota = s.kode_kabkota
-      and (k.status = 'terbuka' and k.jalur = s.status or k.jenis = 'rujukan') and k.tenggat > '2026-11-10')`)
+      and k.status = 'terbuka' and k.jalur = s.status and k.tenggat > '2026-11-10')`)
   assert.equal(without, 0)
-  assert.equal(await count('perkara'), await count(`${STAND} where status <> 'padan'`))
+  // people without a NIK wait until the office takes up their village
+  assert.equal(await count('perkara'), await count(`${STAND} where status not in ('padan', 'tanpa_dokumen')`))
   assert.equal(
     await count('kematian_keterangan'),
     await count(`${STAND} where status = 'meninggal'`),

@@ -1,5 +1,6 @@
+import type { UnreferredDesa } from '../../../records/padan/refer-desa.ts'
 import { daysUntil } from '../frame/clock.ts'
-import { type Frame, OfficePage, tellCount } from '../frame/frame.tsx'
+import { tellCount } from '../frame/frame.tsx'
 import { keyOf } from '../queue/queue-address.ts'
 import { Due } from '../queue/queue-rows.tsx'
 import { findWords, say } from '../frame/words.ts'
@@ -11,6 +12,7 @@ import {
   type RepairCount,
   type RepairRow,
 } from './board-store.ts'
+import { UnreferredVillages } from './unreferred-desa.tsx'
 
 export const BOARD = '/petugas/perbaiki'
 
@@ -18,10 +20,10 @@ export const BOARD = '/petugas/perbaiki'
 type Chosen = Pick<BoardQuery, 'macam' | 'pemilik' | 'umur'>
 
 interface BoardPageProps {
-  frame: Frame
   query: Chosen
   counts: readonly RepairCount[]
   rows: readonly RepairRow[]
+  unreferred: readonly UnreferredDesa[]
   /** Somebody was finished just before. */
   isDone: boolean
   now: Date
@@ -30,11 +32,11 @@ interface BoardPageProps {
 
 /** Everything that is to be mended in the officer's region: by kind, by owner, and by age. */
 export function BoardPage(props: BoardPageProps) {
-  const { frame, counts, rows, isDone } = props
+  const { query, counts, rows, unreferred, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
   const sum = (name: 'jumlah' | 'terlambat') => counts.reduce((all, one) => all + one[name], 0)
   return (
-    <OfficePage frame={frame} title={say('perbaiki')}>
+    <>
       <div class="row">
         <h1>{say('perbaiki')}</h1>
         <span class="dim">
@@ -51,10 +53,16 @@ export function BoardPage(props: BoardPageProps) {
           <span class="tag good">{say('perbaiki.beres')}</span>
         </p>
       )}
+      <UnreferredVillages
+        villages={unreferred}
+        allHref={query.macam === 'tanpa_nik' ? null : hrefOf({ macam: 'tanpa_nik' })}
+        villageOf={villageOf}
+      />
       <Filters {...props} />
-      {rows.length === 0 ? <p>{say('perbaiki.kosong')}</p> : <Rows {...props} />}
+      {rows.length > 0 && <Rows {...props} />}
+      {rows.length + unreferred.length === 0 && <p>{say('perbaiki.kosong')}</p>}
       {rows.length === PAGE && <NextPage {...props} />}
-    </OfficePage>
+    </>
   )
 }
 

@@ -2,6 +2,10 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
+import { CATALOGUE } from '../../../intake/impor/check/catalogue.ts'
+import { recheckPeople } from '../../../intake/impor/check/recheck-people.ts'
+import type { Kode } from '../../../intake/impor/read/codes.ts'
+import { countUnreferred } from '../../../records/padan/refer-desa.ts'
 import { MOST_COUNTED } from '../frame/queue-store.ts'
 import type { StatusPadan } from '../../../records/padan/pemadanan.ts'
 
@@ -79,16 +83,25 @@ export async function countRepairs(act: Act): Promise<RepairCount[]> {
       where ${KINDS[macam]} and ${scopeOf(act)}
         and ${macam === 'anomali' ? sql`p.status = any (${RUNNING}::text[])` : sql`true`} limit ${MOST_COUNTED})`,
   )
+  parts.push(sql`(select macam, pemilik, tenggat from (${registerSql(act)}) p limit ${MOST_COUNTED})`)
   const { rows } = await sql<RepairCount>`
     select macam, pemilik, count(*)::int as jumlah, count(*) filter (where tenggat <= ${act.now})::int as terlambat
     from (${sql.join(parts, sql` union all `)}) r group by macam, pemilik`.execute(act.tx)
   return rows
 }
 
+/** For the home page: the work on the board that stands in no queue of cases. */
+export async function countUnqueued(act: Act): Promise<number> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select count(*)::int as jumlah from (${registerSql(act)} limit ${MOST_COUNTED}) p`.execute(act.tx)
+  return (rows[0]?.jumlah ?? 0) + (await countUnreferred(act, MOST_COUNTED))
+}
+
 /** A person with something to mend. */
 export interface RepairRow extends Known {
   macam: RepairKind
   pemilik: (typeof OWNERS)[number]
+  /** For a finding of a register, which has no case, the person's id. */
   perkara_id: string
   individu_id: string
   kode_desa: string
@@ -131,19 +144,61 @@ export async function listRepairs(act: Act, query: BoardQuery, limit = PAGE): Pr
     act,
     cases.map(({ perkara_id }) => perkara_id),
   )
-  const rows = cases.flatMap((row) => {
+  const ofCases = cases.flatMap((row) => {
     const known = knownOf.get(row.perkara_id)
     return known ? [{ ...row, ...known }] : []
   })
+  const ofRegister = await listOfRegister(act, query, limit)
+  const rows = [...ofCases, ...ofRegister].toSorted(byUrgency).slice(0, limit)
   const named = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
   await recordAuditBulk(
     act,
-    named.map(({ individu_id: subject_id, perkara_id, kode_kabkota }) => ({
-      ...{ jenis: 'individu.open', kode_kabkota, subject_id, perkara_id },
+    named.map((row) => ({
+      jenis: 'individu.open',
+      kode_kabkota: row.kode_kabkota,
+      subject_id: row.individu_id,
+      perkara_id: ofCases.includes(row) ? row.perkara_id : null,
       isi: { keperluan: PURPOSE },
     })),
   )
   return rows
+}
+
+function byUrgency(a: RepairRow, b: RepairRow): number {
+  return a.tenggat.getTime() - b.tenggat.getTime() || (a.perkara_id < b.perkara_id ? -1 : 1)
+}
+
+/** The findings of imported registers, in the columns of the board. Protected people are left to their case team. */
+function registerSql(act: Act): RawBuilder<unknown> {
+  return sql`select 'anomali'::text as macam, 'operator_desa'::text as pemilik, p.individu_id as perkara_id, p.individu_id,
+      i.kode_desa, p.kode_kabkota, p.created_at, p.tenggat, p.kode,
+      concat_ws(', ', i.nama_lengkap, left(i.tanggal_lahir::text, 4)) as nama_lengkap
+    from anomali_individu p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where ${scopeOf(act)} and i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'`
+}
+
+/** How often a page of findings is read again when some of them turn out to be mended. */
+const MOST_RECHECKS = 3
+
+async function listOfRegister(
+  act: Act,
+  query: BoardQuery,
+  limit: number,
+  rechecks = MOST_RECHECKS,
+): Promise<RepairRow[]> {
+  const { macam = 'anomali', pemilik = 'operator_desa', umur, sesudah } = query
+  if (macam !== 'anomali' || pemilik !== 'operator_desa') return []
+  const { rows } = await sql<Omit<RepairRow, 'jawaban' | 'kolom_beda' | 'kolom_anomali'> & { kode: Kode[] }>`
+    ${registerSql(act)} and ${umur ? sql`p.tenggat <= ${act.now}` : sql`true`}
+      and ${sesudah ? sql`(p.tenggat, p.individu_id) > (${sesudah.tenggat}, ${sesudah.perkara_id}::uuid)` : sql`true`}
+    order by p.tenggat, p.individu_id limit ${limit}`.execute(act.tx)
+  // they may have been mended on the person's page
+  const ids = rows.map((row) => row.individu_id)
+  if (rechecks > 0 && (await recheckPeople(act, ids))) return listOfRegister(act, query, limit, rechecks - 1)
+  return rows.map(({ kode, ...row }) => {
+    const kolom_anomali = [...new Set(kode.map((one) => CATALOGUE[one].kolom))]
+    return { ...row, jawaban: null, kolom_beda: [], kolom_anomali }
+  })
 }
 
 async function findKnown({ tx }: Act, cases: readonly string[]): Promise<Map<string, Known>> {

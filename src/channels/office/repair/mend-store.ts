@@ -1,6 +1,7 @@
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { findAnomali, tellAnomali } from '../../../intake/impor/check/recheck-anomali.ts'
+import { findPeopleAnomali } from '../../../intake/impor/check/recheck-people.ts'
 import { findRepairs, type Repair } from '../../../records/individu/mend-individu.ts'
 import { findPerson, openPerson } from '../../../records/individu/open-person.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
@@ -73,9 +74,9 @@ async function openMend(act: Act, asked: string) {
   const [found] = await findOrangById(act, individu_id)
   if (!found) throw new Problem('individu.tidak_ada')
   const repairs = await findRepairs(act, records)
-  const open = await findAnomali(act, records)
+  const open = await findCodes(act, records)
   if (repairs.length + open.length === 0) throw new Problem('individu.tanpa_perbaikan')
-  const findings = open.flatMap(({ kode }) => {
+  const findings = open.flatMap((kode) => {
     const told = tellAnomali(kode)
     return told ? [{ kode, ...told }] : []
   })
@@ -85,6 +86,12 @@ async function openMend(act: Act, asked: string) {
     isListed: terdaftar_sejak !== null,
     repairs: repairs.map((one) => ({ ...one, tugas: tellTask(one) })),
   }
+}
+
+/** The open findings of files of proposals and of registers. */
+async function findCodes(act: Act, records: readonly string[]): Promise<string[]> {
+  const open = [...(await findAnomali(act, records)), ...(await findPeopleAnomali(act, records))]
+  return [...new Set(open.flatMap(({ kode }) => kode))]
 }
 
 function tellTask({ jenis, jalur, status }: Repair): string {
@@ -97,5 +104,5 @@ function tellTask({ jenis, jalur, status }: Repair): string {
 /** Whether something about a person is still to be mended. */
 export async function hasRepairs(act: Act, individu_id: string): Promise<boolean> {
   const { records } = await findPerson(act, individu_id)
-  return (await findRepairs(act, records)).length > 0 || (await findAnomali(act, records)).length > 0
+  return (await findRepairs(act, records)).length > 0 || (await findCodes(act, records)).length > 0
 }

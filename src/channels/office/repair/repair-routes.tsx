@@ -15,6 +15,9 @@ import { readForm } from '../../../core/perkara/read-input.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { atOf } from '../forms/form-page.tsx'
+import { listUnreferred } from '../../../records/padan/refer-desa.ts'
+import { addPage } from '../frame/add-page.tsx'
+import { say } from '../frame/words.ts'
 import { readFrame } from '../frame/frame-store.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import type { FormBody } from '../forms/take-form.ts'
@@ -38,21 +41,8 @@ const MendSearch = Type.Object({ samakan: Type.Optional(Type.String()), masih: T
  * civil registry; after saving, both check again at once, and the next person opens.
  */
 export function addRepairPages(scope: FastifyInstance, deps: OfficeDeps): void {
+  addBoard(scope, deps)
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  typed.get(BOARD, { schema: { querystring: BoardSearch } }, async (request, reply) => {
-    const actor = requireMender(request)
-    const { sesudah, beres, ...query } = request.query
-    const html = await runAct(deps, actor, async (act) => {
-      const rows = await listRepairs(act, { ...query, ...(sesudah && { sesudah: readKey(sesudah) }) })
-      const counts = await countRepairs(act)
-      const frame = await readFrame(act, deps, atOf(request))
-      const isDone = beres !== undefined
-      const villageOf = (kode: string) => villageIn(deps, kode)
-      return renderPage(<BoardPage {...{ frame, query, counts, rows, isDone, now: act.now, villageOf }} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
-  })
-
   typed.get(
     `${BOARD}/:individu_id`,
     { schema: { ...person, querystring: MendSearch } },
@@ -91,6 +81,30 @@ export function addRepairPages(scope: FastifyInstance, deps: OfficeDeps): void {
       return renderPage(<MendPage {...{ ...mend, frame, village, isListed, isSaved, now: act.now }} />)
     })
   }
+}
+
+function addBoard(scope: FastifyInstance, deps: OfficeDeps): void {
+  addPage(scope, deps, {
+    path: BOARD,
+    peran: mendIndividu.oleh,
+    query: BoardSearch,
+    async show(act, { query: { sesudah, beres, ...query } }) {
+      const rows = await listRepairs(act, { ...query, ...(sesudah && { sesudah: readKey(sesudah) }) })
+      const hasVillages = (query.macam ?? 'tanpa_nik') === 'tanpa_nik' && !sesudah && !query.umur
+      const body = (
+        <BoardPage
+          query={query}
+          counts={await countRepairs(act)}
+          rows={rows}
+          unreferred={hasVillages ? await listUnreferred(act) : []}
+          isDone={beres !== undefined}
+          now={act.now}
+          villageOf={(kode) => villageIn(deps, kode)}
+        />
+      )
+      return { title: say('perbaiki'), body }
+    },
+  })
 }
 
 /** Stores a correction, and has the civil registry asked at once. Returns why it was refused, or null. */

@@ -133,7 +133,7 @@ async function markKeluarga(keys: FileKeys, stored: Stored, at: number): Promise
   }
 }
 
-function isTooOld(child: number, head: number): boolean {
+export function isTooOld(child: number, head: number): boolean {
   return child > 0 && head > 0 && yearsBetween(head, child) < 12
 }
 

@@ -73,7 +73,7 @@ export function tellAnomali(kode: string): { expected: string; tindakan: string 
 }
 
 /** The facts as the rules of the import read them from a file. */
-function barisOf(fakta: IndividuFakta): Baris {
+export function barisOf(fakta: IndividuFakta): Baris {
   const { nik, tanggal_lahir, presisi_tanggal, jenis_kelamin } = fakta
   const day = presisi_tanggal === 'tahun' ? tanggal_lahir?.slice(0, 4) : tanggal_lahir
   return {
@@ -95,6 +95,6 @@ function barisOf(fakta: IndividuFakta): Baris {
 }
 
 /** `2026-11-10T...` as 20261110, `1961` as 1961, '' as 0. */
-function numberOf(date: string): number {
+export function numberOf(date: string): number {
   return Number(date.slice(0, 10).replaceAll('-', ''))
 }

@@ -10,6 +10,8 @@ import {
   moveAnggotaBulk,
 } from '../../../core/penduduk/keluarga-store.ts'
 import { hubunganOf } from '../read/facts.ts'
+import { recordJejak } from '../register/jejak-store.ts'
+import type { Impor } from '../store/impor-store.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { firstIdOf, takeBack } from './mend-aid.ts'
 import type { About } from './mend-people.ts'
@@ -50,7 +52,15 @@ export async function joinFamilies(
   const familyOf = await placeCards(
     act,
     split.map(({ simpan, place }) => ({ ...place, no_kk: simpan.read.no_kk })),
+    impor,
   )
+  if (impor.tujuan === 'register')
+    await recordJejak(
+      act,
+      impor.impor_id,
+      'anggota',
+      rows.map(({ place }) => place),
+    )
   const moves = rows.map(({ simpan, place, isSplit, isTold, hubungan }) => {
     const { individu_id, dari, kode_kabkota } = place
     const card = isSplit ? familyOf.get(`${simpan.read.no_kk}/${kode_kabkota}`) : undefined
@@ -94,17 +104,22 @@ async function findPlaces({ tx }: Act, list: readonly About[]): Promise<Readonly
 }
 
 /** The family of each card and regency: the one that has the card, else the first of these, which gets it. */
-async function placeCards(act: Act, wanted: readonly KeluargaOfCard[]): Promise<ReadonlyMap<string, string>> {
+async function placeCards(
+  act: Act,
+  wanted: readonly (KeluargaOfCard & Place)[],
+  impor: Impor,
+): Promise<ReadonlyMap<string, string>> {
   const keyOf = ({ no_kk, kode_kabkota }: KeluargaOfCard) => `${no_kk}/${kode_kabkota}`
   const found = await findKeluargaOfCards(act, [...new Set(wanted.map((one) => one.no_kk))])
   const familyOf = new Map(found.map((one) => [keyOf(one), one.keluarga_id]))
-  const given: KeluargaOfCard[] = []
+  const given: (KeluargaOfCard & Place)[] = []
   for (const one of wanted) {
     if (familyOf.has(keyOf(one))) continue
     familyOf.set(keyOf(one), one.keluarga_id)
     given.push(one)
   }
   await giveCards(act, given)
+  if (impor.tujuan === 'register') await recordJejak(act, impor.impor_id, 'kartu', given)
   return familyOf
 }
 

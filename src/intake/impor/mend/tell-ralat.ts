@@ -54,7 +54,7 @@ export async function tellRalat(act: Act, impor: Impor): Promise<RalatGroup[]> {
     const own = found.filter((one) => one.hal === hal)
     const people = own.map(({ baris, kolom, individu_id, perkara_id }) => {
       const columns = kolom === '' ? '' : ` (${kolom.replaceAll(' ', ', ').replaceAll('_', ' ')})`
-      const name = names.get(individu_id)
+      const name = names.get(individu_id)?.nama_lengkap
       const href = perkara_id === null ? `/petugas/individu/${individu_id}` : `/petugas/kasus/${perkara_id}`
       return { text: `Baris ${baris}${name === undefined ? '' : `: ${name}`}${columns}`, href }
     })
@@ -62,10 +62,17 @@ export async function tellRalat(act: Act, impor: Impor): Promise<RalatGroup[]> {
   })
 }
 
+interface Named {
+  individu_id: string
+  nama_lengkap: string
+  kode_desa: string
+  kode_kabkota: string
+}
+
 /** Protected people have no name here. */
-async function openNames(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
-  const { rows } = await sql<{ individu_id: string; nama_lengkap: string; kode_kabkota: string }>`
-    select individu_id, nama_lengkap, kode_kabkota from individu
+export async function openNames(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Named>> {
+  const { rows } = await sql<Named>`
+    select individu_id, nama_lengkap, kode_desa, kode_kabkota from individu
     where individu_id = any (${ids}::uuid[]) and nama_lengkap is not null`.execute(act.tx)
   await recordAuditBulk(
     act,
@@ -76,7 +83,7 @@ async function openNames(act: Act, ids: readonly string[]): Promise<ReadonlyMap<
       isi: { keperluan: 'berkas' },
     })),
   )
-  return new Map(rows.map((row) => [row.individu_id, row.nama_lengkap]))
+  return new Map(rows.map((row) => [row.individu_id, row]))
 }
 
 /** The same for the command line. */

@@ -16,6 +16,8 @@ import { mayImport } from '../run-impor.ts'
 import type { RalatGroup } from '../mend/tell-ralat.ts'
 import { RalatSection } from './ralat-section.tsx'
 import { SendFile, TABLE_FILES } from './send-file.tsx'
+import type { Tarik } from '../take-back/tarik-store.ts'
+import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
 import { countsOf } from './tell-counts.ts'
 
 export const IMPOR = '/petugas/impor'
@@ -39,8 +41,10 @@ const STATE_WORDS: Readonly<Record<Stage, string>> = {
 /** The state of a file whose officer has left before it was stored whole. */
 const LEFT = 'Terhenti: menunggu petugas lain'
 
-function tellState(impor: Impor, isLeft: boolean): string {
+function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string {
   if (isLeft) return LEFT
+  if (tarik && impor.tahap === 'selesai')
+    return tarik.menentukan ? 'Sedang ditarik kembali' : 'Diminta ditarik: menunggu petugas kedua'
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }
 
@@ -49,12 +53,13 @@ interface DaftarProps {
   baris: readonly Impor[]
   /** Files that are not stored whole, and whose officer has left. */
   left: readonly string[]
+  tarikList: readonly Tarik[]
   maySend: boolean
   mayRegister: boolean
 }
 
 /** The upload form, and the uploaded files. */
-export function DaftarImporPage({ context, baris, left, maySend, mayRegister }: DaftarProps) {
+export function DaftarImporPage({ context, baris, left, tarikList, maySend, mayRegister }: DaftarProps) {
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
@@ -80,7 +85,13 @@ export function DaftarImporPage({ context, baris, left, maySend, mayRegister }: 
               ),
             },
             { text: formatTanggal('id', dateOf(impor.created_at)) },
-            { text: tellState(impor, left.includes(impor.impor_id)) },
+            {
+              text: tellState(
+                impor,
+                left.includes(impor.impor_id),
+                tarikList.find((one) => one.impor_id === impor.impor_id),
+              ),
+            },
           ])}
         />
       )}
@@ -136,6 +147,8 @@ interface ImporProps {
   /** Who sent it has left, so the administrator chooses who continues. */
   isLeft: boolean
   mayTakeBack: boolean
+  /** Null for proposals, and for a file that is not stored. */
+  takeBack: TakeBack | null
   /** What it mended in records that were stored before. */
   ralat: readonly RalatGroup[]
   mayOpenPeople: boolean
@@ -149,14 +162,19 @@ interface ImporProps {
 
 /** The progress of an import, the result for its rows, and the file to download. */
 export function ImporPage(props: ImporProps) {
-  const { context, impor, penolakan, isLeft, mayTakeBack, isAgain, isForOther } = props
+  const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, isAgain, isForOther } = props
   const { nama_berkas, tahap, impor_id } = impor
   const at = `${IMPOR}/${impor_id}`
   return (
     <Page context={context} judul={nama_berkas} kembali={IMPOR}>
       <h1 class="govuk-heading-l">{nama_berkas}</h1>
-      <SummaryList rows={[{ key: 'Keadaan', value: tellState(impor, isLeft) }, ...countsOf(impor)]} />
-      <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
+      <SummaryList
+        rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, takeBack?.tarik) }, ...countsOf(impor)]}
+      />
+      {!takeBack?.tarik?.menentukan && (
+        <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
+      )}
+      {takeBack && <TakeBackSection {...takeBack} at={IMPOR} impor={impor} />}
       {penolakan && <RefusalText penolakan={penolakan} />}
       {tahap === 'disusun' && (
         <p class="govuk-body">
@@ -187,25 +205,29 @@ export function ImporPage(props: ImporProps) {
         </p>
       )}
       <Outcome {...props} at={at} />
-      {mayTakeBack && (
-        <p class="govuk-body">
-          Berikutnya:{' '}
-          <a class="govuk-link" href="/petugas/usulan/listUsulan">
-            masukkan usulannya ke daftar awal desa
-          </a>
-          , yang dibahas musyawarah.
-        </p>
-      )}
-      {mayTakeBack && (
-        <p class="govuk-body">
-          Salah berkas? Selama usulannya belum masuk daftar awal desa, Anda bisa{' '}
-          <a class="govuk-link" href={`${IMPOR}/takeBackImpor?impor_id=${impor_id}`}>
-            menariknya kembali
-          </a>
-          .
-        </p>
-      )}
+      {mayTakeBack && <AfterUsulan impor_id={impor_id} />}
     </Page>
+  )
+}
+
+function AfterUsulan({ impor_id }: Pick<Impor, 'impor_id'>) {
+  return (
+    <>
+      <p class="govuk-body">
+        Berikutnya:{' '}
+        <a class="govuk-link" href="/petugas/usulan/listUsulan">
+          masukkan usulannya ke daftar awal desa
+        </a>
+        , yang dibahas musyawarah.
+      </p>
+      <p class="govuk-body">
+        Salah berkas? Selama usulannya belum masuk daftar awal desa, Anda bisa{' '}
+        <a class="govuk-link" href={`${IMPOR}/takeBackImpor?impor_id=${impor_id}`}>
+          menariknya kembali
+        </a>
+        .
+      </p>
+    </>
   )
 }
 
@@ -235,7 +257,8 @@ function Said({
       {impor.tahap === 'selesai' && impor.tujuan === 'register' && (
         <p class="govuk-body">
           Orang-orangnya sudah ada di register. Petugas desa, petugas lapangan, dan dinas sosial menemukan dan
-          membukanya di <strong>Cari orang</strong>.
+          membukanya di <strong>Cari orang</strong>. Isian yang keliru dan orang tanpa NIK menunggu mereka di{' '}
+          <strong>Perbaiki data</strong>.
           {isWithoutMinistry &&
             ' Yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN sekarang terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
           {impor.terdaftar_sejak === null &&

@@ -34,6 +34,10 @@ import { resultCsv } from '../result.ts'
 import { openResult, requireHandedOver } from '../result-store.ts'
 import { RowPage } from './row-page.tsx'
 import { type ImporInput, mayImport, openKept, refusalOf, startImpor } from '../run-impor.ts'
+import { kabkotaOf } from '../import-regency.ts'
+import { listKept } from '../take-back/list-kept.ts'
+import { findTarik, listTarik } from '../take-back/tarik-store.ts'
+import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
 import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { templateXlsx } from '../read/template.ts'
@@ -50,7 +54,7 @@ const LISTED = 20
 const Params = Type.Object({ impor_id: Uuid })
 /** A new file can't be in these stages yet: the officer has sent it before. */
 const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
-const Sent = Type.Object({ lagi: Type.Optional(Type.Literal('ya')) })
+const Sent = Type.Object({ lagi: Type.Optional(Type.Literal('ya')), sesudah: Type.Optional(Uuid) })
 /** The signature for a file that somebody else sent. */
 const Signed = Type.Object({ tanda: Type.Optional(Uuid) })
 const RowParams = Type.Object({ impor_id: Uuid, baris: Type.Integer({ minimum: 1 }) })
@@ -78,6 +82,7 @@ export function imporRoutes(deps: ImporDeps): (app: FastifyInstance) => void {
       acceptFiles(scope)
       addUpload(scope, deps)
       addPages(scope, deps)
+      addImporPage(scope, deps)
       addRowPage(scope, deps)
       addSusunanPage(scope, IMPOR, (request, impor_id) => openRun(deps, request, impor_id))
       addDownloads(scope, deps, '/impor')
@@ -165,12 +170,14 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
   routes.get(IMPOR, async (request, reply) => {
     const actor = requireActor(request)
     if (!mayRead(actor)) throw new Problem('sesi.peran_salah')
-    const [baris, left] = await runAct(deps, actor, async (act) => [
+    const [baris, left, tarikList] = await runAct(deps, actor, async (act) => [
       await listImpor(act, LISTED),
       await findLeftImpor(act),
+      await listTarik(act, kabkotaOf(actor)),
     ])
     const props = {
       ...{ context: pageContext(request), baris, left },
+      tarikList,
       maySend: mayImport(actor),
       mayRegister: mayImport(actor, 'register'),
     }
@@ -189,7 +196,12 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     const props = { context: pageContext(request), at: IMPOR, hari, mayList, villages }
     return sendAnswer(reply, htmlAnswer(renderPage(<RegisterPage {...props} />)))
   })
-  routes.get(`${IMPOR}/:impor_id`, { schema: { ...schema, querystring: Sent } }, async (request, reply) => {
+}
+
+function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const schema = { params: Params, querystring: Sent }
+  routes.get(`${IMPOR}/:impor_id`, { schema }, async (request, reply) => {
     const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
     const groups = ['ditinjau', 'selesai'].includes(impor.tahap) ? await groupFindings(run, impor) : null
     const may = {
@@ -209,6 +221,7 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
       groups,
       ...may,
       ...(await readShown(run, impor)),
+      takeBack: await readTakeBack(run, impor, request.query.sesudah),
     }
     return sendAnswer(reply, htmlAnswer(renderPage(<ImporPage {...props} />)))
   })
@@ -225,6 +238,16 @@ async function readShown(run: ImporRun, impor: Impor) {
       })
     : []
   return { ...(await openAccount(run, impor)), families }
+}
+
+async function readTakeBack(run: ImporRun, impor: Impor, after?: string): Promise<TakeBack | null> {
+  if (impor.tujuan === 'usulan' || !['selesai', 'ditarik'].includes(impor.tahap)) return null
+  return run.act(async (act) => {
+    const tarik = await findTarik(act, impor)
+    const kept = impor.tahap === 'ditarik' ? await listKept(act, impor, after) : null
+    const villageOf = (kode_desa: string) => run.wilayah.path(kode_desa).at(-1) ?? kode_desa
+    return { tarik, isOwn: tarik?.petugas_id === act.actor.petugas_id, kept, villageOf }
+  })
 }
 
 async function placeOf(run: ImporRun, impor: Impor, baris: number): Promise<string> {

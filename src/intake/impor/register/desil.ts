@@ -20,8 +20,12 @@ export function readDesil(
  * Stores one tenth for each family, and returns how many are new. A version is never changed: where it has no rank, because
  * the cell was not understood then, the rank goes into a version right after it.
  */
-export async function recordRanks(act: Act, found: readonly NewDesil[]): Promise<number> {
-  const ranks = onePerFamily(found)
+export async function recordRanks(
+  act: Act,
+  found: readonly NewDesil[],
+  { impor_id }: Pick<Impor, 'impor_id'>,
+): Promise<number> {
+  const ranks = onePerFamily(found).map((one) => ({ ...one, impor_id }))
   const [first] = ranks
   if (!first) return 0
   const { rows } = await sql<{ keluarga_id: string }>`

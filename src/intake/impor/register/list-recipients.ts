@@ -1,11 +1,14 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { getImpor } from '../store/impor-store.ts'
+import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
+import { recordJejak } from './jejak-store.ts'
 
 export const RECIPIENTS_JOB = 'impor.penerima'
 
@@ -27,7 +30,11 @@ export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota
 export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return
   const { impor_id, kode_kabkota } = isi
-  const people = await runAct(deps, sistem, (act) => findUnlisted(act, kode_kabkota))
+  const people = await runAct(deps, sistem, async (act) => {
+    const unlisted = await findUnlisted(act, kode_kabkota)
+    await noteListed(act, isi, unlisted)
+    return unlisted
+  })
   for (let at = 0; at < people.length; at += BATCH) {
     // alone, because a cluster lets no transaction write a region's rows under two roles
     const { rows } = await runAct(deps, sistem, ({ tx }) =>
@@ -41,6 +48,22 @@ export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown)
       recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted }),
     )
   }
+}
+
+/** The file's own people need no note: they leave with it. */
+async function noteListed(
+  act: Act,
+  { impor_id, kode_kabkota }: Static<typeof JobInput>,
+  people: readonly string[],
+): Promise<void> {
+  const berkas = berkasOfFile((await getImpor(act, impor_id)).sidik_bi)
+  const known = people.filter((id) => berkasOf(id) !== berkas)
+  await recordJejak(
+    act,
+    impor_id,
+    'penerima',
+    known.map((individu_id) => ({ individu_id, kode_kabkota })),
+  )
 }
 
 async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]> {

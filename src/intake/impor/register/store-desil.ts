@@ -31,7 +31,7 @@ export async function storeDesil(
     return desil && family ? [{ ...desil, ...family }] : []
   })
   for (const kode of new Set(found.map((one) => one.kode_kabkota))) requireDuty(act, kode)
-  const tersimpan = await recordRanks(act, found)
+  const tersimpan = await recordRanks(act, found, impor)
   const isi = { impor_id: impor.impor_id, sampai: list.at(-1)?.baris ?? 0, tersimpan }
   await recordAudit(act, {
     jenis: 'impor.store_desil',

@@ -10,13 +10,14 @@ import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
 import { joinFamilies } from '../mend/join-families.ts'
 import { mendPeople } from '../mend/mend-people.ts'
 import type { RowToStore } from '../read/facts.ts'
-import type { Stored } from '../store/impor-store.ts'
+import type { Impor, Stored } from '../store/impor-store.ts'
 import type { Fresh } from '../store/match-rows.ts'
 import { berkasOf, idRange, idsOf } from '../store/row-ids.ts'
 import { type BatchContext, kabkotaOf, newMembers, personOf, placeFamilies } from '../store/store-batch.ts'
 import { type Placed, recordAid } from './aid.ts'
 import { readDesil, recordRanks } from './desil.ts'
 import { recordDwellings } from './dwelling.ts'
+import { recordJejak } from './jejak-store.ts'
 import { matchPeople, type PeopleMatched, splitRepeated } from './match-people.ts'
 
 /**
@@ -41,7 +42,7 @@ export async function storePeople(
   const placed = rounds.flat()
   await recordAid(act, placed, context)
   await recordDwellings(act, placed, context)
-  await recordRanks(act, desilOf(placed, context))
+  await recordRanks(act, desilOf(placed, context), context.impor)
   const tersimpan = placed.filter(({ isNew }) => isNew).length
   return { tersimpan, diperbarui: list.length - tersimpan }
 }
@@ -64,11 +65,18 @@ async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchCon
   const keluargaOf = await placeFamilies(act, { fresh: homeless, again: [] }, context)
   await createPeople(act, made, matched.holders, context)
   await addAnggotaBulk(act, await newMembers(act, homeless, { impor, keluargaOf }))
+  const placed = homeless.filter(({ isNew }) => !isNew)
+  await recordJejak(
+    act,
+    impor.impor_id,
+    'anggota',
+    placed.map(({ individu_id, simpan }) => ({ individu_id, kode_kabkota: kabkotaOf(simpan) })),
+  )
   await mendPeople(act, old, matched.holders, context)
   await listPeople(
     act,
     old.map(({ individu_id }) => individu_id),
-    impor.terdaftar_sejak,
+    impor,
   )
   await nameInFile(act, old, impor)
   const stored = { tersimpan: made.length, diperbarui: old.length }
@@ -140,8 +148,9 @@ async function createPeople(
 async function withoutStored(
   act: Act,
   list: readonly RowToStore[],
-  { impor: { sidik_bi, terdaftar_sejak } }: BatchContext,
+  { impor }: BatchContext,
 ): Promise<readonly RowToStore[]> {
+  const { sidik_bi } = impor
   const [first, last] = [list[0], list.at(-1)]
   if (!first || !last) return []
   const [from, to] = idRange(sidik_bi, first.baris, last.baris)
@@ -151,19 +160,24 @@ async function withoutStored(
   await listPeople(
     act,
     rows.map((row) => row.orang),
-    terdaftar_sejak,
+    impor,
   )
   const stored = new Set(rows.map((row) => row.individu_id))
   return list.filter(({ baris }) => !stored.has(idsOf(sidik_bi, baris).individu_id))
 }
 
 /** They are in the DTKS since this month. Who was listed before stays so since then, and nobody who has died or moved is listed. */
-async function listPeople(act: Act, ids: readonly string[], terdaftar_sejak: string | null): Promise<void> {
+async function listPeople(
+  act: Act,
+  ids: readonly string[],
+  { impor_id, terdaftar_sejak }: Impor,
+): Promise<void> {
   if (terdaftar_sejak === null || ids.length === 0) return
-  await sql`update individu set terdaftar_sejak = ${terdaftar_sejak}
-    where individu_id = any (${ids}::uuid[]) and terdaftar_sejak is null and status_hidup = 'hidup'`.execute(
-    act.tx,
-  )
+  const { rows } = await sql<{ individu_id: string; kode_kabkota: string }>`
+    update individu set terdaftar_sejak = ${terdaftar_sejak}
+    where individu_id = any (${ids}::uuid[]) and terdaftar_sejak is null and status_hidup = 'hidup'
+    returning individu_id, kode_kabkota`.execute(act.tx)
+  await recordJejak(act, impor_id, 'terdaftar', rows)
 }
 
 /** People who were here before read who opens this file, like those who came with it. */

@@ -5,6 +5,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import { maskOf } from '../read/codes.ts'
+import { listTarik, type Tarik } from '../take-back/tarik-store.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { RefusalReason, Refusal } from '../read/refusal.ts'
 import type { CheckCounts, Tujuan } from '../check/check-types.ts'
@@ -50,6 +51,9 @@ export interface Impor {
   petugas_id: string
   peran: string
   created_at: Date
+  selesai_at: Date | null
+  /** What it changed about people who were here is noted; null for a file that an earlier version began to store. */
+  berjejak: true | null
   /** How the file is read; null for a file that is read plainly, or was not looked at yet. */
   susunan: Susunan | null
   kode_wilayah: string
@@ -84,9 +88,19 @@ export async function beginImpor(act: Act, baru: NewImpor): Promise<Impor> {
   // a file whose import was taken back starts a new one, and one of ranks too: more families may be here by now
   if (begun?.tahap === 'ditarik' || (begun?.tahap === 'selesai' && begun.tujuan === 'desil'))
     return beginImpor(act, { ...baru, sidik_bi: act.keystore.blindIndex('berkas', begun.impor_id) })
+  if (begun?.tahap === 'disimpan' || begun?.tahap === 'selesai') return begun
+  // the same goes for another officer's import of this file, whose ids are spent
+  const spent = baru.tujuan === 'register' ? await findSpent(act, baru) : undefined
+  if (spent) return beginImpor(act, { ...baru, sidik_bi: act.keystore.blindIndex('berkas', spent.impor_id) })
   if (begun) return begun
   await insertRows(act.tx, 'impor', [await followEarlier(act, baru)])
   return getImpor(act, baru.impor_id)
+}
+
+/** The import of the same file that was taken back. */
+export async function findSpent(act: Act, { sidik_bi, kode_kabkota }: NewImpor): Promise<Tarik | undefined> {
+  const all = await listTarik(act, kode_kabkota)
+  return all.findLast((one) => one.selesai_at !== null && one.sidik_bi.equals(sidik_bi))
 }
 
 /** A file that the earlier reading stored keeps that import's date: its data are no newer for being sent again. */
@@ -225,7 +239,7 @@ export async function markRefused(act: Act, impor: Impor, penolakan: Refusal): P
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
 }
 
-/** Its proposals are withdrawn. */
+/** Its proposals are withdrawn, or what it stored is undone. */
 export async function markTakenBack(act: Act, { impor_id, kode_kabkota }: Impor): Promise<void> {
   await sql`update impor set tahap = 'ditarik'
     where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)

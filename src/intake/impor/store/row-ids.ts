@@ -44,6 +44,16 @@ export function berkasOf(individu_id: string): string {
   return individu_id.slice(0, 6)
 }
 
+/** The same for the file with this hash. */
+export function berkasOfFile(sidik_bi: Buffer): string {
+  return berkasOf(sidik_bi.toString('hex'))
+}
+
+/** Did this file make the id? One of another file may begin alike. */
+export function isOfFile(sidik_bi: Buffer, id: string): boolean {
+  return Object.values(idsOf(sidik_bi, rowOf(id))).includes(id)
+}
+
 /** The record that one of its ids was made for. */
 export function rowOf(id: string): number {
   return Number.parseInt(id.slice(6, 8) + id.slice(9, 13), 16)

@@ -26,6 +26,22 @@ export const impor = {
     pesan: 'Berkas ini sudah ditarik kembali.',
     langkah: 'Kirim lagi berkasnya bila masih diperlukan.',
   },
+  'impor.belum_tersimpan': {
+    status: 409,
+    pesan: 'Berkas ini belum selesai disimpan ke register.',
+    langkah:
+      'Bila sedang disimpan, tunggu sampai selesai lalu tarik kembali. Bila belum disimpan, biarkan saja.',
+  },
+  'impor.sedang_disimpan': {
+    status: 409,
+    pesan: 'Berkas register lain sedang disimpan.',
+    langkah: 'Tunggu sampai berkas itu selesai, lalu coba lagi. Belum ada yang ditarik.',
+  },
+  'impor.sedang_ditarik': {
+    status: 409,
+    pesan: 'Berkas lain sedang ditarik kembali.',
+    langkah: 'Tunggu sampai penarikannya selesai, lalu simpan berkas ini.',
+  },
   'impor.berkas_terlalu_besar': {
     status: 413,
     pesan: 'Berkas ini terlalu besar untuk dikirim sekaligus.',

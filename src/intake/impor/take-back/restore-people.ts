@@ -1,0 +1,101 @@
+import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { changeIndividuBulk, type IndividuChange } from '../../../core/penduduk/change-individu.ts'
+import { faktaOf, type IndividuVersi } from '../../../core/penduduk/individu.ts'
+import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
+import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { findIds, type Stored, uuids } from './find-reach.ts'
+
+const BUKTI = 'Berkas impor ditarik kembali.'
+
+/** A person, and the versions of their facts that were replaced while a file was stored. */
+interface Changed {
+  individu_id: string
+  replaced: readonly number[]
+}
+
+/** Which of these people got new facts while the file was stored. */
+export async function findChanged(
+  { tx }: Act,
+  { since, until, kode_kabkota }: Stored,
+  people: ReadonlySet<string>,
+): Promise<Changed[]> {
+  const { rows } = await sql<Changed>`
+    select individu_id, array_agg(versi order by versi) as replaced from individu_versi
+    where individu_id = any (${uuids(people)}) and kode_kabkota = ${kode_kabkota} and created_at between ${since} and ${until}
+    group by individu_id order by individu_id`.execute(tx)
+  return rows
+}
+
+/** Gives people a new version with the facts, source and date that they had before the file. */
+export async function restoreFacts(act: Act, impor: Impor, list: readonly Changed[]): Promise<void> {
+  const versionsOf = await findVersionsBulk(
+    act,
+    list.map((one) => one.individu_id),
+  )
+  const changes = list.flatMap(({ individu_id, replaced }) => {
+    const versions = versionsOf.get(individu_id) ?? []
+    const written = versions.filter(
+      ({ versi, sumber, tanggal_sumber }) =>
+        replaced.includes(versi - 1) && sumber === 'impor' && tanggal_sumber === impor.tanggal,
+    )
+    const before = versions.find(({ versi }) => versi + 1 === written[0]?.versi)
+    const [after, now] = [written.at(-1), versions.at(-1)]
+    return before && after && now ? undoChange(before, after, now) : []
+  })
+  const free = await withFreeNik(act, changes)
+  if (free.length > 0) await changeIndividuBulk(act, free)
+}
+
+/** A fact that is no longer what the file wrote stays. */
+function undoChange(before: IndividuVersi, after: IndividuVersi, now: IndividuVersi): IndividuChange[] {
+  const [wrote, has] = [faktaOf(after), faktaOf(now)]
+  const earlier = Object.entries(faktaOf(before)).filter(
+    ([name, value]) => !isDeepStrictEqual(value, wrote[name]) && isDeepStrictEqual(has[name], wrote[name]),
+  )
+  const { individu_id, sumber, tanggal_sumber } = before
+  const change = { individu_id, sumber, tanggal_sumber, fakta: Object.fromEntries(earlier), bukti: BUKTI }
+  return earlier.length === 0 ? [] : [change]
+}
+
+/** An earlier NIK that somebody else has by now does not come back. */
+async function withFreeNik(act: Act, changes: readonly IndividuChange[]): Promise<IndividuChange[]> {
+  const owners = await findNikOwners(
+    act,
+    changes.flatMap(({ fakta }) => fakta.nik ?? []),
+  )
+  return changes.map((change) => {
+    const { nik, ...rest } = change.fakta
+    return owners.has(nik ?? '') ? { ...change, fakta: rest } : change
+  })
+}
+
+/** Brings back the records that the file took out as misread, unless their NIK is in the register again. */
+export async function restoreVoided(act: Act, { impor_id, kode_kabkota }: Impor): Promise<void> {
+  const voided = await findIds(act, [
+    sql`select r.individu_id as id from impor_ralat r
+      join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
+      where r.impor_id = ${impor_id} and r.kode_kabkota = ${kode_kabkota} and r.hal = 'dikeluarkan' and i.batal_id is not null`,
+  ])
+  const facts = [...(await findFaktaBulk(act, [...voided])).values()]
+  const owners = await findNikOwners(
+    act,
+    facts.flatMap(({ nik }) => nik ?? []),
+  )
+  // two records with one NIK were doubted, and it belonged to neither
+  const withNik = Map.groupBy(facts, ({ nik }) => nik)
+  const back = facts.filter(({ nik }) => !owners.has(nik ?? ''))
+  if (back.length === 0) return
+  const whose = sql`individu_id = any (${uuids(back.map((one) => one.individu_id))}) and kode_kabkota = ${kode_kabkota}`
+  await sql`update individu set batal_id = null where ${whose}`.execute(act.tx)
+  await sql`update anggota_keluarga set sampai = null where ${whose} and sampai = dari`.execute(act.tx)
+  await changeIndividuBulk(
+    act,
+    back.map(({ individu_id, sumber, tanggal_sumber, nik }) => {
+      const fakta = withNik.get(nik)?.length === 1 ? { nik } : {}
+      return { individu_id, sumber, tanggal_sumber, fakta, bukti: BUKTI }
+    }),
+  )
+}

@@ -1,0 +1,140 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { isCitus } from '../../../platform/db/citus.ts'
+import { enqueue } from '../../../platform/db/enqueue.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { peristiwaCell } from '../../../core/penduduk/void-misread.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { recordJejak } from '../register/jejak-store.ts'
+import { findImpor, type Impor, markTakenBack } from '../store/impor-store.ts'
+import { closeOpened } from './close-opened.ts'
+import { findKept, type Kept } from './find-kept.ts'
+import { findIds, findReach, findRegencies, type Reach, sharesLabel, uuids } from './find-reach.ts'
+import { findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
+import { findTarik, isRunning, listTarik } from './tarik-store.ts'
+
+export const TAKE_BACK_JOB = 'impor.tarik'
+
+const JobInput = Type.Object({ impor_id: Type.String() })
+const PEOPLE_AT_ONCE = 1_000
+const BUKTI = 'Dicatat dari berkas impor yang kemudian ditarik kembali.'
+
+type Run = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
+
+/**
+ * Job impor.tarik: undoes a file, regency by regency; without an import, enqueues those that were interrupted. Each step
+ * can be repeated, and the file counts as taken back only after the last one.
+ */
+export async function runTakeBack(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const run: Run = (fn) => runAct(deps, sistem, fn)
+  if (!Value.Check(JobInput, isi)) return run(enqueueRunning)
+  const impor = await run((act) => findImpor(act, isi.impor_id))
+  const tarik = impor && (await run((act) => findTarik(act, impor)))
+  if (!impor || !tarik || !isRunning(tarik)) return
+  for (const kode_kabkota of await run((act) => findRegencies(act, impor)))
+    await undoRegency(run, impor, kode_kabkota)
+  await run((act) => restoreVoided(act, impor))
+  await run(async (act) => {
+    const { impor_id, kode_kabkota } = impor
+    await markTakenBack(act, impor)
+    await sql`update impor_tarik set selesai_at = ${act.now}
+      where tarik_id = ${tarik.tarik_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    await recordAudit(act, {
+      jenis: 'impor.finish_take_back',
+      kode_kabkota,
+      subject_id: null,
+      isi: { impor_id },
+    })
+  })
+}
+
+async function enqueueRunning(act: Act): Promise<void> {
+  for (const { impor_id } of (await listTarik(act, NASIONAL)).filter(isRunning))
+    await enqueue(act.tx, { nama: TAKE_BACK_JOB, isi: { impor_id }, key: impor_id })
+}
+
+async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promise<void> {
+  let undone: { reach: Reach; kept: Kept } | null = null
+  while (!undone) undone = await run((act) => removeRows(act, impor, kode_kabkota))
+  const { reach, kept } = undone
+  const changed = await run((act) => findChanged(act, reach, reach.known.difference(kept.ids)))
+  for (let at = 0; at < changed.length; at += PEOPLE_AT_ONCE)
+    await run((act) => restoreFacts(act, impor, changed.slice(at, at + PEOPLE_AT_ONCE)))
+  const unlisted = reach.listed.difference(kept.ids)
+  while (await run((act) => closeOpened(act, reach, unlisted)));
+}
+
+/**
+ * Ends the file's people, listings, families, aid, dwellings and deciles in one statement. Returns null when it had to
+ * write something first: on a cluster the function needs a transaction in which nothing else is written.
+ */
+async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
+  const { impor_id } = impor
+  const reach = await findReach(act, impor, kode_kabkota)
+  // so that no case begins between the look at who stays and the removal
+  if (!(await isCitus(act.tx)))
+    await sql`select count(*) from (select individu_id from individu
+      where individu_id = any (${uuids(reach.made.union(reach.listed))}) and kode_kabkota = ${kode_kabkota}
+      order by individu_id for update) l`.execute(act.tx)
+  const kept = await findKept(act, reach)
+  const leaving = (ids: ReadonlySet<string>) => uuids(ids.difference(kept.ids))
+  const [first] = [...reach.made.difference(kept.ids)].toSorted()
+  const batal_id = first === undefined ? null : uuidFrom('tarik impor', impor_id, first)
+  const hasNamed = await recordKept(act, reach, kept)
+  const hasEvent =
+    first !== undefined && batal_id !== null && (await recordEvent(act, reach, first, batal_id))
+  if (hasNamed || hasEvent) return null
+  await sql`select tarik_impor(${impor_id}, ${kode_kabkota}, ${batal_id}, ${leaving(reach.made)}, ${leaving(reach.known)},
+    ${leaving(reach.madeFamilies)}, ${leaving(reach.knownFamilies)}, ${!sharesLabel(reach)})`.execute(act.tx)
+  return { reach, kept }
+}
+
+/** Returns whether anybody was new. */
+async function recordKept(
+  act: Act,
+  { impor: { impor_id }, kode_kabkota }: Reach,
+  { named }: Kept,
+): Promise<boolean> {
+  const noted = await findIds(act, [
+    sql`select individu_id as id from impor_jejak
+      where impor_id = ${impor_id} and hal = 'tetap' and kode_kabkota = ${kode_kabkota}`,
+  ])
+  const fresh = named.filter((id) => !noted.has(id)).map((individu_id) => ({ individu_id, kode_kabkota }))
+  await recordJejak(act, impor_id, 'tetap', fresh)
+  return fresh.length > 0
+}
+
+/**
+ * A void record points to an event. One serves all of a regency's, because each more would need a person's key. Returns
+ * whether it was new.
+ */
+async function recordEvent(
+  act: Act,
+  { kode_kabkota }: Reach,
+  individu_id: string,
+  peristiwa_penting_id: string,
+): Promise<boolean> {
+  const { rows } = await sql`select from peristiwa_penting
+    where peristiwa_penting_id = ${peristiwa_penting_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  if (rows.length > 0) return false
+  const isi = JSON.stringify({ jenis: 'pembatalan', bukti: BUKTI, rincian: null, sebelum: [], sesudah: [] })
+  const key = await getSubjectKey(act, individu_id)
+  const isi_enc = act.keystore.encryptField(key, peristiwaCell(peristiwa_penting_id), isi)
+  const event = {
+    peristiwa_penting_id,
+    individu_id,
+    mulai: dateOf(act.now),
+    isi_enc,
+    peran: 'sistem',
+    kode_kabkota,
+  }
+  await insertRows(act.tx, 'peristiwa_penting', [event])
+  return true
+}

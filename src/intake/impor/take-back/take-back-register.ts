@@ -1,0 +1,54 @@
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { enqueue } from '../../../platform/db/enqueue.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { findImpor, findOpenImpor, type Impor, lockImpor } from '../store/impor-store.ts'
+import { previewTakeBack } from './preview-take-back.ts'
+import { TAKE_BACK_JOB } from './run-take-back.ts'
+import { findTarik } from './tarik-store.ts'
+
+/**
+ * Takes back a stored register or file of deciles; a job carries it out. A file that listed people needed two officers,
+ * so two must send this. Problems: impor.tidak_ada, impor.belum_tersimpan, impor.sedang_disimpan, petugas.belum_diakui.
+ */
+export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
+  oleh: ['admin_kabkota', 'pusdatin'],
+  isFromRow: true,
+  correction: { final: 'impor' },
+  fields: { impor_id: Uuid, sebab_ditarik: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }) },
+  preview: async (act, { impor_id }) => previewTakeBack(act, await getStored(act, impor_id)),
+  async run(act, { peristiwa_id: tarik_id, impor_id, sebab_ditarik: sebab }) {
+    if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+    const impor = await getStored(act, impor_id)
+    await lockImpor(act, impor)
+    const before = await findTarik(act, impor)
+    const { petugas_id } = act.actor
+    if (before && (before.menentukan || before.petugas_id === petugas_id)) return
+    const menentukan = impor.terdaftar_sejak === null || before !== null
+    if (menentukan) await requireNoneStoring(act)
+    const { sidik_bi, kode_kabkota } = impor
+    const word = { tarik_id, impor_id, sidik_bi, sebab, menentukan, petugas_id, waktu: act.now, kode_kabkota }
+    await insertRows(act.tx, 'impor_tarik', [word])
+    const isi = { impor_id, sebab, menentukan }
+    await recordAudit(act, { jenis: 'impor.take_back_register', kode_kabkota, subject_id: null, isi })
+    if (menentukan) await enqueue(act.tx, { nama: TAKE_BACK_JOB, isi: { impor_id }, key: impor_id })
+  },
+})
+
+async function getStored(act: Act, impor_id: string): Promise<Impor> {
+  const impor = await findImpor(act, impor_id)
+  if (!impor || impor.tujuan === 'usulan') throw new Problem('impor.tidak_ada')
+  if (impor.tahap !== 'selesai' && impor.tahap !== 'ditarik') throw new Problem('impor.belum_tersimpan')
+  return impor
+}
+
+/** A register that is being stored may be about to name the people who would leave. */
+async function requireNoneStoring(act: Act): Promise<void> {
+  const open = await findOpenImpor(act)
+  if (open.some(({ tahap, tujuan }) => tahap === 'disimpan' && tujuan === 'register'))
+    throw new Problem('impor.sedang_disimpan')
+}

@@ -1,0 +1,287 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import fc from 'fast-check'
+import { sql } from 'kysely'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { fillForm } from '../../../../test/support/forms.ts'
+import { clientOf } from '../../../../test/support/office-client.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { createRegisterDesk, type RegisterRow } from '../../../../test/support/register-files.ts'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { findReceives } from '../../../core/kepesertaan/receives.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { openRujukan } from '../../rujukan/open-rujukan.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { app, askBack, close, drain, open, send, store, takeBack, wait } = await createRegisterDesk(regency)
+after(async () => {
+  await close()
+  await testDb.close()
+})
+
+const read = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
+const personOf = async (nama: string) =>
+  (await read('select * from individu where nama_lengkap = $1 and batal_id is null', nama))[0]
+const cardOf = (n: number): string => `320101010110${String(n).padStart(4, '0')}`
+const nikOf = (n: number): string => `320101420780${String(n).padStart(4, '0')}`
+const api = (nama: OfficerName, tindakan: string, input: object) =>
+  clientOf(app)(nama, 'POST', `/api/v1/impor/${tindakan}`, { peristiwa_id: randomUUID(), ...input })
+
+/** Everything that a register file can change, as its readers see it. */
+async function readFacts() {
+  const people =
+    await read(`select individu_id, terdaftar_sejak, nik_bi, nama_norm, nomor_sementara, lahir_nama_bi
+    from individu where batal_id is null order by 1`)
+  const ids = people.map((one) => one.individu_id)
+  const facts = await act(regency, 'sistem', (a) => findFaktaBulk(a, ids))
+  return {
+    people: people.map((one) => ({ ...one, ...facts.get(one.individu_id), versi: null })),
+    claims: await read('select * from nik_indeks order by 1'),
+    members: await read('select * from anggota_keluarga where sampai is null order by individu_id'),
+    cards: await read('select * from keluarga where no_kk_enc is not null order by 1'),
+    homes: await read('select * from hunian order by keluarga_id, versi'),
+    ranks: await read('select * from desil order by 1, 2, 3'),
+    aid: await act(regency, 'sistem', (a) => findReceives(a, { kode_kabkota: '3201' })),
+  }
+}
+
+const NAMES = ['Sariyem', 'Paijah', 'Tuminah', 'Wagini', 'Lasmi', 'Darmi']
+const cell = (...values: string[]) => fc.constantFrom('', ...values)
+const drawnRows = fc.uniqueArray(
+  fc.record({
+    who: fc.nat(NAMES.length - 1),
+    card: fc.nat(2),
+    hasNik: fc.boolean(),
+    row: fc.record({
+      nama_ibu_kandung: cell('Karsih'),
+      hubungan_keluarga: cell('kepala keluarga', 'famili lain'),
+      pkh: cell('YA'),
+      pbi: cell('YA'),
+      lantai: cell('tanah'),
+      dinding: cell('bambu'),
+      desil: cell('2', '9'),
+    }),
+  }),
+  { selector: ({ who }) => who, minLength: 4, maxLength: NAMES.length },
+)
+
+test('after a register is taken back, every fact reads as before it', async () => {
+  const samples = fc.sample(fc.tuple(drawnRows, drawnRows), { seed: 46, numRuns: 6 })
+  for (const [run, drawn] of samples.entries()) {
+    const [earlier = [], wrong = []] = drawn.map((list) =>
+      list.map(
+        ({ who, card, hasNik, row }): RegisterRow => ({
+          ...row,
+          no_kk: card === 0 ? '' : cardOf(run * 10 + card),
+          nik: hasNik ? `32010142078${run}${String(who + 1).padStart(4, '0')}` : '',
+          nama_lengkap: `${NAMES[who]} ${NAMES[run]}`,
+          tanggal_lahir: `198${run}-07-02`,
+        }),
+      ),
+    )
+    const isMinistry = run % 3 === 0
+    await runWithout(regency, isMinistry ? [] : undefined)
+    await store(earlier)
+    const before = await readFacts()
+    const tanggal = run % 2 === 0 ? '2026-11-01' : '2026-10-01'
+    const impor_id = await store(wrong, { tanggal, ...(isMinistry && { terdaftar_sejak: '2026-09' }) })
+    assert.notDeepEqual(await readFacts(), before, `run ${run} changed nothing`)
+    await takeBack(impor_id, ...(isMinistry ? (['joko', 'ratna'] as const) : []))
+    assert.deepEqual(await readFacts(), before, `run ${run}`)
+  }
+  const noted = await read('select distinct hal from impor_jejak order by 1')
+  assert.deepEqual(
+    noted.map(({ hal }) => hal),
+    ['anggota', 'kartu', 'penerima', 'terdaftar'],
+    'the samples reach each kind of change, and nobody stayed',
+  )
+})
+
+test('its people are not found any more, what it opened is closed, and the same file can be stored again', async () => {
+  await runWithout(regency)
+  const rows = [
+    { no_kk: cardOf(101), nik: nikOf(101), nama_lengkap: 'Yohana Kogoya', pkh: 'YA', desil: '1' },
+    {
+      no_kk: cardOf(101),
+      nama_lengkap: 'Mince Kogoya',
+      hubungan_keluarga: 'famili lain',
+      nama_ibu_kandung: '-',
+    },
+  ]
+  const isFound = async () =>
+    (await read(`select cek_status($1, 'yohana kogoya', '1980-07-02') as ada`, DESA))[0]?.ada
+  const impor_id = await store(rows)
+  assert.equal(await isFound(), true)
+  const { individu_id } = await personOf('Mince Kogoya')
+  await act(regency, 'sistem', async (a) => {
+    await openRujukan.take(a, [
+      { perkara_id: individu_id, peristiwa_id: individu_id, ke: 'dibuka', individu_id },
+    ])
+    const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: '2026-11' } as const
+    await insertKabar(a, [{ ...notice, individu_id, kode_desa: DESA, kode_kabkota: '3201' }])
+  })
+  const page = `/petugas/impor/${impor_id}`
+  assert.match(await open('agus', page), /takeBackRegister[^]*?Tarik kembali berkas ini/)
+  assert.match(await askBack(impor_id), /2 orang baru[^]*Keluar dari register[^]*tidak ada yang tetap/)
+  assert.match(await open('agus', page), /Sedang ditarik kembali/)
+  await drain()
+  assert.match(await open('agus', page), /Ditarik kembali[^]*Berkas kabupaten tetangga/)
+  assert.equal(await isFound(), false)
+  assert.deepEqual(
+    await read(
+      `select p.status, k.status as kabar, a.tenggat from perkara p join kabar k using (individu_id)
+       join anomali_individu a using (individu_id) where individu_id = $1`,
+      individu_id,
+    ),
+    [{ status: 'ditarik', kabar: 'batal', tenggat: null }],
+  )
+  assert.notEqual(await store(rows), impor_id)
+  assert.equal(await isFound(), true)
+})
+
+test('whoever was built on stays with their family and is named; a protected person stays and is not', async () => {
+  const family = (n: number, names: readonly string[]): RegisterRow[] =>
+    names.map((nama_lengkap, at) => ({
+      no_kk: cardOf(n),
+      nik: nikOf(n * 10 + at),
+      nama_lengkap,
+      hubungan_keluarga: at === 0 ? 'kepala keluarga' : 'famili lain',
+      nama_ibu_kandung: at === 0 ? '-' : 'Karsih',
+      pkh: 'YA',
+    }))
+  const later = family(203, ['Nur Halimah'])
+  const impor_id = await store([
+    ...family(201, ['Ketut Sari', 'Made Sari']),
+    ...family(202, ['Ani Rahayu', 'Siti Sembunyi', 'Umi Rahayu']),
+    ...later,
+  ])
+  await fillForm(app, 'rina', `/petugas/perbaiki/${(await personOf('Ketut Sari')).individu_id}`, [
+    ['nama_ibu_kandung', 'Ni Luh'],
+  ])
+  await testDb.owner.query(
+    `select graphile_worker.complete_jobs(array(select id from graphile_worker._private_jobs))`,
+  )
+  const hidden = await personOf('Siti Sembunyi')
+  await act(regency, 'budi', (a) =>
+    sealIndividu(a, { ...hidden, sumber: 'desa', tanggal_sumber: '2026-11-10' }),
+  )
+  await store(later, { tanggal: '2026-11-01' })
+  const preview = await takeBack(impor_id)
+  const page = await open('agus', `/petugas/impor/${impor_id}`)
+  for (const shown of [preview, page]) {
+    assert.match(shown, /3 orang (tetap|tidak ikut)/)
+    for (const nama of ['Ketut Sari', 'Made Sari', 'Nur Halimah']) assert.ok(shown.includes(nama), nama)
+    assert.doesNotMatch(shown, /Rahayu|Sembunyi/)
+  }
+  assert.equal((await personOf('Made Sari')).terdaftar_sejak, '2026-10')
+  assert.equal(await personOf('Ani Rahayu'), undefined)
+  assert.deepEqual(
+    await read(
+      'select status_hidup, terdaftar_sejak from individu where individu_id = $1',
+      hidden.individu_id,
+    ),
+    [{ status_hidup: 'hidup', terdaftar_sejak: '2026-10' }],
+  )
+})
+
+test('a file that listed people needs two officers, also in the database', async () => {
+  await runWithout(regency, [])
+  const rows = [{ no_kk: cardOf(301), nik: nikOf(301), nama_lengkap: 'Wa Ode Ratna' }]
+  await store(rows)
+  const impor_id = await store(rows, { terdaftar_sejak: '2026-09' })
+  await takeBack(impor_id, 'ratna', 'ratna')
+  const { individu_id, terdaftar_sejak } = await personOf('Wa Ode Ratna')
+  assert.equal(terdaftar_sejak, '2026-09')
+  assert.match(
+    await open('joko', '/petugas'),
+    /href="\/petugas\/impor"[^>]*>[^<]*<\/a> <span class="tag warn">1</,
+  )
+  await read('update impor_tarik set menentukan = true where impor_id = $1', impor_id)
+  await assert.rejects(
+    act(regency, 'sistem', ({ tx }) =>
+      sql`select tarik_impor(${impor_id}, '3201', null, '{}', ${[individu_id]}, '{}', '{}', false)`.execute(
+        tx,
+      ),
+    ),
+    /not taken back/,
+  )
+  await read('update impor_tarik set menentukan = false where impor_id = $1', impor_id)
+  await takeBack(impor_id, 'joko')
+  assert.equal(
+    (await personOf('Wa Ode Ratna')).terdaftar_sejak,
+    null,
+    'the regency’s own import of the file stands',
+  )
+})
+
+test('another officer who sends a file that was taken back stores its people anew', async () => {
+  const rows = [{ no_kk: cardOf(302), nik: nikOf(302), nama_lengkap: 'Andi Tenri' }]
+  const waiting = await send(rows, { terdaftar_sejak: '2026-09' }, 'ratna')
+  await takeBack(await store(rows))
+  assert.match((await api('joko', 'approveImpor', { impor_id: waiting })).body, /impor\.ditarik/)
+  await store(rows, { terdaftar_sejak: '2026-09' })
+  assert.equal((await personOf('Andi Tenri')).terdaftar_sejak, '2026-09')
+})
+
+test('a file of deciles, and a file that took somebody out as dead, are undone too', async () => {
+  const rows = [401, 402].map((n) => ({
+    no_kk: cardOf(n),
+    nik: nikOf(n),
+    nama_lengkap: `Ibu ${NAMES[n - 400]}`,
+    desil: '2',
+  }))
+  await store(rows)
+  const before = await readFacts()
+  const ranks = await store([{ ...rows[0], desil: '9' }], { tujuan: 'desil', tanggal: '2026-11-01' })
+  assert.notDeepEqual(await readFacts(), before)
+  await takeBack(ranks)
+  const dead = await store([{ ...rows[1], status_dasar: 'mati' }])
+  assert.equal(await personOf('Ibu Tuminah'), undefined)
+  await takeBack(dead)
+  assert.deepEqual(await readFacts(), before)
+})
+
+test('a file of an earlier version loses its own people; whom it may have listed stays and is named', async () => {
+  await runWithout(regency)
+  const known = [501, 502].map((n) => ({
+    no_kk: cardOf(n),
+    nik: nikOf(n),
+    nama_lengkap: `Nenek ${NAMES[n - 500]}`,
+  }))
+  await store(known)
+  const impor_id = await store(
+    [
+      { ...known[0], pkh: 'YA' },
+      { ...known[1], desil: '9' },
+      { no_kk: cardOf(503), nama_lengkap: 'Nenek Baru', pkh: 'YA' },
+    ],
+    { tanggal: '2026-09-01' },
+  )
+  await read('delete from impor_jejak where impor_id = $1', impor_id)
+  await read('update desil set impor_id = null where impor_id = $1', impor_id)
+  await read('update impor set berjejak = null where impor_id = $1', impor_id)
+  assert.match(await takeBack(impor_id), /Disimpan oleh versi lama[^]*1 orang tetap[^]*Nenek Paijah/)
+  assert.equal(await personOf('Nenek Baru'), undefined)
+  assert.deepEqual(await read(`select from desil where versi = '2026-09-01' and desil = 9`), [])
+})
+
+test('only a stored register can be taken back, and none is stored meanwhile', async () => {
+  const sebab_ditarik = 'Berkas kabupaten tetangga.'
+  const impor_id = await store([{ nama_lengkap: 'Lina Marlina' }])
+  const waiting = await send([{ nama_lengkap: 'Euis Komariah' }])
+  assert.match(
+    (await api('agus', 'takeBackRegister', { impor_id: waiting, sebab_ditarik })).body,
+    /impor\.belum_tersimpan/,
+  )
+  assert.match(
+    (await api('budi', 'takeBackRegister', { impor_id, sebab_ditarik })).body,
+    /perkara\.peran_lain/,
+  )
+  await askBack(impor_id)
+  await wait()
+  assert.match((await api('agus', 'approveImpor', { impor_id: waiting })).body, /impor\.sedang_ditarik/)
+  await drain()
+})

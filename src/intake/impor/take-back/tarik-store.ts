@@ -1,0 +1,51 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { addDays } from '../../../platform/lib/date.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+
+/** An officer's word that a file is to be taken back. */
+export interface Tarik {
+  tarik_id: string
+  impor_id: string
+  sidik_bi: Buffer
+  sebab: string
+  /** False: the first of two officers. */
+  menentukan: boolean
+  petugas_id: string
+  waktu: Date
+  selesai_at: Date | null
+}
+
+/** The first officer's word lapses when no second one follows within this time. */
+export const WAITS_DAYS = 14
+
+/** The words that count, about the files of this regency and of the ministry; the decisive ones first. */
+export async function listTarik({ tx, now }: Act, kode_kabkota: string): Promise<Tarik[]> {
+  const oldest = addDays(dateOf(now), -WAITS_DAYS)
+  const { rows } = await sql<Tarik>`select * from impor_tarik
+    where ${kode_kabkota === NASIONAL ? sql`true` : sql`kode_kabkota in (${kode_kabkota}, ${NASIONAL})`}
+    order by menentukan desc, waktu desc, tarik_id`.execute(tx)
+  return rows.filter(({ menentukan, waktu }) => menentukan || dateOf(waktu) >= oldest)
+}
+
+/** The word that took this file back, or else the one that waits for a second officer. */
+export async function findTarik(
+  act: Act,
+  { impor_id, kode_kabkota }: { impor_id: string; kode_kabkota: string },
+): Promise<Tarik | null> {
+  return (await listTarik(act, kode_kabkota)).find((one) => one.impor_id === impor_id) ?? null
+}
+
+export function isRunning({ menentukan, selesai_at }: Tarik): boolean {
+  return menentukan && selesai_at === null
+}
+
+/** How many files another officer of the ministry wants taken back, and that wait for this one. */
+export async function countAwaitedTarik(act: Act): Promise<number> {
+  if (act.actor.peran !== 'pusdatin') return 0
+  const byFile = Map.groupBy(await listTarik(act, NASIONAL), (one) => one.impor_id)
+  return [...byFile.values()].filter(
+    ([newest]) => newest && !newest.menentukan && newest.petugas_id !== act.actor.petugas_id,
+  ).length
+}
