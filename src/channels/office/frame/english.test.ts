@@ -110,7 +110,7 @@ test('a refusal is English, and so is the page for who has not signed in', async
     headers: { cookie: 'bahasa=en', accept: 'text/html' },
   })
   assert.equal(langOfText(body, 'Sign in first'), 'en')
-  assert.match(body, /href="\/id\/petugas\/tugas\?jenis=usulan"/)
+  assert.match(body, /href="\/id\/petugas\/tugas"/)
 })
 
 test('pages that are read at the same time keep their languages apart', async () => {

@@ -65,7 +65,7 @@ test('the home page counts the work that waits for this officer', async () => {
   assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
   assert.deepEqual(
     await waits('rina'),
-    { 'Surat untuk diserahkan': 2 },
+    { 'Surat untuk diserahkan': 1 },
     'who came by themselves is visited first',
   )
   assert.deepEqual(await waits('agus'), { 'Pengelolaan kantor': 4 }, 'a new office has things to set up')
