@@ -3,7 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { phrase } from '../../platform/lib/language.ts'
-import type { PerkaraRow } from './perkara-store.ts'
+import type { Perkara, PerkaraRow } from './perkara-store.ts'
+import { TAKE_BACK } from './standing.ts'
 import type { Kind } from './steps.ts'
 
 // A bundle is the cases of one kind and one family that stand at the same step. It is derived, never stored.
@@ -94,9 +95,12 @@ export function bundleOfCaseSql(tx: Act['tx'], kind: Kind, status: string, p = '
     || ${familyOfCaseSql(tx, p)}::text, ${alone})`
 }
 
-/** Whether a page takes this act on the whole family. */
-export function isFamilyAct({ kind, tindakan }: { kind: Kind; tindakan: string }): boolean {
-  return kind.family?.acts.includes(tindakan) ?? false
+/** Whether the page of this case takes the act on the whole family. A take-back does where the step that it undoes does. */
+export function isFamilyAct(
+  { kind, tindakan }: { kind: Kind; tindakan: string },
+  { last }: Pick<Perkara, 'last'>,
+): boolean {
+  return kind.family?.acts.includes(tindakan === TAKE_BACK ? (last?.tindakan ?? '') : tindakan) ?? false
 }
 
 const STEPS = new Map<string, string>()

@@ -8,6 +8,7 @@ import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { findExceptions } from '../../../core/perkara/catatan.ts'
 import { findPrepared } from '../../../core/perkara/prepared-store.ts'
+import { TAKE_BACK } from '../../../core/perkara/standing.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { errorsOf } from '../forms/again.tsx'
@@ -76,12 +77,15 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const { perkara_id } = request.params
       const { perkara, kind, acts: own } = await openCase(act, deps, perkara_id)
       const relatives = await readRelatives(act, { kind, acts: own }, perkara)
-      const verdicts = await takeChosen(act, own, perkara_id, body)
+      const verdicts = await takeChosen(act, own, perkara, body)
       return {
         verdicts,
         async next(then) {
           // who prepared a record sees that it is not yet a step
           if (await isPrepared(then, kind, perkara, idOf(body))) return `/petugas/kasus/${perkara_id}`
+          // after a take-back the right decision is still to be taken
+          if (String(body[`${perkara_id}.langkah`]).startsWith(`${TAKE_BACK}.`))
+            return `/petugas/kasus/${perkara_id}`
           // a referral reaches its provider only by this sheet
           if (body[`${perkara_id}.langkah`] === SENT_ON) return `/petugas/kasus/${perkara_id}/lembar`
           const taken = verdicts.map((one) => one.perkara_id)

@@ -115,13 +115,15 @@ export function FamilyFields(props: { family: FamilyView; options: readonly Opti
   const shownFor = (isMeant: (option: Option) => boolean) =>
     ['field', ...open.flatMap((option, n) => (isMeant(option) ? `f${n + 1}` : []))].join(' ')
   const nama = joinLines([lead], lines).title
-  const isRefusal = ({ act, step }: Option) => isFamilyAct(act) && step.beralasan.startsWith('alasan')
+  const own = relatives.find(({ perkara }) => perkara.perkara_id === lead)
+  const isForAll = (act: Option['act']) => own !== undefined && isFamilyAct(act, own.perkara)
+  const isRefusal = ({ act, step }: Option) => isForAll(act) && step.beralasan.startsWith('alasan')
   return (
     <>
       {hidden}
-      <p class={`hint ${shownFor(({ act }) => !isFamilyAct(act))}`}>{say('keluarga.hanya', { nama })}</p>
+      <p class={`hint ${shownFor(({ act }) => !isForAll(act))}`}>{say('keluarga.hanya', { nama })}</p>
       <p class={`hint ${shownFor(isRefusal)}`}>{say('keluarga.sebab_pribadi', { nama })}</p>
-      <Exceptions {...props} taken={taken} shownFor={shownFor(({ act }) => isFamilyAct(act))} />
+      <Exceptions {...props} taken={taken} shownFor={shownFor(({ act }) => isForAll(act))} />
     </>
   )
 }

@@ -172,6 +172,22 @@ test('the visitor’s advice shows in queue and bulk page, and "Tandai semua" le
   await clearQueue([...rich, ...unsure, left[1]])
 })
 
+test('a wrong "Layak" and a confirmed refusal are taken back for the whole family', async () => {
+  const family = await createVisitedFamily(regency, ['Salah Klik', 'Istri Klik', 'Anak Klik'])
+  const [head] = family
+  const takeBack = async (who: OfficerName, ke: string) =>
+    (await openDecision(who, head))({ langkah: `takeBackStep.${ke}`, sebab_ditarik: 'Salah baris.' })
+  await (await openDecision('budi', head))(ELIGIBLE)
+  assert.equal((await takeBack('budi', WAITS)).headers.location, pageOf(head))
+  assert.deepEqual(await statusesOf(family), [WAITS, WAITS, WAITS])
+  await (await openDecision('budi', head))(REFUSE)
+  await (await openDecision('hendra', head))({ ...WELL_OFF, langkah: 'confirmTidakLayak.tidak_layak' })
+  await takeBack('hendra', 'usul_tidak_layak')
+  assert.deepEqual(await statusesOf(family), Array(3).fill('usul_tidak_layak'))
+  await (await openDecision('hendra', head))({ langkah: 'confirmTidakLayak.perlu_verifikasi_ulang' })
+  assert.deepEqual(await statusesOf(family), Array(3).fill('perlu_verifikasi_ulang'))
+})
+
 test('a double click decides once, and the second of two officers is told and keeps the text', async () => {
   const family = await createVisitedFamily(regency, ['Wayan', 'Made', 'Nyoman'])
   const [budi, sri] = [await openDecision('budi', family[0]), await openDecision('sri', family[1])]

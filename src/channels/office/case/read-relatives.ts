@@ -30,7 +30,7 @@ export async function readRelatives(
   const ids = members.map(({ perkara_id }) => perkara_id)
   const cases = new Map((await readPerkara(act, kind, ids)).map((one) => [one.perkara_id, one]))
   const steps = await findLastSteps(act, ids)
-  const together = acts.filter(isFamilyAct)
+  const together = acts.filter((one) => isFamilyAct(one, lead))
   const leftOutOf = (perkara: Perkara): LeftOut | null => {
     const [own, leads] = [steps.get(perkara.perkara_id), steps.get(lead.perkara_id)]
     if (perkara.perkara_id === lead.perkara_id) return null

@@ -6,7 +6,7 @@ import type { CaseAct, CaseInput } from '../../../core/perkara/act.ts'
 import { isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { EXCEPTED, recordCatatan } from '../../../core/perkara/catatan.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
-import { readPerkara } from '../../../core/perkara/perkara-store.ts'
+import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { ALASAN, isHouseholdReason } from '../../../intake/usulan/alasan.ts'
@@ -26,13 +26,14 @@ export const ALL_OTHERS = 'lainnya'
 export async function takeChosen(
   act: Act,
   acts: readonly CaseAct[],
-  lead: string,
+  perkara: Perkara,
   body: FormBody,
 ): Promise<Verdict[]> {
+  const lead = perkara.perkara_id
   const { declared, input } = readChosen(acts, lead, body)
   const shown = readShown(body, lead)
   const peristiwa_id = idOf(body)
-  if (!shown || !isFamilyAct(declared) || 'nomor_dokumen' in input)
+  if (!shown || !isFamilyAct(declared, perkara) || 'nomor_dokumen' in input)
     return takeOne(act, declared, { ...input, peristiwa_id })
   const marked = [body[`${lead}.${EXCEPT_FIELD}`] ?? []].flat()
   const isMarked = (id: string) => marked.includes(id) || (id !== lead && marked.includes(ALL_OTHERS))
