@@ -3589,8 +3589,8 @@ create table pbi (
   constraint pbi_pasangan check (((pasangan_id is null) or (perubahan = any (array['tambah', 'hapus'])))),
   check ((perubahan = any (array['tambah', 'hapus', 'reaktivasi']))),
   constraint pbi_sumber check (((perubahan = 'tambah') = (sumber_pbi is not null))),
-  check ((sumber_pbi = any (array['phk', 'bencana', 'pensiun', 'keluarga_pekerja_meninggal', 'bayi', 'tahanan',
-      'ppks']))),
+  check ((sumber_pbi = any (array['miskin_terdaftar', 'phk', 'bencana', 'pensiun', 'keluarga_pekerja_meninggal', 'bayi',
+      'tahanan', 'ppks']))) not valid,
   constraint pbi_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create policy baca on pbi for select using dalam_lingkup(kode_kabkota, null);

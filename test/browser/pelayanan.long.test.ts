@@ -110,7 +110,7 @@ test('a regency on its own: a wheelchair, from the front page and an empty direc
   await testDb.setJam('2026-11-16T10:00:00+07:00')
   await openWaiting('Karto Suwito')
   await take('finishPelayanan.diberikan', { kata: 'Kursi roda sudah diterima.' })
-  await sitAs('budi', `/petugas/individu/${karto.individu_id}?keperluan=dilayani`)
+  await sitAs('budi', `/petugas/keluarga/${karto.individu_id}?keperluan=dilayani`)
   await officer.sees(/16 November 2026 Layanan Kursi roda \(Sentra Harapan\) untuk Karto Suwito: diberikan/)
   await assertFit(officer.page, 'family')
   await openOwn(ticket)
@@ -159,7 +159,7 @@ test('the demo’s referral ends on the family’s page', async () => {
   const { individu_id } = await createCitizen(regency, 'Eem Suhaemi')
   const as = (who: OfficerName) => new Officer(desk, tokenOf(who))
   await referToPenyedia({ admin: as('agus'), operator: as('rina'), verifikator: as('budi') }, individu_id)
-  await sitAs('budi', `/petugas/individu/${individu_id}?keperluan=dilayani`)
+  await sitAs('budi', `/petugas/keluarga/${individu_id}?keperluan=dilayani`)
   await officer.sees('Kursi roda (Sentra Contoh Harapan) untuk Eem Suhaemi: diberikan')
 })
 

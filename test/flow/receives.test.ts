@@ -160,7 +160,7 @@ async function assertReceiving(names: readonly string[], about: string): Promise
   )
   assert.deepEqual(paid.toSorted(), names.toSorted())
   const page = plain(
-    (await ask('budi', 'GET', `/petugas/individu/${(await personOf(about)).individu_id}?keperluan=dilayani`))
+    (await ask('budi', 'GET', `/petugas/keluarga/${(await personOf(about)).individu_id}?keperluan=dilayani`))
       .body,
   )
   assert.match(page, names.includes(about) ? /\(PKH\) keluarganya menerima/ : /\(PKH\) keluarganya berhenti/)

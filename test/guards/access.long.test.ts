@@ -120,6 +120,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // those whom the officer has opened lately, and who were proposed last
   'GET /petugas/individu': { plain: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
   // asks for the purpose before it shows a name
+  'GET /petugas/keluarga/:keluarga_id': { open: SEARCHERS },
   'GET /petugas/individu/:individu_id': { open: SEARCHERS },
   // these two people are not in the register
   'GET /petugas/individu/:individu_id/surat.pdf': { open: [] },
@@ -198,8 +199,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/musyawarah/agenda.pdf': { open: [] },
   'GET /petugas/musyawarah/:musyawarah_id/berita-acara.pdf': { open: [] },
   'GET /petugas/musyawarah/:musyawarah_id/pindaian': { open: [] },
-  'GET /petugas/formulir': { open: ['operator_desa'] },
-  'POST /petugas/formulir': { open: ['operator_desa'] },
+  'GET /petugas/formulir': { open: ['operator_desa', 'verifikator'] },
+  'POST /petugas/formulir': { open: ['operator_desa', 'verifikator'] },
   'GET /petugas/formulir/sanggahan': { open: ['operator_desa', 'verifikator'] },
   'POST /petugas/formulir/sanggahan': { open: ['operator_desa', 'verifikator'] },
   'GET /petugas/formulir/keberatan': { open: ['operator_desa', 'verifikator'] },

@@ -170,6 +170,24 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     })
     return { pindah_id }
   },
+  startKeluarga: ({ periode }) => ({
+    kode_desa: DESA,
+    anggota_keluarga: [
+      {
+        nama_lengkap: `Bu Loket ${periode}`,
+        tanggal_lahir: `${Number(periode.slice(0, 4)) - 60}${periode.slice(4)}-01`,
+      },
+    ],
+    program_keluarga: ['PKH'],
+  }),
+  async proposeKeluarga({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Sekeluarga ${periode}`)
+    return { individu_id, anggota_usul: [individu_id], program_keluarga: ['BPNT'] }
+  },
+  async proposePbi({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Dijaminkan ${periode}`)
+    return { individu_id, anggota_pbi: [individu_id], sumber_pbi: 'phk' }
+  },
   proposePerson: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Belum diusulkan ${periode}`)).individu_id,
   }),

@@ -55,6 +55,9 @@ export const PENYERAHAN_INPUTS: Readonly<Record<string, Prepare>> = {
   deliverBerkasBpjs: async ({ regency, periode }) => ({
     berkas_bpjs_id: (await grantEmergency(regency, `Gawat ${periode}`)).berkas_id,
   }),
+  recordSuratBpjs: async ({ regency, periode }) => ({
+    berkas_dijawab_id: (await grantEmergency(regency, `Disurati ${periode}`)).berkas_id,
+  }),
   async recordDaftarBpjs({ regency, periode }) {
     const { acuan } = await grantEmergency(regency, `Dijawab ${periode}`)
     const file = Buffer.from(`acuan,nik,status,keterangan\n${acuan},,AKTIF,`)

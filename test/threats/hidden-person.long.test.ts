@@ -97,7 +97,7 @@ test('who asks for somebody by NIK does not learn in which regency they are', as
   assert.doesNotMatch(await look(tarno), /Bogor|3201/i, 'nor when the answer is late')
 })
 
-test('the page of a husband does not tell the village that his wife is protected', async () => {
+test('the page of a husband tells nobody that his wife is protected', async () => {
   const husband = await createCitizen(regency, 'Pak Jaya')
   const { individu_id } = await createCitizen(regency, 'Bu Jaya')
   await sendOffice(regency, 'budi', joinKeluarga, {
@@ -105,13 +105,15 @@ test('the page of a husband does not tell the village that his wife is protected
     ...{ nomor_anggota: nomorSementara(husband.individu_id), bukti: 'Buku nikah.' },
   })
   const look = async (who: 'rina' | 'budi') =>
-    (await ask(who, 'GET', `/petugas/individu/${husband.individu_id}?keperluan=dilayani`)).body
+    (await ask(who, 'GET', `/petugas/keluarga/${husband.individu_id}?keperluan=dilayani`)).body
   assert.match(await look('rina'), /Bu Jaya/)
   await sendOffice(regency, 'budi', sealIndividu, {
     ...{ peristiwa_id: uuidFrom('istri'), individu_id, diminta_oleh: 'diri' },
   })
-  assert.doesNotMatch(await look('rina'), /Bu Jaya|dilindungi/)
-  assert.match(await look('budi'), /dilindungi/, 'who decides about the family has to know its size')
+  for (const who of ['rina', 'budi'] as const) {
+    assert.doesNotMatch(await look(who), /Bu Jaya|istri/)
+    assert.match(await look(who), /Keluarga: 1 orang/)
+  }
 })
 
 test('a ticket that the village hands out does not tell it of a case that is hidden from it', async () => {

@@ -174,3 +174,28 @@ test('the database lets no head open a window once the ministry has joined', asy
   await assert.rejects(copy(), { constraint: 'perpanjangan_luar' })
   await assert.rejects(copy({ pihak_luar: null }), { code: '42501' })
 })
+
+test('one letter of BPJS answers a whole file, but for a case whose failure was recorded', async () => {
+  await runWithout(regency)
+  await runJob()
+  const cases: string[] = []
+  for (const nama of ['Bu Satu', 'Bu Dua', 'Bu Gagal']) {
+    const perkara_id = await askAgain(regency, await createCitizen(regency, nama))
+    await act(regency, 'sri', (a) =>
+      decideReaktivasi.take(a, [{ ...step(perkara_id), ke: 'didaftarkan_bpjs' }]),
+    )
+    cases.push(perkara_id)
+  }
+  await runJob()
+  const { rows } = await testDb.owner.query('select berkas_id from bpjs_butir where perkara_id = $1', [
+    cases[0],
+  ])
+  const berkas_dijawab_id = rows[0].berkas_id
+  await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id: berkas_dijawab_id })
+  await recordOn(cases[2] ?? '', 'recordJawabanBpjs.perlu_perbaikan')
+  const path = '/petugas/peserta/recordSuratBpjs'
+  assert.match((await budi.browser.get(path)).body, new RegExp(`${berkas_dijawab_id}"[^>]*>[^<]*: 2 kasus`))
+  await record(path, { berkas_dijawab_id })
+  assert.deepEqual(await Promise.all(cases.map(statusOf)), ['aktif', 'aktif', 'perlu_perbaikan'])
+  assert.match(wordsOf(await record(path, { berkas_dijawab_id })), /sudah punya jawaban BPJS/)
+})

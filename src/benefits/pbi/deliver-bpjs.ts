@@ -68,14 +68,19 @@ export async function chooseBerkasBpjs(act: Act): Promise<Choice[]> {
     select f.berkas_id, f.waktu, count(*)::int as jumlah from ${IN_FILES}
     join bpjs_berkas f on f.berkas_id = b.berkas_id and f.kode_kabkota = b.kode_kabkota
     where ${isUndelivered} group by f.berkas_id, f.waktu order by f.waktu, f.berkas_id`.execute(act.tx)
-  return rows.map(({ berkas_id, waktu, jumlah }) => ({
-    value: berkas_id,
+  return rows.map(formatBerkasBpjs)
+}
+
+/** A file as an option of a form, with the number of its cases that the form is about. */
+export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah: number }): Choice {
+  return {
+    value: file.berkas_id,
     text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', {
-      kode: kodeOf(berkas_id),
-      hari: formatTanggal(dateOf(waktu)),
-      jumlah: jumlah.toLocaleString(bahasaShown()),
+      kode: kodeOf(file.berkas_id),
+      hari: formatTanggal(dateOf(file.waktu)),
+      jumlah: file.jumlah.toLocaleString(bahasaShown()),
     }),
-  }))
+  }
 }
 
 /** How many decided cases BPJS has not been told of. */

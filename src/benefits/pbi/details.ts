@@ -1,8 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 
-/** Who can be added (Permensos 21/2019): the seven sources. */
+export const POOR_AND_LISTED = 'miskin_terdaftar'
+
+/** Who can be added: somebody poor who is on the list, and the seven sources of Permensos 21/2019. */
 export const SUMBER_PBI = [
+  POOR_AND_LISTED,
   'phk',
   'bencana',
   'pensiun',

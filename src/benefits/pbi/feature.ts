@@ -6,22 +6,37 @@ import { BPJS_JOB } from './judge-pbi.ts'
 import { choosePengganti, countPatients, lookPeserta } from './look-peserta.ts'
 import { runPindah } from './move-insured.ts'
 import { PLACES_JOB, runPlaces } from './pbi-jobs.ts'
+import { chooseUninsured, proposePbi } from './propose-pbi.ts'
 import { recordDaftarBpjs } from './record-daftar-bpjs.ts'
 import { ANSWER_JOB, recordBerkasBpjs, runAnswers } from './record-jawaban.ts'
 import { runKelahiran } from './record-kelahiran.ts'
 import { recordPerawatan } from './record-perawatan.ts'
 import { recordPeserta } from './record-peserta.ts'
+import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
 import { runBpjs } from './send-bpjs.ts'
 
 export const feature: Feature = {
   acts: [
     {
       rank: 150,
-      list: [recordPerawatan, recordBerkasBpjs, deliverBerkasBpjs, recordDaftarBpjs, recordPeserta],
+      list: [
+        recordPerawatan,
+        recordBerkasBpjs,
+        deliverBerkasBpjs,
+        recordDaftarBpjs,
+        recordSuratBpjs,
+        recordPeserta,
+        proposePbi,
+      ],
     },
   ],
   nouns: { peserta: lookPeserta },
-  choices: { berkas_bpjs_id: chooseBerkasBpjs, pengganti_id: choosePengganti },
+  choices: {
+    anggota_pbi: chooseUninsured,
+    berkas_dijawab_id: chooseUnanswered,
+    berkas_bpjs_id: chooseBerkasBpjs,
+    pengganti_id: choosePengganti,
+  },
   menu: [
     {
       rank: 100,

@@ -5,6 +5,8 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { AlasanPbi } from './alasan.ts'
+import { POOR_AND_LISTED } from './details.ts'
+import { requirePoorAndListed } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isOfOther } from './subject.ts'
 import { insureBeside, takePlaces } from './tempat.ts'
@@ -20,6 +22,11 @@ export const verifyPbi = defineAct(pbi, 'verifyPbi', {
   correction: 'takeBack',
   ke: { diusulkan: Evidence, usul_ditolak: Refusal },
   bulk: ['diusulkan'],
+  async check(act, { perkara, input }) {
+    // the listing or the decile may have changed since the proposal
+    if (input.ke === 'diusulkan' && perkara.rinci.sumber_pbi === POOR_AND_LISTED)
+      await requirePoorAndListed(act, perkara.individu_id ?? '')
+  },
   write: (act, cases) => insertVerifikasi(act, pbi, 'meja', cases),
 })
 

@@ -14,8 +14,9 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { getAlasan } from '../../intake/usulan/alasan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { KODE_ALASAN_PBI } from './alasan.ts'
-import type { Pbi, SumberPbi } from './details.ts'
+import { type Pbi, POOR_AND_LISTED, type SumberPbi } from './details.ts'
 import { endableFrom } from './end-limits.ts'
+import { lookListing } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isOfOther } from './subject.ts'
 import { findInsured } from './tempat.ts'
@@ -25,6 +26,7 @@ const PURPOSE: Keperluan = 'pbi'
 const WORDS = Object.fromEntries(KODE_ALASAN_PBI.map((kode) => [kode, getAlasan(kode).kata]))
 
 export const SUMBER: Readonly<Record<SumberPbi, string>> = {
+  miskin_terdaftar: 'Miskin dan terdaftar',
   phk: 'Diberhentikan, lebih dari 6 bulan belum bekerja',
   bencana: 'Korban bencana',
   pensiun: 'Pekerja yang memasuki pensiun',
@@ -92,6 +94,7 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
           ]
         : []),
       ...(sumber_pbi ? [[phrase('Sebab diusulkan'), phrase(SUMBER[sumber_pbi])]] : []),
+      ...(sumber_pbi === POOR_AND_LISTED ? await lookListing(act, individu_id ?? '') : []),
       ...(pasangan_id
         ? [
             [

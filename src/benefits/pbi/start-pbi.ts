@@ -1,7 +1,8 @@
 import { Type } from 'typebox'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'
-import { SUMBER_USULAN } from './details.ts'
+import { POOR_AND_LISTED, SUMBER_USULAN } from './details.ts'
+import { requirePoorAndListed } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, Hands, insertPbi, requireNoOther, WHO } from './subject.ts'
@@ -9,7 +10,7 @@ import { findInsured } from './tempat.ts'
 
 /**
  * Proposes that the state pays somebody's health insurance. Problems: individu.tidak_ada; pbi.meninggal; pbi.sudah_peserta;
- * pbi.sudah_ada when a case about this person is open.
+ * pbi.sudah_ada when a case about this person is open; those of requirePoorAndListed.
  */
 export const startPbi = defineAct(pbi, 'startPbi', {
   correction: { by: 'withdrawPbi' },
@@ -17,12 +18,13 @@ export const startPbi = defineAct(pbi, 'startPbi', {
   fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]) },
   hands: Hands,
   begin: (act, input) => beginFor(act, input, 'tambah'),
-  async check(act, { perkara }) {
+  async check(act, { perkara, input }) {
     const { individu_id, kode_kabkota } = perkara
     await requireNoOther(act, perkara)
     if (await isDead(act, individu_id)) throw new Problem('pbi.meninggal')
     if ((await findInsured(act, kode_kabkota, [individu_id ?? ''])).size > 0)
       throw new Problem('pbi.sudah_peserta')
+    if (input.sumber_pbi === POOR_AND_LISTED) await requirePoorAndListed(act, individu_id ?? '')
   },
   async write(act, cases) {
     const rows = cases.map(({ perkara, input: { sumber_pbi } }) => {

@@ -3,8 +3,6 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { NEIGHBOURS } from '../../records/individu/case-team.ts'
-import { findKeluarga } from '../../records/individu/enter-keluarga.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import { PELAYANAN_READERS } from './look-pelayanan.ts'
 import { namePenyedia, PELAYANAN_WORDS } from './penyedia-store.ts'
@@ -15,49 +13,51 @@ import { standsSql } from '../../core/perkara/standing.ts'
 
 const MOST_FACTS = 60
 
-/**
- * For a person's page: their family's ranks, home, aid, visits and services as dated facts, newest first, and the way to a
- * referral. Neighbours in the village office get only that way.
- */
-export async function lookWelfare(act: Act, person: Person): Promise<Section[]> {
-  const { peran } = act.actor
-  const mayAsk =
-    person.status_hidup === 'hidup' &&
-    pelayanan.find('askPelayanan', 'umum', 'belum_ada').some((step) => step.peran === peran)
-  const href = `/petugas/pelayanan/askPelayanan?individu_id=${person.individu_id}`
-  const ask = mayAsk && { next: { href, text: 'Rujuk ke layanan sosial' } }
-  if (NEIGHBOURS.includes(peran))
-    return ask ? [{ title: 'Alat bantu, tempat aman, pelatihan, modal', rows: [], ...ask }] : []
-  const whose = await findWhose(act, person)
+/** A family's ranks, home, aid, visits and services as dated facts, newest first. Not for neighbours in the village office. */
+export async function lookWelfare(act: Act, whose: Whose): Promise<Section[]> {
   const facts = [
-    ...(await findVisits(act, whose)),
-    ...(await findRanks(act, whose)),
+    ...joinVisits([...(await findVisits(act, whose)), ...(await findRanks(act, whose))]),
     ...(await findAidFacts(act, whose)),
     ...(await findListFacts(act, whose)),
-    ...(PELAYANAN_READERS.includes(peran) ? await findServices(act, person, whose) : []),
+    ...(await findServices(act, whose, true)),
   ]
-  const newest = facts.toSorted((a, b) => a.hari.localeCompare(b.hari)).toReversed()
-  const cut = newest.length > MOST_FACTS ? `: ${MOST_FACTS} terbaru dari ${newest.length}` : ''
-  const rows = newest.slice(0, MOST_FACTS).map(({ hari, hal, isi, sumber }) => [hari, hal, isi, sumber])
-  const columns = ['Tanggal', 'Hal', 'Yang tercatat', 'Menurut']
-  return [{ title: `Kesejahteraan keluarga dari waktu ke waktu${cut}`, columns, rows, ...ask }]
+  if (facts.length === 0) return []
+  const cut = facts.length > MOST_FACTS ? `: ${MOST_FACTS} terbaru dari ${facts.length}` : ''
+  return [{ title: `Kesejahteraan keluarga dari waktu ke waktu${cut}`, ...formatFacts(facts) }]
 }
 
-/** The person, and the other members of their family who are not protected. */
-async function findWhose(act: Act, person: Person): Promise<Whose> {
-  const { records, kode_kabkota } = person
-  const keluarga_id = await findKeluarga(act, person)
-  if (keluarga_id === null) return { keluarga_id, people: records, kode_kabkota }
-  const { rows } = await sql<{ individu_id: string }>`
-    select a.individu_id from anggota_keluarga a
-    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = ${keluarga_id} and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
-      and i.protection_level = 'biasa'`.execute(act.tx)
-  return {
-    keluarga_id,
-    people: [...new Set([...records, ...rows.map((row) => row.individu_id)])],
-    kode_kabkota,
+/** For a person's own page: their referrals to a shelter, which never stand on the family's, and the way to a new referral. */
+export async function lookOwnServices(act: Act, person: Person): Promise<Section[]> {
+  const { individu_id, records, kode_kabkota, status_hidup } = person
+  const mayAsk =
+    status_hidup === 'hidup' &&
+    pelayanan.find('askPelayanan', 'umum', 'belum_ada').some((step) => step.peran === act.actor.peran)
+  const next = {
+    href: `/petugas/pelayanan/askPelayanan?individu_id=${individu_id}`,
+    text: 'Rujuk ke layanan sosial',
   }
+  const facts = await findServices(act, { people: records, kode_kabkota }, false)
+  if (facts.length === 0 && !mayAsk) return []
+  const table = facts.length > 0 ? formatFacts(facts) : { rows: [] }
+  return [{ title: 'Alat bantu, tempat aman, pelatihan, modal', ...table, ...(mayAsk && { next }) }]
+}
+
+function formatFacts(facts: readonly Fact[]): Pick<Section, 'columns' | 'rows'> {
+  const newest = facts.toSorted((a, b) => a.hari.localeCompare(b.hari)).toReversed()
+  const rows = newest.slice(0, MOST_FACTS).map(({ hari, hal, isi, sumber }) => [hari, hal, isi, sumber])
+  return { columns: ['Tanggal', 'Hal', 'Yang tercatat', 'Menurut'], rows }
+}
+
+/** One visit records the home once for each member's case. It is one row: the visit, and the last that it saw. */
+function joinVisits(facts: readonly Fact<string>[]): Fact[] {
+  const isOfVisit = ({ hal }: Fact): boolean => hal === 'Kunjungan' || hal === 'Keadaan rumah'
+  const days = Map.groupBy(facts.filter(isOfVisit), ({ hari }) => hari)
+  const joined = [...days.values()].flatMap((day): Fact[] => {
+    const visits = day.filter(({ hal }) => hal === 'Kunjungan')
+    const parts = [...visits, ...day.filter((one) => !visits.includes(one)).slice(-1)]
+    return parts[0] ? [{ ...parts[0], isi: parts.map(({ isi }) => isi).join('. ') }] : []
+  })
+  return [...joined, ...facts.filter((one) => !isOfVisit(one))]
 }
 
 const STEPS: Readonly<Record<string, readonly [text: string, sumber: string]>> = {
@@ -74,13 +74,18 @@ const STEPS: Readonly<Record<string, readonly [text: string, sumber: string]>> =
 type Taken = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota' | 'urutan'> &
   Record<'hari' | 'tindakan' | 'ke', string>
 
-/** The steps of the family's referrals. One to a shelter stands only on the person's own page, never on a relative's. */
-async function findServices(act: Act, { records }: Person, { people, kode_kabkota }: Whose): Promise<Fact[]> {
+/** The steps of these people's referrals: the ordinary ones, or those to a shelter. */
+async function findServices(
+  act: Act,
+  { people, kode_kabkota }: Pick<Whose, 'people' | 'kode_kabkota'>,
+  isOrdinary: boolean,
+): Promise<Fact[]> {
+  if (!PELAYANAN_READERS.includes(act.actor.peran)) return []
   const { rows } = await sql<Taken>`
     select p.perkara_id, p.individu_id, p.kode_kabkota, e.urutan, e.hari, e.tindakan, e.ke from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where p.individu_id = any (${people}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pelayanan'
-      and (p.jalur = 'umum' or p.individu_id = any (${records}::uuid[])) and e.dari <> e.ke and ${standsSql()}
+      and (p.jalur = 'umum') = ${isOrdinary} and e.dari <> e.ke and ${standsSql()}
     order by e.waktu, e.urutan`.execute(act.tx)
   if (rows.length === 0) return []
   const referrals = await findReferrals(act, rows)

@@ -40,7 +40,8 @@ const textOf = (html: string) =>
     .replace(/<[^>]+>/g, ' ')
     .replace(/\s+/g, ' ')
 const read = async (who: OfficerName, url: string) => textOf((await ask(who, 'GET', url)).body)
-const pageOf = ({ individu_id }: Citizen) => `/petugas/individu/${individu_id}?keperluan=dilayani`
+const pageOf = ({ individu_id }: Citizen, page = 'individu') =>
+  `/petugas/${page}/${individu_id}?keperluan=dilayani`
 const SURE = { dipastikan: 'Ditelepon, ia setuju.' }
 const FORM = {
   id: uuidFrom('formulir'),
@@ -219,7 +220,7 @@ test('the family’s page has its facts by date; a shelter stands on no relative
   const [shelter, training] = [uuidFrom('aman'), uuidFrom('latihan')]
   const ticket = await askFor(regency, shelter, ibu, 'tempat_aman')
   await askFor(regency, training, ibu, 'pelatihan')
-  const his = await read('budi', pageOf(bapak))
+  const his = await read('budi', pageOf(bapak, 'keluarga'))
   assert.match(
     his,
     /Pelatihan kerja untuk Bu Wati: diminta .*1 Juni 2026 Peringkat Desil 3 .*1 September 2025 Bantuan .*menerima .*1 Juni 2025 Peringkat Desil 1/,
@@ -288,7 +289,7 @@ test('the family’s page tells the visit, and the month in which the family cam
       dasar: 'Kepmensos 210/2026',
       kuota: 3,
     })
-  const page = await read('budi', pageOf(warga))
+  const page = await read('budi', pageOf(warga, 'keluarga'))
   assert.match(page, /Kunjungan untuk usulan dicatat/)
   const listed = ['(BPNT): masuk daftar November 2026', 'Desa: masuk daftar November 2026']
   assert.deepEqual(

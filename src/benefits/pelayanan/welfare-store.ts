@@ -10,11 +10,11 @@ import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
 
 /** One dated fact about a family's welfare. */
-export interface Fact {
+export interface Fact<Said extends Cell = Cell> {
   /** YYYY-MM-DD */
   hari: string
   hal: string
-  isi: Cell
+  isi: Said
   sumber: string
 }
 
@@ -22,6 +22,8 @@ export interface Fact {
 export interface Whose {
   keluarga_id: string | null
   people: readonly string[]
+  /** Programmes to leave out, because their recipient is protected. */
+  withheld: readonly string[]
   kode_kabkota: string
 }
 
@@ -34,7 +36,7 @@ function ofFamily(whose: Whose) {
 }
 
 /** Every ranking, and every time that the home's criteria were recorded. Oldest first, like all facts here. */
-export async function findRanks({ tx }: Act, whose: Whose): Promise<Fact[]> {
+export async function findRanks({ tx }: Act, whose: Whose): Promise<Fact<string>[]> {
   const { rows: ranks } = await sql<Rank & { tanggal: string; sumber: string }>`
     select desil, desil_sampai, tanggal, sumber from desil where ${ofFamily(whose)} order by tanggal, versi`.execute(
     tx,
@@ -65,7 +67,7 @@ export async function findAidFacts({ tx }: Act, whose: Whose): Promise<Fact[]> {
     select hari, program, status, sumber, siapa from (
       select b.tanggal_sumber as hari, b.created_at, b.program, b.status, b.sumber, coalesce(b.individu_id, b.keluarga_id) as siapa
       from kepesertaan b
-      where b.kode_kabkota = ${kode_kabkota} and b.program <> 'DTKS'
+      where b.kode_kabkota = ${kode_kabkota} and b.program <> all (${['DTKS', ...whose.withheld]}::text[])
         and (b.individu_id = any (${people}::uuid[]) or b.keluarga_id = any (${familiesOf(whose)}::uuid[]))
         and not exists (select from pencatatan_batal x
           where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota)
@@ -120,7 +122,9 @@ export async function findListFacts({ tx }: Act, whose: Whose): Promise<Fact[]> 
   const shown = lines.filter(
     ({ program, individu_id }) =>
       people.includes(individu_id) ||
-      (isProgramBantuan(program) && PROGRAM_BANTUAN[program].unit !== 'individu'),
+      (isProgramBantuan(program) &&
+        PROGRAM_BANTUAN[program].unit !== 'individu' &&
+        !whose.withheld.includes(program)),
   )
   const listed = new Set<string>()
   return lists.flatMap(({ program, periode, hari }) => {
@@ -141,7 +145,7 @@ const VISITS: Readonly<Record<string, string>> = {
 }
 
 /** Regular visits, and those for a proposal that is not on the special path. */
-export async function findVisits({ tx }: Act, whose: Whose): Promise<Fact[]> {
+export async function findVisits({ tx }: Act, whose: Whose): Promise<Fact<string>[]> {
   const { rows } = await sql<{ hari: string; hasil: string }>`
     select dikunjungi_pada as hari, hasil from kunjungan_keluarga where ${ofFamily(whose)} and hasil is not null
     union

@@ -7,7 +7,7 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 import { findFamily } from '../program/known.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { tellKeadaan } from './keadaan.ts'
-import { findPayments } from './payment-store.ts'
+import { findPayments, type Payment } from './payment-store.ts'
 
 const MOST = 12
 
@@ -16,7 +16,11 @@ export async function lookPayments(act: Act, person: Person): Promise<Section[]>
   if (NEIGHBOURS.includes(act.actor.peran)) return []
   const { kode_kabkota, records } = person
   const { keluarga_id } = await findFamily(act, person)
-  const found = await findPayments(act, { ids: [...records, keluarga_id], kode_kabkota }, '')
+  return formatPayments(await findPayments(act, { ids: [...records, keluarga_id], kode_kabkota }, ''))
+}
+
+/** The first of these payments as a table; nothing when there are none. */
+export function formatPayments(found: readonly Payment[]): Section[] {
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)

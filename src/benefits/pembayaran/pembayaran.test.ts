@@ -178,7 +178,7 @@ test('a status that we don’t know is kept in the sender’s words, ends no aid
       (await openCase(app, kasusOf('Pak Made'), path)).body,
       /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="#lapor-kolom"/s,
     )
-  const page = await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
+  const page = await ask('budi', 'GET', `/petugas/keluarga/${individu_id}?keperluan=diperiksa`)
   assert.match(page.body, /EXCLUDE JUDOL/)
   await testDb.setJam('2026-11-20T09:00:00+07:00')
 })

@@ -1,5 +1,6 @@
+import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { NEIGHBOURS } from '../../records/individu/case-team.ts'
+import { isProtected, NEIGHBOURS } from '../../records/individu/case-team.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -18,6 +19,8 @@ import { sayReason } from './say-rule.ts'
 
 /** How many facts are named for one answer. */
 const MOST_REASONS = 4
+/** The reasons whose advice is to send a proposal. */
+const UNLISTED: readonly string[] = ['program.belum_terdaftar', 'program.belum_diusulkan']
 
 /** What the programmes say about a person and their family today. */
 export interface Answers {
@@ -40,32 +43,43 @@ export async function askPrograms(act: Act, person: Person, only?: string): Prom
   const known = await findKnown(act, await findFamily(act, person), periode)
   const individu = known?.people.get(person.individu_id)
   if (!known || !individu) return null
+  const proposed = await findProposed(act, person, [...known.people.keys()])
   const list = programs.map((program) => {
     const about = program.isPersonal ? { ...known, individu } : known
     const answer = answerOf(program, about, known.kode_desa)
     const advice = findAdvice(program, about, known.kode_desa).filter(
       ({ alasan }) => !person.hasNik || alasan !== 'program.menunggu_nik',
     )
-    const line = tellAnswer(program, { answer, advice }, known, person)
+    const isProposed = program.isPersonal ? proposed.includes(person.individu_id) : proposed.length > 0
+    const line = tellAnswer(program, { answer, advice, isProposed }, known, person)
     return [program.program, { answer, line }] as const
   })
   return { list: new Map(list), people: [...known.people.keys()] }
 }
 
+/** Those of these relatives whose proposal is under way. Of the others, only what the family's page shows counts. */
+async function findProposed({ tx }: Act, person: Person, people: readonly string[]): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select p.individu_id from perkara p
+    where p.individu_id = any (${people}::uuid[]) and p.kode_kabkota = ${person.kode_kabkota} and p.jenis = 'usulan'
+      and p.tenggat is not null and (p.individu_id = ${person.individu_id} or not ${isProtected})`.execute(tx)
+  return rows.map(({ individu_id }) => individu_id)
+}
+
 /**
  * What each programme says about a person and their family today: why, by which facts, and what is missing. Neighbours in the village
- * office read neither dwelling nor aid, so they don't read this. The members are opened with the person's page, which logs it.
+ * office read neither dwelling nor aid, so they don't read this. No other member is named.
  */
 export async function lookAnswers(act: Act, person: Person): Promise<Section[]> {
   const answers = NEIGHBOURS.includes(act.actor.peran) ? null : await askPrograms(act, person)
   if (!answers) return []
   const rows = [...answers.list.values()].map(({ line }) => line)
-  return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows }]
+  return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows, isFolded: true }]
 }
 
 function tellAnswer(
   program: Program,
-  { answer, advice }: { answer: Answer; advice: readonly Change[] },
+  { answer, advice, isProposed }: { answer: Answer; advice: readonly Change[]; isProposed: boolean },
   known: KnownFamily,
   { individu_id, hasNik }: Person,
 ): Cell[] {
@@ -96,7 +110,8 @@ function tellAnswer(
     }
     case 'tidak': {
       const { kata, ubah } = answer.tidak
-      const told = isOpen && advice.length > 0 ? tellAdvice(advice) : ubah
+      const step = isOpen && advice.length > 0 ? tellAdvice(advice) : ubah
+      const told = isProposed ? replaceInvitation(step) : step
       return [name, { text: '', tag: 'tidak', tone: 'info' }, `${now}${kata} ${told}`, reasons]
     }
     case 'belum': {
@@ -116,6 +131,13 @@ function tellAnswer(
 function tellNik(row: Row | undefined): string {
   if (row?.['nik_sah'] === true) return 'NIK-nya sudah ada, dan dipakai sesudah ia masuk daftar.'
   return 'NIK-nya tercatat, tetapi belum diakui Dukcapil. Cocokkan dengan KTP atau KK-nya.'
+}
+
+function replaceInvitation(advice: string): string {
+  return UNLISTED.reduce(
+    (text, kode) => text.replace(findAlasan(kode).ubah, 'Usulannya sedang berjalan.'),
+    advice,
+  )
 }
 
 function tellAdvice(advice: readonly Change[]): string {

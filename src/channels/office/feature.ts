@@ -20,6 +20,9 @@ import { handCetakan, handKabar } from './kabar/hand-kabar.ts'
 import { chooseCetakan, chooseDelivered, chooseKabar, chooseUndelivered } from './kabar/look-kabar.ts'
 import { countSurat } from './kabar/surat.ts'
 import { undoHandKabar } from './kabar/undo-delivery.ts'
+import { chooseFamilyPrograms } from './individu/family-programs.ts'
+import { chooseProposable, proposeKeluarga } from './individu/propose-keluarga.ts'
+import { startKeluarga } from './individu/start-keluarga.ts'
 import { handOverWork } from './kantor/hand-over.ts'
 import { addHoliday, lookHolidays, removeHoliday } from './kantor/holiday-acts.ts'
 import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
@@ -60,6 +63,7 @@ import { invitePenelaah } from './stuck/invite-penelaah.ts'
 export const feature: Feature<unknown, OfficeDoors> = {
   acts: [
     { rank: 345, list: [addHoliday, removeHoliday] },
+    { rank: 5, list: [startKeluarga, proposeKeluarga] },
     { rank: 170, list: [answerLuar] },
     { rank: 210, list: [handKabar, handCetakan, undoHandKabar, recordKantorDesa] },
     {
@@ -104,6 +108,8 @@ export const feature: Feature<unknown, OfficeDoors> = {
     sambungan: lookSambungan,
   },
   choices: {
+    anggota_usul: chooseProposable,
+    program_keluarga: chooseFamilyPrograms,
     kerja_id: chooseKerja,
     kabar_id: chooseKabar,
     cetakan_id: chooseCetakan,

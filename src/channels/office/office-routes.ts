@@ -16,6 +16,7 @@ import { addDesaPages } from './desa/desa-routes.tsx'
 import { addKabarPages } from './kabar/kabar-routes.tsx'
 import { addKantorPage } from './kantor/kantor-routes.tsx'
 import { addDuePage } from './individu/due-routes.tsx'
+import { addFamilyPage } from './individu/family-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
 import { addJawabanPage } from './jawaban/jawaban-routes.tsx'
@@ -66,6 +67,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDesaPages(scope, deps)
       addKabarPages(scope, deps)
       addKantorPage(scope, deps)
+      addFamilyPage(scope, deps)
       addPersonPage(scope, deps)
       addDuePage(scope, deps)
       addOpenersPage(scope, deps)

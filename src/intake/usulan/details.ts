@@ -40,15 +40,21 @@ export async function readUsulan(act: Act, ids: readonly string[]): Promise<Read
       const { perkara_id, jenis_usulan, sumber_usulan, program } = row
       const older = openOf
         .get(row.individu_id)
-        ?.find(
-          (one) => one.jenis_usulan === jenis_usulan && isOlder(one, row) && isHidden(one) === isHidden(row),
-        )
+        ?.find((one) => isSameWish(one, row) && isOlder(one, row) && isHidden(one) === isHidden(row))
       return [perkara_id, { jenis_usulan, sumber_usulan, program, kembaran: older?.perkara_id ?? null }]
     }),
   )
 }
 
 const isHidden = ({ jalur }: Row) => jalur === 'khusus'
+
+/** A request for PKH is no duplicate of one for BPNT. */
+function isSameWish(one: Row, other: Row): boolean {
+  return (
+    one.jenis_usulan === other.jenis_usulan &&
+    (one.jenis_usulan !== 'bansos' || one.program === other.program)
+  )
+}
 
 function isOlder(one: Row, other: Row): boolean {
   const later = one.created_at.getTime() - other.created_at.getTime()

@@ -40,6 +40,8 @@ export interface Described {
   anggota?: readonly Anggota[]
   /** The proposal, sent together with this one, of whose family they are: so is a new person entered with a new family. */
   familyOf?: string | undefined
+  /** The family, already stored, of somebody who has none yet. Only an officer says so, who has the whole family before them. */
+  joins?: { keluarga_id: string; hubungan_keluarga: number | null }
   /** The person asks not to appear in any list that others can read. */
   tersegel: boolean
   /** Where the facts come from. */
@@ -93,7 +95,7 @@ async function place<T extends Described>(act: Act, inputs: readonly T[]): Promi
     return {
       ...input,
       individu_id: sama?.individu_id ?? uuidFrom('individu', input.perkara_id),
-      keluarga_id: sama?.keluarga_id ?? uuidFrom('keluarga', input.perkara_id),
+      keluarga_id: sama?.keluarga_id ?? input.joins?.keluarga_id ?? uuidFrom('keluarga', input.perkara_id),
       kode_kabkota: input.fakta.kode_desa.slice(0, 4),
       isNew: sama === null,
       isSealed: sama?.isSealed ?? false,
@@ -127,7 +129,7 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   const cards = rows.flatMap(({ no_kk }) => (no_kk !== null && isWellFormed(no_kk) ? [no_kk] : []))
   const known = new Set(cards.length === 0 ? [] : (await findKeluargaByNoKkBulk(act, cards)).keys())
   const made = new Set<string>()
-  const families = rows.filter(({ keluarga_id }) => made.size < made.add(keluarga_id).size)
+  const families = rows.filter(({ keluarga_id, joins }) => !joins && made.size < made.add(keluarga_id).size)
   await createKeluargaBulk(
     act,
     families.map(({ keluarga_id, no_kk, fakta, sumber_usulan }): NewKeluarga => {
@@ -140,7 +142,10 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   const others = await createAnggota(act, rows)
   await addAnggotaBulk(
     act,
-    [...rows.map((one) => ({ ...one, hubungan_keluarga: null })), ...others].map((one) => ({ ...one, dari })),
+    [
+      ...rows.map((one) => ({ ...one, hubungan_keluarga: one.joins?.hubungan_keluarga ?? null })),
+      ...others,
+    ].map((one) => ({ ...one, dari })),
   )
   const seen = rows.filter(
     ({ isNew, kriteria }) => isNew && Object.values(kriteria).some((jawaban) => jawaban !== null),

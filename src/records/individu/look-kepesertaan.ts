@@ -17,7 +17,7 @@ interface Recipients {
 }
 
 const COLUMNS = ['Program', 'Untuk', 'Keadaan', 'Menurut', 'Pada']
-const STATUS: Readonly<Record<Receives['status'], { text: string; tone: Tone }>> = {
+export const AID_STATUS: Readonly<Record<Receives['status'], { text: string; tone: Tone }>> = {
   ikut: { text: 'menerima', tone: 'good' },
   berhenti: { text: 'berhenti', tone: 'info' },
   menolak: { text: 'tidak mau menerima', tone: 'info' },
@@ -71,7 +71,7 @@ async function findOthers(
 }
 
 function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
-  const { text, tone } = STATUS[status]
+  const { text, tone } = AID_STATUS[status]
   return [
     isProgramBantuan(program) ? phrase(PROGRAM_BANTUAN[program].nama) : program,
     who,

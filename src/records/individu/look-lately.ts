@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { familyHref } from '../../core/penduduk/family-href.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { PERAN_CARI } from '../ganda/search/search-fields.ts'
@@ -87,7 +88,7 @@ async function tellPeople(act: Act, seen: readonly Seen[], keperluan: Keperluan)
     }),
   )
   return listed.map(({ individu_id, nama, desa, waktu }) => [
-    { text: nama, href: `/petugas/individu/${individu_id}` },
+    { text: nama, href: familyHref(individu_id) },
     desa,
     dateOf(waktu),
   ])

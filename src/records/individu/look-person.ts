@@ -11,12 +11,11 @@ import { lookKepesertaan } from './look-kepesertaan.ts'
 import type { Person } from './open-person.ts'
 import { lookPeristiwa } from './look-peristiwa.ts'
 import { MEMBER_COLUMNS, readMembers } from './read-members.ts'
-import { findSerumah, lookSerumah } from './share-hunian.ts'
 import { type FactName, FACTS, tellFact, tellSource } from './tell-facts.ts'
 
 /**
- * What the register held about a person at the end of a day: each fact with who said it first and when it was true, the family, and
- * the dwelling, which neighbours in the village office don't read.
+ * What the register held about a person at the end of a day: each fact with who said it first and when it was true. For an
+ * earlier day also the family, its aid and its dwelling, which have a page of their own for today.
  */
 export async function lookPerson(
   act: Act,
@@ -30,7 +29,7 @@ export async function lookPerson(
   const held = versions.filter((_, n) => (versions[n + 1]?.sampai ?? person.created_at) < before)
   if (held.length === 0)
     return { title, sections: [{ title: 'Pada hari itu orang ini belum tercatat', rows: [] }] }
-  const family = await lookFamily(act, person, hari, before)
+  const family = before <= act.now ? await lookFamily(act, person, hari, before) : []
   const events = await lookPeristiwa(act, person, hari, before)
   const isPregnant = (held[0]?.hamil_sampai ?? '') >= hari
   const names = (Object.keys(FACTS) as FactName[]).filter(
@@ -56,12 +55,16 @@ function lookFacts(
   const namaDesa = (kode: string) => wilayah.path(kode).slice(-2).toReversed().join(', ')
   const [newest] = versions
   const unknown = names.filter((name) => !newest?.[name])
+  let above = ''
   const rows = names.flatMap((name): Cell[][] => {
     if (!newest || unknown.includes(name)) return []
     const tell = (version: IndividuVersi) => tellFact(name, version, namaDesa)
     const change = versions.findIndex((version) => tell(version) !== tell(newest))
     const { sumber, tanggal_sumber } = versions.at(change === -1 ? -1 : change - 1) ?? newest
-    return [[FACTS[name], tell(newest), tellSource(sumber), tanggal_sumber]]
+    const isAsAbove = above === sumber + tanggal_sumber
+    above = sumber + tanggal_sumber
+    const source = isAsAbove ? ['seperti di atas', ''] : [tellSource(sumber), tanggal_sumber]
+    return [[FACTS[name], tell(newest), ...source]]
   })
   const rest = unknown.map((name) => FACTS[name].toLowerCase().replace('nik', 'NIK')).join(', ')
   const last = unknown.length > 0 ? [['Belum diketahui', rest, '', '']] : []
@@ -81,17 +84,13 @@ async function lookFamily(act: Act, person: Person, hari: string, before: Date):
   )
   const keluarga_id = rows[0]?.keluarga_id
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  // who lives there too is known for today only
-  const isPast = before <= act.now
-  const serumah = keluarga_id && !isPast ? await findSerumah(act, { keluarga_id, kode_kabkota }) : []
-  const whose = { records, keluarga_id, serumah, kode_kabkota }
+  const whose = { records, keluarga_id, serumah: [], kode_kabkota }
   const aid = isNeighbour ? [] : await lookKepesertaan(act, whose, before)
   if (keluarga_id === undefined)
     return [{ title: 'Pada hari itu belum tercatat dalam keluarga', rows: [] }, ...aid]
   const members = await readMembers(act, { keluarga_id, individu_id, kode_kabkota }, hari)
   const columns = isNeighbour ? MEMBER_COLUMNS.filter((one) => one !== 'Disabilitas') : MEMBER_COLUMNS
   const family = { title: `Keluarga: ${members.length} orang`, columns, rows: members }
-  const others = await lookSerumah(act, serumah, kode_kabkota)
-  if (isNeighbour) return [family, ...others]
-  return [family, ...others, ...aid, ...(await lookHunian(act, { keluarga_id, kode_kabkota }, before))]
+  if (isNeighbour) return [family]
+  return [family, ...aid, ...(await lookHunian(act, { keluarga_id, kode_kabkota }, before))]
 }

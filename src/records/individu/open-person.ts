@@ -38,14 +38,19 @@ export async function mayOpen(act: Act, person: Person): Promise<boolean> {
 
 /** A person of this region, sealed or not. Show nothing of it without `findPerson`. Problem individu.tidak_ada. */
 export async function findRecord(act: Act, individu_id: string): Promise<Person> {
-  const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? []
+  const [person] = await findRecordBulk(act, [individu_id])
+  if (!person) throw new Problem('individu.tidak_ada')
+  return person
+}
+
+/** The same for several records, each person once. People outside the region are left out. */
+export async function findRecordBulk(act: Act, individuIds: readonly string[]): Promise<Person[]> {
+  const people = [...(await findSeorangBulk(act, individuIds)).values()]
   const { rows } = await sql<Person>`
     select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir, terdaftar_sejak,
       protection_level = 'tersegel' as "isSealed", nik_bi is not null as "hasNik", created_at
-    from individu where individu_id = any (${records}::uuid[]) and digabung_ke is null`.execute(act.tx)
-  const [row] = rows
-  if (!row) throw new Problem('individu.tidak_ada')
-  return { ...row, records }
+    from individu where individu_id = any (${people.flat()}::uuid[]) and digabung_ke is null`.execute(act.tx)
+  return rows.map((row) => ({ ...row, records: people.find((one) => one.includes(row.individu_id)) ?? [] }))
 }
 
 /** Opens a person's page: an entry that the person can read says who did, and why. Problem individu.tidak_ada. */

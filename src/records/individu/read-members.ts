@@ -24,7 +24,7 @@ export const MEMBER_COLUMNS = ['Nama', 'Hubungan', 'Umur', 'Disabilitas', 'Terda
 
 /**
  * Who was in a family on a day, in words: one row each, with the cells of MEMBER_COLUMNS. Neighbours get no cell for
- * the disability. Every member but `individu_id`, from whom one came, gets an entry that they can read. Who is sealed
+ * the disability. Every member but `individu_id`, from whom one came, gets an entry that they can read. Beside a case, who is sealed
  * is counted and not named; neighbours, who know the family, don't read that one of them is.
  */
 export async function readMembers(
@@ -57,7 +57,7 @@ export async function readMembers(
     })),
   )
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  return (isNeighbour ? shown : members).map((one): Cell[] => {
+  return (isNeighbour || perkara_id === null ? shown : members).map((one): Cell[] => {
     const fakta = facts.get(one.individu_id)
     const rest = isNeighbour ? ['', ''] : ['', '', '']
     if (!fakta) return [phrase('Data orang ini dilindungi'), tellRelation(one), ...rest]
@@ -88,7 +88,7 @@ function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighb
 }
 
 /** Full years between two days, YYYY-MM-DD. */
-function ageOn(hari: string, lahir: string): number {
+export function ageOn(hari: string, lahir: string): number {
   const years = Number(hari.slice(0, 4)) - Number(lahir.slice(0, 4))
   return hari.slice(5) < lahir.slice(5) ? years - 1 : years
 }

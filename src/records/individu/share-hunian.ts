@@ -5,6 +5,7 @@ import { recordAudit, recordAuditBulk } from '../../platform/audit/audit-store.t
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { findByNumber } from '../../core/perkara/find-by-number.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { familyHref } from '../../core/penduduk/family-href.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -81,7 +82,7 @@ export async function lookSerumah(
     }),
   )
   const list = rows.map(({ individu_id, people }): Cell[] => [
-    { text: facts.get(individu_id)?.nama_lengkap ?? 'Keluarga', href: `/petugas/individu/${individu_id}` },
+    { text: facts.get(individu_id)?.nama_lengkap ?? 'Keluarga', href: familyHref(individu_id) },
     String(people),
   ])
   return [{ title: 'Keluarga lain di rumah ini', columns: ['Keluarga', 'Orang'], rows: list }]

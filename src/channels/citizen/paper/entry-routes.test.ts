@@ -256,9 +256,9 @@ test('a citizen’s own session never finds a person by NIK and name, because ma
   assert.notEqual(rows[0]?.individu_id, known.individu_id)
 })
 
-test('only an operator of that village may use it: not the public, not a verifikator, not for another regency', async () => {
+test('the village and the verifikator may use it: not the public, and not for another regency', async () => {
   assert.equal((await app.inject('/petugas/formulir')).statusCode, 401)
-  assert.equal((await post(paper(), 'token-budi-verifikator')).statusCode, 403)
+  assert.equal((await post(paper(), 'token-budi-verifikator')).statusCode, 200)
   assert.equal((await post(paper({ kode_desa: '3273011001' }))).statusCode, 422)
 })
 

@@ -56,7 +56,7 @@ const Body = Type.Object(
 const NomorBody = Type.Object({ nomor: Short })
 
 /**
- * GET and POST /petugas/formulir (token of an operator_desa), in each language: an officer types in a paper form,
+ * GET and POST /petugas/formulir (token of an operator_desa or a verifikator), in each language: an officer types in a paper form,
  * which becomes a normal case. POST /petugas/formulir/pin: a new PIN for its maker.
  */
 export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
@@ -86,7 +86,7 @@ export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
 
 function requireOperator(request: FastifyRequest): Actor {
   const actor = requireActor(request)
-  if (actor.peran !== 'operator_desa') throw new Problem('sesi.peran_salah')
+  if (actor.peran !== 'operator_desa' && actor.peran !== 'verifikator') throw new Problem('sesi.peran_salah')
   return actor
 }
 

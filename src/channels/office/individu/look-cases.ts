@@ -13,21 +13,32 @@ import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { PERAN_FOTO } from '../../../intake/usulan/foto.ts'
 import { type Foto, listFoto } from '../../../intake/usulan/foto-store.ts'
 import { formatDay } from '../frame/clock.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
-import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
+import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'
 
-interface Row {
+export interface CaseRow {
   perkara_id: string
+  individu_id: string
   jenis: string
+  jalur: string
   status: string
+  /** The act of the last step. */
+  tindakan: string
+  /** The first of two officers has initialled the next step. */
+  hasParaf: boolean
+  /** The programme that a proposal asks for. */
+  program: string | null
   tenggat: Date | null
   created_at: Date
   waktu: Date
 }
+
+/** Objections and health stay closed to neighbours. */
+const CLOSED_KINDS: readonly string[] = ['sanggahan', 'keberatan', 'pelayanan']
 
 /**
  * A person's open cases, and the decisions about them: the finished cases, the newest line of each programme, and what is owed.
@@ -39,9 +50,9 @@ export async function lookCases(
   person: Person,
   before: Date | null,
 ): Promise<Section[]> {
-  const kinds = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
-  const rows = await readCases(act, person, kinds, before)
-  const isOpen = ({ jenis, status, tenggat }: Row) =>
+  const kinds = kindsOf(deps.acts)
+  const rows = await readCases(act, deps, person, before)
+  const isOpen = ({ jenis, status, tenggat }: CaseRow) =>
     before === null
       ? tenggat !== null
       : kinds.some(({ kind }) => kind.jenis === jenis && Object.hasOwn(kind.tempo, status))
@@ -51,14 +62,8 @@ export async function lookCases(
   const sections = [
     {
       title: say('orang.berjalan'),
-      columns: ['kasus', 'keadaan', 'masuk', ...(before ? [] : ['tenggat'])].map((key) =>
-        say(`kolom.${key}`),
-      ),
-      rows: open.map((row) => [
-        ...tellCase(row),
-        formatDay(row.created_at),
-        ...(before ? [] : [formatDay(row.tenggat ? lastOf(row.tenggat) : row.waktu)]),
-      ]),
+      columns: ['kasus', 'keadaan', 'masuk'].map((key) => say(`kolom.${key}`)),
+      rows: open.map((row) => [...tellCase(row), formatDay(row.created_at)]),
     },
     {
       title: say('orang.keputusan'),
@@ -69,9 +74,7 @@ export async function lookCases(
       ],
     },
   ]
-  const shown = sections.map((one) =>
-    one.rows.length > 0 ? one : { title: `${one.title}: ${say('tidak_ada')}`, rows: [] },
-  )
+  const shown = sections.filter((one) => one.rows.length > 0)
   if (before) return shown
   const owed = isNeighbour ? [] : await tellOwed(act, person)
   return [
@@ -81,27 +84,34 @@ export async function lookCases(
   ]
 }
 
-/** Each case with its last step, or the last one before an instant. */
-async function readCases(
-  { tx }: Act,
-  { records, kode_kabkota }: Person,
-  kinds: readonly KindOfCase[],
+/** Each case of these records that this role may read, with its last step, or the last one before an instant. Newest first. */
+export async function readCases(
+  act: Act,
+  deps: OfficeDeps,
+  { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
   before: Date | null,
-): Promise<Row[]> {
-  const { rows } = await sql<Row>`
-    select p.perkara_id, p.jenis, t.ke as status, p.tenggat, p.created_at, t.waktu from perkara p
+): Promise<CaseRow[]> {
+  const kinds = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
+  const { rows } = await sql<CaseRow>`
+    select p.perkara_id, p.individu_id, p.jenis, p.jalur, t.ke as status, t.tindakan, u.program, p.tenggat, p.created_at, t.waktu,
+      p.paraf_urutan is not null as "hasParaf"
+    from perkara p
+    left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota and u.jenis_usulan = 'bansos'
     join lateral (
-      select e.ke, e.waktu from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+      select e.ke, e.tindakan, e.waktu from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
         and (${before}::timestamptz is null or e.waktu < ${before}::timestamptz)
       order by e.urutan desc limit 1) t on true
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
       and p.jenis = any (${kinds.map(({ kind }) => kind.jenis)}::text[])
-    order by t.waktu desc, p.perkara_id`.execute(tx)
-  return rows
+    order by t.waktu desc, p.perkara_id`.execute(act.tx)
+  if (!NEIGHBOURS.includes(act.actor.peran)) return rows
+  return rows.filter(
+    ({ jenis, jalur }) => !CLOSED_KINDS.includes(jenis) && !REAKTIVASI.some((one) => one === jalur),
+  )
 }
 
 /** The photos of the home: those of the newest visit without a case, else of the newest case, for roles that may see them. */
-async function lookPhotos(act: Act, person: Person, cases: readonly Row[]): Promise<Section[]> {
+async function lookPhotos(act: Act, person: Person, cases: readonly CaseRow[]): Promise<Section[]> {
   if (!PERAN_FOTO.includes(act.actor.peran)) return []
   const { kode_kabkota } = person
   const keluarga_id = await findKeluarga(act, person)
@@ -132,7 +142,7 @@ function tellPhotos(
   return { title: say('foto.rumah'), rows }
 }
 
-function tellCase({ perkara_id, jenis, status }: Row): Cell[] {
+function tellCase({ perkara_id, jenis, status }: CaseRow): Cell[] {
   const text = `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}`
   return [{ text, href: `/petugas/kasus/${perkara_id}` }, say(`status.${status}`)]
 }

@@ -84,6 +84,9 @@ async function findIdleEvents(act: Act, person: Person): Promise<string[]> {
 /** Acts on somebody's health insurance. */
 const INSURANCE: readonly string[] = ['startPbi', 'startReaktivasi', 'proposePenghapusan', 'recordPerawatan']
 
+/** These have buttons of their own on the family's page. */
+const OF_FAMILY: readonly string[] = ['proposeKeluarga', 'proposePbi']
+
 /** Not on the page of a man or a child. */
 const MOTHERS: readonly string[] = ['recordKehamilan', 'reportKelahiran']
 
@@ -102,6 +105,7 @@ function mayChange({ noun, tindakan, fields }: AnyAct, person: Person, today: st
   if (['openRujukan', 'openKelayakan', 'openAkses', 'typeJawaban'].includes(tindakan)) return true
   // one begins at the event that was a mistake, the other at a page that stays closed
   if (noun !== 'individu' || ['undoPeristiwa', 'openDarurat'].includes(tindakan)) return false
+  if (OF_FAMILY.includes(tindakan)) return false
   if (MOTHERS.includes(tindakan)) return mayBeMother(person, today)
   if (tindakan === 'createSuratTerdaftar') return !isSealed && person.terdaftar_sejak !== null
   return tindakan !== (isSealed ? 'sealIndividu' : 'unsealIndividu')

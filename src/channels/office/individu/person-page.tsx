@@ -1,16 +1,23 @@
-import { KEPERLUAN_ORANG } from '../../../platform/audit/keperluan.ts'
+import type { ComponentChildren } from 'preact'
+import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import type { Startable } from './person-acts.ts'
 
+export function personHref(individu_id: string, keperluan: KeperluanOrang): string {
+  return `/petugas/individu/${individu_id}?keperluan=${keperluan}`
+}
+
 /** Asks for the purpose before any personal data are shown. The purpose is logged, and the person can read it. */
-export function WhyPage({ frame }: { frame: Frame }) {
-  return (
-    <OfficePage frame={frame} title={say('orang.untuk_apa')}>
-      <h1>{say('orang.untuk_apa')}</h1>
+export function askPurpose(): Shown {
+  const title = say('orang.untuk_apa')
+  const body = (
+    <>
+      <h1>{title}</h1>
       <p>{say('orang.dicatat')}</p>
       <form class="row">
         {KEPERLUAN_ORANG.map((keperluan) => (
@@ -19,8 +26,9 @@ export function WhyPage({ frame }: { frame: Frame }) {
           </button>
         ))}
       </form>
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }
 
 /** What most people come to the counter for, in this order. */
@@ -67,8 +75,13 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'orang.ubah': [],
 }
 
-/** A few buttons, and below them the rarer acts, folded by subject. */
-function Changes({ acts, individu_id }: { acts: readonly Startable[]; individu_id: string }) {
+/** A few buttons, and below them the rarer acts, folded by subject. `children` say whom they are about. */
+export function Changes(props: {
+  acts: readonly Startable[]
+  individu_id: string
+  children?: ComponentChildren
+}) {
+  const { acts, individu_id, children } = props
   const first = FIRST.flatMap((name) => acts.filter(({ tindakan }) => tindakan === name)).slice(
     0,
     MOST_BUTTONS,
@@ -81,8 +94,9 @@ function Changes({ acts, individu_id }: { acts: readonly Startable[]; individu_i
   const hrefOf = ({ noun, tindakan }: Startable) => `/petugas/${noun}/${tindakan}?individu_id=${individu_id}`
   return (
     <nav class="card changes" id="catat" aria-label={say('orang.catat')}>
-      {first.length > 0 && (
+      {(first.length > 0 || children) && (
         <p class="row">
+          {children}
           {first.map((one) => (
             <a class="plain" href={hrefOf(one)}>
               {say(one.tindakan)}
@@ -109,9 +123,9 @@ function Changes({ acts, individu_id }: { acts: readonly Startable[]; individu_i
 }
 
 /** For a verifikator who may not open a sealed person: how to ask for it in an emergency. */
-export function SealedPage({ frame, individu_id }: { frame: Frame; individu_id: string }) {
-  return (
-    <OfficePage frame={frame} title={say('darurat.judul')}>
+export function offerEmergency(individu_id: string): Shown {
+  const body = (
+    <>
       <h1>{say('darurat.judul')}</h1>
       <p>{say('darurat.kata')}</p>
       <p>
@@ -119,16 +133,16 @@ export function SealedPage({ frame, individu_id }: { frame: Frame; individu_id: 
           {say('openDarurat')}
         </a>
       </p>
-    </OfficePage>
+    </>
   )
+  return { title: say('darurat.judul'), body, status: 404 }
 }
 
 /** A person in the register, with their data of today or of an earlier day, and the acts that this officer can take. */
 export function PersonPage(props: {
-  frame: Frame
   look: Look
   individu_id: string
-  keperluan: string
+  keperluan: KeperluanOrang
   /** The day whose data are shown, and today. */
   hari: string
   today: string
@@ -139,10 +153,10 @@ export function PersonPage(props: {
   /** What happened to a photo that was just sent, '' when none was; null: this officer adds none. */
   foto: string | null
 }) {
-  const { frame, look, individu_id, keperluan, hari, today, isSaved, tags, acts, foto } = props
+  const { look, individu_id, keperluan, hari, today, isSaved, tags, acts, foto } = props
   const title = look.title ?? ''
   return (
-    <OfficePage frame={frame} title={title}>
+    <>
       <div class="row">
         <h1>{title}</h1>
         {tags.map((text) => (
@@ -153,6 +167,9 @@ export function PersonPage(props: {
             {say('orang.tersimpan')}
           </span>
         )}
+        <a class="last" href={familyHref(individu_id, keperluan)}>
+          {say('orang.keluarganya')}
+        </a>
       </div>
       {acts.length > 0 && <Changes acts={acts} individu_id={individu_id} />}
       <form class="row">
@@ -168,6 +185,6 @@ export function PersonPage(props: {
         <Sections sections={look.sections} />
       </div>
       {foto !== null && <FotoForm action={`/petugas/individu/${individu_id}/foto`} result={foto} />}
-    </OfficePage>
+    </>
   )
 }

@@ -1,72 +1,55 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
-import { Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { type Static, Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
 import { lookLembar } from '../../../records/individu/lembar-pindah.ts'
 import { lookPerson } from '../../../records/individu/look-person.ts'
 import { findPerson, findRecord, openPerson, type Person } from '../../../records/individu/open-person.ts'
 import { createSuratTerdaftar, lookSurat } from '../../../records/individu/surat-terdaftar.ts'
 import { lookOwnKelompok } from '../../../records/kelompok/look-kelompok.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
-import { lookPayments } from '../../../benefits/pembayaran/look-payments.ts'
-import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
+import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
+import type { Section } from '../../../core/perkara/look.ts'
 import { lookTemuan } from '../../../benefits/verifikasi/look-temuan.ts'
 import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
 import { lookAnswers } from '../../../benefits/program/look-answers.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
 import { PHOTOGRAPHERS } from '../case/foto-routes.ts'
-import type { Frame } from '../frame/frame.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { addPage, type Shown } from '../frame/add-page.tsx'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
 import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
-import { PersonPage, SealedPage, WhyPage } from './person-page.tsx'
+import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
 
-const schema = {
-  params: Type.Object({ individu_id: Uuid }),
-  querystring: Type.Object({
-    keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
-    hari: Type.Optional(Tanggal),
-    baru: Type.Optional(Type.Literal('ya')),
-    foto: Type.Optional(Type.String({ pattern: '^[a-z_]{1,20}$' })),
-  }),
-}
+const Query = Type.Object({
+  keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
+  hari: Type.Optional(Tanggal),
+  baru: Type.Optional(Type.Literal('ya')),
+  foto: Type.Optional(Type.String({ pattern: '^[a-z_]{1,20}$' })),
+})
 
 /**
- * GET /petugas/individu/:individu_id: a person in the register, for roles that meet, visit or decide. Asks for the
+ * GET /petugas/individu/:individu_id: one member of a family in detail, for roles that meet, visit or decide. Asks for the
  * purpose first.
  */
 export function addPersonPage(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope
-    .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/individu/:individu_id', { schema }, async (request, reply) => {
-      const actor = requireActor(request)
-      if (!PERAN_CARI.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-      const { individu_id } = request.params
-      const { keperluan, hari, baru, foto = '' } = request.query
-      let status = 200
-      const html = await runAct(deps, actor, async (act) => {
-        const frame = await readFrame(act, deps, atOf(request))
-        if (await isSealedFrom(act, individu_id)) {
-          status = 404
-          return renderPage(<SealedPage {...{ frame, individu_id }} />)
-        }
-        if (keperluan)
-          return renderPage(await showPerson(act, deps, frame, { individu_id, keperluan, hari, baru, foto }))
-        await findPerson(act, individu_id)
-        return renderPage(<WhyPage frame={frame} />)
-      })
-      return sendAnswer(reply, htmlAnswer(html, status))
-    })
+  addPage(scope, deps, {
+    path: '/petugas/individu/:individu_id',
+    peran: PERAN_CARI,
+    params: Type.Object({ individu_id: Uuid }),
+    query: Query,
+    isIndonesian: true,
+    async show(act, { params: { individu_id }, query }) {
+      if (await isSealedFrom(act, individu_id)) return offerEmergency(individu_id)
+      const { keperluan } = query
+      if (keperluan) return showPerson(act, deps, individu_id, { ...query, keperluan })
+      await findPerson(act, individu_id)
+      return askPurpose()
+    },
+  })
 }
 
 /** Whether a verifikator can ask to see this person in an emergency. Nobody else learns that there is a sealed person. */
@@ -81,47 +64,49 @@ async function isSealedFrom(act: Act, individu_id: string): Promise<boolean> {
 async function showPerson(
   act: Act,
   deps: OfficeDeps,
-  frame: Frame,
-  asked: {
-    individu_id: string
-    keperluan: KeperluanOrang
-    hari: string | undefined
-    baru: string | undefined
-    foto: string
-  },
-) {
-  const { keperluan, hari: day } = asked
-  const person = await openPerson(act, asked.individu_id, keperluan)
+  id: string,
+  asked: Static<typeof Query> & { keperluan: KeperluanOrang },
+): Promise<Shown> {
+  const { keperluan, hari: day, baru, foto = '' } = asked
+  const person = await openPerson(act, id, keperluan)
   const today = dateOf(act.now)
   const hari = day === undefined || day > today ? today : day
+  const isToday = hari === today
   const look = await lookPerson(act, person, hari, deps.wilayah)
-  const answers =
-    hari === today ? [...(await lookPayments(act, person)), ...(await lookAnswers(act, person))] : []
-  const letter =
-    hari === today && hasPart(createSuratTerdaftar, act.actor.peran) ? await lookSurat(act, person) : []
-  const group = await lookOwnKelompok(act, person, hari)
-  const visits =
-    hari === today ? await lookTemuan(act, { ...person, keluarga_id: await findKeluarga(act, person) }) : []
-  const cases = await lookCases(act, deps, person, hari === today ? null : endOfDate(hari))
+  const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
     ...(await lookLembar(act, person)),
-    ...letter,
+    ...(hasLetter ? await lookSurat(act, person) : []),
     ...look.sections,
-    ...(hari === today ? await lookWelfare(act, person) : []),
-    ...group,
-    ...visits,
-    ...answers,
-    ...cases,
+    ...(await lookOwnKelompok(act, person, hari)),
+    ...(await lookCases(act, deps, person, isToday ? null : endOfDate(hari))),
+    ...(isToday ? await lookToday(act, person) : []),
   ]
-  const acts = hari === today ? await findPersonActs(act, deps, person) : []
-  const { individu_id } = person
-  const isSaved = asked.baru !== undefined
-  const tags = tagsOf(person, hari === today)
-  const mayAdd =
-    hari === today && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
-  const foto = mayAdd ? asked.foto : null
-  const shown = { individu_id, keperluan, hari, today, acts, isSaved, tags, foto }
-  return <PersonPage frame={frame} look={{ ...look, sections }} {...shown} />
+  const mayAdd = isToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
+  const body = (
+    <PersonPage
+      look={{ ...look, sections }}
+      individu_id={person.individu_id}
+      keperluan={keperluan}
+      hari={hari}
+      today={today}
+      acts={isToday ? await findPersonActs(act, deps, person) : []}
+      isSaved={baru !== undefined}
+      tags={tagsOf(person, isToday)}
+      foto={mayAdd ? foto : null}
+    />
+  )
+  return { title: look.title ?? '', body }
+}
+
+/** Referrals; and, folded, what each programme says and what each visit found. */
+async function lookToday(act: Act, person: Person): Promise<Section[]> {
+  const visits = await lookTemuan(act, { ...person, keluarga_id: await findKeluarga(act, person) })
+  return [
+    ...(await lookOwnServices(act, person)),
+    ...(await lookAnswers(act, person)),
+    ...visits.map((section): Section => ({ ...section, isFolded: true })),
+  ]
 }
 
 /** On the page of an earlier day only the protection, which counts now. */

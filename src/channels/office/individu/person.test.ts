@@ -31,8 +31,14 @@ const ask = createOfficeClient(
   fotoRoutes(regency.setara, '/petugas/foto-hunian', openFotoHunian),
 )
 
-const open = async (who: OfficerName, individu_id: string, query = 'keperluan=diperiksa') => {
-  const { statusCode, body } = await ask(who, 'GET', `/petugas/individu/${individu_id}?${query}`)
+const openFamily = (who: OfficerName, individu_id: string) => open(who, individu_id, undefined, 'keluarga')
+const open = async (
+  who: OfficerName,
+  individu_id: string,
+  query = 'keperluan=diperiksa',
+  page = 'individu',
+) => {
+  const { statusCode, body } = await ask(who, 'GET', `/petugas/${page}/${individu_id}?${query}`)
   return { statusCode, body: body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ') }
 }
 
@@ -56,7 +62,6 @@ test('no data are shown before the officer has given a purpose; then the person 
   assert.equal((await openingsOf(warga.individu_id)).length, before)
   const { body } = await open('budi', warga.individu_id, 'keperluan=dilayani')
   assert.match(body, /Nama Bu Painem orangnya atau keluarganya 1 November 2026/)
-  assert.match(body, /Keluarga: 1 orang/)
   assert.match(body, /Kasus yang berjalan .* Sudah dikunjungi/)
   assert.equal((await openingsOf(warga.individu_id)).at(-1), 'dilayani')
   const page = await ask('budi', 'GET', `/petugas/individu/${warga.individu_id}?keperluan=dilayani`)
@@ -76,7 +81,7 @@ test('each value shows the source that gave it first; for an earlier day the val
   assert.match(now.body, /Alamat RT 2 RW 5 catatan sipil 11 November 2026/)
   assert.match(now.body, /Nama Pak Slamet orangnya atau keluarganya 1 November 2026/)
   const then = await open('budi', individu_id, 'keperluan=diperiksa&hari=2026-11-11')
-  assert.match(then.body, /Belum diketahui NIK, .* alamat/)
+  assert.match(then.body, /Belum diketahui NIK, .* alamat.*Keluarga: 1 orang/)
   assert.match(
     (await open('budi', individu_id, 'keperluan=diperiksa&hari=2026-11-09')).body,
     /belum tercatat/,
@@ -140,7 +145,7 @@ test('a man’s page offers no pregnancy, and the page of somebody who has died 
   assert.deepEqual(await offered(), ['tellKematian'])
 })
 
-test('a person’s page shows their aid and their family’s, with the latest fact of each programme and its source', async () => {
+test('the family’s page shows the latest fact of each programme, and its history the source', async () => {
   const { individu_id, keluarga_id } = await createCitizen(regency, 'Bu Warsinah')
   const record = (program_bantuan: string, status_kepesertaan: string, mulai: string) =>
     sendOffice(regency, 'budi', recordKepesertaan, {
@@ -151,9 +156,12 @@ test('a person’s page shows their aid and their family’s, with the latest fa
   await record('PKH', 'ikut', '2025-01-10')
   await record('PBI', 'ikut', '2024-03-01')
   await record('PBI', 'ikut', '2024-03-01')
-  const { body } = await open('budi', individu_id)
-  assert.match(body, /PBI-JKN\) orangnya menerima petugas 1 Maret 2024/)
-  assert.match(body, /PKH\) keluarganya berhenti petugas 5 Oktober 2026/)
+  const { body } = await openFamily('budi', individu_id)
+  assert.match(
+    body,
+    /PBI-JKN\) Bu Warsinah menerima .* 1 Maret 2024 Bantuan .*PBI-JKN\): menerima \(1 orang\) petugas/,
+  )
+  assert.match(body, /PKH\) keluarganya berhenti .* 5 Oktober 2026 Bantuan .*PKH\): berhenti petugas/)
   assert.doesNotMatch((await open('rina', individu_id)).body, /PKH/)
   const { rows } = await testDb.owner.query(
     'select program, keluarga_id from kepesertaan order by program, keluarga_id',
@@ -210,16 +218,19 @@ test('the page has the aid of the other members, and the photos of the home, whi
     addFoto(a, await getRow(a, perkara_id), { jpeg: Buffer.from('gambar rumah'), kecil: null }),
   )
   const { body } = await open('budi', warga.individu_id)
-  assert.match(body, /Program Indonesia Pintar \(PIP\) Ngatno/)
+  assert.match((await openFamily('budi', warga.individu_id)).body, /Program Indonesia Pintar \(PIP\) Ngatno/)
   assert.match(body, /Foto dari pengusul 1/)
   const neighbour = await createCitizen(regency, 'Bu Rodiah')
   const home = { individu_id: neighbour.individu_id, nomor_anggota: nomorSementara(individu_id) }
   const share = (serumah: string) =>
     sendOffice(regency, 'rina', shareHunian, { peristiwa_id: uuidFrom(serumah), ...home, serumah })
   await share('ya')
-  assert.match((await open('budi', neighbour.individu_id)).body, /Indonesia Pintar \(PIP\) keluarga lain/)
+  assert.match(
+    (await openFamily('budi', neighbour.individu_id)).body,
+    /Indonesia Pintar \(PIP\) keluarga lain/,
+  )
   await share('tidak')
-  assert.doesNotMatch((await open('budi', neighbour.individu_id)).body, /keluarga lain di rumahnya/)
+  assert.doesNotMatch((await openFamily('budi', neighbour.individu_id)).body, /keluarga lain di rumahnya/)
   assert.doesNotMatch((await open('rina', warga.individu_id)).body, /Foto (kunjungan|dari)|Indonesia Pintar/)
 })
 
@@ -272,6 +283,9 @@ test('a page tells what others recorded about the family, a word of death that w
   assert.match((await open('budi', individu_id)).body, /Kabar meninggal keluarganya menunggu sumber kedua/)
   await tell('budi')
   const { body } = await open('budi', individu_id)
-  assert.match(body, /Keluarga: 1 orang .*Bu Surti/)
+  assert.match(
+    (await openFamily('budi', individu_id)).body,
+    /Pak Sastro ?: Meninggal .*Keluarga: 1 orang Siapa Bu Surti/,
+  )
   assert.doesNotMatch(body, /menunggu sumber kedua|belum tercatat dalam keluarga/)
 })

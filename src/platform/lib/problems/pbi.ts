@@ -17,6 +17,23 @@ export const pbi = {
     pesan: 'Jaminan kesehatan orang ini sudah dibayar negara, atau sedang didaftarkan.',
     langkah: 'Tidak perlu mengusulkan lagi. Bila kartunya ditolak, minta diaktifkan lagi.',
   },
+  'pbi.belum_terdaftar': {
+    status: 409,
+    pesan: 'Sebab "miskin dan terdaftar" hanya untuk orang yang sudah terdaftar.',
+    langkah:
+      'Belum ada yang disimpan. Yang belum terdaftar diusulkan masuk daftar dulu, kecuali ada sebab lain yang benar.',
+  },
+  'pbi.bukan_sasaran': {
+    status: 409,
+    pesan: 'Menurut desilnya, keluarga ini di luar sasaran jaminan kesehatan yang dibayar negara.',
+    langkah:
+      'Belum ada yang disimpan. Bila desilnya keliru, minta diperbaiki dulu. Sebab lain boleh dipakai bila benar.',
+  },
+  'pbi.sudah_dijawab': {
+    status: 409,
+    pesan: 'Semua kasus di berkas ini sudah punya jawaban BPJS.',
+    langkah: 'Pilih berkas lain, atau buka kasusnya untuk melihat jawabannya.',
+  },
   'pbi.meninggal': {
     status: 409,
     pesan: 'Orang ini tercatat sudah meninggal.',

@@ -63,6 +63,39 @@ export const penduduk = {
     pesan: 'Belum ada orang lain dengan nomor itu yang tercatat dalam keluarga di wilayah Anda.',
     langkah: 'Periksa NIK atau nomor sementaranya. Belum ada yang berubah.',
   },
+  'keluarga.berubah': {
+    status: 409,
+    pesan: 'Ada yang dipilih yang sudah diusulkan, sudah menerima, atau bukan anggota keluarga ini lagi.',
+    langkah: 'Belum ada yang disimpan. Di bawah ini pilihan yang masih bisa: periksa, lalu kirim lagi.',
+  },
+  'keluarga.tanpa_pilihan': {
+    status: 422,
+    pesan: 'Belum ada yang dipilih untuk diusulkan.',
+    langkah: 'Tandai paling sedikit satu, lalu kirim lagi.',
+  },
+  'keluarga.tanpa_dewasa': {
+    status: 422,
+    pesan:
+      'Program untuk keluarga diminta atas nama anggota berumur 17 tahun atau lebih, dan di sini belum ada.',
+    langkah:
+      'Belum ada yang disimpan. Periksa tanggal lahirnya, atau kirim tanpa program: semuanya tetap diusulkan masuk daftar.',
+  },
+  'keluarga.sudah_tercatat': {
+    status: 409,
+    pesan: 'Ada yang sudah tercatat dalam keluarga lain, atau bersama orang yang tidak ditulis di sini.',
+    langkah:
+      'Belum ada yang disimpan. Cari orangnya: usulkan dari halaman keluarganya, catat dulu bahwa ia berpisah atau pindah, atau tulis semua anggotanya di sini.',
+  },
+  'keluarga.sudah_diusulkan': {
+    status: 409,
+    pesan: 'Semua anggota keluarga ini sudah terdaftar, atau usulannya sedang berjalan.',
+    langkah: 'Cari salah satu namanya untuk melihat keadaannya. Tidak perlu mengusulkan lagi.',
+  },
+  'keluarga.dilindungi': {
+    status: 409,
+    pesan: 'Orang yang namanya dilindungi tidak diusulkan bersama keluarganya.',
+    langkah: 'Usulkan dari halaman orangnya sendiri.',
+  },
   'keluarga.bukan_anggota': {
     status: 422,
     pesan: 'Yang ikut harus dari keluarga yang sama.',

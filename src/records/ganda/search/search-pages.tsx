@@ -6,6 +6,7 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { Select } from '../../../platform/web/components/select/select.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import type { SearchResult, Found } from './search-individu.ts'
 import type { SearchErrors, CariIsian } from './search-fields.ts'
@@ -22,6 +23,8 @@ interface CariProps {
   tasks?: readonly FoundTask[]
   /** Villages whose name was typed instead of a person's. */
   places?: readonly string[]
+  /** This officer can enter a family that was not found. */
+  mayEnter?: boolean
   namaDesa: (kode: string) => string
 }
 
@@ -41,6 +44,7 @@ export function CariPage(props: CariProps) {
       {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
+      {hasil && !isTaskOnly && props.mayEnter && <NotFound />}
       {isTaskOnly && <h2 class="govuk-heading-m">{phrase('Cari orang')}</h2>}
       {isTaskOnly && hasil && (
         <p class="govuk-body">{phrase('Tidak ditemukan orang dengan nama yang mirip.')}</p>
@@ -198,6 +202,21 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
   )
 }
 
+function NotFound() {
+  return (
+    <p class="govuk-body">
+      {phrase('Belum tercatat?')}{' '}
+      <a class="govuk-link" href="/petugas/individu/startKeluarga">
+        {phrase('Masukkan keluarga baru')}
+      </a>
+      {' · '}
+      <a class="govuk-link" href="/petugas/formulir">
+        {phrase('Masukkan formulir kertas')}
+      </a>
+    </p>
+  )
+}
+
 function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: (kode: string) => string }) {
   return (
     <section class="geser" tabIndex={0} aria-label={phrase('Hasil pencarian, bisa digeser')}>
@@ -208,7 +227,7 @@ function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: 
         rows={temuan.map(({ individu_id, nama_lengkap, kode_desa, tanggal_lahir, presisi_tanggal }) => [
           {
             text: (
-              <a class="govuk-link" href={`/petugas/individu/${individu_id}`}>
+              <a class="govuk-link" href={familyHref(individu_id)}>
                 {nama_lengkap}
               </a>
             ),

@@ -244,7 +244,7 @@ test('needs a session and a role that may search', async () => {
 test('a number leads straight to the person, and says nothing about somebody who is elsewhere or sealed', async () => {
   const nomor = nomorSementara(JOKO.individu_id)
   const found = await post('budi', { nama: nomor.toLowerCase().replaceAll('-', ' ') })
-  assert.equal(found.headers.location, `/petugas/individu/${JOKO.individu_id}`)
+  assert.equal(found.headers.location, `/petugas/keluarga/${JOKO.individu_id}`)
   const nik = '3301015708610001'
   const elsewhere = orang('Pak Cilacap', { kode_desa: '3301012001', nik })
   await act(regency, 'sistem', (a) => createIndividuBulk(a, [elsewhere]))

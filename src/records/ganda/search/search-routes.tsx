@@ -11,6 +11,7 @@ import type { Keystore } from '../../../platform/keys/keys.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { showAsChosen } from '../../../platform/http/office-language.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -37,6 +38,8 @@ const Body = Type.Object({
 })
 /** More villages than this mean that the typed text was no village's name. */
 const MAX_PLACES = 5
+/** The roles that enter a family which the register does not have. */
+const COUNTERS: readonly string[] = ['operator_desa', 'verifikator']
 const EMPTY: CariIsian = { nama: '', lahir: '', wilayah: '', tempat: '' }
 
 /**
@@ -101,7 +104,7 @@ async function findOnly(act: Act, typed: string): Promise<string | null> {
   const perkara_id = await findByTicket(act, typed)
   if (perkara_id !== null) return `/petugas/kasus/${perkara_id}`
   const individu_id = await findByNumber(act, typed)
-  return individu_id === null ? null : `/petugas/individu/${individu_id}`
+  return individu_id === null ? null : familyHref(individu_id)
 }
 
 function propsOf(deps: SearchDeps, request: FastifyRequest, typed: CariIsian) {
@@ -115,6 +118,7 @@ function propsOf(deps: SearchDeps, request: FastifyRequest, typed: CariIsian) {
     context: officeContext(request),
     isian,
     kabkota,
+    mayEnter: COUNTERS.includes(actor.peran),
     namaDesa: (kode: string) => deps.wilayah.nama(kode),
   }
 }

@@ -1,0 +1,109 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
+import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
+import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
+import { AID_STATUS } from '../../../records/individu/look-kepesertaan.ts'
+import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
+import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
+import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import { nameOfProgram, SERVED } from '../../../benefits/program/load-programs.ts'
+import { say } from '../frame/words.ts'
+
+/** What a family receives, as far as this officer may read it. */
+export interface Aid {
+  receives: readonly Receives[]
+  /** Newest first. */
+  payments: readonly Payment[]
+  /** Programmes whose recipient for the family is protected: they count as that person's. */
+  withheld: readonly string[]
+}
+
+/** The aid and payments of a family and of the people whom its page shows. */
+export async function findAid(act: Act, family: Family): Promise<Aid> {
+  const { keluarga_id, kode_kabkota, hasHidden } = family
+  const individuIds = peopleOf(family).flatMap(({ records }) => records)
+  const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
+  const all = await findReceives(act, { individuIds, keluargaIds, kode_kabkota })
+  const known = [...individuIds, ...(await findPlainRecipients(act, all, kode_kabkota))]
+  const receives = all.filter(({ penerima_id }) => penerima_id === null || known.includes(penerima_id))
+  const withheld = all
+    .map(({ program }) => program)
+    .filter((program) => !receives.some((one) => one.program === program))
+  const found = await findPayments(act, { ids: [...individuIds, ...keluargaIds], kode_kabkota }, '')
+  const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
+  const payments = found
+    // other news gives a reason, and an amount tells how many members count, and for what
+    .filter(({ program, keadaan }) => !withheld.includes(program) && (!isNeighbour || keadaan === 'dibayar'))
+    .map((one) => (isNeighbour || hasHidden ? { ...one, jumlah: null } : one))
+  return { receives, payments, withheld }
+}
+
+/** A recipient may have died or left the family since the list was made. */
+async function findPlainRecipients(
+  act: Act,
+  all: readonly Receives[],
+  kode_kabkota: string,
+): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from individu
+    where individu_id = any (${all.flatMap(({ penerima_id }) => penerima_id ?? [])}::uuid[])
+      and kode_kabkota = ${kode_kabkota} and protection_level = 'biasa'`.execute(act.tx)
+  return rows.map(({ individu_id }) => individu_id)
+}
+
+/** One row for each programme and state, with its last payment. */
+export function lookAid(family: Family, { receives, payments }: Aid): Section {
+  if (receives.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
+  const groups = Map.groupBy(receives, ({ program, status }) => `${program} ${status}`)
+  const rows = [...groups.values()].flatMap((group): Cell[][] => {
+    const [first] = group
+    if (!first) return []
+    const { text, tone } = AID_STATUS[first.status]
+    const isPending = group.every(({ tanggal_sumber }) => tanggal_sumber === null)
+    const state: Cell = isPending
+      ? { text: '', tag: phrase('sedang didaftarkan'), tone: 'info' }
+      : { text: '', tag: phrase(text), tone }
+    const own = payments.filter(
+      ({ program, individu_id }) =>
+        program === first.program &&
+        (individu_id === null || group.some((one) => holderOf(one) === individu_id)),
+    )
+    return [[formatProgram(first.program), formatHolders(family, group), state, formatLastPayment(own)]]
+  })
+  const columns = [phrase('Program'), phrase('Untuk'), phrase('Keadaan'), say('keluarga.dibayar')]
+  return { title: say('keluarga.bantuan'), columns, rows }
+}
+
+export function formatProgram(program: string): string {
+  return isProgramBantuan(program) ? phrase(PROGRAM_BANTUAN[program].nama) : nameOfProgram(program)
+}
+
+/** The person whose aid it is; null for that of a family. A local programme names its person as the recipient. */
+function holderOf({ program, individu_id, penerima_id }: Receives): string | null {
+  return individu_id ?? (SERVED.some((one) => one.program === program && one.isPersonal) ? penerima_id : null)
+}
+
+function formatHolders(family: Family, group: readonly Receives[]): string {
+  const holders = peopleOf(family).filter(({ records }) =>
+    group.some((one) => records.includes(holderOf(one) ?? '')),
+  )
+  return holders.map(({ fakta }) => fakta.nama_lengkap).join(', ') || phrase('keluarganya')
+}
+
+/** The last payment, and newer news if there is any: why the next one has not come. */
+function formatLastPayment(payments: readonly Payment[]): string {
+  const [newest] = payments
+  const paid = payments.find(({ keadaan }) => keadaan === 'dibayar')
+  const lines: string[] = []
+  if (paid) {
+    const amount = paid.jumlah === null ? '' : `, Rp${paid.jumlah.toLocaleString(bahasaShown())}`
+    lines.push(`${formatTanggal(paid.tanggal)}${amount}`)
+  }
+  if (newest && newest !== paid)
+    lines.push(`${formatPeriode(newest.periode)}: ${newest.kata_pengirim ?? tellKeadaan(newest.keadaan)}`)
+  return lines.join('\n') || say('keluarga.tanpa_pembayaran')
+}

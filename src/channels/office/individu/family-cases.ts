@@ -1,0 +1,85 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { lastOf } from '../../../core/periode/wib.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
+import { daysUntil, formatDay } from '../frame/clock.ts'
+import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
+import { type CaseRow, readCases } from './look-cases.ts'
+import { formatNextActor } from './next-actor.ts'
+
+/** Older decisions stand on the page of each member. */
+const MOST_ENDED = 5
+
+type Bundle = readonly [CaseRow, ...CaseRow[]]
+
+/** What is open for a family, one line for each bundle, and what ended last. */
+export async function lookBundles(
+  act: Act,
+  deps: OfficeDeps,
+  family: Family,
+): Promise<{ open: Section; ended: Section[] }> {
+  const records = peopleOf(family).flatMap((one) => one.records)
+  const all = await readCases(act, deps, { records, kode_kabkota: family.kode_kabkota }, null)
+  // a relative who asks at the counter must not hear of a case on the special path
+  const cases = all.filter(
+    (row) => !isSpecial(row) || (family.isAsked && family.person.records.includes(row.individu_id)),
+  )
+  const columnsOf = (...keys: string[]): string[] =>
+    ['kolom.kasus', 'keluarga.siapa', ...keys].map((key) => say(key))
+  const kinds = kindsOf(deps.acts).map(({ kind }) => kind.jenis)
+  const inOrder = cases.toSorted((a, b) => kinds.indexOf(a.jenis) - kinds.indexOf(b.jenis))
+  const waiting = bundlesOf(inOrder.filter(({ tenggat }) => tenggat !== null)).map((bundle) => [
+    ...formatBundle(family, bundle),
+    formatNextActor(act, deps, bundle[0]),
+    formatDue(act, bundle),
+  ])
+  const open: Section =
+    waiting.length === 0
+      ? { title: `${say('orang.berjalan')}: ${say('tidak_ada')}`, rows: [] }
+      : {
+          title: say('orang.berjalan'),
+          columns: columnsOf('kolom.keadaan', 'keluarga.giliran', 'keluarga.tenggat'),
+          rows: waiting,
+        }
+  const rows = bundlesOf(cases.filter(({ tenggat }) => tenggat === null))
+    .slice(0, MOST_ENDED)
+    .map((bundle) => [...formatBundle(family, bundle), formatDay(bundle[0].waktu)])
+  const ended = { title: say('keluarga.selesai'), columns: columnsOf('kolom.keadaan', 'kolom.tanggal'), rows }
+  return { open, ended: rows.length > 0 ? [ended] : [] }
+}
+
+function isSpecial({ jalur }: CaseRow): boolean {
+  return jalur.endsWith('khusus')
+}
+
+/** Cases of one kind at the same step. The branch counts too: an addition and a removal are not one matter. */
+function bundlesOf(cases: readonly CaseRow[]): Bundle[] {
+  const groups = Map.groupBy(cases, ({ jenis, jalur, status, tenggat, waktu }) =>
+    [jenis, jalur, status, tenggat === null ? waktu.toISOString().slice(0, 7) : ''].join(),
+  )
+  return [...groups.values()].flatMap(([first, ...others]): Bundle[] => (first ? [[first, ...others]] : []))
+}
+
+function formatBundle(family: Family, bundle: Bundle): Cell[] {
+  const [{ perkara_id, jenis, jalur, status }] = bundle
+  const asked = [...new Set(bundle.flatMap(({ program }) => program ?? []))].toSorted()
+  const what = jenis === 'pbi' && jalur === 'hapus' ? [say('keluarga.berhenti')] : asked
+  const text = say(`jenis.${jenis}`) + (what.length > 0 ? `: ${what.join(', ').replaceAll('_', ' ')}` : '')
+  const people = peopleOf(family).filter(({ records }) =>
+    bundle.some((row) => records.includes(row.individu_id)),
+  )
+  const isEverybody = people.length > 1 && people.length === peopleOf(family).length
+  const who = isEverybody
+    ? say('keluarga.semua', { jumlah: people.length })
+    : people.map(({ fakta }) => fakta.nama_lengkap).join(', ')
+  return [{ text, href: `/petugas/kasus/${perkara_id}` }, who, say(`status.${status}`)]
+}
+
+function formatDue({ now }: Act, bundle: Bundle): Cell {
+  const last = lastOf(new Date(Math.min(...bundle.flatMap(({ tenggat }) => tenggat?.getTime() ?? []))))
+  const hari = -daysUntil(now, last)
+  return hari > 0
+    ? { text: `${formatDay(last)} `, tag: say('terlambat', { hari }), tone: 'bad' }
+    : formatDay(last)
+}

@@ -1,0 +1,55 @@
+import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import type { Member } from '../../../records/individu/open-family.ts'
+import { Marked } from '../frame/in-language.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+import type { FamilyAct } from './family-acts.ts'
+import type { Startable } from './person-acts.ts'
+import { Changes, personHref } from './person-page.tsx'
+
+interface FamilyProps {
+  title: string
+  /** The member whom `personActs` are about. */
+  person: Member
+  keperluan: KeperluanOrang
+  familyActs: readonly FamilyAct[]
+  personActs: readonly Startable[]
+  /** Who and where, and the aid: they stand side by side. */
+  answers: readonly Section[]
+  open: Section
+  details: readonly Section[]
+}
+
+/** The answers for the counter come first, then the acts, then members, house and history. */
+export function FamilyPage(props: FamilyProps) {
+  const { title, person, keperluan, familyActs, personActs, answers, open, details } = props
+  const { individu_id, status_hidup, isSealed, fakta } = person
+  return (
+    <div class="family">
+      <div class="row">
+        <h1>{title}</h1>
+        {isSealed && <span class="tag info">{say('orang.dilindungi')}</span>}
+        {status_hidup !== 'hidup' && (
+          <span class="tag warn">
+            <Marked text={fakta.nama_lengkap} />: {say(`orang.${status_hidup}`)}
+          </span>
+        )}
+        {familyActs.map(({ href, tindakan }, n) => (
+          <a class={n === 0 ? 'button last' : 'button'} href={href}>
+            {say(tindakan)}
+          </a>
+        ))}
+      </div>
+      <div class="answers">
+        <Sections sections={answers} />
+      </div>
+      <Sections sections={[open]} />
+      <Changes acts={personActs} individu_id={individu_id}>
+        <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: fakta.nama_lengkap })}</a>
+      </Changes>
+      <Sections sections={details} />
+      {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
+    </div>
+  )
+}

@@ -1,0 +1,68 @@
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { type Family, getFamily, peopleOf, recordOpened } from '../../../records/individu/open-family.ts'
+import { addPage, type Shown } from '../frame/add-page.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
+import { findFamilyActs } from './family-acts.ts'
+import { findAid, lookAid } from './family-aid.ts'
+import { lookBundles } from './family-cases.ts'
+import { FamilyPage } from './family-page.tsx'
+import { lookBackground, lookMembers, lookSummary } from './look-family.ts'
+import { findPersonActs } from './person-acts.ts'
+import { askPurpose } from './person-page.tsx'
+
+/**
+ * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
+ * acts on that member. Asks for the purpose first.
+ */
+export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
+  addPage(scope, deps, {
+    path: '/petugas/keluarga/:keluarga_id',
+    peran: PERAN_CARI,
+    params: Type.Object({ keluarga_id: Uuid }),
+    query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
+    async show(act, { params, query: { keperluan } }) {
+      const family = await getFamily(act, params.keluarga_id)
+      return keperluan ? showFamily(act, deps, family, keperluan) : askPurpose()
+    },
+  })
+}
+
+/** The family's own buttons do the same for several members. */
+const BY_FAMILY: readonly string[] = ['proposePerson', 'startPbi']
+
+async function showFamily(
+  act: Act,
+  deps: OfficeDeps,
+  family: Family,
+  keperluan: KeperluanOrang,
+): Promise<Shown> {
+  const { person, members } = family
+  await recordOpened(act, peopleOf(family), keperluan)
+  const aid = await findAid(act, family)
+  const bundles = await lookBundles(act, deps, family)
+  const personActs = await findPersonActs(act, deps, person)
+  const title = say('keluarga.judul', { nama: (members[0] ?? person).fakta.nama_lengkap })
+  const body = (
+    <FamilyPage
+      title={title}
+      person={person}
+      keperluan={keperluan}
+      familyActs={await findFamilyActs(act, family, aid)}
+      personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
+      answers={[await lookSummary(act, family, deps.wilayah), lookAid(family, aid)]}
+      open={bundles.open}
+      details={[
+        lookMembers(act, family, keperluan),
+        ...bundles.ended,
+        ...(await lookBackground(act, family, aid)),
+      ]}
+    />
+  )
+  return { title, body }
+}

@@ -1,0 +1,191 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { sendOffice, visit } from '../../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createFive, type Five, payFive, type Relative } from '../../../../test/support/family-of-five.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { askAgain } from '../../../../test/support/pbi.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { orang } from '../../../../test/support/people.ts'
+import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
+import { createOfficeDeps } from '../../../main/assembly/office.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import type { CaseRow } from './look-cases.ts'
+import { formatNextActor } from './next-actor.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const EVERYBODY: readonly Relative[] = ['Bapak', 'Ibu', 'Sulung', 'Tengah', 'Bayi']
+
+const htmlOf = async (who: OfficerName, id: string, page = 'keluarga') =>
+  (await ask(who, 'GET', `/petugas/${page}/${id}?keperluan=dilayani`)).body.split('<main')[1] ?? ''
+const read = async (who: OfficerName, id: string, page?: string) =>
+  (await htmlOf(who, id, page)).replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+
+/** Returns the id of the form. */
+async function propose(family: Five, who: readonly Relative[], program_keluarga: string[] = []) {
+  const peristiwa_id = randomUUID()
+  const sent = {
+    peristiwa_id,
+    individu_id: family.of('Sulung'),
+    anggota_usul: who.map((one) => family.of(one)),
+    program_keluarga,
+  }
+  const { statusCode, body } = await ask('budi', 'POST', '/api/v1/individu/proposeKeluarga', sent)
+  assert.equal(statusCode, 200, body)
+  return peristiwa_id
+}
+
+const seal = (individu_id: string) =>
+  sendOffice(regency, 'budi', sealIndividu, { peristiwa_id: randomUUID(), individu_id, diminta_oleh: 'diri' })
+
+test('the page says who, where, the decile, each programme once and its last payment', async () => {
+  const family = await createFive(regency, 'Amanah', { desil: 2 })
+  await payFive(regency, family, 'PKH', ['dibayar', 'gagal_omspan'])
+  const page = await read('budi', family.keluarga_id)
+  assert.match(page, /Keluarga Bapak Amanah .*Keluarga: 5 orang Siapa Bapak Amanah, Ibu Amanah, Sulung/)
+  assert.match(
+    page,
+    /Kampung Sawah RT 2 RW 5, Pondok Rajeg, Cibinong Terdaftar 5 dari 5 orang Desil 2 \(DTSEN/,
+  )
+  assert.match(
+    page,
+    /\(PKH\) keluarganya menerima 5 Oktober 2026, Rp600\.000 November 2026: GAGAL OMSPAN Kasus yang berjalan: tidak ada/,
+  )
+})
+
+test('the village reads listing, decile and aid, but no reason, amount, health or history', async () => {
+  const family = await createFive(regency, 'Berkah', { desil: 3 })
+  await payFive(regency, family, 'BPNT', ['dibayar', 'exclude_pekerjaan'])
+  await askAgain(regency, { individu_id: family.of('Ibu') }, 'kronis')
+  assert.match(await read('budi', family.keluarga_id), /EXCLUDE PEKERJAAN .*\(PBI-JKN\) Ibu Berkah/)
+  const page = await read('rina', family.keluarga_id)
+  assert.match(
+    page,
+    /5 dari 5 orang Desil 3 .*\(BPNT\) keluarganya menerima 5 Oktober 2026 Kasus yang berjalan: tidak ada/,
+  )
+  assert.doesNotMatch(page, /EXCLUDE|Rp|Kesejahteraan/)
+  assert.doesNotMatch(await read('rina', family.of('Ibu'), 'individu'), /PBI-JKN/)
+  const statusOf = async (who: OfficerName) =>
+    (await ask(who, 'GET', `/petugas/keluarga/${family.keluarga_id}`)).statusCode
+  assert.deepEqual([await statusOf('mimin'), await statusOf('darma')], [404, 403])
+})
+
+test('seven open cases are one line, one visit is one row, and nobody is told to send a proposal', async () => {
+  const family = await createFive(regency, 'Cahaya')
+  assert.match(await read('budi', family.keluarga_id), /Usulkan keluarga ini/)
+  assert.match(await read('budi', family.of('Ibu'), 'individu'), /Ajukan usulan/)
+  const form = await propose(family, EVERYBODY, ['PKH', 'BPNT'])
+  const page = await read('budi', family.keluarga_id)
+  assert.match(
+    page,
+    /Paling lambat Usulan: BPNT, PKH semuanya, 5 orang [\w ]+ petugas lapangan 20 Nov Rujukan NIK semuanya/,
+  )
+  assert.doesNotMatch(page, /Usulkan keluarga ini|Usulkan masuk daftar/)
+  assert.doesNotMatch(await read('budi', family.of('Ibu'), 'individu'), /Ajukan usulan|Usulkan masuk daftar/)
+  for (const [n, one] of EVERYBODY.entries()) {
+    await visit(regency, uuidFrom(form, family.of(one)), 'asep')
+    await testDb.owner.query(
+      `insert into hunian (hunian_id, keluarga_id, versi, lantai_tanah, sumber, tanggal_sumber, kode_kabkota)
+       values (gen_random_uuid(), $1, $2, true, 'kunjungan', '2026-11-10', '3201')`,
+      [family.keluarga_id, 10 + n],
+    )
+  }
+  const visited = await read('budi', family.keluarga_id)
+  assert.deepEqual(visited.match(/November 2026 (Kunjungan|Keadaan rumah)/g), ['November 2026 Kunjungan'])
+  assert.match(visited, /dicatat\. Memenuhi 1 dari 1 kriteria/)
+})
+
+test('the purpose is asked once, for family and members, and everybody shown counts toward the hour', async () => {
+  const family = await createFive(regency, 'Damai')
+  const counted = async () => {
+    const { rows } = await testDb.owner.query('select orang from bukaan where petugas_id = $1', [
+      regency.petugas.dewi,
+    ])
+    return rows[0]?.orang.length ?? 0
+  }
+  const asked = await ask('dewi', 'GET', `/petugas/keluarga/${family.keluarga_id}`)
+  assert.match(asked.body, /Untuk apa data orang ini dibuka/)
+  assert.deepEqual([asked.body.includes('Damai'), await counted()], [false, 0])
+  const ibu = family.of('Ibu')
+  assert.ok(
+    (await htmlOf('dewi', family.keluarga_id)).includes(`/petugas/individu/${ibu}?keperluan=dilayani`),
+  )
+  assert.equal(await counted(), 5)
+  assert.ok((await htmlOf('dewi', ibu, 'individu')).includes(`/petugas/keluarga/${ibu}?keperluan=dilayani`))
+})
+
+test('somebody without a family gets the same first screen', async () => {
+  const alone = orang('Mbah Sendiri', { kode_desa: DESA })
+  await act(regency, 'sistem', (a) => createIndividuBulk(a, [alone]))
+  assert.match(
+    await read('budi', alone.individu_id),
+    /Keluarga: 1 orang Siapa Mbah Sendiri .*belum terdaftar Desil belum ada Bantuan: belum ada yang tercatat/,
+  )
+})
+
+for (const [nama, relative] of [
+  ['Elok', 'Ibu'],
+  ['Fajar', 'Bapak'],
+] as const)
+  test(`with a sealed ${relative}, the page reads as that of a family which never had this member`, async () => {
+    const family = await createFive(regency, nama)
+    const twin = await createFive(regency, `${nama}x`, { without: relative })
+    const individu_id = family.of(relative)
+    const form = await propose(family, [relative, 'Bayi'])
+    await propose(twin, ['Bayi'])
+    await visit(regency, uuidFrom(form, individu_id), 'asep')
+    const aid = {
+      individu_id,
+      program_bantuan: 'PIP',
+      status_kepesertaan: 'ikut',
+      mulai: '2026-08-01',
+      bukti: 'Kartunya.',
+    }
+    await ask('budi', 'POST', '/api/v1/individu/recordKepesertaan', { ...aid, peristiwa_id: randomUUID() })
+    assert.match(await read('budi', family.keluarga_id), /\(PIP\).*Kunjungan untuk usulan/)
+    await seal(individu_id)
+    for (const who of ['rina', 'sri', 'budi'] as const)
+      assert.equal(
+        await read(who, family.keluarga_id),
+        (await read(who, twin.keluarga_id)).replaceAll(`${nama}x`, nama),
+      )
+    assert.equal((await ask('sri', 'GET', `/petugas/keluarga/${individu_id}`)).statusCode, 404)
+    assert.match(
+      await read('budi', individu_id),
+      /Namanya dilindungi .*Keluarga: 5 orang/,
+      'her case team, asking for her',
+    )
+  })
+
+test('an amount, which counts the members, is left out when one of them is sealed', async () => {
+  const family = await createFive(regency, 'Gembira', { desil: 1 })
+  await payFive(regency, family, 'PKH', ['dibayar'])
+  await seal(family.of('Tengah'))
+  const page = await read('sri', family.keluarga_id)
+  assert.match(page, /4 dari 4 orang .*menerima 5 Oktober 2026/)
+  assert.doesNotMatch(page, /Rp/)
+})
+
+test('who acts next follows the step table, and who is on the installation', async () => {
+  const deps = createOfficeDeps(regency.setara, loadWilayah())
+  const next = (jenis: string, jalur: string, status: string, tindakan = '') =>
+    act(regency, 'budi', async (a) =>
+      formatNextActor(a, deps, { jenis, jalur, status, tindakan, hasParaf: false } as CaseRow),
+    )
+  assert.equal(await next('usulan', 'desa', 'diajukan'), 'operator desa')
+  assert.equal(await next('usulan', 'desa', 'terverifikasi_lapangan'), 'verifikator')
+  assert.equal(await next('usulan', 'desa', 'layak'), 'kepala dinas sosial')
+  assert.equal(await next('usulan', 'desa', 'lolos'), 'Menteri Sosial')
+  await runWithout(regency)
+  assert.equal(await next('usulan', 'desa', 'disahkan'), 'dinas sosial menyerahkannya')
+  assert.equal(await next('usulan', 'desa', 'dikirim', 'recordPenyerahan'), 'Kementerian Sosial')
+  assert.equal(await next('pbi', 'tambah', 'disahkan', 'recordPenyerahan'), 'Kementerian Sosial')
+  assert.equal(await next('pbi', 'tambah', 'didaftarkan_bpjs', 'deliverBpjs'), 'BPJS Kesehatan')
+  assert.equal(await next('sanggahan', 'tidak_layak', 'menunggu_jawaban'), 'orangnya')
+})

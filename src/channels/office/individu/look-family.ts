@@ -1,0 +1,98 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { phrase } from '../../../platform/lib/language.ts'
+import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
+import { lookHunian } from '../../../records/individu/look-hunian.ts'
+import { lookKepesertaan } from '../../../records/individu/look-kepesertaan.ts'
+import { type Family, type Member, peopleOf } from '../../../records/individu/open-family.ts'
+import { ageOn } from '../../../records/individu/read-members.ts'
+import { findSerumah, lookSerumah } from '../../../records/individu/share-hunian.ts'
+import { tellSource } from '../../../records/individu/tell-facts.ts'
+import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
+import { formatPayments } from '../../../benefits/pembayaran/look-payments.ts'
+import { say } from '../frame/words.ts'
+import type { Aid } from './family-aid.ts'
+import { personHref } from './person-page.tsx'
+
+/** Who the family is, where it lives, whether it is listed, and its decile. */
+export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
+  const { members, person } = family
+  const { individu_id, kode_desa } = members[0] ?? person
+  const known = (name: 'alamat' | 'telepon'): string | undefined =>
+    peopleOf(family).flatMap(({ fakta }) => fakta[name] || [])[0]
+  const place = [known('alamat') ?? [], wilayah.path(kode_desa).slice(-2).toReversed()].flat()
+  const rows: [string, Cell | undefined][] = [
+    [say('keluarga.siapa'), members.map(({ fakta }) => fakta.nama_lengkap).join(', ')],
+    [say('alamat'), place.join(', ')],
+    [say('no_kk'), (await findNoKkBulk(act, [individu_id])).get(individu_id)],
+    [say('telepon'), known('telepon')],
+    [say('keluarga.terdaftar'), formatListing(members)],
+    [say('kolom.desil'), await lookRank(act, family)],
+  ]
+  return {
+    title: say('keluarga.jumlah', { jumlah: members.length }),
+    rows: rows.flatMap(([name, cell]) => (cell ? [[name, cell]] : [])),
+  }
+}
+
+function formatListing(members: readonly Member[]): Cell {
+  const jumlah = members.filter(({ terdaftar_sejak }) => terdaftar_sejak !== null).length
+  if (jumlah === 0) return { text: '', tag: say('keluarga.belum_terdaftar'), tone: 'info' }
+  const tag = say('keluarga.sebagian_terdaftar', { jumlah, semua: members.length })
+  return { text: '', tag, tone: jumlah === members.length ? 'good' : 'info' }
+}
+
+async function lookRank({ tx }: Act, { keluarga_id, kode_kabkota }: Family): Promise<string> {
+  const { rows } = await sql<Rank & { sumber: string; tanggal: string }>`
+    select desil, desil_sampai, sumber, tanggal from desil
+    where keluarga_id = ${keluarga_id}::uuid and kode_kabkota = ${kode_kabkota}
+    order by tanggal desc, versi collate "C" desc limit 1`.execute(tx)
+  const [rank] = rows
+  if (!rank || rank.desil === null) return say('keluarga.tanpa_desil')
+  return `${tellDesil(rank)} (${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)})`
+}
+
+/** Each member, with the way to their own page under the same purpose. */
+export function lookMembers(act: Act, { members }: Family, keperluan: KeperluanOrang): Section {
+  const today = dateOf(act.now)
+  const unknown = phrase('belum diketahui')
+  return {
+    title: say('kolom.keluarga'),
+    columns: ['Nama', 'Hubungan', 'Umur', 'NIK', 'Terdaftar sejak'].map((name) => phrase(name)),
+    rows: members.map(({ individu_id, fakta, hubungan_keluarga, terdaftar_sejak }) => [
+      { text: fakta.nama_lengkap, href: personHref(individu_id, keperluan) },
+      tellHubungan(hubungan_keluarga),
+      fakta.tanggal_lahir === null ? unknown : String(ageOn(today, fakta.tanggal_lahir)),
+      fakta.nik ?? phrase('belum ada'),
+      terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak),
+    ]),
+  }
+}
+
+/** The house and the history. Neighbours in the village office read only who else lives in the house. */
+export async function lookBackground(act: Act, family: Family, aid: Aid): Promise<Section[]> {
+  const { keluarga_id, kode_kabkota } = family
+  const serumah = keluarga_id === null ? [] : await findSerumah(act, { keluarga_id, kode_kabkota })
+  const others = await lookSerumah(act, serumah, kode_kabkota)
+  if (NEIGHBOURS.includes(act.actor.peran)) return others
+  const people = peopleOf(family).flatMap(({ records }) => records)
+  const housemates = { records: [], keluarga_id: undefined, serumah, kode_kabkota }
+  const folded = [
+    ...(serumah.length > 0 ? await lookKepesertaan(act, housemates) : []),
+    ...formatPayments(aid.payments),
+  ]
+  return [
+    ...(await lookHunian(act, family)),
+    ...others,
+    ...(await lookWelfare(act, { keluarga_id, people, kode_kabkota, withheld: aid.withheld })),
+    ...folded.map((section): Section => ({ ...section, isFolded: true })),
+  ]
+}

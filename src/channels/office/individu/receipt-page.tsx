@@ -1,0 +1,65 @@
+import { Value } from 'typebox/value'
+import { showIn } from '../../../platform/lib/language.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/family-usulan.ts'
+import { type Frame, OfficePage } from '../frame/frame.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { say } from '../frame/words.ts'
+import { formatProgram } from './family-aid.ts'
+
+/** The tickets that an act has handed to a family; null for the result of any other act. */
+export function findFamilyReceipt([first]: readonly Verdict[]): FamilyTickets | null {
+  const hasil = first?.hasil
+  return Value.Check(FamilyReceipt, hasil) && hasil.length > 0 ? hasil : null
+}
+
+/** One sheet for the family to take home. It is Indonesian whatever the officer reads. */
+export function ReceiptPage({ frame, tickets }: { frame: Frame; tickets: FamilyTickets }) {
+  const sheet = showIn('id', () => writeSheet(frame, tickets))
+  return (
+    <OfficePage frame={frame} title={say('tanda_terima')}>
+      <p class="note good screen" role="status">
+        {say('tanda_terima.cetak')}
+      </p>
+      <div lang="id">
+        <h1>{sheet.title}</h1>
+        <p>{sheet.received}</p>
+        <Sections sections={[sheet.tickets]} />
+        {sheet.notes.map((text) => (
+          <p>{text}</p>
+        ))}
+      </div>
+      <a class="button" href={familyHref(tickets[0]?.individu_id ?? '', 'dilayani')}>
+        {say('tanda_terima.keluarga')}
+      </a>
+    </OfficePage>
+  )
+}
+
+function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
+  const isVillage = officer.peran === 'operator_desa'
+  const tanggal = formatTanggal(tickets[0]?.tanggal ?? '')
+  const isInsurance = tickets.every(({ program }) => program === 'PBI')
+  const next = isVillage ? 'tanda_terima.lalu_desa' : 'tanda_terima.lalu_dinas'
+  const rows = tickets.map(({ nama_lengkap, program, tiket, pin }) => [
+    nama_lengkap,
+    program === 'DTKS' ? say('tanda_terima.daftar') : formatProgram(program),
+    `${say('tiket')} ${tiket}, ${say('pin')} ${pin ?? ''}`,
+  ])
+  return {
+    title: say('tanda_terima'),
+    received: say(isVillage ? 'tanda_terima.di_desa' : 'tanda_terima.di_dinas', { tanggal }),
+    tickets: {
+      title: say('tanda_terima.isi'),
+      columns: [say('kolom.nama'), say('kolom.usulan'), say('tanda_terima.tiket')],
+      rows,
+    },
+    notes: [
+      say(isInsurance ? 'tanda_terima.lalu_pbi' : next),
+      say('tanda_terima.cara'),
+      say('tanda_terima.gratis'),
+    ],
+  }
+}
