@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { findPort } from '../src/platform/db/embedded-process.ts'
+import { withClient } from '../src/platform/db/prepare-database.ts'
 import { readConfig } from '../src/main/settings/config.ts'
 import { recordInstallation } from '../src/main/install/install-register.ts'
 import { openSetara } from '../src/main/assembly/setara.ts'
@@ -44,6 +45,15 @@ interface Load {
   fill?: Prepare
 }
 
+/** The forms are from Bogor, and a regency without officers takes none. By SQL, because an older version may have made the register. */
+async function appointVerifier(ownerUrl: string): Promise<void> {
+  await withClient(ownerUrl, (owner) =>
+    owner.query(`with baru as (insert into petugas (petugas_id, nama) values (gen_random_uuid(), 'Budi') returning petugas_id)
+      insert into penugasan (penugasan_id, petugas_id, peran, kode_wilayah, mulai, dasar)
+      select gen_random_uuid(), petugas_id, 'verifikator', '3201', '2020-01-01', 'SK 1' from baru`),
+  )
+}
+
 export function freshHome(): string {
   const home = mkdtempSync(join(tmpdir(), 'setara-kacau-'))
   chmodSync(home, 0o755)
@@ -64,6 +74,7 @@ export async function underLoad(
   const port = await findPort(0)
   const env = { SETARA_DATA: home, SETARA_LOG: 'silent', SETARA_PROXY: 'ya', ...settings }
   const { forms, ownerUrl } = await fill(env, jumlah)
+  await appointVerifier(ownerUrl)
   const own = { ...env, SETARA_PORT: String(port) }
   serve(own)
   const site = `http://127.0.0.1:${port}`

@@ -102,6 +102,19 @@ async function install(): Promise<void> {
   writeRecipient(place.SETARA_DATA, paper.publik)
   const answers = ['ya', '3171', 'Deni, Pusdatin', '0812 3456 7890', '', '', 'Lilis Suryani', 'SK 821/1/2026']
   assert.match(await succeed(place, ['pasang'], answers), /Terpasang/)
+  // a regency without officers takes no proposal
+  for (const kode of REGENCIES)
+    await succeed(place, [
+      'petugas',
+      'tambah',
+      `Verifikator ${kode}`,
+      '--peran',
+      'verifikator',
+      '--wilayah',
+      kode,
+      '--dasar',
+      'SK 1/2026',
+    ])
   site = await openSite(place)
   const state = await succeed(place, ['klaster', 'keadaan'])
   assert.equal([...state.matchAll(/menjawab; menyimpan [1-9]\d\d /g)].length, 2, state)

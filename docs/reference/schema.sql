@@ -272,6 +272,7 @@ create table penugasan (
   foreign key (petugas_id) references petugas(petugas_id),
   constraint penugasan_saksi foreign key (saksi_petugas_id) references petugas(petugas_id)
 );
+create index penugasan_dinas on penugasan (kode_wilayah) where (peran = any (array['verifikator', 'kepala_opd']));
 create index penugasan_petugas on penugasan (petugas_id);
 create policy akhiri on penugasan for update using ((current_user = 'setara_pekerja')
     or ((petugas_id <> petugas_sesi()) and (peran_sesi() = any (array['admin_kabkota', 'pusdatin']))
@@ -6001,16 +6002,23 @@ declare
   oleh uuid := public.petugas_sesi();
   sebagai text := public.peran_sesi();
   dilayani text[] := array(select l.kode_wilayah from public.layanan l);
-  lain text[];
+  semua boolean := '0000' = any (dilayani);
+  lain text[] := '{}';
 begin
-  if '0000' = any (dilayani) or not exists (
-    select from public.penugasan g join public.layanan l on starts_with(l.kode_wilayah, g.kode_wilayah)
-    where g.petugas_id = oleh and g.peran = sebagai and g.peran in ('kepala_opd', 'verifikator', 'pengawas')
+  if not exists (
+    select from public.penugasan g join public.layanan l on semua or starts_with(l.kode_wilayah, g.kode_wilayah)
+    where g.petugas_id = oleh and g.peran = sebagai and g.peran in ('kepala_opd', 'verifikator', 'pengawas', 'pusdatin')
       and g.mulai <= kini and (g.sampai is null or g.sampai > kini)) then
     return;
   end if;
-  lain := array(select w.kode from public.wilayah w join public.wilayah v on v.kode = w.kode_induk
-    where v.kode_induk is null and w.kode <> all (dilayani));
+  if not semua then
+    lain := array(select w.kode from public.wilayah w join public.wilayah v on v.kode = w.kode_induk
+      where v.kode_induk is null and w.kode <> all (dilayani));
+  end if;
+  if sebagai in ('pusdatin', 'pengawas') or exists (select from public.pihak_luar x where x.pihak = 'kementerian') then
+    lain := lain || public.tanpa_petugas(case when not semua then dilayani end);
+  end if;
+  if cardinality(lain) = 0 then return; end if;
   return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
       (select max(j.waktu) from public.jawaban_luar j
        where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
@@ -6018,7 +6026,7 @@ begin
     where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
       and (p.jenis = 'pengaduan') = (sebagai = 'pengawas');
 end $$;
--- may call it: setara_petugas
+-- may call it: setara_nasional, setara_petugas
 
 create or replace function jawab_luar(jawaban uuid, kasus uuid, kunci uuid, kata bytea)
     returns boolean language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
@@ -6032,7 +6040,7 @@ begin
   values (jawaban, kasus, k.akar_id, kunci, kata, oleh, k.kode_kabkota) on conflict do nothing;
   return true;
 end $$;
--- may call it: setara_petugas
+-- may call it: setara_nasional, setara_petugas
 
 create or replace function daftarkan_penerima(orang uuid[], kabkota text)
     returns integer language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
@@ -6226,3 +6234,22 @@ begin
     and (d.impor_id = berkas or senama and d.impor_id is null and d.sumber = b.asal and d.versi in (b.versi, b.versi || '.1'));
 end $$;
 -- may call it: setara_pekerja
+
+create or replace function tanpa_petugas(daerah text[])
+    returns text[] language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  kini date := (public.jam() at time zone 'Asia/Jakarta')::date;
+  sendiri text := (select i.kode_wilayah from public.installation i);
+begin
+  if sendiri is null and not exists (select from public.penugasan g where g.peran in ('verifikator', 'kepala_opd')) then
+    return '{}';
+  end if;
+  if daerah is null then
+    daerah := array(select w.kode from public.wilayah v join public.wilayah w on w.kode_induk = v.kode where v.kode_induk is null);
+  end if;
+  return array(select d.kode from unnest(daerah) as d (kode)
+    where d.kode is distinct from sendiri and not exists (select from public.penugasan g
+      where g.kode_wilayah in (d.kode, left(d.kode, 2)) and g.peran in ('verifikator', 'kepala_opd')
+        and g.mulai <= kini and (g.sampai is null or g.sampai > kini)));
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik

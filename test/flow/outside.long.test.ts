@@ -16,7 +16,7 @@ import { holderOf } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { createPendampingForTest, dampinganOf, dampingi } from '../support/pendamping.ts'
-import { actor, createRegency, DESA, type OfficerName } from '../support/regency.ts'
+import { actor, appointElsewhere, createRegency, DESA, type OfficerName } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
 // Bogor's site once took cases for all of Indonesia. Now it serves Bogor, and Depok is somebody else's.
@@ -42,6 +42,7 @@ const COMPLAINT = {
   cerita: { cerita: 'Diminta uang.' },
 }
 
+await appointElsewhere(regency, 'Pak Deden', '3276')
 const before = createWholeApp(regency).app
 const sendBefore = async (dasar: string, answers: FormAnswers) =>
   receiptOf((await fillQuestions(new Reader(before), dasar, answers)).body)

@@ -45,6 +45,7 @@ const FUNCTIONS = [
   'indikator_wilayah(text)',
   'penduduk_bulan(text,text,integer)',
   'periksa_surat(uuid,text)',
+  'tanpa_petugas(text[])',
 ]
 
 async function asPublic(text: string): Promise<number> {

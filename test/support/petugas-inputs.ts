@@ -11,7 +11,7 @@ import { invitePetugas } from '../../src/core/petugas/petugas-command.ts'
 import { useLink } from './accounts.ts'
 import { createOfficeApp } from './office-client.ts'
 import { offer } from './pelayanan.ts'
-import { act, createCitizen, DESA } from './regency.ts'
+import { appointElsewhere, act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 import { geojsonOf } from './batas.ts'
 import { getFileStore } from '../../src/platform/audit/act.ts'
@@ -49,6 +49,7 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   }),
   async answerLuar({ regency, periode }) {
     const perkara_id = uuidFrom('luar', periode)
+    await appointElsewhere(regency, `deden ${periode}`, '3276')
     const { individu_id, kode_desa } = await createCitizen(regency, `Warga Depok ${periode}`, '3276011006')
     const ids = { perkara_id, peristiwa_id: perkara_id, individu_id, kode_desa }
     await act(regency, { ...holderOf(perkara_id), kabkota: '3276' }, (own) =>

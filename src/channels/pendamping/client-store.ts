@@ -1,4 +1,6 @@
 import { sql } from 'kysely'
+import { takesCases } from '../../platform/db/layanan.ts'
+import { type Due, readDue } from '../../core/perkara/read-due.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { findShown } from '../../benefits/pengesahan/shown-status.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
@@ -10,7 +12,7 @@ import type { Way } from './pendamping.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
 
 /** A client's case as its companion may see it: without PIN, NIK and texts that were written only for the client. */
-export interface ClientCase {
+export interface ClientCase extends Due {
   tiket: string
   nama: string
   /** As the client reads it. */
@@ -19,11 +21,10 @@ export interface ClientCase {
   waktu: Date
   sampai: string
   cara: Way
-  /** When the next step is due; null when the case has ended, or this office can promise nothing. */
-  tenggat: Date | null
 }
 
-interface Row extends Omit<ClientCase, 'nama'> {
+interface Row extends Omit<ClientCase, 'nama' | keyof Due> {
+  tenggat: Date | null
   perkara_id: string
   individu_id: string
   jenis: string
@@ -109,7 +110,8 @@ async function nameRows(act: Act, rows: readonly Row[]): Promise<ClientCase[]> {
     const { tiket, periode, waktu, sampai, cara } = row
     const nama = facts.get(row.individu_id)?.nama_lengkap ?? ''
     const { status, hasDue } = await findShown(act, row, [])
-    cases.push({ tiket, status, periode, waktu, sampai, cara, tenggat: hasDue ? row.tenggat : null, nama })
+    const due = readDue(act.now, hasDue && takesCases(act, row.kode_kabkota) ? row.tenggat : null)
+    cases.push({ tiket, status, periode, waktu, sampai, cara, ...due, nama })
   }
   return cases
 }

@@ -5,7 +5,7 @@ import { InsetText } from '../../platform/web/components/inset-text/inset-text.t
 import { SummaryList } from '../../platform/web/components/summary-list/summary-list.tsx'
 import { Table } from '../../platform/web/components/table/table.tsx'
 import { Tag } from '../../platform/web/components/tag/tag.tsx'
-import { lastOf } from '../../core/periode/wib.ts'
+import { Deadline } from '../../platform/web/deadline.tsx'
 import { formatTanggalOf, formatTanggal } from '../../platform/web/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../platform/web/words/words.ts'
 import { LinkList } from '../../platform/web/link-list.tsx'
@@ -216,11 +216,7 @@ function NextStep({ context, kasus, answer, mayContest }: Parameters<typeof Clie
     <>
       <h2 class="govuk-heading-m">{umum.berikutnya}</h2>
       <p class="govuk-body">{statusOf(context.bahasa, kasus).berikutnya}</p>
-      {kasus.tenggat && (
-        <p class="govuk-body">
-          {umum.perkara.tenggat}: <strong>{formatTanggalOf(context.bahasa, lastOf(kasus.tenggat))}</strong>.
-        </p>
-      )}
+      <Deadline bahasa={context.bahasa} of={kasus} />
       {mayContest && (
         <Button href={addressOf(context.bahasa, `/pendamping/kasus/${kasus.tiket}/keberatan`)}>
           {umum.tindakan.aksi.submitKeberatan.judul}

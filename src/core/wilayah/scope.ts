@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { isServed } from '../../platform/db/layanan.ts'
+import { takesCases } from '../../platform/db/layanan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import type { Wilayah, WilayahList } from './wilayah.ts'
 
@@ -16,13 +16,12 @@ export function scopeOf(actor: Actor): (kode_desa: string) => boolean {
   }
 }
 
-/** The same for new rows of a file: the village must also be served. */
-export function servedScopeOf({
-  actor,
-  layanan,
-}: Pick<Act, 'actor' | 'layanan'>): (kode_desa: string) => boolean {
-  const isInScope = scopeOf(actor)
-  return (kode_desa) => isInScope(kode_desa) && isServed(layanan, kode_desa)
+/** The same for new rows of a file: the village must also be served. A file of proposals passes `unstaffed` too. */
+export function servedScopeOf(
+  act: Pick<Act, 'actor' | 'layanan'> & Partial<Pick<Act, 'unstaffed'>>,
+): (kode_desa: string) => boolean {
+  const isInScope = scopeOf(act.actor)
+  return (kode_desa) => isInScope(kode_desa) && takesCases(act, kode_desa)
 }
 
 /** The regencies in an officer's region, sorted by code. */

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createCase, type TestCase, readCase, sendOffice } from '../../../test/support/cases.ts'
 import { orang } from '../../../test/support/people.ts'
 import { drainQueue } from '../../../test/support/queue.ts'
-import { act, actor, WINDOW_OPEN, WINDOW_CLOSED } from '../../../test/support/regency.ts'
+import { appointElsewhere, act, actor, WINDOW_OPEN, WINDOW_CLOSED } from '../../../test/support/regency.ts'
 import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
 import { findWords } from '../../channels/office/frame/words.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
@@ -111,6 +111,7 @@ test('when somebody claims a NIK of another regency, a job of the same transacti
   const nik = '3201015708610001'
   const wagiyem = orang('Wagiyem', { nik })
   await act(regency, 'sistem', (a) => createIndividuBulk(a, [wagiyem]))
+  await appointElsewhere(regency, 'tarno', '3301')
   const usul = usulOf('Tukiman', nik, '3301012001')
   const tukiman = { ...actor('warga'), kabkota: '3301', perkara: [usul.perkara_id] }
   const told = async () =>

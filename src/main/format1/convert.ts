@@ -93,7 +93,7 @@ export async function convertRegister(
 
 function actOf(tx: Tx, { keystore }: Setara): Act {
   const actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: 'konversi' }
-  return { tx, actor, now: new Date(), keystore, luar: [], layanan: [], duty: new Set() }
+  return { tx, actor, now: new Date(), keystore, luar: [], layanan: [], unstaffed: [], duty: new Set() }
 }
 
 async function findReport(tx: Tx): Promise<Report | undefined> {

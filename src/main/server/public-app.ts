@@ -4,7 +4,7 @@ import { PracticeDoor } from '../../demo/latihan/latihan-pages.tsx'
 import { latihanRoutes } from '../../demo/latihan/latihan-routes.tsx'
 import type { Practice } from '../../demo/latihan/practice.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { listLayanan, WHOLE_NATION } from '../../platform/db/layanan.ts'
+import { listLayanan, UNSTAFFED_SQL, WHOLE_NATION } from '../../platform/db/layanan.ts'
 import { type AppDeps, createApp } from '../../platform/http/app.ts'
 import type { SignedIn } from '../../platform/http/session.ts'
 import type { SharedCounts } from '../../platform/http/shared-count.ts'
@@ -104,7 +104,8 @@ async function findOffices(publik: pg.Pool, wilayah: WilayahList): Promise<Known
   const served = await listLayanan(publik)
   const name = (kode: string) => ({ kode_kabkota: kode, nama: wilayah.nama(kode) })
   const layanan = served.includes(WHOLE_NATION) ? undefined : served.map(name)
-  return { list, home: kode_kabkota === null ? null : name(kode_kabkota), layanan }
+  const unstaffed = (await publik.query<{ kode: string }>(UNSTAFFED_SQL)).rows.map(({ kode }) => kode)
+  return { list, home: kode_kabkota === null ? null : name(kode_kabkota), layanan, unstaffed }
 }
 
 async function findActor({ db, keystore }: Setara, text: string, peran?: string): Promise<SignedIn | null> {

@@ -9,6 +9,7 @@ export interface KnownOffices {
   list: readonly Kantor[]
   home: Service['home']
   layanan?: Service['layanan']
+  unstaffed?: Service['unstaffed']
 }
 
 /**
@@ -43,7 +44,7 @@ export class ServiceWatch {
   async #read(): Promise<void> {
     this.#read_at = performance.now()
     try {
-      const { list, home, layanan } = await this.#find()
+      const { list, home, layanan, unstaffed } = await this.#find()
       const [only = null] = list
       const isOne = list.length < 2
       this.#known = {
@@ -51,6 +52,7 @@ export class ServiceWatch {
         home: isOne ? home : null,
         nomorSms: this.#nomorSms,
         ...(layanan && { layanan }),
+        ...(unstaffed && { unstaffed }),
       }
     } catch (error) {
       this.#onError(error)

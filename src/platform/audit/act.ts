@@ -19,6 +19,8 @@ export interface Act {
   luar: readonly Pihak[]
   /** The regencies that it serves (db/layanan.ts). */
   layanan: readonly string[]
+  /** The regencies in the actor's scope that have no officers, so that they take no case. */
+  unstaffed: readonly string[]
   /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts); `untuk`: the one step that it is for. */
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Days of duty that are already recorded (duty.ts). */
@@ -56,7 +58,8 @@ export async function runAct<T>(
     runTx(
       db,
       actor,
-      (tx, now, luar, layanan) => fn({ ...more, tx, actor, now, luar, layanan, keystore, duty }),
+      (tx, now, luar, layanan, unstaffed) =>
+        fn({ ...more, tx, actor, now, luar, layanan, unstaffed, keystore, duty }),
       isolation,
     )
   let tries = MOST_TRIES

@@ -8,6 +8,17 @@ export function isServed(layanan: readonly string[], kode: string): boolean {
   return layanan.some((one) => one === WHOLE_NATION || one.startsWith(kode.slice(0, 4)))
 }
 
+/** Whether a case in this place would reach somebody: the place is served, and its regency has officers. */
+export function takesCases(
+  { layanan, unstaffed }: { layanan?: readonly string[]; unstaffed?: readonly string[] },
+  kode: string,
+): boolean {
+  return (layanan === undefined || isServed(layanan, kode)) && !unstaffed?.includes(kode.slice(0, 4))
+}
+
+/** All regencies without a verifier or head. */
+export const UNSTAFFED_SQL = 'select unnest(tanpa_petugas(null)) as kode'
+
 /** The codes of the regencies that this installation serves. */
 export async function listLayanan(client: Pick<pg.Pool, 'query'>): Promise<string[]> {
   const { rows } = await client.query<{ kode_wilayah: string }>('select kode_wilayah from layanan order by 1')

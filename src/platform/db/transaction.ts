@@ -1,4 +1,4 @@
-import { type IsolationLevel, sql, type Transaction } from 'kysely'
+import { type IsolationLevel, type RawBuilder, sql, type Transaction } from 'kysely'
 import { setLocalAndRead } from './citus.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
@@ -42,12 +42,19 @@ export const NATIONAL_ROLES: readonly string[] = ['pemilik_program', 'pusdatin',
 /**
  * Runs `fn` in one transaction with the actor's scope. The scope is set for this transaction only, so a pooled
  * connection keeps nothing of it. `now` is the database's clock `jam()`, the same for the act, its window and its
- * rows. `luar`: the parties that are not on this installation; `layanan`: the regencies that it serves.
+ * rows. `luar`: the parties that are not on this installation; `layanan`: the regencies that it serves;
+ * `unstaffed`: those of the actor's regencies that have no officers.
  */
 export async function runTx<T>(
   db: Database,
   actor: Actor,
-  fn: (tx: Tx, now: Date, luar: readonly Pihak[], layanan: readonly string[]) => Promise<T>,
+  fn: (
+    tx: Tx,
+    now: Date,
+    luar: readonly Pihak[],
+    layanan: readonly string[],
+    unstaffed: readonly string[],
+  ) => Promise<T>,
   isolation: IsolationLevel = 'read committed',
 ): Promise<T> {
   try {
@@ -56,12 +63,13 @@ export async function runTx<T>(
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
-          const { now, luar, layanan } = await setLocalAndRead<{
+          const { now, luar, layanan, unstaffed } = await setLocalAndRead<{
             now: Date
             luar: Pihak[]
             layanan: string[]
-          }>(tx, sessionSettings(actor), BEGINNING)
-          return fn(tx, now, luar, layanan)
+            unstaffed: string[]
+          }>(tx, sessionSettings(actor), sql`${BEGINNING}, ${unstaffedSql(actor)} as unstaffed`)
+          return fn(tx, now, luar, layanan, unstaffed)
         }),
     )
   } catch (error) {
@@ -71,6 +79,13 @@ export async function runTx<T>(
 
 const BEGINNING = sql`jam() as now, array(select pihak from pihak_luar) as luar,
   array(select kode_wilayah from layanan) as layanan`
+
+/** The system goes on with what is stored anywhere. The codes are literals, because on Citus this statement takes no parameters. */
+function unstaffedSql({ peran, kabkota }: Actor): RawBuilder<unknown> {
+  const codes = kabkota.split(',').filter((kode) => /^[0-9]{4}$/.test(kode))
+  if (peran === 'sistem' || (kabkota !== '*' && codes.length === 0)) return sql`'{}'::text[]`
+  return sql`tanpa_petugas(${sql.lit(kabkota === '*' ? null : `{${codes.join()}}`)})`
+}
 
 function poolOf(db: Database, peran: string) {
   if (peran === 'sistem' || peran === 'mitra') return db.pekerja

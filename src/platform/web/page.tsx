@@ -19,6 +19,8 @@ export interface Service {
   home: { kode_kabkota: string; nama: string } | null
   /** The regencies that it serves; missing when it serves the whole nation. */
   layanan?: readonly { kode_kabkota: string; nama: string }[]
+  /** The regencies without officers, which take no case. */
+  unstaffed?: readonly string[]
   /** The number that answers SMS; '' when there is none. */
   nomorSms: string
   /** Notices go by SMS, even if only from a name that nobody can write to. */

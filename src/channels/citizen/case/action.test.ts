@@ -106,7 +106,7 @@ test('what is planned never comes before the next step, nor before today', async
   }
   assert.deepEqual(await planned(), ['20 November 2026', '17 Desember 2026', '31 Desember 2026'])
   await testDb.setJam('2026-12-11T09:00:00+07:00')
-  assert.deepEqual(await planned(), ['20 November 2026'])
+  assert.deepEqual(await planned(), [])
   await testDb.setJam('2026-11-10T09:00:00+07:00')
 })
 

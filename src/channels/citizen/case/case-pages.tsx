@@ -24,6 +24,7 @@ import { OpeningsSection } from './openings-section.tsx'
 import { OutsideCase } from './outside-case.tsx'
 import { PenilaianBanner, type PenilaianOutcome, PenilaianSection } from './penilaian-section.tsx'
 import { FotoSection } from './photo-section.tsx'
+import { isWaiting } from '../../../core/perkara/read-due.ts'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
 import { RecordedSection } from './recorded-section.tsx'
@@ -160,7 +161,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <State context={context} own={own} />
       {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
       <ReasonSection context={context} own={own} />
-      {own.perubahan?.kolom === 'hapus' && own.due && <ErasureFacts context={context} />}
+      {own.perubahan?.kolom === 'hapus' && isWaiting(own) && <ErasureFacts context={context} />}
       {own.hasSurat && <SuratSection {...shared} />}
       {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
       <PenilaianSection {...shared} own={own} outcome={penilaian} />
@@ -257,12 +258,14 @@ function History({ context, own }: { context: PageContext; own: OwnCase }) {
               {text} <small>{formatTanggalOf(context.bahasa, waktu)}</small>
             </li>
           ))}
-        {own.due !== null && !own.sanggahan && (
+        {isWaiting(own) && !own.sanggahan && (
           <li class="jejak__kini">
             <strong>{wordsOfStatus(context.bahasa, own).nama}</strong>{' '}
-            <small>
-              {kata.perkara.tenggat} {formatTanggalOf(context.bahasa, own.due)}
-            </small>
+            {own.due && (
+              <small>
+                {kata.perkara.tenggat} {formatTanggalOf(context.bahasa, own.due)}
+              </small>
+            )}
           </li>
         )}
         {ahead.map(({ tindakan, until }) => (

@@ -34,8 +34,10 @@ export interface OwnCase {
   isBrief: boolean
   status: string
   periode: string
+  /** That month is over, and the case still waits. */
+  isPastMonth?: boolean
   created_at: Date
-  /** When the next step is due. Null when nobody has to act, or when the holder may not know it. */
+  /** When the next step is due. Null when nobody has to act, when it is late, or when the holder may not know it. */
   due: Date | null
   /** Until when all steps have ended, for a holder who may not know which is the next. */
   end?: Date | null

@@ -9,7 +9,7 @@ import { wordsCell, subjectOf } from '../../../core/perkara/write-steps.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { currentKantor, type Kantor } from '../../../core/petugas/kantor-store.ts'
 import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
-import { dateOf, lastOf, periodeOf } from '../../../core/periode/wib.ts'
+import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
 import { openWish, type Perubahan } from '../../../records/perubahan/details.ts'
 import { isFakta } from '../../../records/perubahan/kolom.ts'
@@ -29,6 +29,7 @@ import { type Audience, audienceOf, isPerson } from './audience.ts'
 import type { Holder } from './holder.ts'
 import { BEFORE_LETTER, contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
 import { hasSurat } from './own-surat.ts'
+import { readDue } from '../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
@@ -91,7 +92,10 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     status: audience.status(shown.status),
     periode,
     created_at,
-    ...dueOf(act, audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null),
+    ...readDue(
+      act.now,
+      audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null,
+    ),
     end: jenis === 'sanggahan' && sebagai === 'pembuat' && perkara.tenggat ? latestEndOf(created_at) : null,
     steps: findHeard(history, shown.untrue, (id) => (id === perkara.perkara_id ? audience : child?.audience)),
     luar: act.luar,
@@ -271,7 +275,7 @@ async function tellChild(
   const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
   const isMinistrys = jenis === 'keberatan' && isForwarded(perkara, act.luar)
   // nobody here can promise when the ministry answers
-  const due = dueOf(act, isMinistrys && status === 'diteruskan' ? null : tenggat)
+  const due = readDue(act.now, isMinistrys && status === 'diteruskan' ? null : tenggat)
   const isMoot = jenis === 'keberatan' && isTakenBack(perkara.rinci as Keberatan, parent)
   return { jenis, status: audience.status(status), ...due, created_at, words, isMinistrys, isMoot }
 }
@@ -291,14 +295,6 @@ function letterDue({ now }: Act, { status, periode }: Perkara): Date | null {
   if (!BEFORE_LETTER.includes(status)) return null
   const next = periodeTujuan('pengesahan', now)
   return closeOf('pengesahan', status === 'layak' && next > periode ? next : periode)
-}
-
-/**
- * `until` is the first late moment. A step that is due by midnight must be shown with the day before, so one
- * millisecond is subtracted.
- */
-function dueOf({ now }: Act, until: Date | null): Pick<OwnCase, 'due' | 'isLate'> {
-  return { due: until && lastOf(until), isLate: until !== null && until <= now }
 }
 
 async function findSteps(act: Act, cases: readonly Perkara[]): Promise<Step[]> {

@@ -3,8 +3,11 @@ import { SummaryList } from '../../../platform/web/components/summary-list/summa
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggalOf, formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { isFakta } from '../../../records/perubahan/kolom.ts'
+import { splitPrograms } from '../../../intake/usulan/family-program.ts'
+import { Deadline } from '../../../platform/web/deadline.tsx'
+import { isWaiting } from '../../../core/perkara/read-due.ts'
 import { sayProgram } from './program-name.ts'
 import { BEFORE_LETTER, type CorrectionPart, type OwnCase, type Related } from './own-case.ts'
 import { titleOf, toneOf, wordsOfStatus } from './status-words.ts'
@@ -27,12 +30,14 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
                 {
                   key: kata.jenis,
                   value: usulan.program
-                    ? sayProgram(bahasa, usulan.program)
+                    ? formatAsked(bahasa, usulan.program)
                     : kata.jenisKata[usulan.jenis_usulan],
                 },
-                { key: kata.periode, value: formatPeriode(bahasa, own.periode) },
               ]
-            : [{ key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) }]),
+            : []),
+          usulan && !own.isPastMonth
+            ? { key: kata.periode, value: formatPeriode(bahasa, own.periode) }
+            : { key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) },
           ...(own.perubahan ? tellCorrection(bahasa, own.perubahan) : []),
           ...(own.kelayakan
             ? [
@@ -47,9 +52,9 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
       />
       <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
       <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
-      <Due
-        context={context}
-        own={own}
+      <Deadline
+        bahasa={bahasa}
+        of={own}
         label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
       />
       {own.end && (
@@ -66,6 +71,15 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
       )}
     </>
   )
+}
+
+/** PKH and BPNT go to a family, also when a child's proposal names them. */
+function formatAsked(bahasa: Bahasa, asked: string): string {
+  const program = sayProgram(bahasa, asked)
+  const { family, own } = splitPrograms(asked)
+  return family.length > 0 && own.length === 0
+    ? fill(wordsIn(bahasa).kasus.untukKeluarga, { program })
+    : program
 }
 
 /** The ministry has stopped their health insurance, and it does not work again yet. */
@@ -129,25 +143,8 @@ function sayNext(bahasa: Bahasa, own: OwnCase): string {
   if (own.related?.isMoot) return wordsOfStatus(bahasa, own).berikutnya
   // while an appeal is in progress, the next step is the answer to it
   const waits =
-    own.related && (own.related.due !== null || own.related.status === 'diteruskan') ? own.related : own
+    own.related && (isWaiting(own.related) || own.related.status === 'diteruskan') ? own.related : own
   return wordsOfStatus(bahasa, waits).berikutnya
-}
-
-/** The due date of the next step. When it is late, the page says so, and whom to ask. */
-function Due(props: {
-  context: PageContext
-  own: Pick<OwnCase, 'due' | 'isLate'>
-  label?: string | undefined
-}) {
-  const { context, own, label } = props
-  const { perkara } = wordsIn(context.bahasa).kasus
-  if (own.due === null) return null
-  return (
-    <p class="govuk-body">
-      {label ?? perkara.tenggat}: <strong>{formatTanggalOf(context.bahasa, own.due)}</strong>.{' '}
-      {own.isLate && perkara.terlambat}
-    </p>
-  )
 }
 
 /** An appeal on the page of its case: its status, and when it will be decided. */
@@ -171,7 +168,7 @@ export function RelatedSection({ context, related }: { context: PageContext; rel
         ]}
       />
       <p class="govuk-body">{related.isMoot ? perkara.keberatanDitarikKembali : status.berikutnya}</p>
-      <Due context={context} own={related} />
+      <Deadline bahasa={context.bahasa} of={related} />
       {related.words !== null && (
         <p class="govuk-body">
           <strong>{related.isMinistrys ? perkara.jawabanKementerian : perkara.penjelasan}:</strong>{' '}

@@ -1,6 +1,7 @@
 import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { lastOf, nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import type { OwnCase } from './own-case.ts'
+import { isWaiting } from '../../../core/perkara/read-due.ts'
 
 /** A step that is still to come, and by when it is planned. */
 interface StepAhead {
@@ -16,8 +17,8 @@ interface StepAhead {
 export function stepsAhead(
   own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar' | 'usulan'>,
 ): StepAhead[] {
-  const { jenis, due, isLate, steps } = own
-  if (jenis !== 'usulan' || due === null) return []
+  const { jenis, due, steps } = own
+  if (jenis !== 'usulan' || !isWaiting(own)) return []
   const isOutside = own.luar?.includes('kementerian') === true
   // also when a month was decided without a place for them
   if (own.status === 'lolos') return [{ tindakan: 'determine', until: isOutside ? null : due }]
@@ -25,9 +26,9 @@ export function stepsAhead(
   // after a refusal the history does not name the verification, and a granted appeal stands in its place
   const taken = steps.map(({ tindakan }) => (tindakan === 'grantKeberatan' ? 'verifyUsulan' : tindakan))
   const isDone = (tindakan: string) => taken.includes(tindakan)
-  const next = periodeTujuan('pengesahan', due)
+  const next = due ? periodeTujuan('pengesahan', due) : own.periode
   const periode = next > own.periode && !isDone('recordPengesahan') ? next : own.periode
-  const knownOf = (end: Date | null) => (end && !isLate ? lastOf(end) : null)
+  const knownOf = (end: Date | null) => (end && due && lastOf(end) >= due ? lastOf(end) : null)
   const national: StepAhead[] = [
     { tindakan: 'recordVerifikasiLapangan', until: null },
     { tindakan: 'verifyUsulan', until: null },

@@ -6,7 +6,7 @@ import { SearchBody } from '../place/choose-place.tsx'
 import { FormPages } from './draft-session.tsx'
 import type { FormDeps } from './form-deps.ts'
 import type { GivenAnswer } from './journey.ts'
-import { turnAway, turnDraftAway } from './turn-away.ts'
+import { turnAway, turnCheckAway, turnDraftAway } from './turn-away.ts'
 
 const FieldText = Type.String({ maxLength: 4_000 })
 const Body = Type.Record(
@@ -32,7 +32,7 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
   const pages = new FormPages(deps)
   const atStart = (request: FastifyRequest, reply: FastifyReply) => turnAway(deps, request, reply)
   const whole = {
-    preHandler: (request: FastifyRequest, reply: FastifyReply) => turnDraftAway(deps, request, reply),
+    preHandler: (request: FastifyRequest, reply: FastifyReply) => turnCheckAway(deps, request, reply),
   }
   for (const bahasa of BAHASA) {
     const to = (path: string) => addressOf(bahasa, deps.dasar + path)

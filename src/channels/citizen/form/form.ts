@@ -1,7 +1,7 @@
 import { isKnownCitus } from '../../../platform/db/citus.ts'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { isServed } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/layanan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { createCode } from '../../../platform/lib/crockford.ts'
@@ -158,7 +158,7 @@ export class Form {
         const journey = walkQuestions(questions, draft.answers)
         if (draft.receipt || journey.berikut || !villages.includes(desaOf(draft.answers))) return []
         // one that is not served would undo the others of its batch
-        if (!isServed(act.layanan, desaOf(draft.answers))) return []
+        if (!takesCases(act, desaOf(draft.answers))) return []
         return [{ draft, filled: { perkara_id: draft.id, answers: appliedOf(journey, draft.answers) } }]
       })
       const receipts = await send(

@@ -72,5 +72,5 @@ function placeAskerOf({ context, kata, dasar }: FormContext, kembali: string): P
   const { judul, petunjuk: pembuka = '' } = wordsOfQuestion(kata, 'tempat')
   const petunjuk = kata.isFormerPlace ? pembuka : wordsIn(context.bahasa).cek.tinggalSekarang
   const path = `${dasar}/tempat`
-  return { path, judul, pembuka, petunjuk, kembali, mulai: `${path}?ganti=ya` }
+  return { path, judul, pembuka, petunjuk, kembali, mulai: `${path}?ganti=ya`, opensCase: true }
 }

@@ -17,11 +17,20 @@ export async function turnAway(
 ): Promise<FastifyReply | undefined> {
   const context = pageContext(request)
   const place = deps.tempat.find(kode_desa)
-  const asal = { path: `${deps.dasar}/tempat`, mulai: `${deps.dasar}/tempat?ganti=ya` }
+  const asal = { path: `${deps.dasar}/tempat`, mulai: `${deps.dasar}/tempat?ganti=ya`, opensCase: true }
   const page =
     deps.tempat.refuse(context, asal, place) ?? (await deps.findClosed?.(context, place?.kode ?? ''))
   if (!page) return undefined
   return sendAnswer(reply, htmlAnswer(renderPage(page), request.method === 'POST' ? 422 : 200))
+}
+
+/** Before the answers are checked. Only some installations and forms read the draft once more for it; elsewhere the sending refuses. */
+export async function turnCheckAway(
+  deps: FormDeps,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): Promise<FastifyReply | undefined> {
+  return deps.findClosed || request.server.service().layanan ? turnDraftAway(deps, request, reply) : undefined
 }
 
 /** The same for the village in a form that was begun before, and is not sent yet. */
@@ -30,7 +39,6 @@ export async function turnDraftAway(
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply | undefined> {
-  if (!deps.findClosed && !request.server.service().layanan) return undefined
   const kode = readFormCookie(request, deps.form.spec.kind)
   const draft = kode === null ? null : await deps.form.find(kode)
   if (!draft || draft.receipt) return undefined

@@ -25,7 +25,7 @@ import { CariDesa, type FoundVillage } from '../../../core/wilayah/village-searc
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { showBirthBack } from '../../../platform/web/words/say-birth.ts'
-import { isOutside } from '../place/outside-pages.tsx'
+import { takesNoCase } from '../place/outside-pages.tsx'
 import { declareUsulan, type Declared } from '../propose/declare-usulan.ts'
 import { type EntryFaults, type TypedSheet, SHEET_FIELDS, isScanned, readEntry, YA } from './entry.ts'
 import { promiseTicket } from '../../../oversight/log/receipt-store.ts'
@@ -117,7 +117,7 @@ async function keyIn(
   }
   const isian = { ...typed, kode_desa: named }
   const kode_desa = readDigits(isian.kode_desa.trim())
-  if (deps.wilayah.isDesa(kode_desa) && isOutside(pageContext(request), kode_desa))
+  if (deps.wilayah.isDesa(kode_desa) && takesNoCase(pageContext(request), kode_desa))
     return formAnswer(request, isian, { desa: true }, deps.wilayah.nama(kode_desa.slice(0, 4)))
   const isInScope = scopeOf(actor)
   const today = dateOf(await runAct(deps, actor, async ({ now }) => now))

@@ -8,7 +8,7 @@ import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
 import type { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { isOutside } from '../place/outside-pages.tsx'
+import { takesNoCase } from '../place/outside-pages.tsx'
 import { CONTESTS, renderContest } from './print-contest.ts'
 import { renderFormulir } from './print-form.ts'
 
@@ -30,7 +30,7 @@ export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCo
         const { desa: typed, besar, jenis } = request.query
         const only = typed === undefined ? null : desa.findOnly(typed)
         if (typed !== undefined && only === null) throw new Problem('masukan.tidak_sah', { isian: 'desa' })
-        if (only && isOutside(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
+        if (only && takesNoCase(pageContext(request), only.kode)) throw new Problem('wilayah.tidak_dilayani')
         const { nomorSms = '', hasSms = false } = pageContext(request).service ?? {}
         const form = { bahasa, desa: only, isLarge: besar === 'ya', jumlah: 1, nomorSms, hasSms }
         const pdf = await (jenis ? renderContest(jenis, form) : renderFormulir(form))

@@ -194,7 +194,7 @@ function readWho(typed: TypedWho & { telepon?: string }, today: string) {
 
 function askerOf(bahasa: Bahasa): PlaceAsker {
   const { judul, tempat } = wordsIn(bahasa).pelayanan
-  return { path: PUBLIC, judul, pembuka: tempat, kembali: '/', mulai: PUBLIC }
+  return { path: PUBLIC, judul, pembuka: tempat, kembali: '/', mulai: PUBLIC, opensCase: true }
 }
 
 function sendPage(reply: FastifyReply, page: VNode, status: number): FastifyReply {

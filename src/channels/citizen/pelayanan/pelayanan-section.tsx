@@ -8,6 +8,8 @@ import { formatTanggalOf } from '../../../platform/web/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { wordsOfStatus } from '../case/status-words.ts'
+import { Deadline } from '../../../platform/web/deadline.tsx'
+import { isWaiting } from '../../../core/perkara/read-due.ts'
 import type { OwnReferral } from './read-own.ts'
 
 /** Their holders came about somebody else, or want no name. */
@@ -52,7 +54,7 @@ export function PelayananSection({
 export function ReferralState({ context, referral }: { context: PageContext; referral: OwnReferral }) {
   const { bahasa } = context
   const { pelayanan: kata, kasus } = wordsIn(bahasa)
-  const { jenis_pelayanan, status, created_at, waktu, due, isLate, sent, boleh_dibagi, words } = referral
+  const { jenis_pelayanan, status, created_at, waktu, sent, boleh_dibagi, words } = referral
   const { nama, berikutnya } = wordsOfStatus(bahasa, { jenis: 'pelayanan', status })
   const isWithdrawn = WITHDRAWN.includes(status)
   const shared = [kata.data.nama, ...boleh_dibagi.map((one) => kata.data[one])].join('; ')
@@ -65,17 +67,15 @@ export function ReferralState({ context, referral }: { context: PageContext; ref
     ...(words === null ? [] : [{ key: kasus.perkara.penjelasan, value: <span lang="id">{words}</span> }]),
     { key: kata.disetujui, value: formatTanggalOf(bahasa, created_at) },
     ...(isWithdrawn ? [] : [{ key: kata.bolehTahu, value: shared }]),
-    ...(due === null ? [] : [{ key: kasus.perkara.perubahanOleh, value: kasus.perkara.perubahanDinas }]),
+    ...(!isWaiting(referral)
+      ? []
+      : [{ key: kasus.perkara.perubahanOleh, value: kasus.perkara.perubahanDinas }]),
   ]
   return (
     <>
       <SummaryList rows={rows} />
       <p class="govuk-body">{berikutnya}</p>
-      {due !== null && (
-        <p class="govuk-body">
-          {kasus.perkara.tenggat}: <strong>{formatTanggalOf(bahasa, due)}</strong>. {isLate && kata.terlambat}
-        </p>
-      )}
+      <Deadline bahasa={bahasa} of={referral} late={kata.terlambat} />
     </>
   )
 }

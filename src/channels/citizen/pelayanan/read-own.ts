@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type JenisPelayanan, namePenyedia } from '../../../benefits/pelayanan/penyedia-store.ts'
 import { findReferrals, type Shareable } from '../../../benefits/pelayanan/request-store.ts'
 import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
+import { readDue } from '../../../core/perkara/read-due.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../../core/perkara/read-steps.ts'
 import type { Act } from '../../../platform/audit/act.ts'
@@ -77,8 +77,7 @@ async function tellReferrals(act: Act, cases: readonly PerkaraRow[]): Promise<Ow
       status,
       created_at,
       waktu: last?.waktu ?? created_at,
-      due: tenggat && lastOf(tenggat),
-      isLate: tenggat !== null && tenggat <= act.now,
+      ...readDue(act.now, tenggat),
       sent: [...new Set(referral.sent.map(namePenyedia))],
       boleh_dibagi: referral.boleh_dibagi,
       words: last?.kata ?? null,

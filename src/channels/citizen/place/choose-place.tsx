@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { readKode, type Wilayah, type WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { CariDesa, type VillageSearch } from '../../../core/wilayah/village-search.ts'
-import { isOutside, OutsidePage } from './outside-pages.tsx'
+import { isOutside, OutsidePage, takesNoCase } from './outside-pages.tsx'
 import { EVERYWHERE, type PlaceAsker, VillagesPage, PlacePage } from './place-pages.tsx'
 
 /** A page to answer with. */
@@ -53,10 +53,10 @@ export class PlaceChooser {
   /** For a place that is not served, the page that says where to go; otherwise null. */
   refuse(
     context: PageContext,
-    { path, mulai }: Pick<PlaceAsker, 'path' | 'mulai'>,
+    { path, mulai, opensCase }: Pick<PlaceAsker, 'path' | 'mulai' | 'opensCase'>,
     place: Wilayah | null,
   ): VNode | null {
-    if (place === null || !isOutside(context, place.kode)) return null
+    if (place === null || !(opensCase ? takesNoCase : isOutside)(context, place.kode)) return null
     return <OutsidePage context={{ ...context, path }} daerah={this.nameRegency(place.kode)} mulai={mulai} />
   }
 

@@ -16,6 +16,11 @@ export function isOutside({ service }: PageContext, kode: string): boolean {
   return served !== undefined && !isServed(served, kode)
 }
 
+/** The same for a form that ends in a case: its regency must have officers too. */
+export function takesNoCase(context: PageContext, kode: string): boolean {
+  return isOutside(context, kode) || context.service?.unstaffed?.includes(kode.slice(0, 4)) === true
+}
+
 /** Somebody chose a place that is not served. `mulai`: where they choose again, without the language. */
 export function OutsidePage({ context, daerah, mulai }: OutsideProps & { mulai: string }) {
   const { luar } = wordsIn(context.bahasa)

@@ -26,6 +26,8 @@ export interface PlaceAsker {
   kembali: string
   /** Path where the choice starts from the beginning, without the language. */
   mulai: string
+  /** The form ends in a case, so the place needs officers. */
+  opensCase?: boolean
 }
 
 interface PlaceProps {

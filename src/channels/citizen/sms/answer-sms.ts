@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { UNSTAFFED_SQL } from '../../../platform/db/layanan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
@@ -66,6 +67,7 @@ const DAY_MS = 24 * 3_600_000
 const AGAIN_MS = 10 * 60_000
 const KEPT = 5
 const TRIES = 3
+const UNSTAFFED_MS = 10_000
 
 /** A proposal, with the id of its future case. */
 type Usul = Extract<SmsTask, { tugas: 'usul' }> & { perkara_id: string }
@@ -85,6 +87,7 @@ export class SmsDesk {
   readonly #lost: RateLimit
   readonly #pesan: RateLimit
   readonly #busy = new Map<string, Promise<unknown>>()
+  #unstaffed: { read_at: number; list: readonly string[] } = { read_at: -Infinity, list: [] }
 
   constructor(deps: SmsDeps) {
     this.#deps = deps
@@ -120,15 +123,21 @@ export class SmsDesk {
 
   async #answerOnce(masuk: IncomingSms, asal: string): Promise<string> {
     const pengirim_bi = Buffer.from(asal, 'hex')
-    const { catatan, now, layanan } = await runAct(this.#deps, senderOf(null), async (act) => ({
+    const { catatan, now, layanan, unstaffed } = await runAct(this.#deps, senderOf(null), async (act) => ({
       catatan: await findDialog(act, pengirim_bi),
       now: act.now,
       layanan: act.layanan,
+      unstaffed: await this.#findUnstaffed(act),
     }))
     const pesan = this.#nameOf(masuk)
     const again = catatan && findAnswered(catatan, pesan, masuk.pesan_id !== null, now)
     if (again) return again.jawab
-    const tahu = { findDesa: (typed: string) => this.#deps.desa.find(typed), today: dateOf(now), layanan }
+    const tahu = {
+      findDesa: (typed: string) => this.#deps.desa.find(typed),
+      today: dateOf(now),
+      layanan,
+      unstaffed,
+    }
     const dialog = catatan?.dialog ?? SMS_START
     const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
     const langkah: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
@@ -147,6 +156,15 @@ export class SmsDesk {
         throw new DialogMoved()
       return jawab
     })
+  }
+
+  /** Read again after ten seconds, so that a message costs no query for it. */
+  async #findUnstaffed({ tx }: Act): Promise<readonly string[]> {
+    if (performance.now() - this.#unstaffed.read_at > UNSTAFFED_MS) {
+      const { rows } = await sql<{ kode: string }>`${sql.raw(UNSTAFFED_SQL)}`.execute(tx)
+      this.#unstaffed = { read_at: performance.now(), list: rows.map(({ kode }) => kode) }
+    }
+    return this.#unstaffed.list
   }
 
   async #converse(

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { isServed } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { fill, wordsIn } from '../../../platform/web/words/words.ts'
@@ -101,6 +101,6 @@ function answerVillage(talk: Talk, draft: SanggahanDraft, text: string): Reply {
   if (isTalk(place) && (typeof found !== 'string' || !/\S\s+\S/.test(place)))
     return { jawab: sms.jelasDesa, draft }
   if (typeof found !== 'string') return { jawab: sms[found.galat].replace('{desa}', found.desa ?? ''), draft }
-  if (talk.layanan && !isServed(talk.layanan, found)) return { jawab: sms.desaLuar, draft: null }
+  if (!takesCases(talk, found)) return { jawab: sms.desaLuar, draft: null }
   return { jawab: sms.tanyaNama, draft: { ...draft, kode_desa: found } }
 }

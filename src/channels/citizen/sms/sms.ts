@@ -1,4 +1,4 @@
-import { isServed } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/layanan.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
 import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
@@ -67,6 +67,8 @@ export interface SmsContext {
   today: string
   /** The regencies that are served; without it, all. */
   layanan?: readonly string[]
+  /** The regencies without officers: they answer a check, and take no case. */
+  unstaffed?: readonly string[]
 }
 
 const MIN_VILLAGE_LETTERS = 3
@@ -77,7 +79,8 @@ export const MOST_CHARACTERS = 1_280
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const step = takeStep(dialog, text.slice(0, MOST_CHARACTERS), tahu)
   const kode_desa = step.dialog.isian?.kode_desa ?? ('tugas' in step ? villageOf(step.tugas) : null)
-  const isOutside = kode_desa !== null && tahu.layanan !== undefined && !isServed(tahu.layanan, kode_desa)
+  const isCheck = step.dialog.isian?.untuk === 'cek' || ('tugas' in step && step.tugas.tugas === 'cek')
+  const isOutside = kode_desa !== null && !takesCases(isCheck ? { ...tahu, unstaffed: [] } : tahu, kode_desa)
   return isOutside ? say({ ...step.dialog, isian: null }, 'desaLuar') : step
 }
 
@@ -303,8 +306,9 @@ export function sayStatus(
   const short: Readonly<Record<string, string>> = own.jenis === 'usulan' ? sms.status : {}
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
   const text = short[own.status] ?? toGsm7(`${nama}. ${berikutnya}`)
-  if (!own.due || own.isLate) return text
-  const due = `${wordsIn(bahasa).kasus.perkara.tenggat} ${formatTanggalOf(bahasa, own.due)}.`
+  const { tenggat, terlambat } = wordsIn(bahasa).kasus.perkara
+  const due = own.isLate ? terlambat : own.due && `${tenggat} ${formatTanggalOf(bahasa, own.due)}.`
+  if (!due) return text
   const whole = toGsm7(`${text} ${due}`)
   return (countSeptets(whole) ?? Infinity) > SMS_SEPTETS ? text : whole
 }

@@ -14,7 +14,7 @@ export const answerLuar = defineOfficeAct('luar', 'answerLuar', {
   correction: { final: 'keterangan' },
   isFromRow: true,
   isClaimedLast: true,
-  oleh: ['verifikator', 'kepala_opd', 'pengawas'],
+  oleh: ['verifikator', 'kepala_opd', 'pengawas', 'pusdatin'],
   fields: { kasus_luar_id: Uuid, jawaban_luar: Kata },
   async run(act, { peristiwa_id, kasus_luar_id: perkara_id, jawaban_luar }) {
     const found = (await listOutside(act)).find((one) => one.perkara_id === perkara_id)

@@ -1,11 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
-import { WHOLE_NATION } from '../../../platform/db/layanan.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 
-/** An open case of a region that is not served. */
+/** An open case of a region that is not served, or has no officers. */
 export interface OutsideCase
   extends Pick<
     PerkaraRow,
@@ -17,7 +16,6 @@ export interface OutsideCase
 
 /** Those that this officer may answer: unanswered ones first, and of these the emergencies, then the oldest. */
 export async function listOutside(act: Act): Promise<OutsideCase[]> {
-  if (act.layanan.includes(WHOLE_NATION)) return []
   const { rows } = await sql<OutsideCase>`
     select * from perkara_luar() order by dijawab desc nulls first, jalur <> 'darurat', created_at, perkara_id`.execute(
     act.tx,
@@ -35,6 +33,7 @@ export async function withRegionsOf<T>(
   cases: readonly OutsideCase[],
   fn: () => Promise<T>,
 ): Promise<T> {
+  if (actor.kabkota === '*') return fn()
   const kabkota = [...new Set([actor.kabkota, ...cases.map(({ kode_kabkota }) => kode_kabkota)])].join()
   await setLocal(tx, { 'app.kabkota': kabkota, 'app.desa': '' })
   try {

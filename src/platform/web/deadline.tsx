@@ -1,0 +1,20 @@
+import { formatTanggalOf } from './words/format.ts'
+import { type Bahasa, wordsIn } from './words/words.ts'
+
+/** By when the next step is due. Once that day is over, only that the step is late, and whom to ask. */
+export function Deadline(props: {
+  bahasa: Bahasa
+  of: { due: Date | null; isLate: boolean }
+  label?: string | undefined
+  late?: string
+}) {
+  const { perkara } = wordsIn(props.bahasa).kasus
+  const { bahasa, of, label = perkara.tenggat, late = perkara.terlambat } = props
+  if (of.isLate) return <p class="govuk-body">{late}</p>
+  if (of.due === null) return null
+  return (
+    <p class="govuk-body">
+      {label}: <strong>{formatTanggalOf(bahasa, of.due)}</strong>.
+    </p>
+  )
+}
