@@ -41,7 +41,6 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
   const lines = rows.flatMap((row): [string, Line][] => {
     const line = people.lines.get(row.perkara_id)
     if (!line) return []
-    const note = [line.note, tellFamily(row)].filter(Boolean).join(', ')
     // the column of the criteria says it already
     const marks = line.cells.flat().filter((cell) => typeof cell === 'string' || cell.tag !== homeless)
     const advised = advice.get(row.perkara_id)
@@ -52,7 +51,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     const programs = Object.values(splitPrograms(row.program)).flat()
     const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
-    return [[row.perkara_id, { title: line.title, note, cells, doubts }]]
+    return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
   })
   const columns = [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns]
   const inFamilies = rows.flatMap(({ perkara_id, anggota }) => (anggota > 1 ? perkara_id : []))

@@ -85,6 +85,8 @@ export interface Line {
   title: string
   note: string
   cells: readonly (readonly Cell[])[]
+  /** The size of the person's family, for a row that names nobody else. */
+  family?: string
   /** Why the case must not be passed without a look. */
   doubts?: readonly Cell[]
 }

@@ -65,7 +65,7 @@ test('a family of five with a sealed member is one row of four, and one decision
   const rows = await rowsOf('budi')
   assert.equal(rows.length, 2)
   const row = rows.find((one) => one.includes('Slamet')) ?? ''
-  assert.match(row, /Slamet .*4 orang bersama (\w+, ){2}\w+ /)
+  assert.match(row, /Slamet bersama \w+, \w+ dan 1 lainnya /)
   assert.match(await read('budi', INBOX), /2 keluarga \(5 orang\)/, 'she counts as a family of her own')
   for (const url of [pageOf(head), `${BULK}?tandai=semua`])
     assert.doesNotMatch(

@@ -4,6 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { findBundles, isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { findOptions } from '../../../core/perkara/options.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
+import { standsSql } from '../../../core/perkara/standing.ts'
 import type { KindOfCase } from '../frame/office.ts'
 
 /**
@@ -54,7 +55,7 @@ async function findLastSteps({ tx }: Act, perkara_ids: readonly string[]): Promi
   const { rows } = await sql<LastStep>`
     select distinct on (perkara_id) perkara_id, alasan, dari = ke and kata_enc is not null as "isAnswer",
       concat_ws(' ', tindakan, petugas_id, waktu) as occasion
-    from peristiwa where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(tx)}
+    from peristiwa e where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(tx)} and ${standsSql('e', tx)}
     order by perkara_id, urutan desc`.execute(tx)
   return new Map(rows.map((row) => [row.perkara_id, row]))
 }

@@ -71,12 +71,17 @@ export async function readCaseLines(
 /** One line for the cases of a family. What several members share is said once. */
 export function joinLines([lead = '', ...more]: readonly string[], { columns, lines }: Lines): BundleLine {
   const own = [lead, ...more].flatMap((id) => lines.get(id) ?? [])
-  const { title, note } = lines.get(lead) ?? { title: say('buka', { kode: kodeOf(lead) }), note: '' }
+  const {
+    title,
+    note,
+    family = '',
+  } = lines.get(lead) ?? { title: say('buka', { kode: kodeOf(lead) }), note: '' }
   // one person may have a case for each programme
   const people = new Map(own.map((line) => [`${line.title} ${line.note}`, line.title]))
   return {
     title,
     note,
+    family,
     isNamed: lines.has(lead),
     others: [...people.values()].slice(1),
     cells: columns.map((_, n) => once(own.flatMap(({ cells }) => cells[n] ?? []))),

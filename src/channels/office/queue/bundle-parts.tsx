@@ -5,14 +5,18 @@ import { CellText } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import type { BundleLine } from './bundle-lines.ts'
 
-/** Below the first name of a row: a few words about that person, and who else belongs to it. */
-export function Who({ line: { note, others } }: { line: BundleLine }) {
-  return (
-    <>
-      <Note text={note} />
-      {others.length > 0 && <Note text={say('keluarga.bersama', { nama: others.join(', ') })} />}
-    </>
-  )
+/** Below the first name of a row: a few words about that person, and who else belongs to it, `most` of them by name. */
+export function Who({
+  line: { note, family, others },
+  most = others.length,
+}: {
+  line: BundleLine
+  most?: number
+}) {
+  const named = others.slice(0, most).join(', ')
+  const nama = others.length > most ? say('dan_lain', { nama: named, jumlah: others.length - most }) : named
+  const rest = others.length > 0 ? say('keluarga.bersama', { nama }) : family
+  return <Note text={[note, rest].filter(Boolean).join(', ')} />
 }
 
 export function Note({ text }: { text: string | undefined }) {

@@ -65,16 +65,38 @@ export function QueuePage(props: QueuePageProps) {
   )
 }
 
-/** Filters by kind of case, each with how many rows wait there. */
+/** Filters by kind of case: those with waiting work first, each with how many rows wait there. */
 function Kinds({ jenis, kinds, query: { wilayah, urut }, frame: { waiting } }: QueuePageProps) {
   if (kinds.length < 2) return null
-  const chips = [undefined, ...kinds].map((one) => {
+  const all = [undefined, ...kinds].map((one) => {
     const { jumlah, isMore } = sumWaiting(waiting.filter((turn) => one === undefined || turn.jenis === one))
     const name = say(one === undefined ? 'kotak_tugas.semua' : `jenis.${one}`)
     const text = jumlah === 0 ? name : `${name} ${formatWaiting({ jumlah, isMore, orang: null })}`
-    return { text, isNow: one === jenis, href: hrefOf(one, { wilayah, urut }) }
+    const isNow = one === jenis
+    return {
+      text,
+      isNow,
+      href: hrefOf(one, { wilayah, urut }),
+      isIdle: jumlah === 0 && !isNow && one !== undefined,
+    }
   })
-  return <Chips label={say('kotak_tugas.jenis')} chips={chips} />
+  const idle = all.filter(({ isIdle }) => isIdle)
+  return (
+    <>
+      <Chips label={say('kotak_tugas.jenis')} chips={all.filter(({ isIdle }) => !isIdle)} />
+      {idle.length > 0 && (
+        <p class="hint idle">
+          {`${say('kotak_tugas.kosong')}: `}
+          {idle.map(({ text, href }, n) => (
+            <>
+              {n > 0 && ', '}
+              <a href={href}>{text}</a>
+            </>
+          ))}
+        </p>
+      )}
+    </>
+  )
 }
 
 function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang' | 'isMore'> {

@@ -56,6 +56,9 @@ export function Rows(props: RowsProps) {
   )
 }
 
+/** A row stays on two lines with so many other members named. */
+const NAMED = 2
+
 function isWaitingFor({ declared, statuses }: RowsProps['bulk'][number], { lead }: Bundle): boolean {
   return declared.kind.jenis === lead.jenis && statuses.includes(lead.status)
 }
@@ -79,7 +82,7 @@ function Row(props: RowsProps & { bundle: Bundle; line: BundleLine; hasStatus: b
         <a href={caseHref(perkara_id, query)}>
           <Marked text={line.title} />
         </a>
-        <Who line={line} />
+        <Who line={line} most={NAMED} />
         {lines.columns.length === 0 && doubts}
       </td>
       <td>
