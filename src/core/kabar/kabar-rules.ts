@@ -17,6 +17,8 @@ export interface KabarRule {
 }
 
 const SENT = ['dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'] as const
+/** Of a request to change data, or for a service. */
+const ANSWERED = ['dijawab', 'menunggu_pindah', 'menunggu_peringkat', 'diperingkat', 'menunggu_keluar', 'usul_dihapus', 'disanggupi', 'diberikan', 'tidak_terlayani', 'ditarik', 'ditutup'] as const
 const MAY_END =
   'Petugas mengusulkan bantuan atau pendataan atas namanya diakhiri. Sekarang belum ada yang berubah. Bila keluarga tidak setuju, segera beri tahu kantor desa.'
 const HAS_ENDED = 'Bantuan atau pendataan atas namanya sudah berakhir. Keluarga boleh mengajukan keberatan.'
@@ -43,8 +45,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik'] },
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
   'perubahan.menunggu_dukcapil': { kind: 'task', isPrivate: false, during: ['menunggu_dukcapil'] },
-  // it stands for many answers, among them those that may be appealed, and says nothing that a later step could make untrue
-  'perubahan.kabar': { kind: 'decision', isPrivate: true, during: null },
+  // it stands for many answers, among them those that may be appealed
+  'perubahan.kabar': { kind: 'decision', isPrivate: true, during: ANSWERED },
   'perubahan.ditolak': { kind: 'decision', isPrivate: false, during: ['ditolak'] },
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },

@@ -45,13 +45,15 @@ async function tellByPhone(nama: string, nomor: string, kode?: KodeKabar): Promi
   return individu_id
 }
 
-test('without an SMS operator a waiting notice becomes a letter, but not one about a payment', async () => {
+test('without an SMS operator a waiting notice becomes a letter, but not a payment or other news', async () => {
   await tellByPhone('Bu Sariyem', '62800000001')
   await tellByPhone('Pak Dibayar', '62800000002', 'pembayaran.dibayar')
   assert.doesNotMatch(await readLetters(OPERATOR), /Bu Sariyem/)
   const letters = await readLetters({})
   assert.match(letters, /Bu Sariyem/)
   assert.doesNotMatch(letters, /Pak Dibayar/)
+  await tellByPhone('Bu Berita', '62800000007', 'usulan.dikirim')
+  assert.doesNotMatch(await readLetters({}), /Bu Berita/)
 })
 
 test('with an operator: after STOP, after the sixth refusal, and after a day without an answer', async () => {

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { countForBpjs } from '../../../benefits/pbi/deliver-bpjs.ts'
 import { findDaerahMonth } from '../../../benefits/penetapan/daerah-store.ts'
 import { nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
-import { countUndelivered } from '../kabar/surat.ts'
+import { countUndelivered, MOST_COUNTED } from '../kabar/surat.ts'
 import { hrefOf } from '../queue/queue-address.ts'
 import { say } from '../frame/words.ts'
 import { type Month, type MonthStep, type OpenCases, pickKeadaan, sumOpen } from './bulan.ts'
@@ -73,7 +73,7 @@ async function tellNotices(act: Act, { kode_kabkota }: Month): Promise<MonthStep
     nama: say('bulan.kabar'),
     href: '/petugas/kabar',
     keadaan: pickKeadaan({ giliran: jumlah > 0 }),
-    kata: say('bulan.kabar.kata', { jumlah }),
+    kata: say(jumlah < MOST_COUNTED ? 'bulan.kabar.kata' : 'bulan.kabar.banyak', { jumlah }),
     oleh: say('bulan.kabar.oleh'),
     tenggat,
   }

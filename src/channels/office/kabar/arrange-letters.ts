@@ -23,12 +23,12 @@ export interface Letter {
  */
 export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promise<Letter[]> {
   const groups = [...Map.groupBy(notices.toSorted(compareMembers), (one) => one.surat_id).values()]
-  const addressed = groups.flatMap(([first]) => (first?.isOpen ? [first.individu_id] : []))
+  const addressed = [...new Set(notices.flatMap((one) => (one.isOpen ? [one.individu_id] : [])))]
   const facts = addressed.length === 0 ? null : await findFaktaBulk(act, addressed)
   const letters = groups.flatMap((own): Letter[] => {
     const [first] = own
     if (!first) return []
-    const alamat = first.isOpen ? (facts?.get(first.individu_id)?.alamat ?? null) : null
+    const alamat = (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) || null
     const isForFamily = own.some((one) => one.isDead || one.individu_id !== first.individu_id)
     return [{ surat_id: first.surat_id, first, notices: own, isForFamily, alamat, place: readPlace(alamat) }]
   })

@@ -142,10 +142,10 @@ test('a dead man’s letter goes to his family and asks nothing of him', async (
     )
   const letters = await readLetters('rina')
   assert.deepEqual(letters.map(({ untuk }) => untuk).toSorted(), [
+    'keluarga Mendiang Parman',
     'keluarga Yatmi',
-    'keluarga mendiang Parman',
   ])
-  const his = letters.flatMap(({ kabar }) => kabar).filter(({ nama }) => nama === 'mendiang Parman')
+  const his = letters.flatMap(({ kabar }) => kabar).filter(({ nama }) => nama === 'Mendiang Parman')
   assert.equal(his.length, 3)
   assert.doesNotMatch(JSON.stringify(his), /Anda|14 hari|[Jj]awab|dilengkapi/)
 })

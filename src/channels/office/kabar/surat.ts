@@ -2,10 +2,12 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
 import {
   IS_OPEN,
   IS_PRINTED,
+  IS_PRIVATE,
   IS_WAITING,
   LETTER_DAYS,
   LETTER_KEY,
@@ -35,6 +37,8 @@ export interface Surat {
   desa: string
   /** Only a letter that the village office may bring says what it is about. */
   isOpen: boolean
+  /** It shares no letter with another person's notices. */
+  isPrivate: boolean
   isDead: boolean
   /** Null for a sealed person. */
   nama_lengkap: string | null
@@ -85,8 +89,7 @@ interface Picked {
 async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
   const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
     where ${which} and ${waitsFor(act)}`
-  const { rows } = await sql<Picked>`${waiting}
-    order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
+  const rows = await readByIndex<Picked>(act, sql`${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`)
   const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
   const idsOf = (list: readonly Picked[]): string[] =>
     list.filter(({ letter }) => letters.has(letter)).map(({ kabar_id }) => kabar_id)
@@ -113,7 +116,7 @@ export async function readNotices(
   const { rows } = await sql<Surat>`
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
       w.nama as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
-      i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
+      ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
     from ${NOTICES}
     join wilayah w on w.kode = k.kode_desa
@@ -141,33 +144,47 @@ export async function readNotices(
 }
 
 /** Beyond this the exact number helps nobody, and it is counted for each first page. */
-const MOST_COUNTED = 1_000
+export const MOST_COUNTED = 1_000
 /** The notices that are read to count so many letters: first as many, and then enough for large families. */
 const COUNTED_NOTICES = [MOST_COUNTED, 8 * MOST_COUNTED]
 
 /** How many letters wait for this officer, up to MOST_COUNTED. */
-export async function countSurat(act: Act): Promise<number> {
+export function countSurat(act: Act): Promise<number> {
+  return countLetters(act, waitsFor(act))
+}
+
+/** How many letters of a regency nobody has handed over yet, up to MOST_COUNTED, and when the oldest is late. */
+export async function countUndelivered(
+  act: Act,
+  kode_kabkota: string,
+): Promise<{ jumlah: number; tenggat: Date | null }> {
+  const waits = sql`k.kode_kabkota = ${kode_kabkota} and ${IS_WAITING}`
+  const [oldest] = await readByIndex<{ created_at: Date }>(
+    act,
+    sql`select k.created_at from kabar k where ${waits} order by k.created_at limit 1`,
+  )
+  if (!oldest) return { jumlah: 0, tenggat: null }
+  const tenggat = new Date(oldest.created_at.getTime() + LETTER_DAYS * 86_400_000)
+  return { jumlah: await countLetters(act, waits), tenggat }
+}
+
+async function countLetters({ tx }: Act, waits: RawBuilder<unknown>): Promise<number> {
   let letters = 0
   for (const most of COUNTED_NOTICES) {
     const { rows } = await sql<{ jumlah: number; kabar: number }>`
       select count(distinct letter)::int as jumlah, count(*)::int as kabar from (
         select case when ${IS_PRINTED} then k.surat_id::text else ${LETTER_KEY} end as letter from ${NOTICES}
-        where ${waitsFor(act)} limit ${most}) n`.execute(act.tx)
+        where ${waits} limit ${most}) n`.execute(tx)
     letters = rows[0]?.jumlah ?? 0
     if (letters >= MOST_COUNTED || (rows[0]?.kabar ?? 0) < most) break
   }
   return Math.min(letters, MOST_COUNTED)
 }
 
-/** How many letters of a regency nobody has handed over yet, and when the oldest is late. */
-export async function countUndelivered(
-  { tx }: Act,
-  kode_kabkota: string,
-): Promise<{ jumlah: number; tenggat: Date | null }> {
-  const { rows } = await sql<{ jumlah: number; sejak: Date | null }>`
-    select count(distinct case when ${IS_PRINTED} then k.surat_id::text else ${LETTER_KEY} end)::int as jumlah,
-      min(k.created_at) as sejak
-    from ${NOTICES} where k.kode_kabkota = ${kode_kabkota} and ${IS_WAITING}`.execute(tx)
-  const { jumlah = 0, sejak = null } = rows[0] ?? {}
-  return { jumlah, tenggat: sejak && new Date(sejak.getTime() + LETTER_DAYS * 86_400_000) }
+/** The planner expects few rows to pass the row policies, and would test and sort all that wait to find the first. */
+async function readByIndex<R>({ tx }: Act, query: RawBuilder<R>): Promise<R[]> {
+  await setLocal(tx, { enable_sort: 'off' })
+  const { rows } = await query.execute(tx)
+  await setLocal(tx, { enable_sort: 'on' })
+  return rows
 }

@@ -4,6 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
+import { hideFromVillage } from '../../../core/kabar/kabar-store.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../../core/perkara/fields.ts'
 import { CARRIERS, type Delivered } from './hand-kabar.ts'
@@ -40,7 +41,7 @@ export const undoHandKabar = defineOfficeAct('kabar', 'undoHandKabar', {
         and (k.surat_id = any (${salah_catat}::uuid[]) or k.diserahkan_id = any (${salah_catat}::uuid[]))`.execute(
       act.tx,
     )
-    const answering = rows.filter(({ kode }) => kode in ANSWERING)
+    const answering = rows.filter(({ kode, perkara_id }) => kode in ANSWERING && perkara_id !== null)
     if (answering.some(({ kode, status }) => !ANSWERING[kode]?.includes(status ?? '')))
       throw new Problem('kabar.sudah_dipakai')
     await forgetDiberitahu(act, answering)
@@ -48,6 +49,8 @@ export const undoHandKabar = defineOfficeAct('kabar', 'undoHandKabar', {
       update kabar set status = 'antre', sampai_pada = null, diserahkan_id = null
       where kabar_id = any (${rows.map((row) => row.kabar_id)}::uuid[]) and diserahkan_id is not null
       returning kabar_id, individu_id, perkara_id, kode_kabkota`.execute(act.tx)
+    // somebody may have taken the special path since
+    await hideFromVillage(act, reopened.rows.map((row) => row.individu_id))
     await recordAuditBulk(
       act,
       reopened.rows.map(({ kabar_id, individu_id, perkara_id, kode_kabkota }) => ({

@@ -23,7 +23,7 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
  * A notice is also private by its case: health, an objection and what follows from it, somebody's own wish to leave, and a case
  * with an appeal, which its ticket would open to the household.
  */
-const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
+export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
   or k.perkara_id is not null and coalesce((
     select c.jenis in ('pbi', 'keberatan', 'sanggahan', 'pengaduan', 'pelayanan') or c.jalur = 'keinginan_sendiri'
       or c.jenis = 'kelayakan' and coalesce((
