@@ -51,6 +51,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
   'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'Ada kabar duka yang dicatat atas namanya. Bila keliru, beri tahu kantor desa: satu kata dari keluarga cukup, dan semuanya kembali.' },
+  'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
   'keberatan.dijawab': { kind: 'decision', isPrivate: true, during: ['dikabulkan', 'ditolak'] },

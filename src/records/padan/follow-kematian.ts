@@ -45,11 +45,12 @@ async function retractKabarDuka(
   { individu_id, kode_desa, kode_kabkota }: Survivor,
   keterangan_id: string,
 ): Promise<void> {
-  const { numAffectedRows } = await sql`update kabar set status = 'batal'
-    where kabar_id = ${uuidFrom('kabar_duka', keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(
+  const { rows } = await sql<{ isPrinted: boolean }>`update kabar set status = 'batal'
+    where kabar_id = ${uuidFrom('kabar_duka', keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'
+    returning cetakan_id is not null as "isPrinted"`.execute(
     act.tx,
   )
-  if (numAffectedRows) return
+  if (rows.some(({ isPrinted }) => !isPrinted)) return
   const notice = { kode: 'individu.masih_hidup', pembawa: 'desa', periode: periodeOf(act.now) } as const
   await insertKabar(act, [{ ...notice, individu_id, kode_desa, kode_kabkota }])
 }
