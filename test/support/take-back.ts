@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import fc from 'fast-check'
 import type { FastifyInstance } from 'fastify'
 import { findVisits } from '../../src/benefits/verifikasi/verifikasi-store.ts'
 import { kindsOf } from '../../src/channels/office/frame/office.ts'
@@ -34,7 +35,13 @@ export const UNDOABLE = kindsOf(ACTS).flatMap(({ acts }) =>
   }),
 )
 
-export interface Trial {
+export const CIRCUMSTANCES = fc.record({
+  door: fc.constantFrom('api' as const, 'page' as const),
+  hours: fc.integer({ min: 1, max: 30 }),
+  isDelivered: fc.boolean(),
+})
+
+interface Trial {
   declared: CaseAct
   step: Step
   /** Of the case and its person. */
@@ -88,6 +95,12 @@ export async function assertRestores(regency: Regency, app: FastifyInstance, tri
 async function reachStart(regency: Regency, { declared: { kind }, step, nama }: Trial): Promise<string> {
   await runWithout(regency, [])
   const perkara_id = await beginCase(regency, kind, step, nama)
+  // as if he had entered it
+  if (step.peran === 'verifikator' && step.kelas === 'pengisi')
+    await regency.testDb.owner.query(`insert into pelaku values ($1, $2, 'pengisi', '3201')`, [
+      perkara_id,
+      regency.petugas[officerFor(kind, step.peran, step.kelas)],
+    ])
   if (tanpaOf(step) !== null) await walkWithout(regency, kind, perkara_id, step)
   else await walk(regency, kind, perkara_id, wayTo(kind, (await readCase(regency, perkara_id)).status, step))
   return perkara_id

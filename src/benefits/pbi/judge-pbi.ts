@@ -10,6 +10,7 @@ import { requirePoorAndListed } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isOfOther } from './subject.ts'
 import { insureBeside, takePlaces } from './tempat.ts'
+import { findForeignEntry } from '../../core/perkara/own-entry.ts'
 
 /** Job: sends to BPJS what is decided. */
 export const BPJS_JOB = 'pbi.kirim'
@@ -81,5 +82,5 @@ export const withdrawPbi = defineAct(pbi, 'withdrawPbi', {
   correction: 'takeBack',
   ke: { ditarik: {} },
   aside: true,
-  blocked: (perkara, act) => (isOfOther(perkara, act) ? 'perkara.tidak_ada' : null),
+  blocked: (perkara, act) => (isOfOther(perkara, act) ? 'perkara.tidak_ada' : findForeignEntry(perkara, act)),
 })

@@ -19,7 +19,14 @@ export const pbi = defineKind('pbi', {
   subject: 'individu',
   family: {
     jalur: ['tambah', 'hapus'],
-    acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
+    acts: [
+      'verifyPbi',
+      'confirmPenolakan',
+      'confirmPenghapusan',
+      'stopPenghapusan',
+      'withdrawPbi',
+      'takeBackStep',
+    ],
   },
   details: readPbi,
   passing: ['freezeBatch', 'dissolveBatch', 'rollOver'],
@@ -77,6 +84,7 @@ export const pbi = defineKind('pbi', {
     // for a ministry that has joined the installation since it refused
     { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { pusdatin: 'pemutus' }, ke: { disahkan: '' }, jalur: ['tambah'], kedua: { pusdatin: 'penelaah' } },
     { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
+    { dari: ['calon'], tindakan: 'withdrawPbi', oleh: { verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],
 })

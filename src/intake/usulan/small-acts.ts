@@ -3,6 +3,7 @@ import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
 import { Type } from 'typebox'
 import { BEFORE_FREEZE, usulan } from './steps.ts'
+import { findForeignEntry } from '../../core/perkara/own-entry.ts'
 
 /**
  * Asks the maker for missing information. If there is no answer, the case only becomes late; it is never rejected for
@@ -43,6 +44,9 @@ export const withdrawUsulan = defineAct(usulan, 'withdrawUsulan', {
   correction: ({ dari }) => (BEFORE_FREEZE.includes(dari) ? 'takeBack' : { final: 'dari_daftar' }),
   ke: { ditarik: {} },
   aside: true,
+  // later a verifikator only initials somebody else's withdrawal
+  blocked: (perkara, act) =>
+    ['diajukan', 'ditarik'].includes(perkara.status) ? findForeignEntry(perkara, act) : null,
 })
 
 /**

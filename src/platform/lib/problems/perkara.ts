@@ -76,6 +76,11 @@ export const perkara = {
     pesan: 'Kasus ini tidak bisa dibuka lagi: orangnya tercatat meninggal, pindah, atau salah catat.',
     langkah: 'Bila catatan itu keliru, betulkan dulu di halaman orangnya.',
   },
+  'perkara.bukan_pengisi': {
+    status: 403,
+    pesan: 'Verifikator hanya bisa menarik kasus yang ia masukkan sendiri.',
+    langkah: 'Minta yang memasukkannya, orangnya sendiri, atau operator desa.',
+  },
   'perkara.paraf_tidak_ada': {
     status: 409,
     pesan: 'Tidak ada paraf Anda yang menunggu: sudah ditarik, atau kasusnya sudah berlanjut.',
