@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { runHolds } from '../../src/benefits/verifikasi/hold-usulan.ts'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { runRetraction } from '../../src/core/perkara/retract-notices.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
@@ -117,6 +118,19 @@ test('on a frozen list the verifier is told to have it dissolved; then the step 
 test('"Layak" is taken back also after the system has passed the case on to the regent’s programme', async () => {
   const { perkara_id } = await createCase(regency, 'Bu Daerah', 'lolos_daerah')
   assert.equal(await takeBack('budi', perkara_id, VISITED), VISITED)
+})
+
+test('taking back the head’s refusal frees the wife whom it held, and her "Layak" can still be taken back', async () => {
+  const [head, wife] = await createVisitedFamily(regency, ['Pak Ditolak', 'Bu Ditahan'])
+  const runJob = () => runHolds(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  await verify(regency, wife.perkara_id, 'layak')
+  await verify(regency, head.perkara_id, 'usul_tidak_layak')
+  await runJob()
+  assert.equal(await statusOf(wife.perkara_id), VISITED)
+  await takeBack('budi', head.perkara_id, VISITED)
+  await runJob()
+  assert.equal(await statusOf(wife.perkara_id), 'layak')
+  assert.equal(await takeBack('budi', wife.perkara_id, VISITED), VISITED)
 })
 
 test('a refusal that was appealed against is left to the appeal', async () => {

@@ -50,8 +50,11 @@ export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]
 }
 
 /** The keys of `kembali` and `sekali` count rows, also those that were taken back. There the step is stored without them. */
-function afterTakeBack({ urutan, last, langkah_ditarik, langkah_saya }: Perkara, step: Step): Step {
-  if (step.syarat === 'kembali' && last && last.urutan < urutan) return { ...step, syarat: 'pulih' }
+function afterTakeBack(
+  { urutan, urutan_standing = urutan, langkah_ditarik, langkah_saya }: Perkara,
+  step: Step,
+): Step {
+  if (step.syarat === 'kembali' && urutan_standing < urutan) return { ...step, syarat: 'pulih' }
   const isRepeated = langkah_ditarik?.includes(step.tindakan) && !langkah_saya.includes(step.tindakan)
   return step.syarat === 'sekali' && isRepeated ? { ...step, syarat: 'ulang' } : step
 }

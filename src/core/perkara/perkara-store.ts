@@ -33,8 +33,10 @@ export interface PerkaraRow {
 
 /** A case with everything that the rules need, from one query. */
 export interface Perkara<D = unknown> extends PerkaraRow {
-  /** The status before the last step. */
+  /** The status before the last step that stands. */
   asal: string
+  /** The number of that step. It is lower than `urutan` after a take-back. */
+  urutan_standing?: number
   /** The last step that stands and did more than carry the case along. A new case has none. */
   last?: LastStep | null
   /** The class in which each officer has acted on this case and its related cases. */
@@ -157,6 +159,10 @@ async function selectPerkara<D>(
         from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'e')}
           and e.tindakan <> all (${passing}::text[]) and ${standsSql('e', act.tx)}
         order by e.urutan desc limit 1) as last,
+      (select jsonb_build_object('asal', s.dari, 'urutan_standing', s.urutan)
+        from peristiwa s where s.perkara_id = p.perkara_id and s.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 's')}
+          and ${standsSql('s', act.tx)}
+        order by s.urutan desc limit 1) as standing,
       (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
         where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'a')}) as pelaku,
       (select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
@@ -170,15 +176,16 @@ async function selectPerkara<D>(
         where j.hari = (jam() at time zone 'Asia/Jakarta')::date and j.kode_wilayah in ('0000', p.kode_kabkota)) as jendela
     from perkara p
     where ${where} and ${inRegency(act.tx, 'p')} order by p.perkara_id`.execute(act.tx)
-  return rows.map(({ sekali, ...row }) => ({
+  return rows.map(({ sekali, standing, ...row }) => ({
     ...row,
-    asal: row.last?.dari ?? 'belum_ada',
+    ...(standing ?? { asal: 'belum_ada' }),
     langkah_saya: sekali.filter(({ stands }) => stands).map(({ tindakan }) => tindakan),
     langkah_ditarik: sekali.filter(({ stands }) => !stands).map(({ tindakan }) => tindakan),
   }))
 }
 
 type Selected<D> = Omit<Perkara<D>, 'rinci' | 'asal' | 'langkah_saya' | 'langkah_ditarik'> & {
+  standing: Required<Pick<Perkara, 'asal' | 'urutan_standing'>> | null
   sekali: readonly { tindakan: string; stands: boolean }[]
 }
 

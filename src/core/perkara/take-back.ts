@@ -75,7 +75,9 @@ function findPassedTo(
 ): string[] {
   return (kind.passing ?? [])
     .filter((tindakan) => !actOf.get(tindakan)?.through)
-    .flatMap((tindakan) => kind.find(tindakan, jalur, ke).map((step) => step.ke))
+    .flatMap((tindakan) => kind.find(tindakan, jalur, ke))
+    .filter(({ syarat }) => syarat !== 'kembali')
+    .map((step) => step.ke)
 }
 
 /** No window binds a take-back, and the conditions on the order of steps are those of the step that it undoes. */

@@ -155,7 +155,7 @@ async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Take
     const { petugas_id, dasar = null } = takerOf(act, [step])
     const urutan = perkara.urutan + 1
     const kata = wordsOf(input)
-    const restored = option.undone ?? (step.syarat === 'pulih' ? perkara.last : null)
+    const undone = step.syarat === 'pulih' ? perkara.urutan_standing : option.undone?.urutan
     if (step.beralasan.endsWith('kata') && !kata?.trim())
       throw new Problem('perkara.alasan_kosong', { isian: 'kata' })
     return {
@@ -174,7 +174,7 @@ async function insertPeristiwa(act: Act, declared: CaseAct, taken: readonly Take
       kata_enc: kata ? act.keystore.encryptField(keyOf(perkara), wordsCell(perkara_id, urutan), kata) : null,
       tenggat_sebelum: perkara.tenggat,
       mengenali: mengenali || null,
-      urutan_pulih: restored ? restored.urutan - 1 : null,
+      urutan_pulih: undone === undefined ? null : undone - 1,
     }
   })
   await insertRows(act.tx, 'peristiwa', rows)

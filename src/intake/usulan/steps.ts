@@ -48,7 +48,7 @@ export const usulan = defineKind('usulan', {
     ],
   },
   details: readUsulan,
-  passing: ['freezeBatch', 'dissolveBatch', 'rollOver', 'referDaerah'],
+  passing: ['freezeBatch', 'dissolveBatch', 'rollOver', 'referDaerah', 'holdUsulan', 'releaseUsulan'],
   tempo: {
     diajukan: { desa: 3, '': 10 },
     perlu_dilengkapi: 14,
