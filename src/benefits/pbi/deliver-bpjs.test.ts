@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { createCase, readCase } from '../../../test/support/cases.ts'
-import { askAgain, createAddition, step } from '../../../test/support/pbi.ts'
+import { createCase, readCase, sendOffice } from '../../../test/support/cases.ts'
+import { askAgain, createAddition, createInsured, step } from '../../../test/support/pbi.ts'
 import { createPengesahanTest, upload } from '../../../test/support/pengesahan.ts'
 import { grantEmergency, seal } from '../../../test/support/penyerahan.ts'
 import { act, actor, createCitizen, DESA, DESA_LAIN, runWithout } from '../../../test/support/regency.ts'
@@ -11,9 +11,12 @@ import { openOffice, wordsOf } from '../../../test/support/small-office.ts'
 import { recordBare } from '../../../test/support/without.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { takeAll } from '../../core/perkara/take.ts'
+import { reportKelahiran } from '../../records/individu/family-events.ts'
+import { undoPeristiwa } from '../../records/individu/undo-peristiwa.ts'
 import { determinePbi } from './batch-steps.ts'
 import { decideReaktivasi } from './judge-pbi.ts'
 import { runPlaces } from './pbi-jobs.ts'
+import { runKelahiran } from './record-kelahiran.ts'
 import { runBpjs } from './send-bpjs.ts'
 import { readLedger } from './tempat.ts'
 
@@ -175,11 +178,30 @@ test('the database lets no head open a window once the ministry has joined', asy
   await assert.rejects(copy({ pihak_luar: null }), { code: '42501' })
 })
 
+/** A birth that BPJS was told of is taken back: the next file asks for a removal. Returns the case. */
+async function createRemoval(): Promise<string> {
+  const { individu_id: ibu_id } = await createInsured(regency, 'Bu Keliru')
+  const peristiwa_id = uuidFrom('lahir keliru')
+  const about = { individu_id: ibu_id, bukti: 'Dicatat pada ibu yang salah.' }
+  const birth = { ...about, peristiwa_id, nama_lengkap: 'Bayi', jenis_kelamin: 'L', mulai: '2026-11-02' }
+  await sendOffice(regency, 'rina', reportKelahiran, birth)
+  const individu_id = uuidFrom('kelahiran', peristiwa_id)
+  const follow = () => runKelahiran(regency.setara, actor('sistem'), { individu_id, ibu_id, ...BOGOR })
+  await follow()
+  await runJob()
+  await sendOffice(regency, 'rina', undoPeristiwa, {
+    ...about,
+    peristiwa_id: randomUUID(),
+    peristiwa_penting_id: peristiwa_id,
+  })
+  await follow()
+  return uuidFrom('pbi', 'kelahiran', individu_id)
+}
+
 test('one letter of BPJS answers a whole file, but for a case whose failure was recorded', async () => {
   await runWithout(regency)
-  await runJob()
-  const cases: string[] = []
-  for (const nama of ['Bu Satu', 'Bu Dua', 'Bu Gagal']) {
+  const cases = [await createRemoval()]
+  for (const nama of ['Bu Satu', 'Bu Gagal']) {
     const perkara_id = await askAgain(regency, await createCitizen(regency, nama))
     await act(regency, 'sri', (a) =>
       decideReaktivasi.take(a, [{ ...step(perkara_id), ke: 'didaftarkan_bpjs' }]),
@@ -188,7 +210,7 @@ test('one letter of BPJS answers a whole file, but for a case whose failure was 
   }
   await runJob()
   const { rows } = await testDb.owner.query('select berkas_id from bpjs_butir where perkara_id = $1', [
-    cases[0],
+    cases[1],
   ])
   const berkas_dijawab_id = rows[0].berkas_id
   await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id: berkas_dijawab_id })
@@ -196,6 +218,6 @@ test('one letter of BPJS answers a whole file, but for a case whose failure was 
   const path = '/petugas/peserta/recordSuratBpjs'
   assert.match((await budi.browser.get(path)).body, new RegExp(`${berkas_dijawab_id}"[^>]*>[^<]*: 2 kasus`))
   await record(path, { berkas_dijawab_id })
-  assert.deepEqual(await Promise.all(cases.map(statusOf)), ['aktif', 'aktif', 'perlu_perbaikan'])
+  assert.deepEqual(await Promise.all(cases.map(statusOf)), ['nonaktif', 'aktif', 'perlu_perbaikan'])
   assert.match(wordsOf(await record(path, { berkas_dijawab_id })), /sudah punya jawaban BPJS/)
 })

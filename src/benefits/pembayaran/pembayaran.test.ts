@@ -441,3 +441,20 @@ test('who received a programme that has ended reads that it has, not nothing', a
     /BLT Desa\) Program ini sudah selesai, jadi tidak ada lagi yang menerimanya/,
   )
 })
+
+test('aid and payments whose recipient is sealed leave the page of the family', async () => {
+  await testDb.setJam('2026-11-21T09:00:00+07:00')
+  const [individu_id, keluarga_id] = [uuidFrom('individu', 'Bu Nunung'), uuidFrom('keluarga', 'Bu Nunung')]
+  const husband = await createCitizen(regency, 'Pak Nunung')
+  await testDb.owner.query('update anggota_keluarga set keluarga_id = $1 where individu_id = $2', [
+    keluarga_id,
+    husband.individu_id,
+  ])
+  await upload([HEAD, `${nikOf('Bu Nunung')};BPNT;2026-11;dibayar;2026-11-18;400000;pos`].join('\n'))
+  const page = async () =>
+    plain((await ask('sri', 'GET', `/petugas/keluarga/${keluarga_id}?keperluan=dilayani`)).body)
+  assert.match(await page(), /\(BPNT\) keluarganya menerima .*Kabar pembayaran/)
+  const sealed = { peristiwa_id: uuidFrom('segel Nunung'), individu_id, diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealed))
+  assert.doesNotMatch(await page(), /BPNT|Kabar pembayaran|Bu Nunung/)
+})

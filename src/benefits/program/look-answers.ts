@@ -51,7 +51,12 @@ export async function askPrograms(act: Act, person: Person, only?: string): Prom
       ({ alasan }) => !person.hasNik || alasan !== 'program.menunggu_nik',
     )
     const isProposed = program.isPersonal ? proposed.includes(person.individu_id) : proposed.length > 0
-    const line = tellAnswer(program, { answer, advice, isProposed }, known, person)
+    const line = tellAnswer(
+      program,
+      { answer, advice, isProposed, isOfCase: only !== undefined },
+      known,
+      person,
+    )
     return [program.program, { answer, line }] as const
   })
   return { list: new Map(list), people: [...known.people.keys()] }
@@ -77,15 +82,27 @@ export async function lookAnswers(act: Act, person: Person): Promise<Section[]> 
   return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows, isFolded: true }]
 }
 
+interface Asked {
+  answer: Answer
+  advice: readonly Change[]
+  isProposed: boolean
+  /** Who decides a case is told that facts are left out. A person's page never says that a relative is protected. */
+  isOfCase: boolean
+}
+
 function tellAnswer(
   program: Program,
-  { answer, advice, isProposed }: { answer: Answer; advice: readonly Change[]; isProposed: boolean },
+  { answer, advice, isProposed, isOfCase }: Asked,
   known: KnownFamily,
   { individu_id, hasNik }: Person,
 ): Cell[] {
   const name = { text: program.nama, href: `${PROGRAM_PAGE}/${program.program}` }
   const isOpen = ![...known.people].some(([id, row]) => id !== individu_id && row['dilindungi'] === true)
-  const reasons = isOpen ? tellReasons(answer.because) : 'Ada anggota yang datanya dilindungi.'
+  const because = answer.because.filter(
+    ({ ref, row }) =>
+      isOpen || ref.subject === 'hunian' || ref.name === 'desil' || row === known.people.get(individu_id),
+  )
+  const reasons = isOpen || !isOfCase ? tellReasons(because) : 'Ada anggota yang datanya dilindungi.'
   const receives = hasProgram(
     program.isPersonal ? known.people.get(individu_id) : known.keluarga,
     program.program,

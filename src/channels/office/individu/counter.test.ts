@@ -15,6 +15,7 @@ import {
   listCitizen,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
+import { readRequests } from '../../../benefits/penyerahan/read-findings.ts'
 import { readUsulan } from '../../../intake/usulan/details.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { FamilyTickets } from '../../../records/individu/family-usulan.ts'
@@ -188,6 +189,9 @@ test('“poor and listed” insures several members at once, and only where it i
     (await ask('sri', 'GET', `/petugas/kasus/${perkara_id}`)).body,
     /Miskin dan terdaftar.*Mei 2026.*Desil/,
   )
+  const item = { perkara_id, individu_id: child, jenis: 'pbi', hasPlace: false }
+  const cells = await act(regency, 'hendra', (a) => readRequests(a, '3201', [item]))
+  assert.equal(cells.get(perkara_id)?.alasan, 'Miskin dan terdaftar', 'in the file for the ministry')
   await listCitizen(regency, child, null)
   const verified = await ask('sri', 'POST', `/api/v1/perkara/${perkara_id}/verifyPbi`, {
     peristiwa_id: randomUUID(),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { sendOffice, visit } from '../../../../test/support/cases.ts'
+import { createCase, sendOffice, visit } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFive, type Five, payFive, type Relative } from '../../../../test/support/family-of-five.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
@@ -162,6 +162,24 @@ for (const [nama, relative] of [
       'her case team, asking for her',
     )
   })
+
+test('a case on the special path shows only when its own person is asked for, and never to the village', async () => {
+  const family = await createFive(regency, 'Hening')
+  const { warga } = await createCase(regency, 'Nenek Hening', 'diajukan', 'khusus')
+  await testDb.owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 7 where individu_id = $2',
+    [family.keluarga_id, warga.individu_id],
+  )
+  const pages = [
+    await read('budi', warga.individu_id),
+    await read('budi', family.of('Bapak')),
+    await read('rina', warga.individu_id),
+  ]
+  assert.deepEqual(
+    pages.map((page) => page.includes('Kasus yang berjalan: tidak ada')),
+    [false, true, true],
+  )
+})
 
 test('an amount, which counts the members, is left out when one of them is sealed', async () => {
   const family = await createFive(regency, 'Gembira', { desil: 1 })

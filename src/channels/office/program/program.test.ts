@@ -103,7 +103,7 @@ test('whoever is not insured does not read that they are, because somebody in th
   assert.match(String(await tell(karna)), /syarat (?!Sekarang menerima)/)
 })
 
-test('a family with a protected member shows neither amounts nor facts', async () => {
+test('a family with a protected member shows neither amounts nor its members’ facts, and does not say why', async () => {
   const { individu_id, keluarga_id } = await createListed('Bu Sariyem', 2)
   const hidden = await createCitizen(regency, 'Ratri')
   await testDb.owner.query('update anggota_keluarga set keluarga_id = $1 where individu_id = $2', [
@@ -116,8 +116,8 @@ test('a family with a protected member shows neither amounts nor facts', async (
     [hidden.individu_id],
   )
   const body = await read('budi', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
-  assert.match(body, /\(BPNT\) memenuhi syarat .*? Ada anggota yang datanya dilindungi/)
-  assert.doesNotMatch(body, /Peringkat kesejahteraan keluarga 2/)
+  assert.match(body, /\(BPNT\) memenuhi syarat .*? Peringkat kesejahteraan keluarga 2/)
+  assert.doesNotMatch(body, /dilindungi|Rp\d/)
 })
 
 test('pusdatin tries other numbers, and nothing is stored; a few people are never counted out', async () => {
