@@ -8,6 +8,8 @@ export function renderLetter(): Promise<Buffer> {
     kegiatan: 'usulan',
     periode: '2026-11',
     jumlah: 3,
+    keluarga: '1 keluarga (3 orang)',
+    halaman: null,
     akar: Buffer.alloc(32, 7),
     kode_cek: '6ZWRT7GZF',
     created_at: new Date('2026-11-10'),

@@ -4,6 +4,8 @@ import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.t
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
+import { findAnnexParts } from '../pengesahan/print-lampiran.ts'
+import { countFamilies } from '../verifikasi/families.ts'
 import { findProgramsOf, isOfVillage, programsIn } from '../program/daerah.ts'
 import { nameOfProgram, programsOf } from '../program/load-programs.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
@@ -16,6 +18,7 @@ import {
   listDaerah,
   listUndecided,
 } from './daerah-store.ts'
+import { findCalon } from './lampiran-daerah.ts'
 import { CHANGES, GROUPS } from './look-pratinjau.ts'
 
 const MOST = 36
@@ -36,7 +39,7 @@ export async function lookDaerah(act: Act): Promise<Look> {
   for (const kode_kabkota of regenciesOf(act)) {
     const undecided = await listUndecided(act, kode_kabkota)
     sections.push(await lookPrograms(act, kode_kabkota))
-    sections.push(...undecided.flatMap((list) => lookProposed(act, list)))
+    for (const list of undecided) sections.push(...lookProposed(act, list, await linkLampiran(act, list)))
     sections.push(...(await lookDecided(act, kode_kabkota)))
   }
   return { sections }
@@ -91,7 +94,22 @@ async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
   }
 }
 
-function lookProposed(act: Act, list: Daerah): Section[] {
+/** The names that the regent reads before signing. */
+async function linkLampiran(act: Act, list: Daerah): Promise<Cell[][]> {
+  const calon = await findCalon(act, list)
+  if (!calon) return []
+  const href = `${DAERAH_PAGE}/${list.usul_daerah_id}/lampiran.pdf`
+  const parts = findAnnexParts(calon)
+  if (parts.length === 0) return [['Lampiran nama', { text: countFamilies(calon), href }]]
+  const { rows } = await sql<{ kode: string; nama: string }>`
+    select kode, nama from wilayah where kode = any (${parts}::text[]) order by nama`.execute(act.tx)
+  return rows.map(({ kode, nama }) => {
+    const text = countFamilies(calon.filter(({ kode_desa }) => kode_desa.startsWith(kode)))
+    return [`Lampiran nama, ${nama}`, { text, href: `${href}?wilayah=${kode}` }]
+  })
+}
+
+function lookProposed(act: Act, list: Daerah, annexes: readonly Cell[][]): Section[] {
   const { usul_daerah_id, sebab, komitmen, pratinjau } = list
   const { peran } = act.actor
   const link = (tindakan: string, text: string) => ({
@@ -109,6 +127,7 @@ function lookProposed(act: Act, list: Daerah): Section[] {
   const proposed: Section = {
     title: `Menunggu keputusan: ${titleOf(list)}`,
     rows: [
+      ...annexes,
       ['Berikutnya', own[peran] ?? waits],
       ...(sebab === null ? [] : [['Yang keliru', sebab]]),
       ...(pratinjau ? [] : [['Akibatnya', 'Sedang dihitung. Buka lagi halaman ini sebentar lagi.']]),

@@ -17,6 +17,7 @@ import type { Scope } from './scope.ts'
 import { insertProgram } from './lines.ts'
 import { countChanges } from './preview-list.ts'
 import { findRules, type Listed, type MonthRules } from './programs.ts'
+import { seedOf } from './propose-daerah.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { RULES, saveFacts } from './saved-facts.ts'
 import { tellLines } from './tell-lines.ts'
@@ -67,17 +68,36 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
   await recordAudit(act, { jenis: 'daerah.write_list', kode_kabkota, subject_id: null, isi })
 }
 
-/** Counts what a proposed list would change, and keeps only the counts. Ties fall differently than in the decision, whose seed is secret. */
+/**
+ * Counts what a proposed list would change, and keeps the counts and who would receive. Ties fall as in the decision, so
+ * that the regent signs the names that the annex has. The seed stays secret, and nobody can get another one.
+ */
 export async function countDaerah(act: Act, list: Daerah): Promise<void> {
-  const { scope, own } = await readMonth(act, list, '')
+  const { scope, own } = await readMonth(act, list, seedOf(act, list))
   await replaceTable(act, 'fakta_butir')
   await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })
   const byChange = Map.groupBy(await countChanges(act, scope), (row) => row.perubahan)
   const perubahan = Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
+  const calon = await findReceiving(act, scope, own)
   await sql`delete from fakta_butir where kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
   await clearFacts(act, scope)
-  await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb
+  await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb,
+      calon = ${calon}::uuid[]
     where usul_daerah_id = ${list.usul_daerah_id} and kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
+}
+
+/** The people of the lines that have a place. Not who asked for it on the special path. */
+async function findReceiving({ tx }: Act, { kode_kabkota }: Scope, { rule }: Listed): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select o.individu_id from fakta_butir b
+    join fakta_orang o on o.kode_kabkota = b.kode_kabkota
+      and ${rule.isPersonal ? sql`o.individu_id = b.individu_id` : sql`o.keluarga_id = b.keluarga_id`}
+    where b.kode_kabkota = ${kode_kabkota} and b.nomor is not null and o.hilang is null and not o.lebur
+      and not exists (select from perkara p
+        join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+        where p.individu_id = o.individu_id and p.kode_kabkota = o.kode_kabkota and p.jalur = 'khusus'
+          and u.program = ${rule.program})`.execute(tx)
+  return rows.map(({ individu_id }) => individu_id)
 }
 
 function sumOf(rows: readonly Counts[]): Counts {

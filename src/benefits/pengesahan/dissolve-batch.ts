@@ -1,3 +1,4 @@
+import { Type } from 'typebox'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -12,14 +13,17 @@ import { lockCases, lockPengesahan, requireStatus, updatePengesahan } from './pe
 export const dissolveBatch = defineOfficeAct('pengesahan', 'dissolveBatch', {
   correction: { by: 'freezeBatch' },
   oleh: ['kepala_opd'],
-  fields: { pengesahan_id: Uuid },
-  async run(act, { pengesahan_id }) {
+  fields: {
+    pengesahan_id: Uuid,
+    sebab_bubar: Type.Optional(Type.Enum(['kurang', 'keliru', 'tidak_ditandatangani'])),
+  },
+  async run(act, { pengesahan_id, sebab_bubar }) {
     const row = await lockPengesahan(act, pengesahan_id)
     if (row.status === 'bubar') return
     requireStatus(row)
     const ids = await lockCases(act, row, 'menunggu_pengesahan')
     await takeBatchStep(act, row, 'dissolveBatch', ids)
-    await updatePengesahan(act, row, { status: 'bubar' })
+    await updatePengesahan(act, row, { status: 'bubar', sebab_bubar: sebab_bubar ?? 'tanpa_sebab' })
     const { kode_kabkota, nomor_surat } = row
     const isi = { jumlah: ids.length, nomor_surat, pengesahan_id }
     await recordAudit(act, { jenis: 'pengesahan.dissolve_batch', kode_kabkota, subject_id: null, isi })

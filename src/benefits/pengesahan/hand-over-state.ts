@@ -33,9 +33,9 @@ export function isDeclined({ luar }: Pick<Act, 'luar'>): RawBuilder<unknown> {
 /** How far a batch is on its way to a ministry that is not on this installation. */
 export interface HandOver {
   /** Its cases that wait for a hand-over. Protected people who have not agreed are not counted. */
-  menunggu: number
+  menunggu: readonly string[]
   /** Its cases that were handed over. */
-  diserahkan: number
+  diserahkan: readonly string[]
   /** The day of its last delivery, YYYY-MM-DD; null: there was none. */
   tanggal: string | null
 }
@@ -46,15 +46,16 @@ export async function findHandOver(
   { pengesahan_id, kode_kabkota }: Pick<PengesahanRow, 'pengesahan_id' | 'kode_kabkota'>,
 ): Promise<HandOver> {
   const { rows } = await sql<HandOver>`
-    select count(*) filter (where waits)::int as menunggu, count(tanggal)::int as diserahkan, max(tanggal) as tanggal
+    select coalesce(array_agg(perkara_id) filter (where waits), '{}') as menunggu,
+      coalesce(array_agg(perkara_id) filter (where tanggal is not null), '{}') as diserahkan, max(tanggal) as tanggal
     from (
-      select ${isUndelivered} and ${mayLeave} as waits, (
+      select p.perkara_id, ${isUndelivered} and ${mayLeave} as waits, (
         select max(c.tanggal) from peristiwa e
         join pencatatan c on c.pencatatan_id = e.pencatatan_id and c.kode_kabkota = e.kode_kabkota
         where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.tindakan = 'recordPenyerahan') as tanggal
       from pengesahan_butir b join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
       where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota}) q`.execute(act.tx)
-  return rows[0] ?? { menunggu: 0, diserahkan: 0, tanggal: null }
+  return rows[0] ?? { menunggu: [], diserahkan: [], tanggal: null }
 }
 
 /** Where an endorsed, open case is on its way to the absent ministry. Null: it is about a programme of the regency, and stays here. */

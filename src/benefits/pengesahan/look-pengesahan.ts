@@ -1,16 +1,20 @@
 import { X509Certificate } from 'node:crypto'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase, bahasaShown, noteEnglish } from '../../platform/lib/language.ts'
+import { phrase, noteEnglish } from '../../platform/lib/language.ts'
 import { lookLeaving } from '../kelayakan/look-leaving.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
+import { countFamilies } from '../verifikasi/families.ts'
 import { isInOffice, KEGIATAN, type Penandatangan } from './pengesahan.ts'
+import { formatDissolved } from './dissolved.ts'
 import { findHandOver } from './hand-over-state.ts'
-import { lookReady } from './look-ready.ts'
+import { lookHeld } from './look-held.ts'
+import { countReady, lookReady } from './look-ready.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import { findSentLetter } from './read-batch.ts'
+import { readListed } from './read-listed.ts'
 
 const MOST = 24
 
@@ -21,44 +25,55 @@ async function findBatches(act: Act): Promise<PengesahanRow[]> {
   return rows
 }
 
-const STATUS: Readonly<Record<PengesahanRow['status'], Cell>> = {
+const STATUS: Readonly<Record<Exclude<PengesahanRow['status'], 'bubar'>, Cell>> = {
   beku: { text: '', tag: 'menunggu surat', tone: 'warn' },
   disahkan: { text: '', tag: 'disahkan', tone: 'good' },
   dikirim: { text: '', tag: 'dikirim', tone: 'good' },
-  bubar: { text: '', tag: 'dibubarkan' },
 }
 
 /** Without the ministry only a recorded hand-over has sent a list, whatever its status says. */
 async function tellState(act: Act, batch: PengesahanRow): Promise<Cell> {
+  if (batch.status === 'bubar') return await formatDissolved(act, batch)
   if (!act.luar.includes('kementerian') || batch.berkas === null) return STATUS[batch.status]
   const { menunggu, diserahkan } = await findHandOver(act, batch)
-  if (menunggu > 0) return { text: '', tag: 'disahkan, belum diserahkan', tone: 'warn' }
-  return diserahkan > 0 ? { text: '', tag: 'diserahkan', tone: 'good' } : STATUS.disahkan
+  if (menunggu.length > 0) return { text: '', tag: 'disahkan, belum diserahkan', tone: 'warn' }
+  return diserahkan.length > 0 ? { text: '', tag: 'diserahkan', tone: 'good' } : STATUS.disahkan
 }
 
 /** Each month's list with its check code and a link to its letter. */
 export async function lookPengesahan(act: Act): Promise<Look> {
   // the signatory signs frozen lists, and opens nobody's data to count what another list would do
   const isSignatory = act.actor.peran === 'penandatangan'
-  const batches = await findBatches(act)
-  const states: Cell[] = []
-  for (const batch of batches) states.push(await tellState(act, batch))
-  const rows = batches.map((row, n): Cell[] => {
-    const { pengesahan_id, periode, kegiatan, jumlah, kode_cek, nomor_surat } = row
-    const href = `/petugas/pengesahan/${pengesahan_id}/surat.pdf`
-    const letter = nomor_surat === null ? 'belum dicetak' : { text: nomor_surat, href }
+  const rows: Cell[][] = []
+  for (const batch of await findBatches(act)) {
+    const { pengesahan_id, periode, kegiatan, kode_cek } = batch
     const month = { text: formatPeriode(periode), href: `/petugas/pengesahan/${pengesahan_id}` }
-    return [month, KEGIATAN[kegiatan].nama, jumlah.toLocaleString('id'), kode_cek, letter, states[n] ?? '']
-  })
+    const jumlah = countFamilies(await readListed(act, batch))
+    rows.push([
+      month,
+      KEGIATAN[kegiatan].nama,
+      jumlah,
+      kode_cek,
+      linkLetter(batch),
+      await tellState(act, batch),
+    ])
+  }
   const columns = ['Bulan', 'Untuk', 'Jumlah', 'Kode cek', 'Surat', 'Keadaan']
   return {
     sections: [
       { title: 'Daftar dan suratnya', columns, rows },
+      ...(await lookHeld(act)),
       ...(await lookReady(act)),
       ...(isSignatory ? [] : await lookLeaving(act)),
     ],
     values: { periode: periodeOf(act.now) },
   }
+}
+
+function linkLetter({ pengesahan_id, nomor_surat, status }: PengesahanRow): Cell {
+  if (nomor_surat === null) return status === 'bubar' ? 'tidak dicetak' : 'belum dicetak'
+  if (status === 'bubar') return { text: `${nomor_surat} `, tag: 'tidak berlaku', tone: 'bad' }
+  return { text: nomor_surat, href: `/petugas/pengesahan/${pengesahan_id}/surat.pdf` }
 }
 
 /** Frozen lists whose signed letter nobody has uploaded yet. */
@@ -73,7 +88,7 @@ async function findUnsigned(act: Act): Promise<PengesahanRow[]> {
  */
 export async function countLetters(act: Act): Promise<number> {
   const isOnlyNow = act.actor.peran === 'kepala_opd'
-  return (await findUnsigned(act)).length + (await lookReady(act, { isOnlyNow })).length
+  return (await findUnsigned(act)).length + (await countReady(act, isOnlyNow))
 }
 
 /** Printed letters that are being signed. */
@@ -84,12 +99,16 @@ export async function countPrinted(act: Act): Promise<number> {
 /** Lists without a recorded letter. */
 export async function choosePengesahan(act: Act): Promise<Choice[]> {
   const open = (await findBatches(act)).filter(({ status }) => status === 'beku')
-  return open.map(({ pengesahan_id, periode, kegiatan, jumlah }) => ({
-    value: pengesahan_id,
-    text: noteEnglish(
-      `${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah.toLocaleString(bahasaShown())} ${phrase(KEGIATAN[kegiatan].satuan)}`,
-    ),
-  }))
+  const choices: Choice[] = []
+  for (const batch of open) {
+    const { pengesahan_id, periode, kegiatan } = batch
+    const jumlah = countFamilies(await readListed(act, batch))
+    choices.push({
+      value: pengesahan_id,
+      text: noteEnglish(`${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah}`),
+    })
+  }
+  return choices
 }
 
 async function findSignatories(act: Act): Promise<Penandatangan[]> {

@@ -1,56 +1,70 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { linkCases } from '../../core/perkara/case-names.ts'
 import { warnKuota } from '../pbi/kuota-state.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { isOpen } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
+import { linkFamily } from '../verifikasi/families.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { lastSetuju, mayLeave } from './izin-store.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './pengesahan.ts'
-import { findLeftOut } from './read-batch.ts'
+import { findLeftOut, hasReady } from './read-batch.ts'
+import { isSignatory } from './read-listed.ts'
 
-/**
- * The cases that the next list would have, the newest of each activity. Between two windows they wait; `isOnlyNow` leaves
- * them out then. It is for counting the lists, so it names nobody.
- */
-export async function lookReady(act: Act, { isOnlyNow = false } = {}): Promise<Section[]> {
-  const { kabkota, peran } = act.actor
+/** The families that the next list would have, the newest of each activity. Between two windows they wait. */
+export async function lookReady(act: Act): Promise<Section[]> {
   const sections: Section[] = []
-  for (const kode_kabkota of kabkota === '*' ? [] : kabkota.split(','))
-    for (const kegiatan of KEGIATAN_PENGESAHAN) {
-      const { jumlah, cases } = await findLeftOut(act, { kegiatan, kode_kabkota })
-      const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
-      if (!isOnlyNow && peran !== 'penandatangan')
-        sections.push(...(await warnUnasked(act, kegiatan, kode_kabkota)))
-      if (jumlah === 0 || (isOnlyNow && !isNow)) continue
-      if (kegiatan === 'pbi' && !isOnlyNow && peran !== 'penandatangan')
-        sections.push(...(await warnKuota(act, kode_kabkota)))
-      const nameOf = await findNames(
-        act,
-        cases.map(({ kode_desa }) => kode_desa),
-      )
-      const caseOf = await linkCases(act, isOnlyNow ? [] : cases, 'pengesahan')
-      const more = jumlah > cases.length ? `, ${cases.length} terbaru` : ''
-      sections.push({
-        title: `${isNow ? 'Siap dibekukan' : 'Siap, dan dibekukan bila masanya dibuka lagi'}: ${KEGIATAN[kegiatan].nama} (${jumlah.toLocaleString('id')}${more})`,
-        columns: ['Nama', 'Desa', 'Siap sejak'],
-        rows: cases.map(({ perkara_id, kode_desa, waktu }): Cell[] => [
-          caseOf(perkara_id),
-          nameOf.get(kode_desa) ?? kode_desa,
-          dateOf(waktu),
-        ]),
-        ...(peran === 'kepala_opd' &&
-          isNow && {
-            next: {
-              href: `/petugas/pengesahan/freezeBatch?kegiatan=${kegiatan}`,
-              text: 'Bekukan daftar ini',
-            },
-          }),
-      })
-    }
+  for (const { kegiatan, kode_kabkota } of listsOf(act)) {
+    if (!isSignatory(act)) sections.push(...(await warnUnasked(act, kegiatan, kode_kabkota)))
+    if (await hasReady(act, { kegiatan, kode_kabkota }))
+      sections.push(...(await lookList(act, kegiatan, kode_kabkota)))
+  }
   return sections
+}
+
+/** How many lists have ready cases; with `isOnlyNow`, only those that can be frozen today. */
+export async function countReady(act: Act, isOnlyNow: boolean): Promise<number> {
+  let count = 0
+  for (const list of listsOf(act))
+    if (
+      (await hasReady(act, list)) &&
+      (!isOnlyNow || (await mayFreeze(act, list.kegiatan, list.kode_kabkota)))
+    )
+      count += 1
+  return count
+}
+
+function listsOf({ actor: { kabkota } }: Act): { kegiatan: KegiatanPengesahan; kode_kabkota: string }[] {
+  const regencies = kabkota === '*' ? [] : kabkota.split(',')
+  return regencies.flatMap((kode_kabkota) =>
+    KEGIATAN_PENGESAHAN.map((kegiatan) => ({ kegiatan, kode_kabkota })),
+  )
+}
+
+async function lookList(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota: string): Promise<Section[]> {
+  const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
+  const title = `${isNow ? 'Siap dibekukan' : 'Siap, dan dibekukan bila masanya dibuka lagi'}: ${KEGIATAN[kegiatan].nama}`
+  // a count would tell the signatory, who can't tell them apart, how many protected people the annex leaves out
+  if (isSignatory(act))
+    return [{ title, rows: [['Nama dan jumlahnya', 'Tampil sesudah daftarnya dibekukan.']] }]
+  const { jumlah, families, hasMore } = await findLeftOut(act, { kegiatan, kode_kabkota })
+  if (families.length === 0) return []
+  const nameOf = await findNames(
+    act,
+    families.map(([first]) => first.kode_desa),
+  )
+  const next = { href: `/petugas/pengesahan/freezeBatch?kegiatan=${kegiatan}`, text: 'Bekukan daftar ini' }
+  const ready: Section = {
+    title: `${title}, ${jumlah}${hasMore ? `; ${families.length} terbaru` : ''}`,
+    columns: ['Keluarga', 'Bersama', 'Desa', 'Siap sejak'],
+    rows: families.map((family): Cell[] => {
+      const { kode_desa, waktu } = family[0]
+      return [...linkFamily(family), nameOf.get(kode_desa) ?? kode_desa, dateOf(waktu)]
+    }),
+    ...(act.actor.peran === 'kepala_opd' && isNow && { next }),
+  }
+  return [...(kegiatan === 'pbi' ? await warnKuota(act, kode_kabkota) : []), ready]
 }
 
 /** Who freezes must know that protected people would stay behind. */

@@ -6,12 +6,16 @@ import { findProgramsOf } from '../program/daerah.ts'
 import { BATCH_KINDS, type ReadyCase } from './batch-kinds.ts'
 import { type Butir, hashButir, type KegiatanPengesahan, type Penandatangan } from './pengesahan.ts'
 
+/** `terlambat`: the window closed before its letter was recorded. The others are a head's reasons. */
+export type SebabBubar = 'terlambat' | 'kurang' | 'keliru' | 'tidak_ditandatangani' | 'tanpa_sebab'
+
 /** The row of a batch. */
 export interface PengesahanRow {
   pengesahan_id: string
   kegiatan: KegiatanPengesahan
   periode: string
   status: 'beku' | 'disahkan' | 'dikirim' | 'bubar'
+  sebab_bubar: SebabBubar | null
   jumlah: number
   akar: Buffer
   kode_cek: string

@@ -55,7 +55,12 @@ export function kodeCekOf(akar: Buffer): string {
 
 /** Is the typed code correct? Case, spaces, hyphens and O instead of 0 are accepted. */
 export function fitsKodeCek(typed: string, kode_cek: string): boolean {
-  return readChecked(typed, KODE_CEK_LENGTH) === kode_cek
+  return readKodeCek(typed) === kode_cek
+}
+
+/** A typed check code as it is stored; null if it can't be one. */
+export function readKodeCek(typed: string): string | null {
+  return readChecked(typed, KODE_CEK_LENGTH)
 }
 
 /** A signatory of a regency, appointed by decree. `sampai` is the day after the last. */

@@ -5,6 +5,7 @@ import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { countFamilies } from '../verifikasi/families.ts'
 import { isInOffice, isTanggalSurat, type Penandatangan } from './pengesahan.ts'
 import {
   findPenandatangan,
@@ -15,6 +16,7 @@ import {
   requireStatus,
   updatePengesahan,
 } from './pengesahan-store.ts'
+import { readListed, withoutProtected } from './read-listed.ts'
 import { renderSurat } from './surat.ts'
 
 /**
@@ -43,7 +45,10 @@ export const printSurat = defineOfficeAct('pengesahan', 'printSurat', {
       throw new Problem('pengesahan.tanggal_salah', { isian: 'tanggal_surat' })
     if (row.surat_hash && isPrinted(row, surat)) return { surat_hash: row.surat_hash.toString('hex') }
     const nama_kabkota = await getNamaKabkota(act, row.kode_kabkota)
-    const pdf = await renderSurat({ ...row, ...surat, nama_kabkota, penandatangan })
+    const named = withoutProtected(await readListed(act, row))
+    const counts = { jumlah: named.length, keluarga: countFamilies(named) }
+    const halaman = act.asal ? `${act.asal.origin.replace(/^https?:\/\//, '')}/surat/pengesahan` : null
+    const pdf = await renderSurat({ ...row, ...surat, ...counts, halaman, nama_kabkota, penandatangan })
     const surat_hash = await getFileStore(act).put(pdf)
     await updatePengesahan(act, row, { ...surat, surat_hash: Buffer.from(surat_hash, 'hex') })
     const { kode_kabkota } = row

@@ -1,5 +1,14 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import {
+  type CaseMember,
+  countFamilies,
+  type Family,
+  groupFamilies,
+  readMembers,
+  recordShown,
+} from '../verifikasi/families.ts'
+import { findRefusalsIn } from '../verifikasi/household-refusals.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { mayLeave } from './izin-store.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
@@ -11,6 +20,8 @@ export interface BatchPeople {
   penandatangan: string | null
   pembanding: string | null
   disahkan: string | null
+  /** The signatory can sign electronically. */
+  hasCertificate: boolean
 }
 
 export async function findBatchPeople(act: Act, { pengesahan_id }: PengesahanRow): Promise<BatchPeople> {
@@ -18,11 +29,19 @@ export async function findBatchPeople(act: Act, { pengesahan_id }: PengesahanRow
     sql`(select nama from petugas where petugas_id = ${sql.ref(`b.${column}`)})`
   const { rows } = await sql<BatchPeople>`
     select ${name('dibekukan_oleh')} as dibekukan, ${name('pembanding_id')} as pembanding,
-      ${name('disahkan_oleh')} as disahkan, s.nama as penandatangan
+      ${name('disahkan_oleh')} as disahkan, s.nama as penandatangan, s.sertifikat is not null as "hasCertificate"
     from pengesahan b left join penandatangan s
       on s.penandatangan_id = b.penandatangan_id and s.kode_kabkota = b.kode_kabkota
     where b.pengesahan_id = ${pengesahan_id}`.execute(act.tx)
-  return rows[0] ?? { dibekukan: null, penandatangan: null, pembanding: null, disahkan: null }
+  return (
+    rows[0] ?? {
+      dibekukan: null,
+      penandatangan: null,
+      pembanding: null,
+      disahkan: null,
+      hasCertificate: false,
+    }
+  )
 }
 
 /** A signed letter that a verifikator uploaded, and that the head of the office has not endorsed yet. */
@@ -47,23 +66,19 @@ export async function findSentLetter(
   return rows[0] ?? null
 }
 
-/**
- * A case in a list about a batch. It has no name and no path, because a list must not reveal how people are checked,
- * or that they are sealed.
- */
-export interface BatchCase {
-  perkara_id: string
-  kode_desa: string
-  status: string
-  /** When the case got this status. */
+/** A case in a list about a batch. It has no path, because a list must not reveal how people are checked. */
+export interface BatchCase extends CaseMember {
+  /** When the case got its status. */
   waktu: Date
   /** The month of the case. */
   periode: string
 }
-export interface SomeCases {
-  jumlah: number
+export interface SomeFamilies {
+  /** "41 keluarga (123 orang)" */
+  jumlah: string
   /** The newest of them, at most MOST. */
-  cases: readonly BatchCase[]
+  families: readonly Family<BatchCase>[]
+  hasMore: boolean
 }
 
 const MOST = 50
@@ -72,8 +87,8 @@ const MOST = 50
 export function findGone(
   act: Act,
   { pengesahan_id, kegiatan, kode_kabkota }: PengesahanRow,
-): Promise<SomeCases> {
-  return findCases(
+): Promise<SomeFamilies> {
+  return findFamilies(
     act,
     { kode_kabkota, kegiatan },
     sql`p.status = any (${BATCH_KINDS[kegiatan].keluar}::text[]) and exists (select from pengesahan_butir b
@@ -81,62 +96,52 @@ export function findGone(
   )
 }
 
+type ListKind = Pick<PengesahanRow, 'kegiatan' | 'kode_kabkota'>
+
 /**
  * Cases that could be in such a letter but are in none: they became ready after the freeze, or belong to a later
- * month.
+ * month. Not those that a household refusal holds.
  */
-export function findLeftOut(
-  act: Act,
-  { kegiatan, kode_kabkota }: Pick<PengesahanRow, 'kegiatan' | 'kode_kabkota'>,
-): Promise<SomeCases> {
-  const { siap, jalur } = BATCH_KINDS[kegiatan]
-  const ready = sql`p.status = ${siap} and p.tenggat is not null and p.jalur = any (${jalur}::text[])`
-  const free = act.luar.includes('kementerian') ? sql`${ready} and ${mayLeave}` : ready
-  return findCases(act, { kode_kabkota, kegiatan }, free)
+export async function findLeftOut(act: Act, list: ListKind): Promise<SomeFamilies> {
+  const { jenis, siap } = BATCH_KINDS[list.kegiatan]
+  const held = jenis === 'usulan' ? [...(await findRefusalsIn(act, list.kode_kabkota, [siap])).keys()] : []
+  return findFamilies(act, list, sql`${isReadySql(act, list)} and p.perkara_id <> all (${held}::uuid[])`)
 }
 
-async function findCases(
+/** Whether any case is ready for such a letter. It opens nobody's data. */
+export async function hasReady(act: Act, list: ListKind): Promise<boolean> {
+  const { rows } = await sql`select from perkara p where p.jenis = ${BATCH_KINDS[list.kegiatan].jenis}
+    and p.kode_kabkota = ${list.kode_kabkota} and ${isReadySql(act, list)} limit 1`.execute(act.tx)
+  return rows.length > 0
+}
+
+function isReadySql({ luar }: Act, { kegiatan }: ListKind): RawBuilder<unknown> {
+  const { siap, jalur } = BATCH_KINDS[kegiatan]
+  const ready = sql`p.status = ${siap} and p.tenggat is not null and p.jalur = any (${jalur}::text[])`
+  return luar.includes('kementerian') ? sql`${ready} and ${mayLeave}` : ready
+}
+
+/** Records that the names of the returned families were shown. */
+async function findFamilies(
   act: Act,
-  { kode_kabkota, kegiatan }: Pick<PengesahanRow, 'kode_kabkota' | 'kegiatan'>,
+  { kode_kabkota, kegiatan }: ListKind,
   where: RawBuilder<unknown>,
-): Promise<SomeCases> {
-  const { rows } = await sql<BatchCase & { jumlah: number }>`
-    select p.perkara_id, p.kode_desa, p.status, p.periode, e.waktu, count(*) over ()::int as jumlah
+): Promise<SomeFamilies> {
+  const { rows } = await sql<Pick<BatchCase, 'perkara_id' | 'periode' | 'waktu'>>`
+    select p.perkara_id, p.periode, e.waktu
     from perkara p join peristiwa e
       on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
     where p.jenis = ${BATCH_KINDS[kegiatan].jenis} and p.kode_kabkota = ${kode_kabkota} and ${where}
-    order by e.waktu desc, p.perkara_id limit ${MOST}`.execute(act.tx)
-  return { jumlah: rows[0]?.jumlah ?? 0, cases: rows }
-}
-
-/** Number of cases in a batch by district, or by village of the given district. */
-export async function countPlaces(
-  act: Act,
-  { pengesahan_id, kode_kabkota }: PengesahanRow,
-  kecamatan: string,
-): Promise<{ kode: string; jumlah: number }[]> {
-  const length = kecamatan === '' ? 6 : 10
-  const { rows } = await sql<{ kode: string; jumlah: number }>`
-    select left(p.kode_desa, ${length}::int) as kode, count(*)::int as jumlah
-    from pengesahan_butir b join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
-    where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota}
-      and starts_with(p.kode_desa, ${kecamatan})
-    group by 1 order by 1`.execute(act.tx)
-  return rows
-}
-
-/** The cases of a batch in one village, with their short codes. */
-export async function findInVillage(
-  act: Act,
-  { pengesahan_id, kode_kabkota }: PengesahanRow,
-  kode_desa: string,
-): Promise<Pick<BatchCase, 'perkara_id' | 'status'>[]> {
-  const { rows } = await sql<Pick<BatchCase, 'perkara_id' | 'status'>>`
-    select p.perkara_id, p.status
-    from pengesahan_butir b join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
-    where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota} and p.kode_desa = ${kode_desa}
-    order by right(p.perkara_id::text, 6), p.perkara_id`.execute(act.tx)
-  return rows
+    order by e.waktu desc, p.perkara_id`.execute(act.tx)
+  const byCase = new Map(rows.map((row) => [row.perkara_id, row]))
+  const cases = (await readMembers(act, [...byCase.keys()])).flatMap((member) => {
+    const row = byCase.get(member.perkara_id)
+    return row ? [{ ...member, ...row }] : []
+  })
+  const all = groupFamilies(cases, ({ family, status }) => `${family} ${status}`)
+  const families = all.slice(0, MOST)
+  await recordShown(act, families.flat(), 'pengesahan')
+  return { jumlah: countFamilies(cases), families, hasMore: all.length > MOST }
 }
 
 /** Notes that this officer looks at the batch, and returns when they did before; null for the first time. */

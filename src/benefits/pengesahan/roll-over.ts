@@ -71,7 +71,7 @@ async function dissolveUnsigned(
   if (row?.status !== 'beku') return null
   const ids = await lockCases(act, row, 'menunggu_pengesahan')
   await moveOn(act, ids, month, tujuan, row.pengesahan_id)
-  await updatePengesahan(act, row, { status: 'bubar' })
+  await updatePengesahan(act, row, { status: 'bubar', sebab_bubar: 'terlambat' })
   return { pengesahan_id: row.pengesahan_id, jumlah: ids.length }
 }
 

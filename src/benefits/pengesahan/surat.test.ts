@@ -12,6 +12,8 @@ const SURAT: Surat = {
   kegiatan: 'usulan',
   periode: '2026-11',
   jumlah: 1234,
+  keluarga: '411 keluarga (1.234 orang)',
+  halaman: 'setara.example/surat/pengesahan',
   akar,
   kode_cek: kodeCekOf(akar),
   created_at: new Date('2026-11-10T02:05:00Z'),

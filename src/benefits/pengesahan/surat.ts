@@ -12,7 +12,11 @@ export interface Surat {
   nama_kabkota: string
   kegiatan: KegiatanPengesahan
   periode: string
+  /** How many cases, and in words how many families and people. Neither counts protected people: the annex would tell. */
   jumlah: number
+  keluarga: string
+  /** The address of the page that says whether the letter is valid, if the installation knows its own. */
+  halaman: string | null
   akar: Buffer
   kode_cek: string
   /** When the batch was frozen. */
@@ -64,7 +68,8 @@ function wordsOf(surat: Surat) {
     periode: writePeriode(surat.periode),
     kegiatan: KEGIATAN[surat.kegiatan].nama,
     satuan: KEGIATAN[surat.kegiatan].satuan,
-    jumlah: `${surat.jumlah.toLocaleString('id-ID')} ${KEGIATAN[surat.kegiatan].satuan}`,
+    jumlah: surat.keluarga,
+    halaman: surat.halaman,
     dibekukan: `${writeTanggal(dateOf(surat.created_at))} pukul ${writeHour(surat.created_at)} WIB`,
     akar: akar.toString('hex').match(/.{8}/g) ?? [],
     // two groups of four and the check character: easier to read aloud and to type

@@ -51,7 +51,7 @@ Dengan surat ini #isi.penandatangan mengesahkan daftar #isi.satuan berikut untuk
   )
 ]
 
-Daftar ini dibekukan sebelum surat dicetak. Bila satu #isi.satuan saja diubah, ditambah, atau dikurangi, sidik dan kode ceknya tidak lagi sama dengan yang tertulis di sini. Surat ini tidak memuat nama warga.
+Daftar ini dibekukan sebelum surat dicetak. Bila satu #isi.satuan saja diubah, ditambah, atau dikurangi, sidik dan kode ceknya tidak lagi sama dengan yang tertulis di sini. Nama warga ada di lampiran. Orang yang dilindungi, bila ada, ikut disahkan tanpa disebut dan dihitung.
 
 #v(1.2em)
 #align(right, block(width: 8.2cm, breakable: false)[
@@ -66,6 +66,7 @@ Daftar ini dibekukan sebelum surat dicetak. Bila satu #isi.satuan saja diubah, d
 #v(1fr)
 #text(size: 9.5pt)[
   Tanda tangan elektronik: tanda tangani berkas PDF ini tanpa mengubahnya, lalu unggah kembali. Tanda tangan basah: pindai surat ini; petugas kedua membandingkan kertas dan pindaian, lalu mengetik kode cek dari kertas.
+  #if isi.halaman != none [Periksa apakah surat ini berlaku: #isi.halaman]
 ]
 
 #pdf.attach("manifes.json", bytes(sys.inputs.manifes), mime-type: "application/json", relationship: "data",

@@ -18,6 +18,7 @@ const PAGES = [
   '/bulan/2026-10',
   '/daftar',
   '/surat',
+  '/surat/pengesahan',
   '/daftar?wilayah=3201011003',
 ]
 /** What one TCP connection may send before it waits for the first acknowledgement: ten segments of 1,460 bytes. */

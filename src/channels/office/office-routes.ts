@@ -26,6 +26,7 @@ import { addFotoRoutes } from './case/foto-routes.ts'
 import { addHomePage } from './home/home-routes.tsx'
 import { addNounPages } from './nouns/noun-routes.tsx'
 import { addMovedPages } from './moved-routes.ts'
+import { addLampiranRoutes } from './lists/lampiran-routes.ts'
 import { addPadanPages } from './lists/padan-routes.tsx'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
 import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
@@ -61,6 +62,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)
+      addLampiranRoutes(scope, deps)
       addPenyerahanPages(scope, deps)
       addJawabanPage(scope, deps)
       addBulanPage(scope, deps)

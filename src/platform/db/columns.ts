@@ -1606,6 +1606,7 @@ export const COLUMNS = {
     disahkan_at: 'timestamp with time zone',
     kode_kabkota: 'text',
     format_lama: 'boolean',
+    sebab_bubar: 'text',
   },
   pengesahan_butir: {
     pengesahan_id: 'uuid',
@@ -2408,6 +2409,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    calon: 'uuid[]',
   },
   usul_tindakan: {
     usul_id: 'uuid',

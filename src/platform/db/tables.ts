@@ -1745,6 +1745,7 @@ export interface Pengesahan {
   disahkan_at: Date | null
   kode_kabkota: string
   format_lama: Generated<boolean>
+  sebab_bubar: string | null
 }
 
 export interface PengesahanButir {
@@ -2617,6 +2618,7 @@ export interface UsulDaerah {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  calon: string[] | null
 }
 
 export interface UsulTindakan {

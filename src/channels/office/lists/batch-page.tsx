@@ -1,64 +1,68 @@
 import type { ComponentChildren } from 'preact'
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { KEGIATAN } from '../../../benefits/pengesahan/pengesahan.ts'
+import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
 import type { HandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
 import type { PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
+import { findAnnexParts } from '../../../benefits/pengesahan/print-lampiran.ts'
 import type {
   BatchCase,
   BatchPeople,
   SentLetter,
-  SomeCases,
+  SomeFamilies,
 } from '../../../benefits/pengesahan/read-batch.ts'
+import { type Listed, withoutProtected } from '../../../benefits/pengesahan/read-listed.ts'
+import { countFamilies, linkFamily } from '../../../benefits/verifikasi/families.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 
 interface BatchPageProps {
-  frame: Frame
+  title: string
   batch: PengesahanRow
+  /** Its cases, as far as this officer may know of them. */
+  listed: readonly Listed[]
+  /** False for the signatory, who opens no case. */
+  isOffice: boolean
   people: BatchPeople
   sent: SentLetter | null
   /** Why the uploaded letter can't endorse the batch now. */
   problem: Problem | null
   /** This officer may be the second one. */
   isMine: boolean
-  gone: SomeCases
-  leftOut: SomeCases
-  /** Districts, villages or cases, depending on the requested place. */
-  places: readonly (readonly Cell[])[]
+  /** Why it was dissolved. */
+  dissolved: string | null
+  /** Its families in which somebody was refused since the freeze. */
+  refused: readonly Section[]
+  changes: { gone: SomeFamilies; leftOut: SomeFamilies } | null
+  /** Districts, villages or families, depending on the requested place. */
+  places: Section
   /** A place was chosen, so the page needs a link back to all. */
   isPlace: boolean
-  /** That place is a village, so its rows are people. */
-  isVillage: boolean
   /** For a list of people who leave: whom it hits. */
   leaving: readonly Section[]
   /** The possible acts on the batch in its current status. */
   acts: readonly OfficeAct[]
-  villageOf: (kode: string) => string
-  caseOf: (perkara_id: string) => Cell
+  placeOf: (kode: string) => string
   /** When this officer looked at the batch before. */
   since: Date | null
   /** Of an endorsed batch, while the ministry is not on the installation. */
   handOver: HandOver | null
+  /** This officer can prepare its hand-over now. */
+  mayPrepare: boolean
 }
 
 /**
  * What a letter covers, which cases are left out and why, and the progress of its signature.
  */
 export function BatchPage(props: BatchPageProps) {
-  const { frame, batch, acts, gone, leftOut, places, isPlace, since } = props
-  const { pengesahan_id, kegiatan, periode } = batch
+  const { title, batch, acts, changes, places, isPlace, since, dissolved } = props
+  const { pengesahan_id } = batch
   const status = props.handOver ? 'disahkan' : batch.status
-  const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(periode) })
-  const columns = props.isVillage
-    ? [say('nama'), say('batch.keadaan')]
-    : [say('kolom.tempat'), say('kolom.usulan')]
   return (
-    <OfficePage frame={frame} title={title}>
+    <>
       <div class="row">
         <h1>{title}</h1>
         <span class={`tag ${status === 'beku' ? 'warn' : status === 'bubar' ? '' : 'good'}`}>
@@ -67,47 +71,79 @@ export function BatchPage(props: BatchPageProps) {
         {acts.map(({ tindakan }) => (
           <a
             {...(tindakan !== 'dissolveBatch' && { class: 'button' })}
-            href={`/petugas/pengesahan/${tindakan}?pengesahan_id=${pengesahan_id}`}
+            href={`/petugas/pengesahan/${tindakan}?${queryOf(tindakan, props)}`}
           >
             {say(tindakan)}
           </a>
         ))}
       </div>
+      {dissolved !== null && <p class="note warn">{dissolved}</p>}
       {since && <p class="dim">{say('batch.dilihat', { kapan: formatMinute(since) })}</p>}
+      <Sections sections={props.refused} />
       <Sent {...props} />
       {status === 'disahkan' && <Onward {...props} />}
       <Sections sections={[summaryOf(props), ...props.leaving]} />
-      {status !== 'bubar' && (
+      {changes && (
         <>
-          <Changes {...props} some={gone} title="batch.keluar" none="batch.tetap" why={statusOf} />
-          <Changes {...props} some={leftOut} title="batch.tertinggal" none="batch.lengkap" why={reasonOf}>
+          <Changes {...props} some={changes.gone} title="batch.keluar" none="batch.tetap" why={statusOf} />
+          <Changes
+            {...props}
+            some={changes.leftOut}
+            title="batch.tertinggal"
+            none="batch.lengkap"
+            why={reasonOf}
+          >
             {status === 'beku' && <p class="dim">{say('batch.ikut')}</p>}
           </Changes>
         </>
       )}
       {isPlace && <a href={`/petugas/pengesahan/${pengesahan_id}`}>{say('batch.semua_tempat')}</a>}
-      <Sections sections={[{ title: say('batch.tempat'), columns, rows: places }]} />
-    </OfficePage>
+      <Sections sections={[places]} />
+      <p class="dim">{say('batch.dilindungi')}</p>
+    </>
   )
 }
 
+/** What an act's form can know already: the letter as it was printed, and that somebody without a certificate signs on paper. */
+function queryOf(tindakan: string, { batch, people }: BatchPageProps): URLSearchParams {
+  const { pengesahan_id, nomor_surat, penandatangan_id } = batch
+  const query = new URLSearchParams({ pengesahan_id })
+  if (tindakan === 'recordPengesahan' && !people.hasCertificate) query.set('tanda_tangan', 'basah')
+  if (tindakan === 'printSurat' && nomor_surat !== null && penandatangan_id !== null) {
+    query.set('nomor_surat', nomor_surat)
+    query.set('penandatangan_id', penandatangan_id)
+  }
+  return query
+}
+
 /** How an endorsed list reaches the ministry. */
-function Onward({ frame, batch, handOver }: BatchPageProps) {
+function Onward({ batch, listed, handOver, isOffice, mayPrepare }: BatchPageProps) {
   if (!handOver) return batch.kegiatan === 'kelayakan' ? null : <p class="note info">{say('batch.segera')}</p>
   const { menunggu, diserahkan, tanggal } = handOver
+  const among = (ids: readonly string[]) => {
+    const wanted = new Set(ids)
+    return listed.filter(({ perkara_id }) => wanted.has(perkara_id))
+  }
+  const waiting = among(menunggu)
   return (
     <>
       {tanggal !== null && (
         <p class="note good">
-          {say('batch.diserahkan', { jumlah: diserahkan, hari: formatTanggal(tanggal) })}
+          {say('batch.diserahkan', {
+            jumlah: countFamilies(among(diserahkan)),
+            hari: formatTanggal(tanggal),
+          })}
         </p>
       )}
-      {menunggu > 0 && (
+      {waiting.length > 0 && (
         <p class="note warn">
-          {say('batch.belum_diserahkan', { jumlah: menunggu })}{' '}
-          {frame.officer.peran !== 'penandatangan' && (
-            <a href="/petugas/penyerahan">{say('noun.penyerahan')}</a>
-          )}
+          {say('batch.belum_diserahkan', { jumlah: countFamilies(waiting) })}{' '}
+          {mayPrepare && (
+            <a class="button" href={`/petugas/penyerahan/preparePenyerahan?kegiatan=${batch.kegiatan}`}>
+              {say('batch.siapkan')}
+            </a>
+          )}{' '}
+          {isOffice && <a href="/petugas/penyerahan">{say('noun.penyerahan')}</a>}
         </p>
       )}
     </>
@@ -116,31 +152,46 @@ function Onward({ frame, batch, handOver }: BatchPageProps) {
 
 /** The facts that are also on the letter, and the status of the signature in plain words. */
 function summaryOf(props: BatchPageProps): Section {
-  const { batch, people, gone } = props
-  const { pengesahan_id, jumlah, kode_cek, created_at, nomor_surat, tanggal_surat } = batch
-  const { tanda_tangan, cap_waktu } = batch
+  const { batch, people, listed } = props
+  const { status, kegiatan, kode_cek, created_at, nomor_surat, tanda_tangan, cap_waktu } = batch
   const frozen = { kapan: formatMinute(created_at), nama: people.dibekukan ?? say('batch.sistem') }
-  const count = { jumlah: jumlah.toLocaleString('id'), keluar: gone.jumlah.toLocaleString('id') }
-  const letter =
-    nomor_surat === null || tanggal_surat === null
-      ? say('batch.belum_dicetak')
-      : {
-          text: say('batch.surat_isi', { nomor: nomor_surat, tanggal: formatTanggal(tanggal_surat) }),
-          href: `/petugas/pengesahan/${pengesahan_id}/surat.pdf`,
-        }
+  const gone = listed.filter((one) => status === 'beku' && BATCH_KINDS[kegiatan].keluar.includes(one.status))
+  const count = { jumlah: countFamilies(listed), keluar: new Set(gone.map((one) => one.individu_id)).size }
+  const isDissolved = status === 'bubar'
   return {
-    title: say('batch.ringkas'),
+    title: say(isDissolved ? 'batch.ringkas.bubar' : 'batch.ringkas'),
     rows: [
-      [say('batch.jumlah'), gone.jumlah === 0 ? count.jumlah : say('batch.sisa', count)],
+      [say('batch.jumlah'), count.keluar === 0 ? count.jumlah : say('batch.sisa', count)],
       [say('batch.kode_cek'), kode_cek],
       [say('batch.dibekukan'), say('batch.oleh', frozen)],
-      [say('batch.surat'), letter],
-      ...(nomor_surat === null ? [] : [[say('batch.tanda_tangan'), tellSignature(props)]]),
+      [say('batch.surat'), linkLetter(batch)],
+      ...(isDissolved ? [] : linkAnnexes(props)),
+      ...(nomor_surat === null || isDissolved ? [] : [[say('batch.tanda_tangan'), tellSignature(props)]]),
       ...(tanda_tangan === 'elektronik'
         ? [[say('batch.cap_waktu'), cap_waktu ? formatMinute(cap_waktu) : say('batch.tanpa_cap_waktu')]]
         : []),
     ],
   }
+}
+
+function linkLetter({ pengesahan_id, status, nomor_surat, tanggal_surat }: PengesahanRow): Cell {
+  if (nomor_surat === null || tanggal_surat === null)
+    return say(status === 'bubar' ? 'batch.tidak_dicetak' : 'batch.belum_dicetak')
+  const text = say('batch.surat_isi', { nomor: nomor_surat, tanggal: formatTanggal(tanggal_surat) })
+  if (status === 'bubar') return { text: `${text} `, tag: say('batch.tidak_berlaku'), tone: 'bad' }
+  return { text, href: `/petugas/pengesahan/${pengesahan_id}/surat.pdf` }
+}
+
+function linkAnnexes({ batch, listed, placeOf }: BatchPageProps): Cell[][] {
+  const named = withoutProtected(listed)
+  const href = `/petugas/pengesahan/${batch.pengesahan_id}/lampiran.pdf`
+  const parts = findAnnexParts(named)
+  const text = say('batch.lampiran_isi', { jumlah: countFamilies(named) })
+  if (parts.length === 0) return [[say('batch.lampiran'), { text, href }]]
+  return parts.map((kode) => [
+    say('batch.lampiran'),
+    { text: say('kecamatan', { nama: placeOf(kode) }), href: `${href}?wilayah=${kode}` },
+  ])
 }
 
 function tellSignature({ batch, people, sent, problem }: BatchPageProps): Cell {
@@ -179,29 +230,35 @@ function Sent({ batch, sent, problem, isMine }: BatchPageProps) {
 }
 
 function Changes(
-  props: Pick<BatchPageProps, 'batch' | 'villageOf' | 'caseOf' | 'since'> & {
-    some: SomeCases
+  props: Pick<BatchPageProps, 'batch' | 'placeOf' | 'since'> & {
+    some: SomeFamilies
     title: string
     none: string
     why: (one: BatchCase, batch: PengesahanRow) => string
     children?: ComponentChildren
   },
 ) {
-  const { some, title, none, why, batch, villageOf, caseOf, since, children } = props
-  const { jumlah, cases } = some
-  if (jumlah === 0) return <p>{say(none)}</p>
-  const columns = [say('nama'), ...['desa', 'mengapa', 'tanggal'].map((name) => say(`kolom.${name}`))]
-  const rows = cases.map((one): Cell[] => [
-    caseOf(one.perkara_id),
-    ...[villageOf(one.kode_desa), why(one, batch)],
-    since && one.waktu > since
-      ? { text: `${formatMinute(one.waktu)} `, tag: say('batch.baru'), tone: 'warn' }
-      : formatMinute(one.waktu),
-  ])
+  const { some, title, none, why, batch, placeOf, since, children } = props
+  const { jumlah, families, hasMore } = some
+  if (families.length === 0) return <p>{say(none)}</p>
+  const columns = ['batch.keluarga', 'batch.bersama', 'kolom.desa', 'kolom.mengapa', 'kolom.tanggal'].map(
+    (key) => say(key),
+  )
+  const rows = families.map((family): Cell[] => {
+    const [one] = family
+    const isNew = since !== null && family.some(({ waktu }) => waktu > since)
+    const when = formatMinute(one.waktu)
+    return [
+      ...linkFamily(family),
+      placeOf(one.kode_desa),
+      why(one, batch),
+      isNew ? { text: `${when} `, tag: say('batch.baru'), tone: 'warn' } : when,
+    ]
+  })
   return (
     <>
-      <Sections sections={[{ title: say(title, { jumlah: jumlah.toLocaleString('id') }), columns, rows }]} />
-      {jumlah > cases.length && <p class="dim">{say('batch.terbaru', { jumlah: cases.length })}</p>}
+      <Sections sections={[{ title: say(title, { jumlah }), columns, rows }]} />
+      {hasMore && <p class="dim">{say('batch.terbaru', { jumlah: families.length })}</p>}
       {children}
     </>
   )

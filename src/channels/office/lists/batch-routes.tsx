@@ -1,34 +1,41 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
 import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
+import { formatDissolved } from '../../../benefits/pengesahan/dissolved.ts'
 import { findHandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
+import { lookRefusedSince } from '../../../benefits/pengesahan/look-held.ts'
+import { KEGIATAN } from '../../../benefits/pengesahan/pengesahan.ts'
+import { LETTER_READERS } from '../../../benefits/pengesahan/pengesahan-routes.ts'
 import { getPengesahan, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import {
-  countPlaces,
   findBatchPeople,
   findGone,
-  findInVillage,
   findLeftOut,
   findSentLetter,
   noteLook,
 } from '../../../benefits/pengesahan/read-batch.ts'
+import { isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
-import { linkCases } from '../../../core/perkara/case-names.ts'
+import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
+import { countDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import {
+  countFamilies,
+  formatMember,
+  formatOthers,
+  groupFamilies,
+  linkFamily,
+  recordShown,
+  sortFamilies,
+} from '../../../benefits/verifikasi/families.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { Cell } from '../../../core/perkara/look.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
+import type { Section } from '../../../core/perkara/look.ts'
 import { BatchPage } from './batch-page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
-import { isOffered, isReader, mayTake, type OfficeDeps, officeActsOf, requirePart } from '../frame/office.ts'
+import { addPage } from '../frame/add-page.tsx'
+import { isOffered, mayTake, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
-
-const DESA_LENGTH = 10
 
 /**
  * GET /petugas/pengesahan/:pengesahan_id: one batch and its letter. `wilayah` opens one of its districts or villages.
@@ -37,47 +44,53 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
   const acts = officeActsOf(deps.acts).filter(({ noun }) => noun === 'pengesahan')
   const endorse = acts.find(({ tindakan }) => tindakan === 'recordPengesahan')
   if (!endorse) throw new Error('no act endorses a batch')
-  const wilayah = Type.String({ pattern: '^([0-9]{6}|[0-9]{10})?$' })
-  const schema = {
+  addPage(scope, deps, {
+    path: '/petugas/pengesahan/:pengesahan_id',
+    peran: LETTER_READERS,
     params: Type.Object({ pengesahan_id: Uuid }),
-    querystring: Type.Object({ wilayah: Type.Optional(wilayah) }),
-  }
-  scope
-    .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/pengesahan/:pengesahan_id', { schema }, async (request, reply) => {
-      const place = request.query.wilayah ?? ''
-      const html = await runAct(deps, requireActor(request), async (act) => {
-        const isSignatory = isReader('pengesahan', deps, act)
-        if (!isSignatory) requirePart(act, endorse)
-        const batch = await getPengesahan(act, request.params.pengesahan_id)
-        const sent = batch.status === 'beku' ? await findSentLetter(act, batch) : null
-        const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
-        const warnings =
-          batch.kegiatan === 'pbi' && !isSignatory ? await warnKuota(act, batch.kode_kabkota) : []
-        const gone = await findGone(act, batch)
-        const leftOut = await findLeftOut(act, batch)
-        const changed = batch.status === 'bubar' ? [] : [...gone.cases, ...leftOut.cases]
-        const shown = {
-          frame: await readFrame(act, deps, atOf(request)),
-          ...{ batch, sent, people: await findBatchPeople(act, batch) },
-          problem: sent && (await findSignedProblem(act, batch, sent)),
-          isMine: sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan }),
-          gone,
-          leftOut,
-          leaving: [...warnings, ...(await lookFrozen(act, batch))],
-          handOver: isByHand ? await findHandOver(act, batch) : null,
-          places: await openPlace(act, deps, batch, place),
-          isPlace: place !== '',
-          isVillage: place.length === DESA_LENGTH,
-          caseOf: await linkCases(act, changed, 'pengesahan'),
-          since: await noteLook(act, batch),
-          acts: acts.filter((one) => isPossible(act, one.tindakan, batch) && isOffered(one, act)),
-          villageOf: deps.wilayah.nama.bind(deps.wilayah),
-        }
-        return renderPage(<BatchPage {...shown} />)
-      })
-      return sendAnswer(reply, htmlAnswer(html))
-    })
+    query: Type.Object({ wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{6}|[0-9]{10})?$' })) }),
+    isIndonesian: true,
+    async show(act, { params, query: { wilayah: place = '' } }) {
+      const batch = await getPengesahan(act, params.pengesahan_id)
+      const { status, kegiatan, kode_kabkota } = batch
+      const listed = await readListed(act, batch)
+      const sent = status === 'beku' ? await findSentLetter(act, batch) : null
+      const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
+      const isOffice = !isSignatory(act)
+      const quota = kegiatan === 'pbi' && isOffice ? await warnKuota(act, kode_kabkota) : []
+      const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(batch.periode) })
+      const body = (
+        <BatchPage
+          title={title}
+          batch={batch}
+          listed={listed}
+          isOffice={isOffice}
+          people={await findBatchPeople(act, batch)}
+          sent={sent}
+          problem={sent && (await findSignedProblem(act, batch, sent))}
+          isMine={sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan })}
+          dissolved={status === 'bubar' ? await formatDissolved(act, batch) : null}
+          refused={status === 'beku' ? await lookRefusedSince(act, listed) : []}
+          changes={
+            isOffice && status !== 'bubar'
+              ? { gone: await findGone(act, batch), leftOut: await findLeftOut(act, batch) }
+              : null
+          }
+          leaving={[...quota, ...(await lookFrozen(act, batch))]}
+          handOver={isByHand ? await findHandOver(act, batch) : null}
+          mayPrepare={
+            isByHand && (await isPenyerah(act, kode_kabkota)) && (await countDue(act, kegiatan)) > 0
+          }
+          places={await openPlace(act, deps, { batch, listed }, place)}
+          isPlace={place !== ''}
+          since={await noteLook(act, batch)}
+          acts={acts.filter((one) => isPossible(act, one.tindakan, batch) && isOffered(one, act))}
+          placeOf={deps.wilayah.nama.bind(deps.wilayah)}
+        />
+      )
+      return { title, body }
+    },
+  })
 }
 
 /**
@@ -90,15 +103,34 @@ function isPossible({ actor }: Act, tindakan: string, { status, nomor_surat }: P
   return tindakan !== 'freezeBatch'
 }
 
-/** Districts with their counts; the villages of a district; the cases of a village. */
-async function openPlace(act: Act, deps: OfficeDeps, batch: PengesahanRow, place: string): Promise<Cell[][]> {
-  if (place.length === DESA_LENGTH) {
-    const cases = await findInVillage(act, batch, place)
-    const caseOf = await linkCases(act, cases, 'pengesahan')
-    return cases.map(({ perkara_id, status }) => [caseOf(perkara_id), say(`status.${status}`)])
+const DESA_LENGTH = 10
+/** A place with more families than this shows its parts instead of its names, unless it is a village. */
+const MOST_FAMILIES = 50
+
+/** The families of a place; for a large one, its districts or villages with their counts. */
+async function openPlace(
+  act: Act,
+  { wilayah }: OfficeDeps,
+  { batch, listed }: { batch: PengesahanRow; listed: readonly Listed[] },
+  place: string,
+): Promise<Section> {
+  const here = listed.filter(({ kode_desa }) => kode_desa.startsWith(place))
+  const families = groupFamilies(here, ({ family, status }) => `${family} ${status}`)
+  if (place.length < DESA_LENGTH && families.length > MOST_FAMILIES) {
+    const parts = Map.groupBy(here, ({ kode_desa }) => kode_desa.slice(0, place === '' ? 6 : DESA_LENGTH))
+    const rows = [...parts].map(([kode, own]) => [
+      { text: wilayah.nama(kode), href: `/petugas/pengesahan/${batch.pengesahan_id}?wilayah=${kode}` },
+      countFamilies(own),
+    ])
+    return { title: say('batch.tempat'), columns: [say('kolom.tempat'), say('jumlah')], rows }
   }
-  return (await countPlaces(act, batch, place)).map(({ kode, jumlah }) => [
-    { text: deps.wilayah.nama(kode), href: `/petugas/pengesahan/${batch.pengesahan_id}?wilayah=${kode}` },
-    jumlah.toLocaleString('id'),
+  await recordShown(act, here, 'pengesahan')
+  const rows = sortFamilies(families).map((family) => [
+    // the signatory opens no case
+    ...(isSignatory(act) ? [formatMember(family[0]), formatOthers(family)] : linkFamily(family)),
+    wilayah.nama(family[0].kode_desa),
+    say(`status.${family[0].status}`),
   ])
+  const columns = ['batch.keluarga', 'batch.bersama', 'kolom.desa', 'batch.keadaan'].map((key) => say(key))
+  return { title: say('batch.nama', { jumlah: countFamilies(here) }), columns, rows }
 }

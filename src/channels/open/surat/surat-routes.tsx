@@ -4,11 +4,13 @@ import type pg from 'pg'
 import { Type } from 'typebox'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
+import { readKodeCek } from '../../../benefits/pengesahan/pengesahan.ts'
 import { readSurat, suratKeys } from '../../../records/individu/sign-surat.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { PENGESAHAN_CHECK, PengesahanCheckPage, type PrintedLetter } from './pengesahan-page.tsx'
 import { SuratCheckPage, type SuratVerdict } from './surat-pages.tsx'
 
 export interface SuratDeps {
@@ -41,6 +43,26 @@ export function addSuratRoutes(app: FastifyInstance, deps: SuratDeps): void {
   app.get('/surat/kunci.pem', async (_request, reply) =>
     reply.type('application/x-pem-file').send(open.export({ type: 'spki', format: 'pem' })),
   )
+  addPengesahanCheck(app, deps)
+}
+
+/** GET /surat/pengesahan in each language: whether a regent's letter is valid, by the check code that is printed on it. */
+function addPengesahanCheck(app: FastifyInstance, { publik }: SuratDeps): void {
+  const schema = { querystring: Type.Object({ kode: Type.Optional(Type.String({ maxLength: 40 })) }) }
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  for (const bahasa of BAHASA)
+    routes.get(addressOf(bahasa, PENGESAHAN_CHECK), { schema }, async (request, reply) => {
+      const { kode } = request.query
+      const kode_cek = readKodeCek(kode ?? '')
+      const found =
+        kode_cek === null
+          ? null
+          : await publik.query<PrintedLetter>('select * from periksa_pengesahan($1)', [kode_cek])
+      const page = (
+        <PengesahanCheckPage context={pageContext(request)} kode={kode} letter={found?.rows[0] ?? null} />
+      )
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
 }
 
 /** The database is asked only about letters that we signed, so nobody can find one by trying. */
