@@ -105,10 +105,10 @@ test('from the attendance list to the signed paper: agreed together, refused one
     findDecided(a, await getMusyawarah(a, musyawarah_id), 'daftar_akhir'),
   )
   assert.deepEqual(
-    printed.map(({ nama, beda }) => [nama, beda]),
+    printed.keluarga.map(({ nama, beda }) => [nama, beda]),
     [
-      ['Bu Sariyem', []],
-      ['Pak Karto', dissent],
+      ['Bu Sariyem, 1961', []],
+      ['Pak Karto, 1961', dissent],
     ],
   )
   const { rows: stored } = await testDb.owner.query<{ isi_enc: Buffer }>(
@@ -169,4 +169,14 @@ test('who records a meeting without its quorum reads what the list waits for', a
   const few = { ...said, hadir_perempuan: 1, hadir_laki_laki: 20 }
   const { body } = await fillForm(app, 'rina', `${MUSYAWARAH}/recordMusyawarah`, flatten(few))
   assert.match(body, /menunggu izin camat/)
+})
+
+test('a group that was there needs no remark; one that was absent does', async () => {
+  const { peristiwa_id: _ofThePage, kehadiran, ...said } = meeting('tanpa keterangan')
+  const send = (rows: readonly object[]) =>
+    fillForm(app, 'rina', `${MUSYAWARAH}/recordMusyawarah`, flatten({ ...said, kehadiran: rows }))
+  const bare = kehadiran.map(({ kelompok, hadir }) => ({ kelompok, hadir }))
+  await assert.rejects(send(bare), /Tulis mengapa mereka tidak hadir/)
+  await send(bare.map((row) => ({ ...row, hadir: true })))
+  assert.match((await ask('rina', 'GET', MUSYAWARAH)).body, /BA\/tanpa keterangan/)
 })

@@ -9,20 +9,26 @@
 #show heading.where(level: 1): set text(size: 16pt)
 #show heading.where(level: 2): set text(size: 12pt)
 #set table(stroke: 0.5pt, inset: 5pt)
+#set table.cell(breakable: false)
 #show table.cell.where(y: 0): set text(weight: "bold")
 
 = Lampiran surat pengesahan
 Pemerintah #isi.daerah. #isi.kegiatan.
 
-Lampiran ini memuat yang diserahkan kali ini. Jumlahnya bisa kurang dari jumlah di surat: yang sudah dibatalkan atau sudah diserahkan tidak ikut.
+Lampiran ini memuat yang diserahkan kali ini. Jumlahnya bisa berbeda dari jumlah di surat, misalnya karena yang sudah dibatalkan atau sudah diserahkan tidak ikut.
 
 #for group in isi.groups [
-  == #group.surat: #group.orang.len() nama
+  == #group.surat: #group.jumlah
   #table(
-    columns: (auto, 2fr, auto, 3fr, 1.5fr),
-    align: (right, left, left, left, left),
-    table.header([No.], [Nama], [NIK], [Alamat], [Yang diminta]),
-    ..group.orang.flatten(),
+    columns: (auto, 1.5fr, 3.6fr, auto),
+    align: (right, left, left, left),
+    table.header([No.], [Alamat dan nomor KK], [Nama, NIK, dan yang diminta], [Untuk keluarga]),
+    ..group.keluarga.map(k => (
+      k.nomor,
+      (..k.alamat, ..if k.kk != "" { ("KK " + k.kk,) }).join(linebreak()),
+      grid(columns: (2fr, 3.4cm, 1.6fr), column-gutter: 8pt, row-gutter: 0.65em, ..k.orang.flatten()),
+      k.program,
+    )).flatten(),
   )
 ]
 

@@ -1,15 +1,16 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { linkCases } from '../../core/perkara/case-names.ts'
+import { formatFamilies } from '../../core/perkara/bundle.ts'
 import { phrase, bahasaShown } from '../../platform/lib/language.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
+import { countFamilies, groupFamilies, linkFamily, readMembers, recordShown } from '../verifikasi/families.ts'
 import { findPenyerah, isPenyerah } from './assign-penyerahan.ts'
 import { findDueMutasi } from './mutasi-store.ts'
-import { countDue, findDelivered, findPrepared, ITEMS, type Penyerahan } from './penyerahan-store.ts'
+import { findDelivered, findDue, findPrepared, hasDue, ITEMS, type Penyerahan } from './penyerahan-store.ts'
 import { lookTemplat } from './templat.ts'
 
 export const PENYERAHAN = '/petugas/penyerahan'
@@ -21,35 +22,31 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
   const named = await findPenyerah(act, kode_kabkota)
   const due: Cell[][] = []
   for (const kegiatan of KEGIATAN_PENGESAHAN) {
-    const jumlah = await countDue(act, kegiatan)
+    const people = await findDue(act, kegiatan)
     const prepare = {
       text: 'Siapkan berkasnya',
       href: `${PENYERAHAN}/preparePenyerahan?kegiatan=${kegiatan}`,
     }
-    if (jumlah > 0)
-      due.push([
-        KEGIATAN[kegiatan].nama,
-        jumlah.toLocaleString('id'),
-        mayTake ? prepare : 'Menunggu disiapkan',
-      ])
+    if (people.length > 0)
+      due.push([KEGIATAN[kegiatan].nama, countFamilies(people), mayTake ? prepare : 'Menunggu disiapkan'])
   }
   const tell = (one: Penyerahan): Cell[] => [
     { text: formatPenyerahan(one), href: `${PENYERAHAN}/${one.penyerahan_id}` },
-    (one.jumlah + one.mutasi).toLocaleString('id'),
+    formatSize(one),
   ]
   return {
     sections: [
-      { title: 'Disahkan, berkasnya belum disiapkan', columns: ['Daftar', 'Kasus', 'Langkah'], rows: due },
+      { title: 'Disahkan, berkasnya belum disiapkan', columns: ['Daftar', 'Jumlah', 'Langkah'], rows: due },
       ...(await lookMutasi(act, kode_kabkota, mayTake)),
       {
         title: 'Berkasnya siap: serahkan, lalu catat harinya',
-        columns: ['Daftar', 'Kasus', 'Disiapkan'],
+        columns: ['Daftar', 'Jumlah', 'Disiapkan'],
         rows: (await findPrepared(act)).map((one) => [...tell(one), dateOf(one.waktu)]),
       },
       ...(await lookTakenBack(act)),
       {
         title: 'Sudah diserahkan',
-        columns: ['Daftar', 'Kasus', 'Diserahkan', 'Tanda terima'],
+        columns: ['Daftar', 'Jumlah', 'Diserahkan', 'Tanda terima'],
         rows: (await findDelivered(act)).map((one) => [...tell(one), one.tanggal ?? '', one.nomor ?? '']),
       },
       {
@@ -66,6 +63,13 @@ const MUTASI = 'Laporan meninggal atau pindah'
 /** What a hand-over is called: by its activity, unless it holds only reports. */
 export function formatPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): string {
   return jumlah === 0 && mutasi > 0 ? MUTASI : KEGIATAN[kegiatan].nama
+}
+
+/** "41 keluarga (123 orang), 2 laporan" */
+export function formatSize({ jumlah, keluarga, orang, mutasi }: Penyerahan): string {
+  const count = (n: number) => n.toLocaleString(bahasaShown())
+  const cases = jumlah > 0 || mutasi === 0 ? [formatFamilies(count(keluarga), count(orang))] : []
+  return [...cases, ...(mutasi > 0 ? [phrase('{jumlah} laporan', { jumlah: count(mutasi) })] : [])].join(', ')
 }
 
 async function lookMutasi(act: Act, kode_kabkota: string, mayTake: boolean): Promise<Section[]> {
@@ -87,17 +91,22 @@ async function lookTakenBack(act: Act): Promise<Section[]> {
     where (${sql.join(left, sql` or `)}) and e.peran not in ('luar', 'sistem') and e.waktu > jam() - interval '60 days'
     order by e.waktu desc, p.perkara_id`.execute(act.tx)
   if (rows.length === 0) return []
-  const caseOf = await linkCases(act, rows, 'penyerahan')
-  const cases = rows.map(({ perkara_id, waktu }) => [caseOf(perkara_id), dateOf(waktu)])
+  const days = new Map(rows.map(({ perkara_id, waktu }) => [perkara_id, dateOf(waktu)]))
+  const members = await readMembers(act, [...days.keys()])
+  await recordShown(act, members, 'penyerahan')
+  const cases = groupFamilies(members).map((family) => [
+    ...linkFamily(family),
+    days.get(family[0].perkara_id) ?? '',
+  ])
   const title = 'Dibatalkan sesudah berkasnya disiapkan. Sudah terbawa? Beri tahu kementerian'
-  return [{ title, columns: ['Nama', 'Dibatalkan'], rows: cases }]
+  return [{ title, columns: ['Nama', 'Bersama', 'Dibatalkan'], rows: cases }]
 }
 
 /** Lists to prepare, for who may take them, and hand-overs whose delivery is not recorded. */
 export async function countPenyerahan(act: Act): Promise<number> {
   let count = (await findPrepared(act)).length
   if (!(await isPenyerah(act, act.actor.kabkota.slice(0, 4)))) return count
-  for (const kegiatan of KEGIATAN_PENGESAHAN) if ((await countDue(act, kegiatan)) > 0) count += 1
+  for (const kegiatan of KEGIATAN_PENGESAHAN) if (await hasDue(act, kegiatan)) count += 1
   if ((await findDueMutasi(act, act.actor.kabkota.slice(0, 4))).length > 0) count += 1
   return count
 }
@@ -106,9 +115,9 @@ export async function countPenyerahan(act: Act): Promise<number> {
 export async function choosePenyerahan(act: Act): Promise<Choice[]> {
   return (await findPrepared(act)).map((one) => ({
     value: one.penyerahan_id,
-    text: phrase('{daftar}: {jumlah} kasus, disiapkan {hari}', {
+    text: phrase('{daftar}: {jumlah}, disiapkan {hari}', {
       daftar: phrase(formatPenyerahan(one)),
-      jumlah: (one.jumlah + one.mutasi).toLocaleString(bahasaShown()),
+      jumlah: formatSize(one),
       hari: formatTanggal(dateOf(one.waktu)),
     }),
   }))

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { isUndelivered, RENEWING } from '../pengesahan/hand-over-state.ts'
 import { mayLeave } from '../pengesahan/izin-store.ts'
@@ -17,6 +18,9 @@ export interface Penyerahan {
   nomor: string | null
   /** How many cases it holds now. */
   jumlah: number
+  /** The families and the people of those cases. */
+  keluarga: number
+  orang: number
   /** How many people it reports as dead, moved away, or alive after all. */
   mutasi: number
   kode_kabkota: string
@@ -53,27 +57,41 @@ export function isDue(kegiatan: KegiatanPengesahan) {
       where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota and h.pencatatan_id is null and ${isCurrent})`
 }
 
-/** How many cases of this activity wait for the next hand-over. */
-export async function countDue(act: Act, kegiatan: KegiatanPengesahan): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from perkara p
+/** The people whose cases of this activity wait for the next hand-over. */
+export async function findDue(
+  act: Act,
+  kegiatan: KegiatanPengesahan,
+): Promise<{ family: string; individu_id: string }[]> {
+  const { rows } = await sql<{ family: string; individu_id: string }>`
+    select ${familyOfCaseSql(act.tx)} as family, p.individu_id from perkara p
     where p.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${isDue(kegiatan)}`.execute(
     act.tx,
   )
-  return rows[0]?.jumlah ?? 0
+  return rows
+}
+
+/** Whether there are any. */
+export async function hasDue(act: Act, kegiatan: KegiatanPengesahan): Promise<boolean> {
+  const { rows } = await sql`select from perkara p
+    where p.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${isDue(kegiatan)} limit 1`.execute(
+    act.tx,
+  )
+  return rows.length > 0
 }
 
 const MOST = 24
 
 async function selectPenyerahan(act: Act, where: ReturnType<typeof sql>): Promise<Penyerahan[]> {
-  const { rows } = await sql<Penyerahan>`
+  const { rows } = await sql<
+    Omit<Penyerahan, 'jumlah' | 'keluarga' | 'orang'> & { counts: [number, number, number] }
+  >`
     select y.penyerahan_id, y.kegiatan, y.waktu, c.tanggal, c.nomor, y.kode_kabkota, (
-      select count(*)::int from ${ITEMS}
-      where h.penyerahan_id = y.penyerahan_id and h.kode_kabkota = y.kode_kabkota and ${isIncluded}) as jumlah,
+      select array[count(*), count(distinct b.nomor_keluarga), count(distinct p.individu_id)]::int[] from ${ITEMS}
+      where h.penyerahan_id = y.penyerahan_id and h.kode_kabkota = y.kode_kabkota and ${isIncluded}) as counts,
       (select count(*)::int from ${mutasiSql(sql`y.penyerahan_id`, sql`y.kode_kabkota`)}) as mutasi
     from penyerahan y left join pencatatan c on c.pencatatan_id = y.pencatatan_id and c.kode_kabkota = y.kode_kabkota
     where ${where} order by y.waktu desc, y.penyerahan_id limit ${MOST}`.execute(act.tx)
-  return rows
+  return rows.map(({ counts: [jumlah, keluarga, orang], ...row }) => ({ ...row, jumlah, keluarga, orang }))
 }
 
 /** The hand-overs that are prepared, still hold a case or a report, and are not recorded as delivered. */
@@ -133,6 +151,20 @@ export async function findFamilies(act: Act, { penyerahan_id, kode_kabkota }: Pe
     union all select m.nomor_keluarga, m.diketik from ${mutasiSql(penyerahan_id, kode_kabkota)}
     order by nomor_keluarga`.execute(act.tx)
   return rows
+}
+
+/** The cases of these families of a hand-over, each with the number of its family. */
+export async function findCasesOf(
+  act: Act,
+  { penyerahan_id, kode_kabkota }: Penyerahan,
+  families: readonly Family[],
+): Promise<Map<string, number>> {
+  const { rows } = await sql<{ perkara_id: string; nomor_keluarga: number }>`
+    select b.perkara_id, b.nomor_keluarga from ${ITEMS}
+    where h.penyerahan_id = ${penyerahan_id} and h.kode_kabkota = ${kode_kabkota} and ${isIncluded}
+      and b.nomor_keluarga = any (${families.map(({ nomor_keluarga }) => nomor_keluarga)}::int[])
+    order by b.nomor`.execute(act.tx)
+  return new Map(rows.map(({ perkara_id, nomor_keluarga }) => [perkara_id, nomor_keluarga]))
 }
 
 /** The officer's own tick. It tells nobody that anything was sent. */

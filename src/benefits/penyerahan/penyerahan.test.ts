@@ -139,7 +139,7 @@ test('the letter leaves out who declined or has not answered, and the system sen
   const statuses = await Promise.all([sariyem, hiding, special, declining, silent].map(statusOf))
   assert.deepEqual(statuses, ['disahkan', 'disahkan', 'disahkan', 'layak', 'layak'])
   assert.doesNotMatch(await read(sariyem.perkara_id), SENT)
-  assert.match(await see(hendra, usulanBatch), /4 kasus belum diserahkan/)
+  assert.match(await see(hendra, usulanBatch), /4 keluarga \(4 orang\) belum diserahkan/)
   assert.match(await see(hendra, '/petugas'), /Penyerahan ke kementerian 1/)
 })
 
@@ -259,7 +259,7 @@ test('people read "sent" once two officers have recorded the day, and are told o
   for (const { perkara_id } of [sariyem, stored, hiding]) assert.match(await read(perkara_id), SENT)
   assert.deepEqual((await noticesOf(sariyem.perkara_id)).toSorted(), ['usulan.dikirim', 'usulan.disahkan'])
   assert.deepEqual(await Promise.all([sariyem, withdrawing].map(statusOf)), ['dikirim', 'ditarik'])
-  assert.match(await see(hendra, usulanBatch), /3 kasus sudah diserahkan/)
+  assert.match(await see(hendra, usulanBatch), /3 keluarga \(3 orang\) sudah diserahkan/)
   assert.match(wordsOf(await record(path, { penyerahan_id: first })), /sudah dicatat/)
 })
 

@@ -60,6 +60,7 @@ interface Due
   extends Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'jenis' | 'jalur' | 'kode_desa' | 'urutan'> {
   pengesahan_id: string | null
   keluarga: string
+  hubungan: number | null
 }
 
 /** The annex is printed in memory. Further families wait for another hand-over, which can be prepared at once. */
@@ -74,10 +75,11 @@ async function listItems(act: Act, kode_kabkota: string, kegiatan: KegiatanPenge
         order by e.urutan desc limit 1) as pengesahan_id,
       coalesce((select a.keluarga_id from anggota_keluarga a
         where a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null limit 1),
-        p.individu_id) as keluarga
-    from perkara p where p.kode_kabkota = ${kode_kabkota} and ${isDue(kegiatan)} order by p.perkara_id`.execute(
-    act.tx,
-  )
+        p.individu_id) as keluarga,
+      (select min(a.hubungan_keluarga) from anggota_keluarga a
+        where a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null) as hubungan
+    from perkara p where p.kode_kabkota = ${kode_kabkota} and ${isDue(kegiatan)}
+    order by hubungan, p.perkara_id`.execute(act.tx)
   const chosen = await findChosenPlaces(
     act,
     kode_kabkota,
@@ -88,7 +90,7 @@ async function listItems(act: Act, kode_kabkota: string, kegiatan: KegiatanPenge
   return families
     .slice(0, MOST_FAMILIES)
     .flatMap(([, members], n) => members.map((row) => ({ ...row, nomor_keluarga: n + 1 })))
-    .map(({ keluarga: _keluarga, ...row }, n) => ({
+    .map(({ keluarga: _keluarga, hubungan: _hubungan, ...row }, n) => ({
       ...row,
       nomor: n + 1,
       izin_id: chosen.get(row.perkara_id)?.izin_id ?? null,

@@ -4,12 +4,13 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { isProtected } from '../../records/individu/case-team.ts'
 import { birthOf } from '../../core/penduduk/individu.ts'
-import { tellHubungan } from '../../core/penduduk/keluarga.ts'
+import { HUBUNGAN, tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { findChosenPlaces } from '../../records/individu/chosen-place.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { askOnce } from './ask-once.ts'
 import type { Column } from './columns.ts'
 import { ITEMS, isIncluded, type Penyerahan } from './penyerahan-store.ts'
 import { type CaseItem, readFindings, readRequests } from './read-findings.ts'
@@ -18,6 +19,8 @@ import { type CaseItem, readFindings, readRequests } from './read-findings.ts'
 export interface LeavingRow {
   cells: Readonly<Partial<Record<Column, string>>>
   photos: readonly LeavingFoto[]
+  /** The number of their family in the hand-over. */
+  nomor_keluarga?: number
 }
 
 export interface LeavingFoto {
@@ -28,6 +31,7 @@ export interface LeavingFoto {
 
 interface Item extends CaseItem {
   nomor: number
+  nomor_keluarga: number
   nomor_surat: string | null
   hubungan_keluarga: number | null
   isProtected: boolean
@@ -44,7 +48,7 @@ const isHomeHidden = sql`exists (select from individu s
 
 async function findItems(act: Act, penyerahan: Penyerahan, nomor_keluarga: number | null): Promise<Item[]> {
   const { rows } = await sql<Item>`
-    select p.perkara_id, p.individu_id, p.jenis, b.nomor, l.nomor_surat, a.hubungan_keluarga,
+    select p.perkara_id, p.individu_id, p.jenis, b.nomor, b.nomor_keluarga, l.nomor_surat, a.hubungan_keluarga,
       ${isProtected} as "isProtected", p.jalur <> 'khusus' and not (${isHomeHidden}) as "hasPlace",
       array(select f.foto_id::text from foto f where f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota
         and f.isi_enc is not null and not (${isHomeHidden}) order by f.urutan) as foto_ids
@@ -85,7 +89,10 @@ export async function readRows(
   const facts = await findFaktaBulk(act, people)
   const cards = await findNoKkBulk(act, people)
   const chosen = await findChosenPlaces(act, kode_kabkota, ids)
-  const requests = await readRequests(act, kode_kabkota, items)
+  const bornOf = new Map(
+    items.map(({ perkara_id }, n) => [perkara_id, facts.get(people[n] ?? '')?.tanggal_lahir]),
+  )
+  const requests = askByFamily(items, await readRequests(act, kode_kabkota, items), bornOf)
   const findings = await readFindings(act, kode_kabkota, items)
   await noteTaken(act, kode_kabkota, items)
   return items.flatMap((item, n) => {
@@ -113,8 +120,28 @@ export async function readRows(
       ...findings.get(item.perkara_id),
       foto: photos.map(({ nama }) => nama).join(' '),
     }
-    return [{ cells, photos }]
+    return [{ cells, photos, nomor_keluarga: item.nomor_keluarga }]
   })
+}
+
+/** A family's programmes go to its head, or else to its oldest member. `bornOf` is undefined for who was erased. */
+function askByFamily(
+  items: readonly Item[],
+  requests: ReadonlyMap<string, LeavingRow['cells']>,
+  bornOf: ReadonlyMap<string, string | null | undefined>,
+): ReadonlyMap<string, LeavingRow['cells']> {
+  const rankOf = ({ hubungan_keluarga, perkara_id }: Item) =>
+    hubungan_keluarga === HUBUNGAN.kepala_keluarga ? '0' : (bornOf.get(perkara_id) ?? '9')
+  const proposals = items.filter(
+    ({ jenis, perkara_id }) => jenis === 'usulan' && bornOf.get(perkara_id) !== undefined,
+  )
+  const asked = new Map(requests)
+  for (const own of Map.groupBy(proposals, ({ nomor_keluarga }) => nomor_keluarga).values()) {
+    const members = own.toSorted((one, other) => rankOf(one).localeCompare(rankOf(other)))
+    const cells = askOnce(members.map(({ perkara_id }) => requests.get(perkara_id) ?? {}))
+    for (const [n, { perkara_id }] of members.entries()) asked.set(perkara_id, cells[n] ?? {})
+  }
+  return asked
 }
 
 async function noteTaken(act: Act, kode_kabkota: string, items: readonly Item[]): Promise<void> {

@@ -3,12 +3,15 @@ import { buffer } from 'node:stream/consumers'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { writeZip } from '../../platform/lib/formats/zip-write.ts'
 import { KEGIATAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
+import { formatFamilies } from '../../core/perkara/bundle.ts'
+import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { openFoto } from '../../intake/usulan/foto-store.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { COLUMN_NAMES } from './columns.ts'
@@ -117,13 +120,6 @@ async function writeCells(nama: string, table: readonly string[][]): Promise<Buf
   return buffer(writeXlsx({ nama: 'Daftar', widths: (table[0] ?? []).map(() => 20), rows: table }))
 }
 
-/** The font has Latin letters only, and a PDF for screen readers may hold no sign that it can't draw. */
-const printable = (text = '') =>
-  text
-    .normalize('NFC')
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(/[^ -~¡-¬®-ſ‘’“”–]/gu, '?')
-
 async function printAnnex(
   { act, wilayah, penyerahan }: Source,
   rows: readonly LeavingRow[],
@@ -131,19 +127,14 @@ async function printAnnex(
   const letters = await findLetters(act, penyerahan)
   const groups = [...Map.groupBy(rows, ({ cells }) => cells.nomor_surat ?? '')].map(([nomor, own]) => {
     const letter = letters.find(({ nomor_surat }) => nomor_surat === nomor)
+    const families = [...Map.groupBy(own, ({ nomor_keluarga }) => nomor_keluarga).values()]
+    const people = families.reduce((sum, family) => sum + groupPeople(family).length, 0)
     return {
       surat: letter
         ? printable(`Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`)
         : 'Surat terdahulu',
-      orang: own.map(({ cells }) =>
-        [
-          cells.nomor,
-          cells.nama_lengkap,
-          cells.nik || 'belum ada',
-          [cells.alamat, cells.desa, cells.kecamatan].filter(Boolean).join(', '),
-          [cells.diminta, cells.program].filter(Boolean).join(': '),
-        ].map((text) => printable(text)),
-      ),
+      jumlah: formatFamilies(families.length, people),
+      keluarga: families.map(describeFamily),
     }
   })
   const isi = {
@@ -159,4 +150,45 @@ async function printAnnex(
       ),
   }
   return renderPdf(ANNEX, { isi: JSON.stringify(isi) }, penyerahan.waktu)
+}
+
+/** The rows of each person: somebody may have two cases. */
+function groupPeople(family: readonly LeavingRow[]): LeavingRow[][] {
+  return [
+    ...Map.groupBy(family, ({ cells }) =>
+      [cells.nik, cells.nama_lengkap, cells.tanggal_lahir].join(),
+    ).values(),
+  ]
+}
+
+/** A family's row of the annex. */
+function describeFamily(family: readonly LeavingRow[]) {
+  const first = family[0]?.cells ?? {}
+  const addresses = family.map(({ cells }) =>
+    [cells.alamat, cells.desa, cells.kecamatan].filter(Boolean).join(', '),
+  )
+  const isRemoval = ({ cells }: LeavingRow) => cells.diminta?.startsWith('Hentikan') === true
+  const shared = family
+    .filter((row) => !isRemoval(row))
+    .flatMap(({ cells }) => splitPrograms(cells.program).family)
+  const formatOwn = (row: LeavingRow) => {
+    const { diminta, program = '' } = row.cells
+    const own = isRemoval(row) ? program : splitPrograms(program).own.join(', ')
+    return own === '' && diminta === 'Program bantuan'
+      ? 'Anggota keluarga'
+      : [diminta, own].filter(Boolean).join(': ')
+  }
+  return {
+    nomor: String(family[0]?.nomor_keluarga ?? ''),
+    kk: first.no_kk ?? '',
+    alamat: [...new Set(addresses)].map((text) => printable(text)),
+    program: [...new Set(shared)].join(', '),
+    orang: groupPeople(family).map((rows) =>
+      [
+        rows[0]?.cells.nama_lengkap,
+        rows[0]?.cells.nik || 'belum ada',
+        [...new Set(rows.map(formatOwn))].join('; '),
+      ].map((text) => printable(text)),
+    ),
+  }
 }

@@ -24,17 +24,17 @@ Tempat: #box(width: 5cm, pdf.artifact(line(length: 100%, stroke: 0.5pt)))
 == Agenda
 + Pembukaan, dan mencatat siapa yang hadir pada daftar hadir.
 + Membaca aturannya: yang dibahas adalah siapa yang paling membutuhkan. Keadaan orang tidak diceritakan di luar ruangan ini.
-+ Membahas #isi.orang.len() nama pada daftar di bawah, satu per satu. Setiap orang boleh berpendapat lain, dan pendapatnya dicatat.
++ Membahas #isi.orang.jumlah pada daftar di bawah, keluarga demi keluarga. Setiap orang boleh berpendapat lain, dan pendapatnya dicatat.
 + Menanyakan siapa yang membutuhkan tetapi belum ada pada daftar. Mereka diusulkan sesudah musyawarah.
 + Membaca hasilnya dan menandatangani berita acara.
 
-== Nama yang dibahas
-#if isi.orang.len() == 0 [Belum ada nama pada daftar awal desa.] else {
+== Keluarga yang dibahas
+#if isi.orang.keluarga.len() == 0 [Belum ada nama pada daftar awal desa.] else {
   table(
-    columns: (auto, 1fr, auto, auto, auto, auto, 3.6cm),
-    align: (right, left, left, left, center, center, left),
-    table.header([No.], [Nama], [Lahir], [Kode], [Sepakat], [Tidak], [Pendapat lain]),
-    ..isi.orang.enumerate().map(((n, o)) => (str(n + 1), o.nama, o.lahir, o.kode, kotak, kotak, [])).flatten(),
+    columns: (auto, 1fr, 1.2fr, auto, auto, 3.2cm),
+    align: (right, left, left, center, center, left),
+    table.header([No.], [Keluarga], [Bersama], [Sepakat], [Tidak], [Pendapat lain]),
+    ..isi.orang.keluarga.enumerate().map(((n, k)) => (str(n + 1), k.nama, k.bersama, kotak, kotak, [])).flatten(),
   )
 }
 Yang tidak disepakati diberi tahu sebabnya dengan sopan, dan boleh mengajukan keberatan.

@@ -35,19 +35,19 @@
 ]
 
 #let daftar(orang) = table(
-  columns: (auto, 1fr, auto, auto),
-  align: (right, left, left, left),
-  table.header([No.], [Nama], [Lahir], [Kode]),
-  ..orang.enumerate().map(((n, o)) => {
+  columns: (auto, 1fr, 1fr),
+  align: (right, left, left),
+  table.header([No.], [Keluarga], [Bersama]),
+  ..orang.keluarga.enumerate().map(((n, o)) => {
     let beda = if o.beda.len() > 0 [#linebreak()Tidak setuju: #o.beda.map(b => b.siapa + " (" + b.pendapat + ")").join("; ").]
-    (str(n + 1), [#o.nama#beda], o.lahir, o.kode)
+    (str(n + 1), [#o.nama#beda], o.bersama)
   }).flatten(),
 )
-== Disepakati: #isi.sepakat.len() orang
-#if isi.sepakat.len() > 0 { daftar(isi.sepakat) }
+== Disepakati: #isi.sepakat.jumlah
+#if isi.sepakat.keluarga.len() > 0 { daftar(isi.sepakat) }
 
-== Tidak disepakati: #isi.tidak.len() orang
-#if isi.tidak.len() > 0 {
+== Tidak disepakati: #isi.tidak.jumlah
+#if isi.tidak.keluarga.len() > 0 {
   daftar(isi.tidak)
   [Sebabnya disampaikan kepada orangnya sendiri. Mereka boleh mengajukan keberatan.]
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { phrase } from '../../platform/lib/language.ts'
 import { dateOf } from '../../core/periode/wib.ts'
+import { formatFamilies } from '../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import { findVisitVillages } from './visit-villages.ts'
 
@@ -11,9 +12,9 @@ const INBOX_READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'ke
 export async function lookKunjungan(act: Act): Promise<Look> {
   const hasMap = INBOX_READERS.includes(act.actor.peran)
   const rows = (await findVisitVillages(act)).map(
-    ({ kode_desa, nama, kecamatan, jumlah, pengunjung }): Cell[] => [
+    ({ kode_desa, nama, kecamatan, keluarga, orang, pengunjung }): Cell[] => [
       { text: `${nama}, ${kecamatan}`, ...(hasMap && { href: `/petugas/peta/${kode_desa}` }) },
-      jumlah.toLocaleString('id'),
+      formatFamilies(keluarga, orang),
       pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
     ],
   )
@@ -34,16 +35,22 @@ export async function choosePengunjung({ tx, actor, now }: Act): Promise<Choice[
 
 /** Villages with waiting visits. */
 export async function chooseVisitVillages(act: Act): Promise<Choice[]> {
-  return (await findVisitVillages(act)).map(({ kode_desa, nama, kecamatan, jumlah, pengunjung }) => ({
-    value: kode_desa,
-    text:
-      pengunjung === null
-        ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', { nama, kecamatan, jumlah })
-        : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', {
-            nama,
-            kecamatan,
-            jumlah,
-            pengunjung,
-          }),
-  }))
+  return (await findVisitVillages(act)).map(
+    ({ kode_desa, nama, kecamatan, keluarga, orang, pengunjung }) => ({
+      value: kode_desa,
+      text:
+        pengunjung === null
+          ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', {
+              nama,
+              kecamatan,
+              jumlah: formatFamilies(keluarga, orang),
+            })
+          : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', {
+              nama,
+              kecamatan,
+              jumlah: formatFamilies(keluarga, orang),
+              pengunjung,
+            }),
+    }),
+  )
 }

@@ -2,8 +2,10 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { phrase } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
+import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { RECORDERS } from '../../core/perkara/steps.ts'
+import { countFamilies } from './families.ts'
 import { INVITED } from './musyawarah.ts'
 
 interface Row {
@@ -71,11 +73,11 @@ function tellLeave({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan }
   return { text: 'Izinkan', href: `${PAGE}/allowMusyawarah?musyawarah_id=${musyawarah_id}` }
 }
 
-/** Links in the order of the work: record the result per name, print the paper to sign, upload the signed paper. */
+/** Links in the order of the work: record the result by family, print the paper to sign, upload the signed paper. */
 function linksOf({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan, isSigned }: Row): Cell[] {
   const isOperator = actor.peran === 'operator_desa'
   const result = {
-    text: 'Catat per nama',
+    text: 'Catat hasilnya',
     href: `/petugas/usulan/decideMusyawarah?musyawarah_id=${musyawarah_id}`,
   }
   const upload = {
@@ -95,24 +97,19 @@ async function lookAgenda({ tx, actor }: Act): Promise<Section[]> {
   if (actor.peran !== 'operator_desa') return []
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah where kode = any (${actor.tugas}::text[]) order by nama`.execute(tx)
-  const { rows: counts } = await sql<{ kode_desa: string; jumlah: number }>`
-    select kode_desa, count(*)::int as jumlah from perkara
-    where kode_desa = any (${actor.tugas}::text[]) and jenis = 'usulan' and status = 'daftar_awal' and jalur = 'desa'
-      and tenggat is not null
-    group by kode_desa`.execute(tx)
-  const waiting = new Map(counts.map(({ kode_desa, jumlah }) => [kode_desa, jumlah]))
+  const { rows: people } = await sql<{ kode_desa: string; family: string; individu_id: string }>`
+    select p.kode_desa, ${familyOfCaseSql(tx)} as family, p.individu_id
+    from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where p.kode_desa = any (${actor.tugas}::text[]) and p.jenis = 'usulan' and p.status = 'daftar_awal' and p.jalur = 'desa'
+      and p.tenggat is not null and i.protection_level = 'biasa'`.execute(tx)
+  const waiting = Map.groupBy(people, ({ kode_desa }) => kode_desa)
   return [
     {
       title: 'Sebelum musyawarah',
-      columns: [
-        'Desa',
-        'Nama yang menunggu dibahas',
-        'Untuk dibawa',
-        'Sesudahnya',
-        'Bila tidak bisa diadakan',
-      ],
+      columns: ['Desa', 'Menunggu dibahas', 'Untuk dibawa', 'Sesudahnya', 'Bila tidak bisa diadakan'],
       rows: rows.map(({ kode, nama }) => [
-        ...[nama, (waiting.get(kode) ?? 0).toLocaleString('id')],
+        nama,
+        countFamilies(waiting.get(kode) ?? []),
         { text: 'Cetak agenda dan daftar hadir', href: `${PAGE}/agenda.pdf?kode_desa=${kode}` },
         { text: 'Catat siapa yang hadir', href: `${PAGE}/recordMusyawarah?${attendanceOf(kode)}` },
         { text: 'Catat SPTJM', href: `${PAGE}/recordMusyawarah?kode_desa=${kode}&${NOBODY_MET}` },

@@ -1,4 +1,4 @@
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -13,7 +13,8 @@ import { todayOf } from '../../core/periode/local-day.ts'
 const Attendance = Type.Object({
   kelompok: Type.Enum(KELOMPOK),
   hadir: Type.Boolean(),
-  keterangan: Type.String({ minLength: 1, maxLength: 500, pattern: '\\S' }),
+  /** Needed only for a group that was absent: the attendance sheet names who was there. */
+  keterangan: Type.Optional(Type.String({ minLength: 1, maxLength: 500, pattern: '\\S' })),
 })
 
 /**
@@ -36,7 +37,8 @@ export const recordMusyawarah = defineOfficeAct('musyawarah', 'recordMusyawarah'
   },
   /** An SPTJM needs no quorum. */
   hands: Type.Object({ musyawarah_id: Type.String(), kuorum_inklusi: Type.Optional(Type.Boolean()) }),
-  async run(act, { peristiwa_id: musyawarah_id, kehadiran, beda_pendapat, ...said }) {
+  async run(act, { peristiwa_id: musyawarah_id, kehadiran: typed, beda_pendapat, ...said }) {
+    const kehadiran = typed.map(readAttendance)
     const musyawarah = { ...said, kehadiran }
     const kuorum_inklusi = hasInclusionQuorum(musyawarah)
     const answer = { musyawarah_id, ...(said.dasar === 'berita_acara' && { kuorum_inklusi }) }
@@ -63,6 +65,14 @@ export const recordMusyawarah = defineOfficeAct('musyawarah', 'recordMusyawarah'
     return answer
   },
 })
+
+function readAttendance({ kelompok, hadir, keterangan }: Static<typeof Attendance>, n: number) {
+  if (keterangan === undefined && !hadir)
+    throw new Problem('masukan.tidak_sah', { isian: 'kehadiran' }, undefined, {
+      [`kehadiran.${n}.keterangan`]: 'galat.sebab_absen',
+    })
+  return { kelompok, hadir, keterangan: keterangan ?? 'Lihat daftar hadir.' }
+}
 
 /** Dissent may contain names, so it is encrypted with the meeting's own key. */
 async function sealDissent(

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 
 /** A village in which people wait for a visit, or which has an assigned field officer. */
@@ -7,7 +8,9 @@ export interface VisitVillage {
   kode_desa: string
   nama: string
   kecamatan: string
-  jumlah: number
+  /** How many families wait, and how many people in them. */
+  keluarga: number
+  orang: number
   /** The assigned field officer. */
   pengunjung_id: string | null
   pengunjung: string | null
@@ -27,19 +30,20 @@ const STATUSES = [...new Set(WAITING.map((one) => one.split(' ')[0]))]
 export async function findVisitVillages({ tx, actor }: Act): Promise<VisitVillage[]> {
   const { rows } = await sql<VisitVillage>`
     with menunggu as (
-      select kode_desa, count(*)::int as jumlah from perkara
+      select kode_desa, count(distinct family)::int as keluarga, count(distinct individu_id)::int as orang from (
+      select kode_desa, individu_id, ${familyOfCaseSql(tx)} as family from perkara p
       where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) and jenis = 'usulan' and tenggat is not null
-        and status = any (${STATUSES}::text[]) and status || ' ' || jalur = any (${WAITING}::text[])
+        and status = any (${STATUSES}::text[]) and status || ' ' || jalur = any (${WAITING}::text[])) w
       group by kode_desa),
     dibagi as (
       select distinct on (kode_desa) kode_desa, pengunjung_id from pembagian_kunjungan
       where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) order by kode_desa, waktu desc, pembagian_id desc)
     select coalesce(m.kode_desa, d.kode_desa) as kode_desa, w.nama, k.nama as kecamatan,
-      coalesce(m.jumlah, 0) as jumlah, d.pengunjung_id, g.nama as pengunjung
+      coalesce(m.keluarga, 0) as keluarga, coalesce(m.orang, 0) as orang, d.pengunjung_id, g.nama as pengunjung
     from menunggu m full join dibagi d on d.kode_desa = m.kode_desa
     join wilayah w on w.kode = coalesce(m.kode_desa, d.kode_desa)
     join wilayah k on k.kode = left(w.kode, 6)
     left join petugas g on g.petugas_id = d.pengunjung_id
-    order by jumlah desc, kode_desa`.execute(tx)
+    order by keluarga desc, kode_desa`.execute(tx)
   return rows
 }

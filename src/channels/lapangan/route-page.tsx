@@ -1,6 +1,7 @@
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import type { VisitVillage } from '../../benefits/verifikasi/visit-villages.ts'
-import { type Frame, OfficePage, tellCount } from '../office/frame/frame.tsx'
+import { formatFamilies } from '../../core/perkara/bundle.ts'
+import { type Frame, OfficePage } from '../office/frame/frame.tsx'
 import { say } from '../office/frame/words.ts'
 import type { NewTugas } from './describe-families.ts'
 import { INBOX } from './look-kiriman.ts'
@@ -20,10 +21,22 @@ interface RoutePageProps {
   isSheet: boolean
   /** The case that was saved just before. */
   saved: string | undefined
+  /** The visit that was saved just before, and was the last of the route. */
+  previous: string | undefined
 }
 
 /** An officer's work, for a telephone: who, where, what to ask, and a number to call. Also as a sheet to print. */
-export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isSheet, saved }: RoutePageProps) {
+export function RoutePage({
+  frame,
+  isInterview,
+  tasks,
+  sealed,
+  own,
+  desa,
+  isSheet,
+  saved,
+  previous,
+}: RoutePageProps) {
   const order = isInterview ? 'rute.wawancara' : own.length > 0 ? 'rute.urut' : 'rute.belum_dibagi'
   const sheet = new URLSearchParams({ ...(desa !== undefined && { desa }), lembar: 'ya' })
   return (
@@ -40,13 +53,14 @@ export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isShee
           <span class="tag good">{say('tersimpan_satu', { kode: saved })}</span>
         </p>
       )}
+      {previous !== undefined && <Saved terima_id={previous} />}
       {!isSheet && own.length > 1 && <Villages own={own} desa={desa} />}
       {!isSheet && !isInterview && <Maps tasks={tasks} />}
       {tasks.length + sealed.length === 0 && <p>{say('antrean_kosong')}</p>}
       {tasks.map((tugas) => (
         <section class={isSheet ? 'card sheet' : 'card visit'}>
           <h2>
-            {tugas.judul} <span class="dim">{kodeOf(tugas.tugas_id)}</span>
+            {tugas.judul} {isSheet && <span class="dim">{kodeOf(tugas.tugas_id)}</span>}
           </h2>
           <Whereabouts tugas={tugas} />
           {isSheet ? (
@@ -68,6 +82,16 @@ export function RoutePage({ frame, isInterview, tasks, sealed, own, desa, isShee
         </section>
       ))}
     </OfficePage>
+  )
+}
+
+/** The visit before this page was stored and applied. Its own page takes photos. */
+export function Saved({ terima_id }: { terima_id: string }) {
+  return (
+    <p role="status">
+      <span class="tag good">{say('rute.tersimpan')}</span>{' '}
+      <a href={`${INBOX}/lihat/${terima_id}`}>{say('rute.foto')}</a>
+    </p>
   )
 }
 
@@ -117,7 +141,7 @@ function Villages({ own, desa }: Pick<RoutePageProps, 'own' | 'desa'>) {
               href={one ? `/petugas/rute?desa=${one.kode_desa}` : '/petugas/rute'}
               {...(one?.kode_desa === desa && { 'aria-current': 'page' })}
             >
-              {one ? `${one.nama} ${tellCount(one.jumlah)}` : say('rute.semua')}
+              {one ? `${one.nama}: ${formatFamilies(one.keluarga, one.orang)}` : say('rute.semua')}
             </a>
           </li>
         ))}

@@ -4,7 +4,7 @@ import { Type } from 'typebox'
 import { runAct } from '../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { renderPage } from '../../platform/web/page.tsx'
-import { KodeDesa } from '../../core/perkara/fields.ts'
+import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { atOf } from '../office/forms/form-page.tsx'
 import { readFrame } from '../office/frame/frame-store.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
@@ -26,13 +26,14 @@ const RouteQuery = Type.Object({
   lembar: Type.Optional(Type.Literal('ya')),
   /** The case that was saved just before. */
   baru: Type.Optional(Type.String({ maxLength: 20 })),
+  sesudah: Type.Optional(Uuid),
 })
 
 /** GET /petugas/rute: an officer's families in the order of a route, then the open events or survey areas. */
 export function addRoutePage(scope: FastifyInstance, deps: OfficeDeps): void {
   const schema = { querystring: RouteQuery }
   scope.withTypeProvider<TypeBoxTypeProvider>().get('/petugas/rute', { schema }, async (request, reply) => {
-    const { desa, lembar, baru: saved } = request.query
+    const { desa, lembar, baru: saved, sesudah: previous } = request.query
     const html = await runAct(deps, requireRole(request, WALKERS), async (act) => {
       const isInterview = isResearcher(act)
       const own = await findOwnVillages(act)
@@ -43,7 +44,7 @@ export function addRoutePage(scope: FastifyInstance, deps: OfficeDeps): void {
       await auditTugas(act, visits)
       const tasks = [...visits, ...(await findLists(act, deps.wilayah))]
       const frame = await readFrame(act, deps, atOf(request))
-      const shown = { frame, isInterview, tasks, sealed, own, desa, saved }
+      const shown = { frame, isInterview, tasks, sealed, own, desa, saved, previous }
       return renderPage(<RoutePage {...shown} isSheet={lembar !== undefined} />)
     })
     return sendAnswer(reply, htmlAnswer(html))

@@ -67,6 +67,19 @@ test('a family of five is saved once, also when the button is pressed twice, and
   )
 })
 
+test('saving opens the next family, passes over one that was not met today, and ends on the route', async () => {
+  const ids: string[] = []
+  for (const nama of ['Bu Pertama', 'Bu Kedua'])
+    ids.push((await createWaitingFamily(regency, [nama, `Anak ${nama}`])).keluarga_id)
+  const [first = '', second = ''] = ids
+  const missed = await (await openForm(first))({ hasil: 'belum_ditemui', cara: 'kunjungan', lanjut: 'ya' })
+  const { location = '' } = missed.headers
+  assert.ok(location.startsWith(`/petugas/rute/${second}?sesudah=`), location)
+  assert.match(await read('asep', location), /Kunjungan tadi tersimpan[^]*Usulan Anak Bu Kedua/)
+  const last = await (await openForm(second))({ ...MET, lanjut: 'ya' })
+  assert.match(last.headers.location ?? '', /^\/petugas\/rute\?sesudah=/)
+})
+
 test('a wrong answer is named at its place, and everything typed comes back', async () => {
   const { keluarga_id } = await createWaitingFamily(regency, ['Bu Keliru'])
   const send = await openForm(keluarga_id)
@@ -95,7 +108,7 @@ test('a form that is sent after its case was withdrawn is kept, and says that it
   const { keluarga_id, members } = await createWaitingFamily(regency, ['Bu Keburu'])
   const send = await openForm(keluarga_id)
   await step(regency, members[0]?.perkara_id ?? '', 'warga', 'withdrawUsulan', 'ditarik')
-  const { location = '' } = (await send({ ...MET, catatan: 'Sakit keras.' })).headers
+  const { location = '' } = (await send({ ...MET, catatan: 'Sakit keras.', lanjut: 'ya' })).headers
   assert.match(await read('asep', location), /ditahan[^]*Sakit keras/)
 })
 

@@ -5,7 +5,7 @@ import { type Fault, isAsked, tellAnswer } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
 import type { Blok, Jawaban, Pilihan, Soal } from './instrumen.ts'
 import { NONE, rowsOf, type Typed, typedTexts } from './read-form.ts'
-import { Whereabouts } from './route-page.tsx'
+import { Saved, Whereabouts } from './route-page.tsx'
 import { YES_NO } from './sheet.tsx'
 
 export interface VisitPageProps {
@@ -15,6 +15,10 @@ export interface VisitPageProps {
   blocks: readonly Blok[]
   typed: Typed
   faults: readonly Fault[]
+  /** Whose each of its cases is. */
+  names: ReadonlyMap<string, string | null>
+  /** The visit that was saved just before. */
+  previous?: string | undefined
 }
 
 type Form = Pick<VisitPageProps, 'tugas' | 'typed' | 'faults'>
@@ -22,12 +26,14 @@ type Form = Pick<VisitPageProps, 'tugas' | 'typed' | 'faults'>
 /** Blocks that nobody has to answer are folded, so that the page stays short on a telephone. */
 const FOLDED = ['rumah', 'aset', 'letak']
 
-export function VisitPage({ frame, blocks, ...form }: VisitPageProps) {
+export function VisitPage({ frame, blocks, previous, names, ...form }: VisitPageProps) {
   const { tugas, typed, faults } = form
+  const isVisit = tugas?.sasaran.tujuan === 'kunjungan'
   const title = tugas?.judul ?? say('rute.catat')
   return (
     <OfficePage frame={frame} title={faults.length > 0 ? `Belum tersimpan: ${title}` : title}>
       <div class="visit">
+        {previous !== undefined && <Saved terima_id={previous} />}
         <h1>{title}</h1>
         {tugas && <Whereabouts tugas={tugas} />}
         {faults.length > 0 && <Faults blocks={blocks} faults={faults} />}
@@ -43,13 +49,18 @@ export function VisitPage({ frame, blocks, ...form }: VisitPageProps) {
           {blocks.map((blok) =>
             blok.tiap_anggota ? <Members blok={blok} form={form} /> : <Block blok={blok} form={form} />,
           )}
-          <button class="send">Catat kunjungan ini</button>
+          {isVisit && (
+            <button class="send" name="lanjut" value="ya">
+              Catat, lalu keluarga berikutnya
+            </button>
+          )}{' '}
+          <button class={isVisit ? 'plain' : 'send'}>Catat kunjungan ini</button>
           {blocks.some(({ nama }) => nama === 'foto') && <p class="hint">Foto ditambahkan sesudah ini.</p>}
         </form>
         <p class="row">
           {tugas?.sasaran.perkara?.map(({ perkara_id }) => (
             <a href={`/petugas/kasus/${perkara_id}`} target="_blank" rel="noopener">
-              {`Kasus ${kodeOf(perkara_id)} (tab baru)`}
+              {`Usulan ${names.get(perkara_id) ?? kodeOf(perkara_id)} (tab baru)`}
             </a>
           ))}
         </p>

@@ -11,6 +11,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
+import { readMembers } from '../../benefits/verifikasi/families.ts'
 import { atOf } from '../office/forms/form-page.tsx'
 import { readFrame } from '../office/frame/frame-store.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
@@ -20,7 +21,9 @@ import { blocksFor, type Fault, findFaults, type Isian, keepAsked } from './chec
 import type { NewTugas } from './describe-families.ts'
 import { openTugas } from './find-tugas.ts'
 import { findInstrumen, INSTRUMEN, type Jawaban } from './instrumen.ts'
+import { getKiriman } from './kiriman-store.ts'
 import { INBOX } from './look-kiriman.ts'
+import { findNextVisit } from './next-visit.ts'
 import type { Kiriman } from './protocol.ts'
 import { readForm, type Typed, typedTexts } from './read-form.ts'
 import { hideExact, readJson, SasaranSchema } from './read-kiriman.ts'
@@ -30,18 +33,34 @@ import { VisitPage, type VisitPageProps } from './visit-page.tsx'
 
 const PATH = '/petugas/rute/:tugas_id'
 const schema = { params: Type.Object({ tugas_id: Uuid }) }
+const After = Type.Object({ sesudah: Type.Optional(Uuid) })
 
 /** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
 export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  const render = async (act: Act, request: FastifyRequest, props: Omit<VisitPageProps, 'frame'>) =>
-    renderPage(<VisitPage {...props} frame={await readFrame(act, deps, atOf(request))} />)
-  typed.get(PATH, { schema }, async (request, reply) => {
+  const render = async (
+    act: Act,
+    request: FastifyRequest,
+    props: Omit<VisitPageProps, 'frame' | 'names'>,
+  ) => {
+    const ids = props.tugas?.sasaran.perkara?.map(({ perkara_id }) => perkara_id) ?? []
+    const names = new Map((await readMembers(act, ids)).map(({ perkara_id, nama }) => [perkara_id, nama]))
+    return renderPage(
+      <VisitPage {...props} names={names} frame={await readFrame(act, deps, atOf(request))} />,
+    )
+  }
+  typed.get(PATH, { schema: { ...schema, querystring: After } }, async (request, reply) => {
     const html = await runAct(deps, requireRole(request, SENDERS), async (act) => {
       const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
       if (!tugas) throw new Problem('kunjungan.tidak_ada')
       const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
-      return render(act, request, { tugas, blocks, typed: startForm(act, tugas), faults: [] })
+      return render(act, request, {
+        tugas,
+        blocks,
+        typed: startForm(act, tugas),
+        faults: [],
+        previous: request.query.sesudah,
+      })
     })
     return sendAnswer(reply, htmlAnswer(html))
   })
@@ -61,11 +80,22 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
       bytes: Buffer.from(JSON.stringify(kiriman)),
       ponsel_id: null,
     }
-    return sendAnswer(
-      reply,
-      redirectAnswer(`${INBOX}/lihat/${await receiveKiriman(senderOf(request, deps), sent)}`),
-    )
+    const terima_id = await receiveKiriman(senderOf(request, deps), sent)
+    const done = { terima_id, tugas_id: request.params.tugas_id, sasaran: kiriman.sasaran }
+    const next = 'lanjut' in body ? await runAct(deps, actor, (act) => findOnward(act, deps, done)) : null
+    return sendAnswer(reply, redirectAnswer(next ?? `${INBOX}/lihat/${terima_id}`))
   })
+}
+
+/** The next family's form, or the route when none is left. Null when a part of the visit is held: the officer must read that. */
+async function findOnward(
+  act: Act,
+  { wilayah }: OfficeDeps,
+  done: { terima_id: string; tugas_id: string; sasaran: Kiriman['sasaran'] },
+): Promise<string | null> {
+  if ((await getKiriman(act, done.terima_id)).tenggat !== null) return null
+  const next = await findNextVisit(act, wilayah, done)
+  return `/petugas/rute${next ? `/${next}` : ''}?sesudah=${done.terima_id}`
 }
 
 /** Empty rows for people whom the register does not know. */

@@ -16,6 +16,7 @@ import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { ALASAN_TIDAK_LAYAK } from './alasan.ts'
 import type { Usulan } from './details.ts'
+import { splitPrograms } from './family-program.ts'
 import { PERAN_FOTO } from './foto.ts'
 import { type Foto, listFoto } from './foto-store.ts'
 import { KODE } from './record-nik-elsewhere.ts'
@@ -160,7 +161,10 @@ function tellPerson(
   return {
     title: phrase('Orangnya'),
     rows: [
-      [phrase('Diusulkan'), [phrase(JENIS[jenis_usulan]), program].filter(Boolean).join(': ')],
+      [
+        phrase('Diusulkan'),
+        [phrase(JENIS[jenis_usulan]), formatPrograms(program)].filter(Boolean).join(': '),
+      ],
       ...(listed === null
         ? []
         : [[phrase('Sudah terdaftar'), phrase('sejak {kapan}', { kapan: formatPeriode(monthOf(listed)) })]]),
@@ -170,6 +174,11 @@ function tellPerson(
       ...(kembaran === null ? [] : [[phrase('Usulan lain yang sama dan masih terbuka'), twin]]),
     ],
   }
+}
+
+function formatPrograms(named: string | null): string {
+  const { family, own } = splitPrograms(named)
+  return [...own, ...family.map((program) => phrase('{program} untuk keluarganya', { program }))].join(', ')
 }
 
 /** A NIK that can't be one was stored as it was written. */

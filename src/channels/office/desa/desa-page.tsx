@@ -1,27 +1,27 @@
+import { type Family, formatMember, formatOthers } from '../../../benefits/verifikasi/families.ts'
+import { splitPrograms } from '../../../intake/usulan/family-program.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { formatDay } from '../frame/clock.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Marked } from '../frame/in-language.tsx'
 import { say } from '../frame/words.ts'
-import { type DesaQuery, type findOwnKantor, PAGE, STAGES, type UsulanRow } from './desa-store.ts'
+import { type DesaList, type DesaQuery, type findOwnKantor, STAGES, type UsulanRow } from './desa-store.ts'
 
 export const DESA = '/petugas/desa'
 
 interface DesaPageProps {
-  frame: Frame
   query: DesaQuery
-  rows: readonly UsulanRow[]
+  list: DesaList
   months: readonly Choice[]
   kantor: Awaited<ReturnType<typeof findOwnKantor>>
 }
 
 /** The village's own proposals, and the result of each, in plain words. */
-export function DesaPage({ frame, query, rows, months, kantor }: DesaPageProps) {
-  const last = rows.length > PAGE ? rows[PAGE - 1] : undefined
+export function DesaPage({ query, list, months, kantor }: DesaPageProps) {
+  const last = list.hasMore ? list.families.at(-1)?.[0] : undefined
   const isNarrow = Object.keys(query).length > 0
   return (
-    <OfficePage frame={frame} title={say('noun.desa')}>
+    <>
       <div class="row">
         <h1>{say('noun.desa')}</h1>
         <a class="button" href={`${DESA}/startUsulan`}>
@@ -33,10 +33,10 @@ export function DesaPage({ frame, query, rows, months, kantor }: DesaPageProps) 
       </div>
       <KantorLine kantor={kantor} />
       <Search query={query} months={months} />
-      {rows.length === 0 ? (
+      {list.families.length === 0 ? (
         <p>{say(isNarrow ? 'usulan_tidak_ada' : 'usulan_belum_ada')}</p>
       ) : (
-        <Rows rows={rows.slice(0, PAGE)} />
+        <Rows list={list} />
       )}
       {last && (
         <p>
@@ -45,7 +45,7 @@ export function DesaPage({ frame, query, rows, months, kantor }: DesaPageProps) 
           </a>
         </p>
       )}
-    </OfficePage>
+    </>
   )
 }
 
@@ -98,32 +98,73 @@ function Select(props: { name: string; choices: readonly Choice[]; chosen: strin
   )
 }
 
-function Rows({ rows }: Pick<DesaPageProps, 'rows'>) {
+function Rows({ list }: Pick<DesaPageProps, 'list'>) {
   return (
     <div class="slide" tabIndex={0} role="region" aria-label={say('noun.desa')}>
+      <p>{list.jumlah}</p>
       <table class="stack">
         <thead>
           <tr>
-            {['nama', 'jadinya', 'masuk', 'periode'].map((key) => (
-              <th scope="col">{say(`kolom.${key}`)}</th>
+            {[
+              'batch.keluarga',
+              'kolom.jadinya',
+              'kolom.program_keluarga',
+              'kolom.masuk',
+              'kolom.periode',
+            ].map((key) => (
+              <th scope="col">{say(key)}</th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ perkara_id, nama_lengkap, lahir, status, jalur, created_at, periode }) => (
-            <tr>
-              <td>
-                <a href={`/petugas/kasus/${perkara_id}`}>
-                  <Marked text={[nama_lengkap, lahir].filter(Boolean).join(', ')} />
-                </a>
-              </td>
-              <td>{say([`jadinya.${status}.${jalur}`, `jadinya.${status}`])}</td>
-              <td data-kolom={say('kolom.masuk')}>{formatDay(created_at)}</td>
-              <td data-kolom={say('kolom.periode')}>{formatPeriode(periode)}</td>
-            </tr>
+          {list.families.map((family) => (
+            <Row family={family} />
           ))}
         </tbody>
       </table>
     </div>
   )
+}
+
+function Row({ family }: { family: Family<UsulanRow> }) {
+  const [first] = family
+  const others = formatOthers(family)
+  const programs = [...new Set(family.flatMap(({ program }) => splitPrograms(program).family))].join(', ')
+  return (
+    <tr>
+      <td>
+        <a href={`/petugas/kasus/${first.perkara_id}`}>
+          <Marked text={formatMember(first)} />
+        </a>
+        {others !== '' && (
+          <div class="dim">
+            <Marked text={others} />
+          </div>
+        )}
+      </td>
+      <td>
+        <Results family={family} />
+      </td>
+      <td data-kolom={programs === '' ? undefined : say('kolom.program_keluarga')}>{programs}</td>
+      <td data-kolom={say('kolom.masuk')}>{formatDay(first.created_at)}</td>
+      <td data-kolom={say('kolom.periode')}>{formatPeriode(first.periode)}</td>
+    </tr>
+  )
+}
+
+/** Once for the whole family, or for each group of members whose proposals stand elsewhere. */
+function Results({ family }: { family: Family<UsulanRow> }) {
+  const results = Map.groupBy(family, ({ status, jalur }) =>
+    say([`jadinya.${status}.${jalur}`, `jadinya.${status}`]),
+  )
+  if (results.size === 1) return <>{[...results.keys()]}</>
+  return [...results].map(([result, members]) => (
+    <div>
+      <a href={`/petugas/kasus/${members[0]?.perkara_id}`}>
+        <Marked text={[...new Set(members.map(({ nama }) => nama))].join(', ')} />
+      </a>
+      {': '}
+      {result}
+    </div>
+  ))
 }

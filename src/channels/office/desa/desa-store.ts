@@ -1,13 +1,18 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Keperluan } from '../../../platform/audit/keperluan.ts'
-import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import {
+  type CaseMember,
+  countFamilies,
+  type Family,
+  groupFamilies,
+  recordShown,
+} from '../../../benefits/verifikasi/families.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import { isWithin } from '../frame/queue-store.ts'
 
-/** Proposals per page. */
-export const PAGE = 25
+/** Families per page. */
+const PAGE = 25
 
 /** Where a proposal is now, in the words of the village office. Each status belongs to exactly one of these. */
 export const STAGES = {
@@ -29,44 +34,54 @@ export interface DesaQuery {
   cari?: string
   tempat?: Stage
   periode?: string
-  /** The last proposal of the previous page. */
+  /** A proposal of the last family of the previous page. */
   sesudah?: string
 }
 
-export interface UsulanRow {
-  perkara_id: string
-  individu_id: string
-  kode_kabkota: string
-  nama_lengkap: string
-  lahir: string | null
-  status: string
+export interface UsulanRow extends CaseMember {
   jalur: string
   periode: string
+  program: string | null
   created_at: Date
+  /** The name fits the search. */
+  isFound: boolean
+}
+
+/** One page of the village's list. */
+export interface DesaList {
+  /** Of all pages. */
+  jumlah: string
+  /** Each family with its proposals of one month. */
+  families: readonly Family<UsulanRow>[]
+  hasMore: boolean
 }
 
 /**
- * The proposals of the officer's villages, newest first; one more than fits on a page when there are more. People on
- * the special path and sealed people are never included. For all others, this is logged and they can read it.
+ * The proposals of the officer's villages by family, newest first. People on the special path and sealed people are never
+ * included or counted. For all others on the page, this is logged and they can read it.
  */
-export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<UsulanRow[]> {
+export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<DesaList> {
   const { tugas } = act.actor
+  const words = normalizeNama(query.cari ?? '').tokens.map((word) => `%${word}%`)
   const { rows } = await sql<UsulanRow>`
-    select p.perkara_id, i.individu_id, p.kode_kabkota, i.nama_lengkap, left(i.tanggal_lahir::text, 4) as lahir, p.status,
-      p.jalur, p.periode, p.created_at
+    select p.perkara_id, i.individu_id, p.kode_desa, p.kode_kabkota, i.nama_lengkap as nama,
+      left(i.tanggal_lahir::text, 4) as lahir, p.status, p.jalur, p.periode, p.created_at, u.program,
+      coalesce(a.keluarga_id, p.perkara_id) as family, a.hubungan_keluarga as hubungan,
+      i.nama_norm like all (${words}::text[]) as "isFound"
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
     where ${isWithin(tugas)} and p.kode_kabkota = any (${tugas.map((kode) => kode.slice(0, 4))}::text[])
       and p.jenis = 'usulan' and p.jalur <> 'khusus' and i.protection_level = 'biasa'
       and ${sql.join([sql`true`, ...narrow(query)], sql` and `)}
-    order by p.created_at desc, p.perkara_id desc limit ${PAGE + 1}`.execute(act.tx)
-  await recordAuditBulk(
-    act,
-    rows.slice(0, PAGE).map(({ individu_id: subject_id, perkara_id, kode_kabkota }) => ({
-      ...{ jenis: 'individu.open', kode_kabkota, subject_id, perkara_id },
-      isi: { keperluan: 'daftar_usulan' satisfies Keperluan },
-    })),
+    order by p.created_at desc, p.perkara_id desc`.execute(act.tx)
+  const all = groupFamilies(rows, ({ family, periode }) => `${family} ${periode}`).filter((family) =>
+    family.some(({ isFound }) => isFound),
   )
-  return rows
+  const start = all.findIndex((family) => family.some(({ perkara_id }) => perkara_id === query.sesudah)) + 1
+  const families = all.slice(start, start + PAGE)
+  await recordShown(act, families.flat(), 'daftar_usulan')
+  return { jumlah: countFamilies(all.flat()), families, hasMore: all.length > start + PAGE }
 }
 
 /** How people reach the office of the operator's only village, or the newest office of several. */
@@ -79,17 +94,9 @@ export async function findOwnKantor({ tx, actor }: Act): Promise<(Kantor & { kod
   return rows[0] ?? null
 }
 
-function narrow({ cari = '', tempat, periode, sesudah }: DesaQuery): RawBuilder<unknown>[] {
-  const words = normalizeNama(cari).tokens.map((word) => `%${word}%`)
+function narrow({ tempat, periode }: DesaQuery): RawBuilder<unknown>[] {
   return [
-    ...(words.length > 0 ? [sql`i.nama_norm like all (${words}::text[])`] : []),
     ...(tempat ? [sql`p.status = any (${STAGES[tempat]}::text[])`] : []),
     ...(periode ? [sql`p.periode = ${periode}`] : []),
-    ...(sesudah
-      ? [
-          sql`(p.created_at, p.perkara_id) < (select l.created_at, l.perkara_id from perkara l
-            where l.perkara_id = ${sesudah}::uuid and l.kode_kabkota = p.kode_kabkota)`,
-        ]
-      : []),
   ]
 }

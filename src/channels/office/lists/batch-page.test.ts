@@ -34,10 +34,10 @@ async function read(nama: Parameters<typeof ask>[0], path = url): Promise<string
 
 test('the page says what the letter covers, and that nobody was left out', async () => {
   const page = await read('hendra')
-  assert.ok(page.includes(`Isi daftar 3 Kode cek ${kode_cek}`))
+  assert.ok(page.includes(`Isi daftar 3 keluarga (3 orang) Kode cek ${kode_cek}`))
   assert.match(page, /Semua yang siap disahkan ada di daftar ini/)
   assert.match(page, /tidak ada yang keluar dari daftar/)
-  assert.match(page, /Cibinong 3/)
+  assert.match(page, /Nama di daftar ini: 3 keluarga/)
   assert.match(await read('hendra', '/petugas/pengesahan'), /November 2026/)
 })
 
@@ -53,16 +53,15 @@ test('a village’s part of the list has names, each on record; a sealed person 
   const before = await countShown(sariyem)
   const page = await read('hendra', village)
   for (const nama of ['Bu Sariyem', 'Pak Karto', 'Kak Sinta'])
-    assert.ok(page.includes(`${nama}, 1961 Menunggu tanda tangan`))
+    assert.ok(page.includes(`${nama}, 1961 Pondok Rajeg Menunggu tanda tangan`))
   assert.doesNotMatch(page, /khusus/i)
   assert.equal(await countShown(sariyem), before + 1)
   const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
   const { individu_id } = sinta.warga
   await act(regency, 'budi', (a) => sealIndividu(a, { individu_id, ...source }))
-  assert.equal(
-    await read('hendra', village),
-    page.replace('Kak Sinta, 1961', `Kasus ${kodeOf(sinta.perkara_id)}`),
-  )
+  const sealed = await read('hendra', village)
+  assert.ok(sealed.includes(`Kasus ${kodeOf(sinta.perkara_id)} Pondok Rajeg`))
+  assert.doesNotMatch(sealed, /Sinta/)
 })
 
 test('cases that left after the freeze, and cases that were ready too late, are listed with the reason', async () => {
@@ -72,7 +71,7 @@ test('cases that left after the freeze, and cases that were ready too late, are 
   const page = await read('hendra')
   assert.match(page, /Terakhir Anda lihat 10 [^.]+09.00/)
   assert.match(page, /10.30 WIB baru/, 'what changed since the last look is marked')
-  assert.match(page, /Berubah sejak dibekukan: 1 keluar dari daftar/)
+  assert.match(page, /Berubah sejak dibekukan: 1 keluarga \(1 orang\) keluar dari daftar/)
   assert.match(page, /keluar dari daftar .*Pak Karto, 1961/)
   assert.match(page, /Siap disahkan, tetapi tidak ada di daftar ini: 1/)
   assert.match(page, /Bu Wati, 1961.*Dinyatakan layak sesudah daftar dibekukan/)
@@ -124,8 +123,8 @@ test('before the next freeze, the cases that are ready are listed', async () => 
 
 test('the signatory reads what the letter covers, and opens no case', async () => {
   const { body } = await ask('surya', 'GET', `${url}?wilayah=3201011001`)
-  assert.ok(body.includes(kodeOf(sariyem.perkara_id)))
-  assert.doesNotMatch(body, /petugas\/kasus|Sariyem/)
+  assert.match(body, /Bu Sariyem/)
+  assert.doesNotMatch(body, /petugas\/kasus|Sinta/)
   assert.equal((await ask('surya', 'GET', `${url}/surat.pdf`)).statusCode, 200)
   assert.equal((await ask('surya', 'GET', `/petugas/kasus/${sariyem.perkara_id}`)).statusCode, 403)
 })

@@ -19,7 +19,7 @@ import {
 import { isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
-import { countDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import { hasDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import {
   countFamilies,
   formatMember,
@@ -78,9 +78,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           }
           leaving={[...quota, ...(await lookFrozen(act, batch))]}
           handOver={isByHand ? await findHandOver(act, batch) : null}
-          mayPrepare={
-            isByHand && (await isPenyerah(act, kode_kabkota)) && (await countDue(act, kegiatan)) > 0
-          }
+          mayPrepare={isByHand && (await isPenyerah(act, kode_kabkota)) && (await hasDue(act, kegiatan))}
           places={await openPlace(act, deps, { batch, listed }, place)}
           isPlace={place !== ''}
           since={await noteLook(act, batch)}

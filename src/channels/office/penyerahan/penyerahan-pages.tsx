@@ -1,15 +1,18 @@
 import { COLUMN_NAMES, COLUMNS } from '../../../benefits/penyerahan/columns.ts'
-import { formatPenyerahan, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { formatPenyerahan, formatSize, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 
 interface PenyerahanProps {
-  frame: Frame
+  title: string
+  /** This officer is the first of the two who record its delivery. */
+  mayRecord: boolean
+  /** The next families by name, for who may take the files. */
+  names: readonly Section[]
   penyerahan: Penyerahan
   letters: readonly Letter[]
   /** Null: this officer may not take them. */
@@ -17,15 +20,14 @@ interface PenyerahanProps {
   families: readonly Family[]
 }
 
-/** A hand-over: its files, the way through it family by family, and the record of its delivery. It shows no names. */
+/** A hand-over: its files, the way through it family by family, and the record of its delivery. */
 export function PenyerahanPage(props: PenyerahanProps) {
-  const { frame, penyerahan, letters, files } = props
+  const { title, penyerahan, letters, files } = props
   const { penyerahan_id, jumlah, mutasi, tanggal, nomor } = penyerahan
-  const title = say('penyerahan.judul', { daftar: formatPenyerahan(penyerahan) })
   const summary: Section = {
     title: say('penyerahan.isi'),
     rows: [
-      ...(jumlah > 0 || mutasi === 0 ? [[say('jumlah'), jumlah.toLocaleString('id')]] : []),
+      ...(jumlah > 0 || mutasi === 0 ? [[say('jumlah'), formatSize({ ...penyerahan, mutasi: 0 })]] : []),
       ...(mutasi > 0 ? [[say('penyerahan.mutasi'), mutasi.toLocaleString('id')]] : []),
       ...letters.map(({ pengesahan_id, nomor_surat }) => [
         say('batch.surat'),
@@ -34,11 +36,11 @@ export function PenyerahanPage(props: PenyerahanProps) {
     ],
   }
   return (
-    <OfficePage frame={frame} title={title}>
+    <>
       <a href={PENYERAHAN}>{`‹ ${say('noun.penyerahan')}`}</a>
       <div class="row">
         <h1>{title}</h1>
-        {tanggal === null && frame.officer.peran === 'verifikator' && (
+        {tanggal === null && props.mayRecord && (
           <a class="button" href={`${PENYERAHAN}/recordPenyerahan?penyerahan_id=${penyerahan_id}`}>
             {say('recordPenyerahan')}
           </a>
@@ -51,9 +53,9 @@ export function PenyerahanPage(props: PenyerahanProps) {
           {say('penyerahan.sudah', { hari: formatTanggal(tanggal), nomor: nomor ?? '' })}
         </p>
       )}
-      <Sections sections={files ? [summary, ...takingOf(props, files)] : [summary]} />
+      <Sections sections={files ? [summary, ...takingOf(props, files), ...props.names] : [summary]} />
       <p class="dim">{say(files ? 'penyerahan.tanpa_janji' : 'penyerahan.bukan_anda')}</p>
-    </OfficePage>
+    </>
   )
 }
 
@@ -84,15 +86,14 @@ function tellTicked(families: readonly Family[]): string {
 
 /** One family of a hand-over, for a ministry's system that takes only typing. `at` is its place in `families`. */
 export function FamilyPage(props: {
-  frame: Frame
+  title: string
   penyerahan: Penyerahan
   families: readonly Family[]
   at: number
   rows: readonly LeavingRow[]
 }) {
-  const { frame, penyerahan, families, at, rows } = props
+  const { title, penyerahan, families, at, rows } = props
   const page = `${PENYERAHAN}/${penyerahan.penyerahan_id}`
-  const title = say('penyerahan.keluarga', { nomor: at + 1, semua: families.length })
   const isTicked = families[at]?.diketik === true
   const linkTo = (family: Family | undefined, key: string, text: string) =>
     family && (
@@ -101,7 +102,7 @@ export function FamilyPage(props: {
       </a>
     )
   return (
-    <OfficePage frame={frame} title={title}>
+    <>
       <div class="row">
         <a href={page}>{`‹ ${formatPenyerahan(penyerahan)}`}</a>
         <span class="last">
@@ -123,7 +124,7 @@ export function FamilyPage(props: {
         </button>
         <p class="dim">{`${say('penyerahan.diketik')}: ${tellTicked(families)}. ${say('penyerahan.centang_saja')}`}</p>
       </form>
-    </OfficePage>
+    </>
   )
 }
 

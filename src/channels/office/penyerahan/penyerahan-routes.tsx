@@ -3,13 +3,15 @@ import type { FastifyInstance } from 'fastify'
 import { type Static, Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { isPenyerah, requirePenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
-import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { formatPenyerahan, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import { asLeavingRow, readMutasiRows } from '../../../benefits/penyerahan/mutasi-rows.ts'
 import {
+  type Family,
+  findCasesOf,
   findFamilies,
   findLetters,
   getPenyerahan,
@@ -18,13 +20,15 @@ import {
 } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { readRows } from '../../../benefits/penyerahan/read-rows.ts'
 import { listFiles, writeFile } from '../../../benefits/penyerahan/write-files.ts'
+import { groupFamilies, linkFamily, readMembers, recordShown } from '../../../benefits/verifikasi/families.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { RECORDERS } from '../../../core/perkara/steps.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
 import { sendExport, Signature } from '../lists/export-routes.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { addPage } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
 import { FamilyPage, PenyerahanPage } from './penyerahan-pages.tsx'
 
 const ONE = `${PENYERAHAN}/:penyerahan_id`
@@ -38,21 +42,29 @@ const OneFamily = Type.Object({ penyerahan_id: Uuid, nomor: Type.String({ patter
  */
 export function addPenyerahanPages(scope: FastifyInstance, deps: OfficeDeps): void {
   const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
-  routes.get(ONE, { schema: { params: One } }, async (request, reply) => {
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      const penyerahan = await getPenyerahan(act, request.params.penyerahan_id)
+  addPage(scope, deps, {
+    path: ONE,
+    peran: RECORDERS,
+    params: One,
+    isIndonesian: true,
+    async show(act, { params }) {
+      const penyerahan = await getPenyerahan(act, params.penyerahan_id)
       const mayTake = await isPenyerah(act, penyerahan.kode_kabkota)
-      return renderPage(
+      const families = await findFamilies(act, penyerahan)
+      const title = say('penyerahan.judul', { daftar: formatPenyerahan(penyerahan) })
+      const body = (
         <PenyerahanPage
-          frame={await readFrame(act, deps, atOf(request))}
+          title={title}
+          mayRecord={act.actor.peran === 'verifikator'}
           penyerahan={penyerahan}
           letters={await findLetters(act, penyerahan)}
           files={mayTake ? await listFiles(act, penyerahan) : null}
-          families={await findFamilies(act, penyerahan)}
-        />,
+          families={families}
+          names={mayTake ? await lookNames(act, deps, penyerahan, families) : []}
+        />
       )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      return { title, body }
+    },
   })
   const read = (params: Static<typeof OneFile>) => async (act: Act) => {
     const penyerahan = await takePenyerahan(act, params.penyerahan_id)
@@ -72,27 +84,62 @@ export function addPenyerahanPages(scope: FastifyInstance, deps: OfficeDeps): vo
   addFamilyPage(scope, deps)
 }
 
+const MOST_NAMED = 50
+
+/** One row for each of the first families, those that are not typed yet before the others. The annex has them all. */
+async function lookNames(
+  act: Act,
+  { wilayah }: OfficeDeps,
+  penyerahan: Penyerahan,
+  all: readonly Family[],
+): Promise<Section[]> {
+  const first = all.toSorted((one, other) => Number(one.diketik) - Number(other.diketik)).slice(0, MOST_NAMED)
+  const numbers = await findCasesOf(act, penyerahan, first)
+  const members = await readMembers(act, [...numbers.keys()])
+  if (members.length === 0) return []
+  await recordShown(act, members, 'penyerahan')
+  const rows = groupFamilies(members).map((family): Cell[] => {
+    const nomor = numbers.get(family[0].perkara_id)
+    const isTyped = first.some(({ nomor_keluarga, diketik }) => nomor_keluarga === nomor && diketik)
+    const href = `${PENYERAHAN}/${penyerahan.penyerahan_id}/keluarga/${nomor}`
+    return [
+      ...linkFamily(family),
+      wilayah.nama(family[0].kode_desa),
+      { text: say(isTyped ? 'penyerahan.diketik' : 'penyerahan.buka'), href },
+    ]
+  })
+  const columns = ['batch.keluarga', 'batch.bersama', 'kolom.desa', 'penyerahan.isian'].map((key) => say(key))
+  const title = say(all.length > MOST_NAMED ? 'penyerahan.nama_awal' : 'penyerahan.nama', {
+    jumlah: MOST_NAMED,
+  })
+  return [{ title, columns, rows }]
+}
+
 function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
   const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
   const path = `${ONE}/keluarga/:nomor`
-  routes.get(path, { schema: { params: OneFamily } }, async (request, reply) => {
-    const nomor = Number(request.params.nomor)
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      const penyerahan = await takePenyerahan(act, request.params.penyerahan_id)
+  addPage(scope, deps, {
+    path,
+    peran: RECORDERS,
+    params: OneFamily,
+    isIndonesian: true,
+    async show(act, { params }) {
+      const nomor = Number(params.nomor)
+      const penyerahan = await takePenyerahan(act, params.penyerahan_id)
       const { penyerahan_id, kode_kabkota } = penyerahan
       const families = await findFamilies(act, penyerahan)
       const at = families.findIndex(({ nomor_keluarga }) => nomor_keluarga === nomor)
       if (at < 0) throw new Problem('penyerahan.tidak_ada')
       const isi = { nomor_keluarga: nomor, penyerahan_id }
       await recordAudit(act, { jenis: 'penyerahan.take', kode_kabkota, subject_id: null, isi })
-      const frame = await readFrame(act, deps, atOf(request))
       const reports = await readMutasiRows(act, penyerahan, nomor)
       const rows = [...(await readRows(act, deps.wilayah, penyerahan, nomor)), ...reports.map(asLeavingRow)]
-      return renderPage(
-        <FamilyPage frame={frame} penyerahan={penyerahan} families={families} at={at} rows={rows} />,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      const title = say('penyerahan.keluarga', { nomor: at + 1, semua: families.length })
+      return {
+        title,
+        body: <FamilyPage title={title} penyerahan={penyerahan} families={families} at={at} rows={rows} />,
+      }
+    },
   })
   const body = Type.Object({ diketik: Type.Enum(['ya', 'belum']) })
   routes.post(path, { schema: { params: OneFamily, body } }, async (request, reply) => {

@@ -55,7 +55,7 @@ export function PengesahanCheckPage({ context, kode, letter }: PengesahanCheckPr
           value={kode ?? ''}
           spellcheck={false}
           classes="govuk-input--width-10"
-          error={isUnknown ? { text: words.tidakAda } : undefined}
+          error={isUnknown ? { text: words.tidakAda, prefix: wordsIn(bahasa).umum.galat } : undefined}
         />
         <Button>{words.periksa}</Button>
       </form>
