@@ -12,7 +12,8 @@ import { findDaerahMonth } from '../../../src/benefits/penetapan/daerah-store.ts
 import { decideDaerah } from '../../../src/benefits/penetapan/decide-daerah.ts'
 import { recordPembayaran } from '../../../src/benefits/pembayaran/record-pembayaran.ts'
 import { referReviewed } from '../../../src/benefits/penetapan/refer-reviewed.ts'
-import { proposeDaerah } from '../../../src/benefits/penetapan/propose-daerah.ts'
+import { findCalon } from '../../../src/benefits/penetapan/lampiran-daerah.ts'
+import { getDaerah, proposeDaerah } from '../../../src/benefits/penetapan/propose-daerah.ts'
 import { recordKuota } from '../../../src/benefits/penetapan/record-kuota.ts'
 import { runRepeat } from '../../../src/benefits/penetapan/repeat-list.ts'
 import { freezeBatch } from '../../../src/benefits/pengesahan/freeze-batch.ts'
@@ -23,6 +24,7 @@ import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '..
 import { caseWeb } from '../case-web.ts'
 import { readCase, verify, visit, WORDS } from '../cases.ts'
 import { createSampleApp } from '../citizen-app.ts'
+import { readBoldText } from '../pdf-text.ts'
 import { playList, proposeList, writeOwnLists } from '../daerah.ts'
 import { createTestDatabase } from '../database.ts'
 import { fillForm } from '../forms.ts'
@@ -193,6 +195,10 @@ test('the head proposes the month and sees what it would do; nothing is decided 
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))
   await writeOwnLists(regency)
   assert.match(plain((await ask('hendra', 'GET', page)).body), / masuk 3 0 3 0 0 .* di luar kuota 1 /)
+  const annex = await follow('surya', '/petugas/daerah', '3 keluarga (3 orang)')
+  assert.match(readBoldText((await ask('surya', 'GET', annex)).rawPayload).join(), /3 keluarga \(3 orang\)/)
+  const named = await act(regency, 'surya', async (a) => findCalon(a, await getDaerah(a, annex.split('/')[3] ?? '')))
+  assert.deepEqual(new Set(named?.map(({ nama }) => nama)), new Set(['Mbah Karto', 'Mbah Sumi', 'Sariyem']))
   assert.deepEqual([await stateOf('2026-11'), await linesOf(regency, '2026-11')], [['menunggu_bupati'], {}])
   await assert.rejects(proposeList(regency, { ...BERAS, periode: '2026-11' }), {
     code: 'daerah.sudah_diusulkan',
