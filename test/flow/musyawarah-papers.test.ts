@@ -177,6 +177,11 @@ test('a group that was there needs no remark; one that was absent does', async (
     fillForm(app, 'rina', `${MUSYAWARAH}/recordMusyawarah`, flatten({ ...said, kehadiran: rows }))
   const bare = kehadiran.map(({ kelompok, hadir }) => ({ kelompok, hadir }))
   await assert.rejects(send(bare), /Tulis mengapa mereka tidak hadir/)
-  await send(bare.map((row) => ({ ...row, hadir: true })))
+  const done = await send(bare.map((row) => ({ ...row, hadir: true })))
+  assert.match(
+    done.body,
+    /href="\/petugas\/usulan\/decideMusyawarah\?musyawarah_id=/,
+    'its decisions come next',
+  )
   assert.match((await ask('rina', 'GET', MUSYAWARAH)).body, /BA\/tanpa keterangan/)
 })

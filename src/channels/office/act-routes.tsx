@@ -3,6 +3,8 @@ import type { VNode } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
+import { lookHeld } from '../../benefits/pengesahan/look-held.ts'
+import { getMusyawarah } from '../../benefits/verifikasi/musyawarah-store.ts'
 import { openPerson } from '../../records/individu/open-person.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
@@ -80,7 +82,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const form = { body: given, errors, choices, names: await readNames(act, fields, body) }
       const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined
       const asked = { ...declared, fields }
-      return page(act, { frame, again, form, act: asked, isProposed, cases: [], isEmpty: false })
+      const sections = declared.tindakan === 'freezeBatch' ? await lookHeld(act) : []
+      return page(act, { frame, again, form, sections, act: asked, isProposed, cases: [], isEmpty: false })
     },
     async take(act, body, { query }) {
       const verdicts = await takeAlone(act, declared, body)
@@ -88,6 +91,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const made = begun ? { [begun]: body['peristiwa_id'] } : {}
       if (declared.tindakan === 'findBukaan')
         return { verdicts, next: async () => `/petugas/bukaan/orang/${idOf(body)}` }
+      if (declared.tindakan === 'recordMusyawarah')
+        return { verdicts, next: (own) => findAfterMeeting(own, idOf(body)) }
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from
       const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)
@@ -98,6 +103,12 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }
+}
+
+/** The meeting's decisions come next, unless its list has to wait for the camat. */
+async function findAfterMeeting(act: Act, musyawarah_id: string): Promise<string> {
+  const { isValid } = await getMusyawarah(act, musyawarah_id)
+  return isValid ? `/petugas/usulan/decideMusyawarah?musyawarah_id=${musyawarah_id}` : '/petugas/musyawarah'
 }
 
 /**

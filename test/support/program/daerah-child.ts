@@ -123,7 +123,7 @@ const DECREE: [string, string][] = [
 ]
 
 /** Follows the link with this text on a page of the office. */
-async function follow(who: 'hendra' | 'budi', url: string, text: string): Promise<string> {
+async function follow(who: 'hendra' | 'budi' | 'surya', url: string, text: string): Promise<string> {
   const { body } = await ask(who, 'GET', url)
   assert.deepEqual(findHtmlFaults(body), [])
   const [, href] = new RegExp(`href="([^"]+)"[^>]*>(?:\\s*<[^>]+>)*\\s*${text}`).exec(body) ?? []
@@ -195,9 +195,11 @@ test('the head proposes the month and sees what it would do; nothing is decided 
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))
   await writeOwnLists(regency)
   assert.match(plain((await ask('hendra', 'GET', page)).body), / masuk 3 0 3 0 0 .* di luar kuota 1 /)
-  const annex = await follow('surya', '/petugas/daerah', '3 keluarga (3 orang)')
+  const annex = await follow('surya', '/petugas/daerah', '3 keluarga .3 orang.')
   assert.match(readBoldText((await ask('surya', 'GET', annex)).rawPayload).join(), /3 keluarga \(3 orang\)/)
-  const named = await act(regency, 'surya', async (a) => findCalon(a, await getDaerah(a, annex.split('/')[3] ?? '')))
+  const named = await act(regency, 'surya', async (a) =>
+    findCalon(a, await getDaerah(a, annex.split('/')[3] ?? '')),
+  )
   assert.deepEqual(new Set(named?.map(({ nama }) => nama)), new Set(['Mbah Karto', 'Mbah Sumi', 'Sariyem']))
   assert.deepEqual([await stateOf('2026-11'), await linesOf(regency, '2026-11')], [['menunggu_bupati'], {}])
   await assert.rejects(proposeList(regency, { ...BERAS, periode: '2026-11' }), {

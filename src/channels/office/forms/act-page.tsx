@@ -23,6 +23,8 @@ export function ActPage(props: {
   peristiwa_id: string
   again: Sent | undefined
   isProposed?: boolean
+  /** What the officer must know before taking the act. */
+  sections?: readonly Section[]
   /** No case waits for this act. */
   isEmpty: boolean
   /** The URL that opens this page with all cases selected. */
@@ -56,6 +58,7 @@ export function ActPage(props: {
         </p>
       )}
       {markAll && !isEmpty && <p class="dim">{say('satu_satu')}</p>}
+      <Sections sections={props.sections ?? []} />
       {again && <Again sent={again} errors={form.errors} />}
       {isEmpty ? (
         <p>{say('antrean_kosong')}</p>

@@ -55,11 +55,9 @@ test('the village has one row a family, with BPNT once, and no trace of the seal
 
 test('the head reads who is held and why, beside the ready families', async () => {
   const page = await see(hendra, '/petugas/pengesahan')
-  assert.match(
-    page,
-    /tidak ikut dibekukan: 1 keluarga \(1 orang\).*Bu Truk Pak Truk Menurut pemeriksaan/,
-  )
+  assert.match(page, /tidak ikut dibekukan: 1 keluarga \(1 orang\).*Bu Truk Pak Truk Menurut pemeriksaan/)
   assert.match(page, /Siap dibekukan: Usulan data kesejahteraan sosial, 3 keluarga \(7 orang\)/)
+  assert.match(await see(hendra, '/petugas/pengesahan/freezeBatch'), /tidak ikut dibekukan.*Bu Truk/)
   assert.doesNotMatch(await see(surya, '/petugas/pengesahan'), /Truk|\d+ orang/)
 })
 
@@ -72,7 +70,7 @@ test('before signing, the regent reads the names by family; no page, letter or a
   assert.match(readBoldText(letter).join(), /2 keluarga \(6 orang\)/)
   const page = await see(surya, pageOf())
   assert.match(page, /Pak Amat Bu Imas .*Pak Karto Bayi Nur, Bayu, Bu Sari/)
-  const annex = await surya.browser.get(`${pageOf()}/lampiran.pdf`)
+  const annex = await surya.send(`${pageOf()}/lampiran.pdf`, { isi_tanda: '', tanda: '' })
   const told = [page, await see(surya, '/petugas/pengesahan'), readBoldText(annex.rawPayload).join()]
   for (const text of told) {
     assert.deepEqual(new Set(text.match(/\d+ keluarga \(\d+ orang\)/g)), new Set(['2 keluarga (6 orang)']))

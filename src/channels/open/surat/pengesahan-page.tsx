@@ -1,5 +1,6 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
+import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
@@ -38,12 +39,12 @@ export function PengesahanCheckPage({ context, kode, letter }: PengesahanCheckPr
       <h1 class="govuk-heading-l">{judul}</h1>
       {letter && (
         <>
-          <dl class="tanda-terima">
-            <dt>{words.nomor}</dt>
-            <dd>{letter.nomor_surat}</dd>
-            <dt>{wordsIn(bahasa).surat.terbit}</dt>
-            <dd>{formatTanggal(bahasa, letter.tanggal_surat)}</dd>
-          </dl>
+          <SummaryList
+            rows={[
+              { key: words.nomor, value: letter.nomor_surat },
+              { key: wordsIn(bahasa).surat.terbit, value: formatTanggal(bahasa, letter.tanggal_surat) },
+            ]}
+          />
           {letter.sebab_bubar && <p class="govuk-body">{words.sebab[letter.sebab_bubar]}</p>}
           <p class="govuk-body">{state?.kata}</p>
         </>
