@@ -1705,6 +1705,7 @@ create table pengesahan (
   disahkan_at timestamptz,
   kode_kabkota text not null,
   format_lama boolean default false not null,
+  sebab_bubar text,
   primary key (pengesahan_id, kode_kabkota),
   constraint pengesahan_berkas unique (berkas, kode_kabkota),
   constraint pengesahan_keputusan unique (pengesahan_id, keputusan, kode_kabkota),
@@ -1724,6 +1725,8 @@ create table pengesahan (
       or ((num_nulls(disahkan_oleh, disahkan_at, tanda_tangan, berkas, pembanding_id,
       usul_id) = case when (status = any (array['disahkan', 'dikirim'])) then 0 else 6 end)
       and ((status <> all (array['disahkan', 'dikirim'])) or (surat_hash is not null))))) not valid,
+  constraint pengesahan_sebab check (((sebab_bubar is null) or ((status = 'bubar')
+      and (sebab_bubar = any (array['terlambat', 'kurang', 'keliru', 'tidak_ditandatangani', 'tanpa_sebab']))))) not valid,
   check ((status = any (array['beku', 'disahkan', 'dikirim', 'bubar']))),
   constraint pengesahan_surat check ((num_nulls(surat_hash, nomor_surat, tanggal_surat, penandatangan_id) = any (array[0,
       4]))),
@@ -1735,6 +1738,7 @@ create table pengesahan (
       references penandatangan(penandatangan_id, sidik_kunci, kode_kabkota),
   foreign key (penandatangan_id, kode_kabkota) references penandatangan(penandatangan_id, kode_kabkota)
 );
+create index pengesahan_kode on pengesahan (kode_cek) where (nomor_surat is not null);
 create unique index pengesahan_satu on pengesahan (kegiatan, periode, kode_kabkota) where (status <> 'bubar');
 create policy baca on pengesahan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pengesahan for insert with check (dalam_lingkup(kode_kabkota, null) and (status = 'beku')
@@ -1745,10 +1749,10 @@ create policy ubah on pengesahan for update using (dalam_lingkup(kode_kabkota, n
       and (current_user = 'setara_pekerja')))) with check ((status <> 'disahkan') or ((disahkan_oleh = petugas_sesi())
       and baru_saja(disahkan_at)));
 grant select on pengesahan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (status) on pengesahan to setara_pekerja;
+grant update (status, sebab_bubar) on pengesahan to setara_pekerja;
 grant insert on pengesahan to setara_pekerja, setara_petugas;
 grant update (status, surat_hash, nomor_surat, tanggal_surat, penandatangan_id, tanda_tangan, sidik_kunci, cap_waktu,
-    berkas, disahkan_oleh, pembanding_id, usul_id, disahkan_at) on pengesahan to setara_petugas;
+    berkas, disahkan_oleh, pembanding_id, usul_id, disahkan_at, sebab_bubar) on pengesahan to setara_petugas;
 
 create table pengesahan_butir (
   pengesahan_id uuid not null,
@@ -4438,6 +4442,7 @@ create table usul_daerah (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  calon uuid[],
   primary key (usul_daerah_id, kode_kabkota),
   constraint usul_daerah_isi unique (program, periode, komitmen, petugas_id, kode_kabkota),
   constraint usul_daerah_satu unique (program, periode, kode_kabkota),
@@ -4457,7 +4462,7 @@ create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabk
       and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
 create policy hitung on usul_daerah for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
 grant select on usul_daerah to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pratinjau) on usul_daerah to setara_pekerja;
+grant update (pratinjau, calon) on usul_daerah to setara_pekerja;
 grant insert on usul_daerah to setara_petugas;
 
 create table penetapan_daerah (
@@ -6253,3 +6258,31 @@ begin
         and g.mulai <= kini and (g.sampai is null or g.sampai > kini)));
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
+
+create or replace function orang_daftar(daftar uuid, kabkota text)
+    returns table(individu_id uuid, nama_lengkap text, tanggal_lahir date,
+      kode_desa text) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  ids uuid[];
+begin
+  if public.peran_sesi() is distinct from 'penandatangan' or not public.dalam_lingkup(kabkota, null) then return; end if;
+  select u.calon into ids from public.usul_daerah u where u.usul_daerah_id = daftar and u.kode_kabkota = kabkota;
+  if ids is null then
+    select array_agg(b.individu_id) into ids from public.pengesahan_butir b
+    join public.perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    where b.pengesahan_id = daftar and b.kode_kabkota = kabkota and p.jalur not like '%khusus';
+  end if;
+  if ids is null then return; end if;
+  return query select i.individu_id, i.nama_lengkap, i.tanggal_lahir, i.kode_desa from public.individu i
+    where i.individu_id = any (ids) and i.kode_kabkota = kabkota and i.protection_level = 'biasa';
+end $$;
+-- may call it: setara_petugas
+
+create or replace function periksa_pengesahan(kode text)
+    returns table(status text, sebab_bubar text, nomor_surat text, tanggal_surat text, periode text,
+      kode_kabkota text) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+begin
+  return query select s.status, s.sebab_bubar, s.nomor_surat, s.tanggal_surat::text, s.periode, s.kode_kabkota
+    from public.pengesahan s where s.kode_cek = kode and s.nomor_surat is not null order by s.created_at desc limit 1;
+end $$;
+-- may call it: setara_publik

@@ -85,7 +85,11 @@ test('from the attendance list to the signed paper: agreed together, refused one
     ...agreed,
     ...aboutKarto,
   ])
-  assert.equal(taken.headers.location, `${result}&tersimpan=2`, 'the next names belong to the same meeting')
+  assert.equal(
+    taken.headers.location,
+    `${result}&tersimpan=2&orang=2`,
+    'the next names belong to the same meeting',
+  )
   const rest = await ask('rina', 'GET', result)
   assert.match(rest.body, /Mama Yohana/)
   assert.doesNotMatch(rest.body, /Bu Sariyem|Dewi Lestari|tidak_disepakati/)
@@ -176,7 +180,7 @@ test('a group that was there needs no remark; one that was absent does', async (
   const send = (rows: readonly object[]) =>
     fillForm(app, 'rina', `${MUSYAWARAH}/recordMusyawarah`, flatten({ ...said, kehadiran: rows }))
   const bare = kehadiran.map(({ kelompok, hadir }) => ({ kelompok, hadir }))
-  await assert.rejects(send(bare), /Tulis mengapa mereka tidak hadir/)
+  await assert.rejects(send(bare), /tidak hadir, tulis mengapa/)
   const done = await send(bare.map((row) => ({ ...row, hadir: true })))
   assert.match(
     done.body,

@@ -21,7 +21,7 @@ export interface Daerah {
   komitmen: Buffer
   pratinjau: { waktu: string; perubahan: Readonly<Record<string, Counts>> } | null
   /** False while it is not counted, and when an earlier version counted it. */
-  hasCalon: boolean
+  hasNames: boolean
   pengusul_id: string
   /** Null until it is decided. */
   penetapan_id: string | null
@@ -35,7 +35,7 @@ export interface Daerah {
 
 const DAERAH = sql`
   select u.usul_daerah_id, u.program, u.periode, u.sebab, u.komitmen, u.pratinjau, u.petugas_id as pengusul_id,
-    u.calon is not null as "hasCalon", t.penetapan_id, t.pencatatan_id, t.dasar, t.benih, d.akar, u.kode_kabkota
+    u.calon is not null as "hasNames", t.penetapan_id, t.pencatatan_id, t.dasar, t.benih, d.akar, u.kode_kabkota
   from usul_daerah u
   left join penetapan_daerah t on t.program = u.program and t.periode = u.periode and t.kode_kabkota = u.kode_kabkota
   left join daftar_daerah d on d.program = u.program and d.periode = u.periode and d.kode_kabkota = u.kode_kabkota`

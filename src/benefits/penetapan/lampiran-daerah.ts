@@ -10,7 +10,7 @@ import type { Member } from '../verifikasi/families.ts'
 import type { Daerah } from './daerah-store.ts'
 
 /** Who would receive a local programme by its proposed list, without protected people. Null: it is not counted yet. */
-export async function findCalon(
+export async function findRecipients(
   act: Act,
   { usul_daerah_id, kode_kabkota }: Daerah,
 ): Promise<Member[] | null> {
@@ -33,7 +33,7 @@ export async function findCalon(
 export async function readLampiranDaerah(act: Act, list: Daerah): Promise<Lampiran<Member>> {
   const { program, periode, pratinjau, kode_kabkota } = list
   if (list.penetapan_id !== null) throw new Problem('penetapan.sudah_ada', { periode })
-  const members = await findCalon(act, list)
+  const members = await findRecipients(act, list)
   if (!members || !pratinjau) throw new Problem('penetapan.belum_ada', { periode })
   return {
     judul: 'Lampiran nama untuk keputusan kepala daerah',

@@ -18,7 +18,7 @@ import {
   listDaerah,
   listUndecided,
 } from './daerah-store.ts'
-import { findCalon } from './lampiran-daerah.ts'
+import { findRecipients } from './lampiran-daerah.ts'
 import { CHANGES, GROUPS } from './look-pratinjau.ts'
 
 const MOST = 36
@@ -96,7 +96,7 @@ async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
 
 /** The names that the regent reads before signing. */
 async function linkLampiran(act: Act, list: Daerah): Promise<Cell[][]> {
-  const calon = await findCalon(act, list)
+  const calon = await findRecipients(act, list)
   if (!calon) return []
   const href = `${DAERAH_PAGE}/${list.usul_daerah_id}/lampiran.pdf`
   const parts = findAnnexParts(calon)

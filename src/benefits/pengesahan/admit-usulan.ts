@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { findHouseholdRefusals } from '../verifikasi/household-refusals.ts'
+import { findFamilyRefusals } from '../verifikasi/family-refusals.ts'
 
 /** Leaves out the proposals that a relative's household refusal holds. Problem pengesahan.semua_ditahan: that is all of them. */
 export async function admitUsulan<C extends { perkara_id: string }>(
@@ -8,7 +8,7 @@ export async function admitUsulan<C extends { perkara_id: string }>(
   _batch: unknown,
   cases: readonly C[],
 ): Promise<readonly C[]> {
-  const held = await findHouseholdRefusals(
+  const held = await findFamilyRefusals(
     act,
     cases.map(({ perkara_id }) => perkara_id),
   )

@@ -4,15 +4,11 @@ import type { Section } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { countFamilies, groupFamilies, linkFamily, readMembers, recordShown } from '../verifikasi/families.ts'
 import { findHeld } from '../verifikasi/hold-usulan.ts'
-import {
-  findHouseholdRefusals,
-  findRefusalsIn,
-  type HouseholdRefusal,
-} from '../verifikasi/household-refusals.ts'
-import { formatReason } from '../verifikasi/look-household.ts'
+import { findFamilyRefusals, findRefusalsIn, type FamilyRefusal } from '../verifikasi/family-refusals.ts'
+import { formatReason } from '../verifikasi/look-family-refusal.ts'
 import type { Listed } from './read-listed.ts'
 
-type Refusals = ReadonlyMap<string, HouseholdRefusal>
+type Refusals = ReadonlyMap<string, FamilyRefusal>
 
 const MOST_FAMILIES = 50
 
@@ -20,11 +16,11 @@ const MOST_FAMILIES = 50
 export async function lookHeld(act: Act): Promise<Section[]> {
   const { kabkota, peran } = act.actor
   if (kabkota === '*' || !DECIDERS.includes(peran)) return []
-  const held: [string, HouseholdRefusal][] = []
+  const held: [string, FamilyRefusal][] = []
   for (const kode_kabkota of kabkota.split(',')) {
     const returned = (await findHeld(act, kode_kabkota)).map(({ perkara_id }) => perkara_id)
     held.push(...(await findRefusalsIn(act, kode_kabkota, ['layak', 'lolos_daerah'])))
-    held.push(...(await findHouseholdRefusals(act, returned)))
+    held.push(...(await findFamilyRefusals(act, returned)))
   }
   return lookRefused(act, new Map(held), (jumlah) =>
     phrase('Ditahan sampai verifikator melihatnya lagi, dan tidak ikut dibekukan: {jumlah}', { jumlah }),
@@ -35,7 +31,7 @@ export async function lookHeld(act: Act): Promise<Section[]> {
 export async function lookRefusedSince(act: Act, listed: readonly Listed[]): Promise<Section[]> {
   if (!DECIDERS.includes(act.actor.peran)) return []
   const frozen = listed.filter(({ status }) => status === 'menunggu_pengesahan')
-  const refusals = await findHouseholdRefusals(
+  const refusals = await findFamilyRefusals(
     act,
     frozen.map(({ perkara_id }) => perkara_id),
   )

@@ -132,16 +132,16 @@ function formatAsked(family: Family<Listed>): string {
   const personal = [...Map.groupBy(own, ({ text }) => text)].map(([text, all]) =>
     all.length >= people ? text : `${text} (${all.map(({ nama }) => nama).join(', ')})`,
   )
-  const shared = family.filter(isProposal).flatMap(({ program }) => splitPrograms(program).family)
+  const shared = family.filter(isUsulan).flatMap(({ program }) => splitPrograms(program).family)
   return [...personal, ...[...new Set(shared)].map((program) => `${program} untuk keluarga`)].join('; ')
 }
 
 function askedFor(one: Listed): string[] {
   const words = ASKED[one.diminta] ?? []
-  if (isProposal(one)) return [words, splitPrograms(one.program).own].flat()
+  if (isUsulan(one)) return [words, splitPrograms(one.program).own].flat()
   return [[words, one.program ?? []].flat().join(' ')]
 }
 
-function isProposal({ diminta }: Listed): boolean {
+function isUsulan({ diminta }: Listed): boolean {
   return diminta === 'masuk_dtks' || diminta === 'bansos'
 }

@@ -8,7 +8,7 @@ import {
   readMembers,
   recordShown,
 } from '../verifikasi/families.ts'
-import { findRefusalsIn } from '../verifikasi/household-refusals.ts'
+import { findRefusalsIn } from '../verifikasi/family-refusals.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { mayLeave } from './izin-store.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { paraf, readCase, step, verify, WELL_OFF } from '../../../test/support/cases.ts'
-import { createVisitedFamily, type Member, sealMember } from '../../../test/support/household.ts'
+import { createVisitedFamily, type Member, sealMember } from '../../../test/support/visited-family.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createPengesahanTest, dissolve, freeze } from '../../../test/support/pengesahan.ts'
 import { act, actor } from '../../../test/support/regency.ts'
@@ -10,7 +10,7 @@ import { wordsOf } from '../../../test/support/small-office.ts'
 import { runDaerah } from '../penetapan/daerah-jobs.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
 import { runHolds } from './hold-usulan.ts'
-import { findHouseholdRefusals } from './household-refusals.ts'
+import { findFamilyRefusals } from './family-refusals.ts'
 import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
@@ -65,7 +65,7 @@ test('they return to the verifikator with a due date, and their page says why', 
   assert.equal(rows.length, 2)
   const page = wordsOf(await ask('budi', 'GET', `/petugas/kasus/${sari.perkara_id}`))
   assert.match(page, /menyangkut seluruh keluarga Siapa Pak Karto.*belum memenuhi kriteria miskin/)
-  const seen = await act(regency, 'rina', (a) => findHouseholdRefusals(a, [sari.perkara_id]))
+  const seen = await act(regency, 'rina', (a) => findFamilyRefusals(a, [sari.perkara_id]))
   assert.equal(seen.size, 0, 'the village learns no reason')
 })
 

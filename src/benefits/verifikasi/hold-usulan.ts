@@ -6,9 +6,9 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
-import { isHouseholdReason } from '../../intake/usulan/alasan.ts'
+import { isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { findHouseholdRefusals, findRefusalsIn } from './household-refusals.ts'
+import { findFamilyRefusals, findRefusalsIn } from './family-refusals.ts'
 
 export const HOLD_JOB = 'verifikasi.tahan'
 
@@ -27,10 +27,10 @@ export const releaseUsulan = defineAct(usulan, 'releaseUsulan', {
 /** After a decision on these cases: starts the job at once if it holds somebody. */
 export async function enqueueHolds(act: Act, cases: readonly Case[]): Promise<void> {
   const eligible = cases.filter(({ input }) => input.ke === 'layak').map(({ perkara }) => perkara.perkara_id)
-  const affected = await findHouseholdRefusals(act, eligible)
+  const affected = await findFamilyRefusals(act, eligible)
   const holding = cases.filter(
     ({ perkara, input }) =>
-      affected.has(perkara.perkara_id) || ('alasan' in input && isHouseholdReason(String(input.alasan))),
+      affected.has(perkara.perkara_id) || ('alasan' in input && isFamilyReason(String(input.alasan))),
   )
   for (const kode_kabkota of new Set(holding.map(({ perkara }) => perkara.kode_kabkota)))
     await enqueue(act.tx, { nama: HOLD_JOB, isi: { kode_kabkota }, key: kode_kabkota })
@@ -71,7 +71,7 @@ export async function updateHolds(act: Act, kode_kabkota: string): Promise<void>
     where kode_kabkota = ${kode_kabkota} and perkara_id = any (${[...affected.keys(), ...ids]}::uuid[])
     order by perkara_id for update`.execute(act.tx)
   // asked again under the lock: an officer may have decided in between
-  const standing = await findHouseholdRefusals(
+  const standing = await findFamilyRefusals(
     act,
     rows.map(({ perkara_id }) => perkara_id),
   )

@@ -8,7 +8,7 @@ import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
-import { findHouseholdRefusals } from './household-refusals.ts'
+import { findFamilyRefusals } from './family-refusals.ts'
 import { readLines, TAGS } from './line-orang.ts'
 import { findAdvice } from './temuan-store.ts'
 
@@ -62,7 +62,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
 async function withRefusals(act: Act, read: Lines, perkara_ids: readonly string[]): Promise<Lines> {
   const lines = new Map(read.lines)
   const doubt = tagOf(phrase('anggota keluarganya ditolak'), 'bad')
-  for (const perkara_id of (await findHouseholdRefusals(act, perkara_ids)).keys()) {
+  for (const perkara_id of (await findFamilyRefusals(act, perkara_ids)).keys()) {
     const line = lines.get(perkara_id)
     if (line) lines.set(perkara_id, { ...line, doubts: [...(line.doubts ?? []), doubt] })
   }

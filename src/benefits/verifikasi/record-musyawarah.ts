@@ -66,11 +66,9 @@ export const recordMusyawarah = defineOfficeAct('musyawarah', 'recordMusyawarah'
   },
 })
 
-function readAttendance({ kelompok, hadir, keterangan }: Static<typeof Attendance>, n: number) {
+function readAttendance({ kelompok, hadir, keterangan }: Static<typeof Attendance>) {
   if (keterangan === undefined && !hadir)
-    throw new Problem('masukan.tidak_sah', { isian: 'kehadiran' }, undefined, {
-      [`kehadiran.${n}.keterangan`]: 'galat.sebab_absen',
-    })
+    throw new Problem('masukan.tidak_sah', {}, undefined, { kehadiran: 'galat.sebab_absen' })
   return { kelompok, hadir, keterangan: keterangan ?? 'Lihat daftar hadir.' }
 }
 

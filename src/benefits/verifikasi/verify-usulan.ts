@@ -7,7 +7,7 @@ import { Catatan } from '../../core/perkara/fields.ts'
 import { DAERAH_JOB, programsIn } from '../program/daerah.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
-import { findHouseholdRefusals, wasHeld } from './household-refusals.ts'
+import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 
@@ -55,7 +55,7 @@ export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
 })
 
 async function requireUnheld(act: Act, { perkara: { perkara_id } }: Pick<Case, 'perkara'>): Promise<void> {
-  if ((await wasHeld(act, perkara_id)) && (await findHouseholdRefusals(act, [perkara_id])).size > 0)
+  if ((await wasHeld(act, perkara_id)) && (await findFamilyRefusals(act, [perkara_id])).size > 0)
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }
 

@@ -30,12 +30,15 @@ test('a verifikator assigns a village to a field officer, whose telephone shows 
   assert.match(await read('asep', '/petugas/rute'), /Belum ada desa yang dibagikan[\s\S]*Mas Lain/)
   assert.match(
     await read('budi', '/petugas/kunjungan'),
-    /Pondok Rajeg[\s\S]*<td[^>]*>3<\/td>[\s\S]*belum dibagi/,
+    /Pondok Rajeg[\s\S]*<td[^>]*>3 keluarga \(3 orang\)<\/td>[\s\S]*belum dibagi/,
   )
   const sent = { peristiwa_id: uuidFrom('bagi'), pengunjung_id: regency.petugas.asep, desa_kunjungan: DESA }
   for (const _ of [1, 2])
     assert.equal((await ask('budi', 'POST', '/petugas/kunjungan/assignVisits', sent)).statusCode, 303)
-  assert.match(await read('budi', '/petugas/kunjungan'), /Pondok Rajeg[\s\S]*<td[^>]*>3<\/td><td[^>]*>asep/)
+  assert.match(
+    await read('budi', '/petugas/kunjungan'),
+    /Pondok Rajeg[\s\S]*<td[^>]*>3 keluarga \(3 orang\)<\/td><td[^>]*>asep/,
+  )
   const day = await read('asep', '/petugas/rute')
   assert.match(
     day,

@@ -98,7 +98,7 @@ export const ALASAN_TIDAK_LAYAK = {
 export type AlasanTidakLayak = keyof typeof ALASAN_TIDAK_LAYAK
 
 /** True for a refusal's reason that is about the household (assets, income, address), not about one person. */
-export function isHouseholdReason(kode: string): boolean {
+export function isFamilyReason(kode: string): boolean {
   return Object.entries(ALASAN_TIDAK_LAYAK).some(([one, { about }]) => one === kode && about === 'household')
 }
 

@@ -8,7 +8,7 @@ import type { LookCase } from '../../core/perkara/look.ts'
 import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
-import { lookHousehold } from '../../benefits/verifikasi/look-household.ts'
+import { lookFamilyRefusal } from '../../benefits/verifikasi/look-family-refusal.ts'
 import { lookTemuan } from '../../benefits/verifikasi/look-temuan.ts'
 import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
 import { lookTugas } from '../../channels/lapangan/look-tugas.ts'
@@ -25,7 +25,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   })
   const [person, ...said] = look.sections
   const found = [
-    ...(await lookHousehold(act, perkara)),
+    ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookVerifikasi(act, usulan, perkara)),
     ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookRumah(act, perkara)),

@@ -12,7 +12,7 @@ import { findDaerahMonth } from '../../../src/benefits/penetapan/daerah-store.ts
 import { decideDaerah } from '../../../src/benefits/penetapan/decide-daerah.ts'
 import { recordPembayaran } from '../../../src/benefits/pembayaran/record-pembayaran.ts'
 import { referReviewed } from '../../../src/benefits/penetapan/refer-reviewed.ts'
-import { findCalon } from '../../../src/benefits/penetapan/lampiran-daerah.ts'
+import { findRecipients } from '../../../src/benefits/penetapan/lampiran-daerah.ts'
 import { getDaerah, proposeDaerah } from '../../../src/benefits/penetapan/propose-daerah.ts'
 import { recordKuota } from '../../../src/benefits/penetapan/record-kuota.ts'
 import { runRepeat } from '../../../src/benefits/penetapan/repeat-list.ts'
@@ -123,7 +123,7 @@ const DECREE: [string, string][] = [
 ]
 
 /** Follows the link with this text on a page of the office. */
-async function follow(who: 'hendra' | 'budi' | 'surya', url: string, text: string): Promise<string> {
+async function follow(who: 'hendra' | 'budi', url: string, text: string): Promise<string> {
   const { body } = await ask(who, 'GET', url)
   assert.deepEqual(findHtmlFaults(body), [])
   const [, href] = new RegExp(`href="([^"]+)"[^>]*>(?:\\s*<[^>]+>)*\\s*${text}`).exec(body) ?? []
@@ -195,10 +195,10 @@ test('the head proposes the month and sees what it would do; nothing is decided 
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))
   await writeOwnLists(regency)
   assert.match(plain((await ask('hendra', 'GET', page)).body), / masuk 3 0 3 0 0 .* di luar kuota 1 /)
-  const annex = await follow('surya', '/petugas/daerah', '3 keluarga .3 orang.')
-  assert.match(readBoldText((await ask('surya', 'GET', annex)).rawPayload).join(), /3 keluarga \(3 orang\)/)
+  const annex = await follow('hendra', '/petugas/daerah', '3 keluarga .3 orang.')
+  assert.match(readBoldText((await ask('hendra', 'GET', annex)).rawPayload).join(), /3 keluarga \(3 orang\)/)
   const named = await act(regency, 'surya', async (a) =>
-    findCalon(a, await getDaerah(a, annex.split('/')[3] ?? '')),
+    findRecipients(a, await getDaerah(a, annex.split('/')[3] ?? '')),
   )
   assert.deepEqual(new Set(named?.map(({ nama }) => nama)), new Set(['Mbah Karto', 'Mbah Sumi', 'Sariyem']))
   assert.deepEqual([await stateOf('2026-11'), await linesOf(regency, '2026-11')], [['menunggu_bupati'], {}])

@@ -9,7 +9,7 @@ import { Kata } from '../../../core/perkara/fields.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import { ALASAN, isHouseholdReason } from '../../../intake/usulan/alasan.ts'
+import { ALASAN, isFamilyReason } from '../../../intake/usulan/alasan.ts'
 import { memberStepId, readShown, takeBundles } from '../forms/take-bundles.ts'
 import { type FormBody, idOf, readChosen } from '../forms/take-form.ts'
 
@@ -54,7 +54,7 @@ export async function takeChosen(
 
 function hasPersonalReason(input: Partial<CaseInput>): boolean {
   const alasan = 'alasan' in input ? String(input.alasan) : ''
-  return Object.hasOwn(ALASAN, alasan) && !isHouseholdReason(alasan)
+  return Object.hasOwn(ALASAN, alasan) && !isFamilyReason(alasan)
 }
 
 function faultOf(field: string, fault: string): Problem {

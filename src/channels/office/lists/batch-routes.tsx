@@ -57,7 +57,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const sent = status === 'beku' ? await findSentLetter(act, batch) : null
       const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
       const isOffice = !isSignatory(act)
-      const quota = kegiatan === 'pbi' && isOffice ? await warnKuota(act, kode_kabkota) : []
+      const warnings = kegiatan === 'pbi' && isOffice ? await warnKuota(act, kode_kabkota) : []
       const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(batch.periode) })
       const body = (
         <BatchPage
@@ -76,7 +76,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
               ? { gone: await findGone(act, batch), leftOut: await findLeftOut(act, batch) }
               : null
           }
-          leaving={[...quota, ...(await lookFrozen(act, batch))]}
+          leaving={[...warnings, ...(await lookFrozen(act, batch))]}
           handOver={isByHand ? await findHandOver(act, batch) : null}
           mayPrepare={isByHand && (await isPenyerah(act, kode_kabkota)) && (await hasDue(act, kegiatan))}
           places={await openPlace(act, deps, { batch, listed }, place)}

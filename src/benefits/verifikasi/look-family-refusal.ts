@@ -5,12 +5,12 @@ import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { getAlasan } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
-import { findHouseholdRefusals, type HouseholdRefusal, wasHeld } from './household-refusals.ts'
+import { findFamilyRefusals, type FamilyRefusal, wasHeld } from './family-refusals.ts'
 
 /** On the page of a proposal: the relative's refusal that holds it, and how it is released. */
-export async function lookHousehold(act: Act, { perkara_id, status }: Perkara): Promise<Section[]> {
+export async function lookFamilyRefusal(act: Act, { perkara_id, status }: Perkara): Promise<Section[]> {
   if (!DECIDERS.includes(act.actor.peran)) return []
-  const refusal = (await findHouseholdRefusals(act, [perkara_id])).get(perkara_id)
+  const refusal = (await findFamilyRefusals(act, [perkara_id])).get(perkara_id)
   if (!refusal) return []
   const caseOf = await linkCases(act, [refusal], 'keluarga')
   const next = (await wasHeld(act, perkara_id))
@@ -29,11 +29,11 @@ export async function lookHousehold(act: Act, { perkara_id, status }: Perkara): 
   return [{ title: phrase('Ada penolakan yang menyangkut seluruh keluarga'), rows }]
 }
 
-export function formatReason({ alasan }: HouseholdRefusal): string {
+export function formatReason({ alasan }: FamilyRefusal): string {
   return phrase(getAlasan(alasan).kata)
 }
 
-function formatStage({ status }: HouseholdRefusal): string {
+function formatStage({ status }: FamilyRefusal): string {
   if (status === 'tidak_disepakati') return phrase('oleh musyawarah')
   return status === 'tidak_layak' ? phrase('sudah ditegaskan') : phrase('belum ditegaskan')
 }

@@ -1,12 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { ALASAN_TIDAK_LAYAK, isHouseholdReason } from '../../intake/usulan/alasan.ts'
+import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
 
 /** The refusal of another proposal of the same family, for a reason that concerns the whole household. */
-export interface HouseholdRefusal {
+export interface FamilyRefusal {
   /** The refused case. */
   perkara_id: string
   alasan: string
@@ -14,7 +14,7 @@ export interface HouseholdRefusal {
   status: string
 }
 
-const REASONS = Object.keys(ALASAN_TIDAK_LAYAK).filter(isHouseholdReason)
+const REASONS = Object.keys(ALASAN_TIDAK_LAYAK).filter(isFamilyReason)
 const REFUSED = ['tidak_disepakati', 'usul_tidak_layak', 'tidak_layak']
 /** From here on an officer has found the proposal eligible, and no letter has endorsed it yet. */
 const ELIGIBLE = ['layak', 'menunggu_pengesahan', 'lolos_daerah']
@@ -35,10 +35,10 @@ const VALID_DAYS = 180
  * people neither affect others nor are affected, so their refusal shows nowhere. The village learns only of its own
  * meeting's refusals.
  */
-export async function findHouseholdRefusals(
+export async function findFamilyRefusals(
   act: Act,
   perkara_ids: readonly string[],
-): Promise<ReadonlyMap<string, HouseholdRefusal>> {
+): Promise<ReadonlyMap<string, FamilyRefusal>> {
   if (perkara_ids.length === 0) return new Map()
   return selectRefusals(act, sql`p.perkara_id = any (${perkara_ids}::uuid[])`)
 }
@@ -48,18 +48,18 @@ export function findRefusalsIn(
   act: Act,
   kode_kabkota: string,
   statuses: readonly string[],
-): Promise<ReadonlyMap<string, HouseholdRefusal>> {
+): Promise<ReadonlyMap<string, FamilyRefusal>> {
   return selectRefusals(
     act,
     sql`p.kode_kabkota = ${kode_kabkota} and p.status = any (${statuses}::text[]) and p.tenggat is not null`,
   )
 }
 
-async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map<string, HouseholdRefusal>> {
+async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map<string, FamilyRefusal>> {
   const { tx, actor } = act
   const statuses = [...DECIDERS, 'sistem'].includes(actor.peran) ? REFUSED : ['tidak_disepakati']
   // `e` is the step that refused `r`. `f` is the one that proposed it: a mere confirmation holds nobody a second time.
-  const { rows } = await sql<HouseholdRefusal & { affected: string }>`
+  const { rows } = await sql<FamilyRefusal & { affected: string }>`
     select p.perkara_id as affected, r.perkara_id, r.status, e.alasan
     from perkara p
     join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
