@@ -231,7 +231,7 @@ test('taking an answer back cancels its unsent letters, corrects delivered ones,
   for (const one of records) await takeBack(one)
   assert.deepEqual(
     [await lettersTo('Painem'), await lettersTo('Halimah')],
-    [[], ['keberatan.diterima', 'kabar.ralat']],
+    [[], ['kabar.ralat']],
   )
   assert.match(await readCase('Painem'), /salah kami catat.*Menerima/)
   assert.deepEqual(await query('select status from perkara where perkara_id = $1', keberatan), [

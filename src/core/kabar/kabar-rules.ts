@@ -18,7 +18,19 @@ export interface KabarRule {
 
 const SENT = ['dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'] as const
 /** Of a request to change data, or for a service. */
-const ANSWERED = ['dijawab', 'menunggu_pindah', 'menunggu_peringkat', 'diperingkat', 'menunggu_keluar', 'usul_dihapus', 'disanggupi', 'diberikan', 'tidak_terlayani', 'ditarik', 'ditutup'] as const
+const ANSWERED = [
+  'dijawab',
+  'menunggu_pindah',
+  'menunggu_peringkat',
+  'diperingkat',
+  'menunggu_keluar',
+  'usul_dihapus',
+  'disanggupi',
+  'diberikan',
+  'tidak_terlayani',
+  'ditarik',
+  'ditutup',
+] as const
 const MAY_END =
   'Petugas mengusulkan bantuan atau pendataan atas namanya diakhiri. Sekarang belum ada yang berubah. Bila keluarga tidak setuju, segera beri tahu kantor desa.'
 const HAS_ENDED = 'Bantuan atau pendataan atas namanya sudah berakhir. Keluarga boleh mengajukan keberatan.'

@@ -47,9 +47,7 @@ async function retractKabarDuka(
 ): Promise<void> {
   const { rows } = await sql<{ isPrinted: boolean }>`update kabar set status = 'batal'
     where kabar_id = ${uuidFrom('kabar_duka', keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'
-    returning cetakan_id is not null as "isPrinted"`.execute(
-    act.tx,
-  )
+    returning cetakan_id is not null as "isPrinted"`.execute(act.tx)
   if (rows.some(({ isPrinted }) => !isPrinted)) return
   const notice = { kode: 'individu.masih_hidup', pembawa: 'desa', periode: periodeOf(act.now) } as const
   await insertKabar(act, [{ ...notice, individu_id, kode_desa, kode_kabkota }])

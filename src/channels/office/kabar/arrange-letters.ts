@@ -28,7 +28,8 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
   const letters = groups.flatMap((own): Letter[] => {
     const [first] = own
     if (!first) return []
-    const alamat = (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) || null
+    const alamat =
+      (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) || null
     const isForFamily = own.some((one) => one.isDead || one.individu_id !== first.individu_id)
     return [{ surat_id: first.surat_id, first, notices: own, isForFamily, alamat, place: readPlace(alamat) }]
   })

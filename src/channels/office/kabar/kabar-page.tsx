@@ -115,7 +115,9 @@ function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'has
     <tr>
       <td>
         <CellText cell={href ? { text, href } : text} />
-        {!first.isDead && (first.isPrivate || !first.isOpen) && <span class="hint">{say('surat_pribadi')}</span>}
+        {!first.isDead && (first.isPrivate || !first.isOpen) && (
+          <span class="hint">{say('surat_pribadi')}</span>
+        )}
         {people > 1 && <span class="hint">{say('surat_orang', { jumlah: people })}</span>}
       </td>
       <td lang={langOf(place)}>{place}</td>

@@ -89,7 +89,10 @@ interface Picked {
 async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
   const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
     where ${which} and ${waitsFor(act)}`
-  const rows = await readByIndex<Picked>(act, sql`${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`)
+  const rows = await readByIndex<Picked>(
+    act,
+    sql`${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`,
+  )
   const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
   const idsOf = (list: readonly Picked[]): string[] =>
     list.filter(({ letter }) => letters.has(letter)).map(({ kabar_id }) => kabar_id)

@@ -50,7 +50,10 @@ export const undoHandKabar = defineOfficeAct('kabar', 'undoHandKabar', {
       where kabar_id = any (${rows.map((row) => row.kabar_id)}::uuid[]) and diserahkan_id is not null
       returning kabar_id, individu_id, perkara_id, kode_kabkota`.execute(act.tx)
     // somebody may have taken the special path since
-    await hideFromVillage(act, reopened.rows.map((row) => row.individu_id))
+    await hideFromVillage(
+      act,
+      reopened.rows.map((row) => row.individu_id),
+    )
     await recordAuditBulk(
       act,
       reopened.rows.map(({ kabar_id, individu_id, perkara_id, kode_kabkota }) => ({
