@@ -77,6 +77,8 @@ test('a wrong "Layak" is taken back for the whole family on the page, and the re
     [`${perkara_id}.sebab_ditarik`, REASON],
   ])
   assert.deepEqual(await statuses(), [VISITED, VISITED, VISITED])
+  assert.match(await pageOf('budi', perkara_id), /Salah baris di antrean.* Verifikasi ditarik kembali/)
+  assert.doesNotMatch(await pageOf('rina', perkara_id), /Salah baris/)
   assert.equal(
     await send('budi', perkara_id, 'verifyUsulan', { ke: 'usul_tidak_layak', ...WELL_OFF }),
     'usul_tidak_layak',

@@ -23,7 +23,7 @@ export const kelayakan = defineKind('kelayakan', {
   subject: 'perkara',
   family: {
     jalur: ['lain'],
-    acts: ['verifyKelayakan', 'assessKelayakan', 'confirmKelayakan', 'stopKelayakan', 'takeBackStep'],
+    acts: ['verifyKelayakan', 'assessKelayakan', 'confirmKelayakan', 'stopKelayakan'],
   },
   details: readKelayakan,
   tempo: {

@@ -19,14 +19,7 @@ export const pbi = defineKind('pbi', {
   subject: 'individu',
   family: {
     jalur: ['tambah', 'hapus'],
-    acts: [
-      'verifyPbi',
-      'confirmPenolakan',
-      'confirmPenghapusan',
-      'stopPenghapusan',
-      'withdrawPbi',
-      'takeBackStep',
-    ],
+    acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
   },
   details: readPbi,
   passing: ['freezeBatch', 'dissolveBatch', 'rollOver'],

@@ -11,6 +11,7 @@ import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { readLines, TAGS } from './line-orang.ts'
 import { findAdvice } from './temuan-store.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 interface Row {
   perkara_id: string
@@ -99,7 +100,8 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
       or exists (select from perkara q join usulan w on w.perkara_id = q.perkara_id and w.kode_kabkota = q.kode_kabkota
         where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and q.tenggat is not null
           and ${inRegency(act.tx, 'q')}
-          and w.jenis_usulan = u.jenis_usulan and (q.jalur = 'khusus') = (p.jalur = 'khusus')
+          and w.jenis_usulan = u.jenis_usulan and (u.jenis_usulan <> 'bansos' or w.program = u.program)
+          and (q.jalur = 'khusus') = (p.jalur = 'khusus')
           and (q.created_at, q.perkara_id) < (p.created_at, p.perkara_id)) as ada_kembaran
     from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
@@ -111,6 +113,7 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
       and ${inRegency(act.tx, 'v')}
       and v.waktu = (select max(n.waktu) from verifikasi n
         where n.perkara_id = p.perkara_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'lapangan'
+          and ${verifikasiStandsSql('n', act.tx)}
           and ${inRegency(act.tx, 'n')})
     left join petugas g on g.petugas_id = v.petugas_id
     where p.perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(act.tx)

@@ -12,7 +12,7 @@ const OPEN = ['dibuka', 'diproses'] as const
 export const rujukan = defineKind('rujukan', {
   jalur: ['umum', 'khusus'],
   subject: 'individu',
-  family: { jalur: ['umum'], acts: ['sendRujukan', 'takeBackStep'] },
+  family: { jalur: ['umum'], acts: ['sendRujukan'] },
   details: readRujukan,
   tempo: { dibuka: 7, diproses: 14 },
   kabar: { selesai: 'rujukan.selesai' },

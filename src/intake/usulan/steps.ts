@@ -44,7 +44,6 @@ export const usulan = defineKind('usulan', {
       'requestCompletion',
       'completeUsulan',
       'withdrawUsulan',
-      'takeBackStep',
     ],
   },
   details: readUsulan,

@@ -1,6 +1,7 @@
 import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
 import type { TakenStep } from '../../../core/perkara/read-steps.ts'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
@@ -17,6 +18,7 @@ import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { findWords, say } from '../frame/words.ts'
+import { TAKE_BACK } from '../../../core/perkara/standing.ts'
 
 interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   frame: Frame
@@ -73,7 +75,7 @@ export function CasePage(props: CasePageProps) {
             .join('. ')}
         </span>
         {perkara.individu_id && look.sections.length > 0 && maySearch && (
-          <a href={`/petugas/individu/${perkara.individu_id}?keperluan=diperiksa`}>{say('orang.buka')}</a>
+          <a href={familyHref(perkara.individu_id, 'diperiksa')}>{say('orang.buka')}</a>
         )}
       </div>
       {wish && (
@@ -87,7 +89,7 @@ export function CasePage(props: CasePageProps) {
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
         <div class="card">
           <h2>{say('yang_berubah')}</h2>
-          <Steps perkara_id={perkara.perkara_id} steps={steps.filter(({ urutan }) => urutan > seen)} />
+          <Steps perkara_id={perkara.perkara_id} steps={view.history.filter(({ urutan }) => urutan > seen)} />
         </div>
       )}
       <div class="two">
@@ -100,7 +102,7 @@ export function CasePage(props: CasePageProps) {
         <Decide {...props} />
         <div>
           {foto !== null && <Foto view={view} result={foto} />}
-          <History perkara_id={perkara.perkara_id} steps={steps} />
+          <History perkara_id={perkara.perkara_id} steps={view.history} />
         </div>
       </div>
     </OfficePage>
@@ -203,10 +205,15 @@ function Steps({ perkara_id, steps }: StepsProps) {
           </tr>
         </thead>
         <tbody>
-          {steps.toReversed().map(({ waktu, tindakan, peran, ke, alasan, kata, pencatatan }) => (
+          {steps.toReversed().map(({ waktu, tindakan, peran, ke, alasan, kata, pencatatan, stands }) => (
             <tr>
               <td>{formatDay(waktu)}</td>
-              <td>{say(tindakan)}</td>
+              <td>
+                {say(tindakan)}{' '}
+                {!stands && tindakan !== TAKE_BACK && (
+                  <span class="tag warn">{say('koreksi.tidak_berlaku')}</span>
+                )}
+              </td>
               <td>
                 {pencatatan ? (
                   <Recorded perkara_id={perkara_id} pencatatan={pencatatan} />

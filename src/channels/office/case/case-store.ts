@@ -11,7 +11,7 @@ import type { Look } from '../../../core/perkara/look.ts'
 import { findOptions, type Option } from '../../../core/perkara/options.ts'
 import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { findPrepared } from '../../../core/perkara/prepared-store.ts'
-import { readSteps, type TakenStep } from '../../../core/perkara/read-steps.ts'
+import { readHistory, type TakenStep } from '../../../core/perkara/read-steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
@@ -29,7 +29,10 @@ export interface CaseView extends KindOfCase {
   title: string
   look: Look
   options: readonly Option[]
+  /** Those that stand. */
   steps: readonly TakenStep[]
+  /** With those that were taken back. */
+  history: readonly TakenStep[]
   prepared: PreparedView | null
   /** Colleagues in the same role who opened it a moment ago. */
   others: readonly string[]
@@ -61,7 +64,8 @@ export async function readCase(
     individu_id && declared
       ? await lookSides(act, { individu_id, declared }, asked, mayAsk ? askHref : null)
       : []
-  const steps = (await readSteps(act, kind, perkara)).map(hideDokumen(act, isProtected))
+  const taken = (await readHistory(act, kind, perkara)).map(hideDokumen(act, isProtected))
+  const history = isNeighbour ? taken.map(hideWords(options)) : taken
   const records = act.luar.length > 0 ? await findPrepared(act, kind, perkara) : []
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
@@ -73,7 +77,8 @@ export async function readCase(
     perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
     title: look.title ?? noteEnglish(`${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`),
     look: { ...look, sections: [...sides, ...look.sections] },
-    steps: isNeighbour ? steps.map(hideWords(options)) : steps,
+    steps: history.filter(({ stands }) => stands),
+    history,
     others: await findOthers(act, perkara),
   }
 }
@@ -127,8 +132,10 @@ async function isSealed(act: Act, { individu_id, kode_kabkota }: Perkara): Promi
 /** Neighbours can't read reasons and texts, except those that ask them to do something now. */
 function hideWords(options: readonly Option[]) {
   const isAsked = options.some(({ problem }) => problem === null)
-  return (step: TakenStep, n: number, all: readonly TakenStep[]): TakenStep =>
-    isAsked && n === all.length - 1 ? step : { ...withoutFile(step), alasan: null, kata: null }
+  return (step: TakenStep, _n: number, all: readonly TakenStep[]): TakenStep =>
+    isAsked && step === all.findLast(({ stands }) => stands)
+      ? step
+      : { ...withoutFile(step), alasan: null, kata: null }
 }
 
 /**

@@ -48,11 +48,11 @@ async function openOfCase(
   deps: OfficeDeps,
   { perkara_id, pencatatan_id }: Asked['Params'],
 ): Promise<string> {
-  const { kind, perkara, steps, prepared } = await readCase(act, deps, perkara_id)
+  const { kind, perkara, history, prepared } = await readCase(act, deps, perkara_id)
   const nama =
     prepared?.usul_id === pencatatan_id
       ? prepared.input.berkas_dokumen
-      : steps.find((step) => step.pencatatan?.pencatatan_id === pencatatan_id)?.pencatatan?.berkas
+      : history.find((step) => step.pencatatan?.pencatatan_id === pencatatan_id)?.pencatatan?.berkas
   if (!nama) throw new Problem('perkara.tidak_ada')
   await recordAudit(act, {
     jenis: 'pencatatan.download',

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import { phrase } from '../../../platform/lib/language.ts'
-import type { Problem } from '../../../platform/lib/problem.ts'
 import { isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
 import type { Cell, Lines } from '../../../core/perkara/look.ts'
@@ -10,7 +9,7 @@ import { Fields, type FormState } from '../forms/fields.tsx'
 import { formatShown, SHOWN_FIELD } from '../forms/take-bundles.ts'
 import { Marked } from '../frame/in-language.tsx'
 import { findWords, say, sayFault } from '../frame/words.ts'
-import { type BundleLine, joinLines } from '../queue/bundle-lines.ts'
+import { joinLines } from '../queue/bundle-lines.ts'
 import { Cells, Doubts, Note } from '../queue/bundle-parts.tsx'
 import type { Relative } from './read-relatives.ts'
 import { ALL_OTHERS, EXCEPT_FIELD, WHY_FIELD } from './take-family.ts'
@@ -27,7 +26,7 @@ export interface FamilyView {
 
 /** The members who stand at this step, with what needs a look. `verdicts`: why a form was refused for one of them. */
 export function FamilyCard({ family, verdicts }: { family: FamilyView; verdicts: readonly Verdict[] }) {
-  const { lead, lines, exception } = family
+  const { lines, exception } = family
   const members = family.relatives.filter(({ leftOut }) => leftOut !== 'lama')
   if (exception !== undefined)
     return (
@@ -37,8 +36,9 @@ export function FamilyCard({ family, verdicts }: { family: FamilyView; verdicts:
       </p>
     )
   if (members.length < 2) return null
-  const title = say('keluarga.di_langkah', { jumlah: countPeople(members) })
-  const own = members.map(({ perkara }) => joinLines([perkara.perkara_id], lines))
+  const people = groupByPerson(members)
+  const title = say('keluarga.di_langkah', { jumlah: people.length })
+  const own = people.map((cases) => joinLines(idsOf(cases), lines))
   // what the whole family shares is said once, above the names
   const isShared = (cell: Cell) =>
     own.every(({ doubts }) => doubts.some((one) => isDeepStrictEqual(one, cell)))
@@ -48,48 +48,55 @@ export function FamilyCard({ family, verdicts }: { family: FamilyView; verdicts:
       <Doubts doubts={own[0]?.doubts.filter(isShared) ?? []} />
       <table>
         <tbody>
-          {members.map((member) => {
-            const { perkara_id } = member.perkara
-            const line = joinLines([perkara_id], lines)
-            const problem = verdicts.find((one) => one.perkara_id === perkara_id)?.masalah
-            const doubts = line.doubts.filter((cell) => !isShared(cell))
-            return (
-              <MemberRow
-                member={member}
-                line={{ ...line, doubts }}
-                isLead={perkara_id === lead}
-                problem={problem}
-              />
-            )
-          })}
+          {people.map((cases) => (
+            <MemberRow family={family} cases={cases} isShared={isShared} verdicts={verdicts} />
+          ))}
         </tbody>
       </table>
     </section>
   )
 }
 
+/** One person, with a link to each of their cases where they have one for each programme. */
 function MemberRow(props: {
-  member: Relative
-  line: BundleLine
-  isLead: boolean
-  problem: Problem | undefined
+  family: FamilyView
+  cases: readonly Relative[]
+  isShared: (cell: Cell) => boolean
+  verdicts: readonly Verdict[]
 }) {
-  const { member, line, isLead, problem } = props
+  const {
+    family: { lead, lines },
+    cases,
+    isShared,
+    verdicts,
+  } = props
+  const ids = idsOf(cases)
+  const line = joinLines(ids, lines)
+  const problem = verdicts.find(({ perkara_id }) => perkara_id !== lead && ids.includes(perkara_id))?.masalah
+  const leftOut = cases.find((one) => one.leftOut)?.leftOut
+  const linkOf = (id: string, text: string) => (
+    <a href={`/petugas/kasus/${id}`} aria-current={id === lead ? 'page' : undefined}>
+      <Marked text={text} />
+    </a>
+  )
+  const askedIn = (id: string) =>
+    lines.lines
+      .get(id)
+      ?.cells[0]?.filter((cell) => typeof cell === 'string')
+      .join(', ')
   return (
     <tr>
-      <th scope="row">
-        <a href={`/petugas/kasus/${member.perkara.perkara_id}`} aria-current={isLead ? 'page' : undefined}>
-          <Marked text={line.title} />
-        </a>
-      </th>
+      <th scope="row">{linkOf(ids[0] ?? '', line.title)}</th>
       <td>
         <Marked text={line.note} />
+        {ids.length > 1 &&
+          ids.map((id, n) => <> {linkOf(id, askedIn(id) || say('keluarga.kasus_ke', { nomor: n + 1 }))}</>)}
       </td>
       <td>
         <Cells cells={line.cells.at(-1) ?? []} />
-        <Doubts doubts={line.doubts} />
-        {member.leftOut && <Note text={say(`keluarga.tidak_ikut.${member.leftOut}`)} />}
-        {problem && !isLead && (
+        <Doubts doubts={line.doubts.filter((cell) => !isShared(cell))} />
+        {leftOut && <Note text={say(`keluarga.tidak_ikut.${leftOut}`)} />}
+        {problem && (
           <strong class="galat">
             {findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.pesan)}
           </strong>
@@ -138,17 +145,15 @@ function Exceptions(props: {
   const { lead, lines } = family
   const name = `${lead}.${EXCEPT_FIELD}`
   const marked = [form.body[name] ?? []].flat()
+  const people = groupByPerson(taken)
   const choices = [
-    ...taken.map(({ perkara: { perkara_id } }) => ({
-      value: perkara_id,
-      text: joinLines([perkara_id], lines).title,
-    })),
+    ...people.map(idsOf).map((ids) => ({ value: ids.join(' '), text: joinLines(ids, lines).title })),
     { value: ALL_OTHERS, text: say('keluarga.semua_selain', { nama: joinLines([lead], lines).title }) },
   ]
   const fault = form.errors[name]
   return (
     <details class={shownFor} open={marked.length > 0}>
-      <summary>{say('keluarga.berlaku', { jumlah: countPeople(taken) })}</summary>
+      <summary>{say('keluarga.berlaku', { jumlah: people.length })}</summary>
       <fieldset id={name}>
         <legend>{say(EXCEPT_FIELD)}</legend>
         {fault && <strong class="galat">{sayFault(fault)}</strong>}
@@ -164,6 +169,10 @@ function Exceptions(props: {
   )
 }
 
-function countPeople(members: readonly Relative[]): number {
-  return new Set(members.map(({ perkara }) => perkara.individu_id)).size
+function groupByPerson(members: readonly Relative[]): Relative[][] {
+  return [...Map.groupBy(members, ({ perkara }) => perkara.individu_id).values()]
+}
+
+function idsOf(cases: readonly Relative[]): string[] {
+  return cases.map(({ perkara }) => perkara.perkara_id)
 }

@@ -3,25 +3,25 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct, CaseInput } from '../../../core/perkara/act.ts'
-import { isFamilyAct } from '../../../core/perkara/bundle.ts'
+import { isFamilyAct, type Member } from '../../../core/perkara/bundle.ts'
 import { EXCEPTED, recordCatatan } from '../../../core/perkara/catatan.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import { ALASAN, isFamilyReason } from '../../../intake/usulan/alasan.ts'
+import { ALASAN, isHouseholdReason } from '../../../intake/usulan/alasan.ts'
 import { memberStepId, readShown, takeBundles } from '../forms/take-bundles.ts'
 import { type FormBody, idOf, readChosen } from '../forms/take-form.ts'
 
 /** The fields with which an officer leaves members out, and says why. */
 export const EXCEPT_FIELD = 'kecualikan'
 export const WHY_FIELD = 'sebab_kecualikan'
-/** A value of EXCEPT_FIELD: everybody but the person whose page it is. */
+/** A value of EXCEPT_FIELD names the cases of one person. This one names all but the case whose page it is. */
 export const ALL_OTHERS = 'lainnya'
 
 /**
  * Takes the step that was chosen on the page of a case: on the whole family, but for the members who were left out. An act or a
- * reason that is about one person applies to this case alone.
+ * reason that is about one person applies to that person alone.
  */
 export async function takeChosen(
   act: Act,
@@ -35,9 +35,9 @@ export async function takeChosen(
   const peristiwa_id = idOf(body)
   if (!shown || !isFamilyAct(declared, perkara) || 'nomor_dokumen' in input)
     return takeOne(act, declared, { ...input, peristiwa_id })
-  const marked = [body[`${lead}.${EXCEPT_FIELD}`] ?? []].flat()
+  const marked = [body[`${lead}.${EXCEPT_FIELD}`] ?? []].flat().flatMap((ids) => ids.split(' '))
   const isMarked = (id: string) => marked.includes(id) || (id !== lead && marked.includes(ALL_OTHERS))
-  const meant = shown.taken.filter(({ perkara_id }) => perkara_id === lead || !hasPersonalReason(input))
+  const meant = await findMeant(act, declared, { perkara, input }, shown.taken)
   const taken = meant.filter(({ perkara_id }) => !isMarked(perkara_id))
   if (taken.length === 0) throw faultOf(`${lead}.${EXCEPT_FIELD}`, 'galat.semua_dikecualikan')
   // an act beside the decision, such as a question, leaves nobody behind
@@ -52,9 +52,19 @@ export async function takeChosen(
   return verdicts
 }
 
-function hasPersonalReason(input: Partial<CaseInput>): boolean {
+/** The cases that a step is about: all, unless its reason concerns one person, or one case that repeats another. */
+async function findMeant(
+  act: Act,
+  { kind }: CaseAct,
+  { perkara, input }: { perkara: Perkara; input: Partial<CaseInput> },
+  members: readonly Member[],
+): Promise<readonly Member[]> {
   const alasan = 'alasan' in input ? String(input.alasan) : ''
-  return Object.hasOwn(ALASAN, alasan) && !isFamilyReason(alasan)
+  if (!Object.hasOwn(ALASAN, alasan) || isHouseholdReason(alasan)) return members
+  const ids = members.map(({ perkara_id }) => perkara_id)
+  const cases = alasan === 'ganda' ? [perkara] : await readPerkara(act, kind, ids)
+  const own = cases.filter(({ individu_id }) => individu_id === perkara.individu_id)
+  return members.filter(({ perkara_id }) => own.some((one) => one.perkara_id === perkara_id))
 }
 
 function faultOf(field: string, fault: string): Problem {

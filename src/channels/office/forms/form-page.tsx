@@ -18,6 +18,7 @@ import type { Sent } from './again.tsx'
 import { readChoices } from './choices.ts'
 import { type OfficeFrame, readFrame } from '../frame/frame-store.ts'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
+import { findFamilyReceipt, ReceiptPage } from '../individu/receipt-page.tsx'
 import { runPage } from '../frame/run-page.ts'
 import type { Beside } from './sides.ts'
 import { PreviewPage, SignPage, type Told } from './sign-page.tsx'
@@ -101,7 +102,12 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
     const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
     const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
-    const done = <DonePage {...{ frame, verdicts, next, list: slips }} />
+    const tickets = findFamilyReceipt(verdicts)
+    const done = tickets ? (
+      <ReceiptPage frame={frame} tickets={tickets} />
+    ) : (
+      <DonePage {...{ frame, verdicts, next, list: slips }} />
+    )
     return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(done))))
   })
 
