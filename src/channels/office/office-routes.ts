@@ -4,18 +4,14 @@ import { acceptForms } from '../../platform/http/upload.ts'
 import { addAccountPage } from './sign-in/account-routes.tsx'
 import { addActPages } from './act-routes.tsx'
 import { addIndikatorPage } from './lists/indikator-routes.tsx'
-import { addAgreementPage } from './lists/agreement-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
-import { addBulanPage } from './bulan/bulan-routes.tsx'
 import { addOpenersPage } from './bukaan/openers-routes.tsx'
 import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
 import { addGate } from './forms/expired.tsx'
 import { addDesaPages } from './desa/desa-routes.tsx'
 import { addKabarPages } from './kabar/kabar-routes.tsx'
-import { addKantorPage } from './kantor/kantor-routes.tsx'
-import { addDuePage } from './individu/due-routes.tsx'
 import { addFamilyPage } from './individu/family-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
@@ -24,7 +20,7 @@ import type { OfficeDeps } from './frame/office.ts'
 import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
 import { addHomePage } from './home/home-routes.tsx'
-import { addNounPages } from './nouns/noun-routes.tsx'
+import { addPartPages } from './parts/part-routes.tsx'
 import { addMovedPages } from './moved-routes.ts'
 import { addLampiranRoutes } from './lists/lampiran-routes.ts'
 import { addPadanPages } from './lists/padan-routes.tsx'
@@ -51,27 +47,23 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addHomePage(scope, deps)
       addQueuePages(scope, deps)
       addCasePage(scope, deps)
-      addAgreementPage(scope, deps)
       addIndikatorPage(scope, deps)
       addPadanPages(scope, deps)
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
       addActPages(scope, deps)
-      addNounPages(scope, deps)
+      addPartPages(scope, deps)
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addBatchPage(scope, deps)
       addLampiranRoutes(scope, deps)
       addPenyerahanPages(scope, deps)
       addJawabanPage(scope, deps)
-      addBulanPage(scope, deps)
       addDesaPages(scope, deps)
       addKabarPages(scope, deps)
-      addKantorPage(scope, deps)
       addFamilyPage(scope, deps)
       addPersonPage(scope, deps)
-      addDuePage(scope, deps)
       addOpenersPage(scope, deps)
       addGuidePages(scope, deps)
       addRepairPages(scope, deps)

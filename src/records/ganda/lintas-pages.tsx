@@ -18,7 +18,6 @@ export const LINTAS = '/petugas/lintas'
 const TITLE = 'Mungkin tercatat juga di daerah lain'
 
 interface DaftarProps {
-  context: PageContext
   jumlah: number
   menunggu: number
   halaman: number
@@ -27,12 +26,20 @@ interface DaftarProps {
   now: Date
 }
 
-/** The tasks of the officer's region. The list shows no names, so that it opens nobody's record. */
-export function DaftarLintasPage(props: DaftarProps) {
-  const { context, jumlah, menunggu, halaman, baris } = props
+export function DaftarLintasPage({ context, ...list }: DaftarProps & { context: PageContext }) {
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
+      <DaftarLintas {...list} />
+    </Page>
+  )
+}
+
+/** The tasks of the officer's region. The list shows no names, so that it opens nobody's record. */
+export function DaftarLintas(props: DaftarProps) {
+  const { jumlah, menunggu, halaman, baris } = props
+  return (
+    <>
       <p class="govuk-body">
         Orang-orang ini tercatat di sini, dan mungkin juga di kabupaten atau kota lain. Bisa jadi ia pindah,
         bisa jadi orang lain. Sampaikan yang Anda tahu. Yang memutuskan adalah dua petugas Pusdatin, dan tidak
@@ -52,7 +59,7 @@ export function DaftarLintasPage(props: DaftarProps) {
         perPage={LINTAS_PER_PAGE}
         hrefOf={(page) => `${LINTAS}?halaman=${page}`}
       />
-    </Page>
+    </>
   )
 }
 

@@ -23,7 +23,6 @@ const FILTER_WORDS: Readonly<Record<Filter, string>> = {
 }
 
 interface DaftarProps {
-  context: PageContext
   saringan: Filter
   halaman: number
   jumlah: Readonly<Record<Filter, number>>
@@ -34,12 +33,20 @@ interface DaftarProps {
 
 const DAY_MS = 86_400_000
 
-/** The pairs in the officer's region. The list shows no names, so that it opens nobody's record. */
-export function DaftarPage(props: DaftarProps) {
-  const { context, saringan, halaman, jumlah, baris } = props
+export function DaftarPage({ context, ...list }: DaftarProps & { context: PageContext }) {
   return (
     <Page context={context} judul="Catatan yang mungkin satu orang">
       <h1 class="govuk-heading-l">Catatan yang mungkin satu orang</h1>
+      <DaftarPasangan {...list} />
+    </Page>
+  )
+}
+
+/** The pairs in the officer's region. The list shows no names, so that it opens nobody's record. */
+export function DaftarPasangan(props: DaftarProps) {
+  const { saringan, halaman, jumlah, baris } = props
+  return (
+    <>
       <p class="govuk-body">
         Dua catatan bisa jadi satu orang yang tercatat dua kali. Mesin hanya menghitung. Yang memutuskan
         adalah petugas, dan menggabung selalu perlu dua petugas.
@@ -69,7 +76,7 @@ export function DaftarPage(props: DaftarProps) {
         perPage={PER_PAGE}
         hrefOf={(page) => `${DAFTAR}?saringan=${saringan}&halaman=${page}`}
       />
-    </Page>
+    </>
   )
 }
 

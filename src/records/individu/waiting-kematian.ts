@@ -12,7 +12,7 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
 import { tellKematian } from '../padan/settle-kematian.ts'
 
-export const KEMATIAN_PAGE = '/petugas/kematian'
+const KEMATIAN_PAGE = '/petugas/kematian'
 
 export const KEMATIAN_SECTION: OfficeSection = {
   path: KEMATIAN_PAGE,

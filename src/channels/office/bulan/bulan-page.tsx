@@ -1,13 +1,10 @@
-import { formatPeriode } from '../../../core/periode/calendar.ts'
-import { dateOf, lastOf, periodeOf } from '../../../core/periode/wib.ts'
+import { dateOf, lastOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section, Tone } from '../../../core/perkara/look.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import type { Keadaan, MonthStep } from './bulan.ts'
 
-interface BulanPageProps {
-  frame: Frame
+interface MonthStepsProps {
   regencies: readonly { nama: string; steps: readonly MonthStep[] }[]
   now: Date
 }
@@ -20,21 +17,13 @@ const TONES: { readonly [K in Keadaan]?: Tone } = {
 }
 
 /** What is next, then every step: how far it is, who does it, and by when. */
-export function BulanPage({ frame, regencies, now }: BulanPageProps) {
-  const title = `${say('bulan.judul')}: ${formatPeriode(periodeOf(now))}`
-  return (
-    <OfficePage frame={frame} title={title}>
-      <div class="row">
-        <h1>{title}</h1>
-      </div>
-      {regencies.map(({ nama, steps }) => (
-        <>
-          <Next steps={steps} />
-          <Sections sections={[tellSteps(nama, steps, now)]} />
-        </>
-      ))}
-    </OfficePage>
-  )
+export function MonthSteps({ regencies, now }: MonthStepsProps) {
+  return regencies.map(({ nama, steps }) => (
+    <>
+      <Next steps={steps} />
+      <Sections sections={[tellSteps(nama, steps, now)]} />
+    </>
+  ))
 }
 
 /** The first step that the office can take, and the head's own most urgent one: some proposal is always on its way. */

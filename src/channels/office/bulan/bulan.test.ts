@@ -43,7 +43,7 @@ const BEFORE = [
 const AFTER = ['Pemadanan dengan catatan sipil', 'Kabar untuk warga', 'Pembayaran']
 
 test('the head reaches the month from the home page; where nothing happened, nothing is called done', async () => {
-  assert.match((await ask('hendra', 'GET', '/petugas')).body, /<a href="\/petugas\/bulan">Sahkan daftar/)
+  assert.match((await ask('hendra', 'GET', '/petugas')).body, /<a href="\/petugas\/bulan">Bulan ini/)
   const { next, steps } = await readMonth()
   assert.deepEqual(Object.keys(steps), [
     ...BEFORE,

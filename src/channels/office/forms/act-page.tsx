@@ -2,7 +2,7 @@ import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct } from '../../../core/perkara/act.ts'
-import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
 import { RINCIAN } from '../../../core/perkara/tell-table.ts'
 import type { Usul } from '../../../core/perkara/usul-store.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
@@ -65,54 +65,6 @@ export function ActPage(props: {
       ) : (
         <ActForm cases={cases} once={act} isProposed={isProposed} form={form} peristiwa_id={peristiwa_id} />
       )}
-    </OfficePage>
-  )
-}
-
-/** The page of a noun: what exists, and what this officer can do. */
-export function NounPage(props: {
-  frame: Frame
-  noun: string
-  sections: readonly Section[]
-  acts: readonly AnyAct[]
-  /** Acts sent by a first officer that wait for a second one. */
-  usulList: readonly UsulView[]
-  /** The search text; undefined when this page has no search. */
-  find: string | undefined
-}) {
-  const { frame, noun, sections, acts, find, usulList } = props
-  const title = say(`noun.${noun}`)
-  const hint = findWords(`noun.${noun}.petunjuk`)
-  return (
-    <OfficePage frame={frame} title={title}>
-      <div class="row">
-        <h1>{title}</h1>
-        {acts.map(({ tindakan }) => (
-          <a class="button" href={`/petugas/${noun}/${tindakan}`}>
-            {say(tindakan)}
-          </a>
-        ))}
-      </div>
-      {hint && <p class="dim">{hint}</p>}
-      {find !== undefined && (
-        <form class="row" role="search" aria-label={say('cari')}>
-          <label for="cari">{say('cari')}</label>
-          <div>
-            <input name="cari" id="cari" value={find} />
-          </div>
-          <button class="send">{say('tampilkan')}</button>
-        </form>
-      )}
-      <div class={usulList.length > 0 && sections.length > 0 ? 'two' : ''}>
-        <div>
-          <Sections sections={sections} />
-        </div>
-        <div>
-          {usulList.map((usul) => (
-            <UsulCard {...usul} />
-          ))}
-        </div>
-      </div>
     </OfficePage>
   )
 }

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { runAct } from '../../../platform/audit/act.ts'
+import { sendAnswer } from '../../../platform/http/answer.ts'
 import { bahasaShown } from '../../../platform/lib/language.ts'
 import type { PageProps } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/web/words/words.ts'
@@ -8,6 +9,7 @@ import { atOf } from './form-page.tsx'
 import { OfficePage } from '../frame/frame.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
+import { answerJoined } from '../parts/part-routes.tsx'
 
 type Routes = (app: FastifyInstance) => void
 
@@ -19,7 +21,10 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
   return (app) => {
     app.register(async (scope) => {
       addGate(scope)
-      scope.addHook('preHandler', (request) => prepareBench(request, deps))
+      scope.addHook('preHandler', async (request, reply) => {
+        const joined = await answerJoined(deps, request)
+        return joined ? sendAnswer(reply, joined) : prepareBench(request, deps)
+      })
       for (const add of routes) add(scope)
     })
   }

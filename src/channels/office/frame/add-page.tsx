@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ComponentChildren } from 'preact'
-import { type Static, type TObject, Type } from 'typebox'
+import { type Static, type TObject, type TRecord, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -21,14 +21,16 @@ export interface Shown {
   status?: number
 }
 
-export interface PageRequest<P extends TObject, Q extends TObject> {
+type Query = TObject | TRecord
+
+export interface PageRequest<P extends TObject, Q extends Query> {
   params: Static<P>
   query: Static<Q>
   frame: OfficeFrame
   request: FastifyRequest
 }
 
-interface Page<P extends TObject, Q extends TObject> {
+interface Page<P extends TObject, Q extends Query> {
   path: string
   /** Who may open it: a list of roles, or a test where that depends on the installation. */
   peran: readonly string[] | ((act: Act) => boolean)
@@ -36,11 +38,13 @@ interface Page<P extends TObject, Q extends TObject> {
   query?: Q
   /** Its texts have no English. It stays Indonesian inside an English frame, which says so. */
   isIndonesian?: true
+  /** Where this officer finds it instead, if it has moved for their role. */
+  movedTo?(act: Act, query: Static<Q>): string | undefined
   show(act: Act, asked: PageRequest<P, Q>): Promise<Shown>
 }
 
 /** A page that an officer reads. This owns the role check, the transaction, the frame and the answer. */
-export function addPage<P extends TObject, Q extends TObject>(
+export function addPage<P extends TObject, Q extends Query>(
   scope: FastifyInstance,
   deps: OfficeDeps,
   page: Page<P, Q>,
@@ -49,22 +53,29 @@ export function addPage<P extends TObject, Q extends TObject>(
   scope.get(page.path, { schema }, async (request, reply) => {
     const { peran } = requireActor(request)
     let status = 200
+    let moved: string | undefined
     const render = async (act: Act): Promise<string> => {
       const mayOpen = typeof page.peran === 'function' ? page.peran(act) : page.peran.includes(peran)
       if (!mayOpen) throw new Problem('sesi.peran_salah')
-      const frame = await readFrame(act, deps, atOf(request))
       const [params, query] = [request.params as Static<P>, request.query as Static<Q>]
+      moved = page.movedTo?.(act, query)
+      if (moved !== undefined) return ''
+      const frame = await readFrame(act, deps, atOf(request))
       const shown = await page.show(act, { params, query, frame, request })
       status = shown.status ?? status
-      return renderPage(
-        <OfficePage frame={frame} title={shown.title}>
-          {shown.body}
-        </OfficePage>,
-      )
+      return renderShown(frame, shown)
     }
     const html = await runPage(deps, request, (act) =>
       page.isIndonesian ? showIn('id', () => render(act)) : render(act),
     )
-    return sendAnswer(reply, htmlAnswer(html, status))
+    return sendAnswer(reply, moved === undefined ? htmlAnswer(html, status) : redirectAnswer(moved))
   })
+}
+
+export function renderShown(frame: OfficeFrame, { title, body }: Shown): string {
+  return renderPage(
+    <OfficePage frame={frame} title={title}>
+      {body}
+    </OfficePage>,
+  )
 }

@@ -5,6 +5,7 @@ import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { tellClock } from './clock.ts'
 import type { Frame, MenuLink } from './frame.tsx'
+import { joinPages } from './joined.ts'
 import { arrangeMenu } from './menu.ts'
 import { isOffered, isStandIn, kindsOf, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
 import { listNouns, listPages } from './pages.ts'
@@ -42,7 +43,7 @@ async function readParts(
     ...waiting.map(({ jenis, jumlah }) => ({ href: `/petugas/${jenis}`, jumlah })),
     ...usulLinks,
   ]
-  const menu = arrangeMenu(listPages(act, deps).map((page) => withCount(page, counts)))
+  const menu = arrangeMenu(joinPages(listPages(act, deps).map((page) => withCount(page, counts))))
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
   return {

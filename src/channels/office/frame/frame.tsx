@@ -16,6 +16,8 @@ export interface MenuLink {
   href: string
   text: string
   jumlah?: number
+  /** The addresses of the parts that a page joins. */
+  parts?: readonly string[]
 }
 
 /** A task in the menu. It leads to the first of its pages. */
@@ -266,8 +268,9 @@ function Menu({ menu, path }: Frame) {
 function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefined {
   return menu
     .flatMap(({ pages }) => pages)
+    .flatMap((page) => (page.parts ?? [page.href]).map((href) => ({ page, href })))
     .filter(({ href }) => `${path}/`.startsWith(`${href}/`))
-    .toSorted((a, b) => b.href.length - a.href.length)[0]
+    .toSorted((a, b) => b.href.length - a.href.length)[0]?.page
 }
 
 function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefined; path: string }) {

@@ -2,22 +2,19 @@ import type { MenuEntry, MenuLink } from './frame.tsx'
 import { say } from './words.ts'
 
 /**
- * An officer's tasks, each with its pages by their address after /petugas/. A role sees those that it may open; the first
- * of them is where the entry of the menu leads.
+ * An officer's tasks, each with its pages by their address after /petugas/. A joined page is named by each part that
+ * can be its first. A role sees those that it may open; the first of them is where the entry of the menu leads.
  */
 // biome-ignore format: one task, one paragraph
 const TASKS = {
-  usulan: ['desa', 'usulan', 'musyawarah', 'formulir', 'impor', 'panggilan', 'kejadian', 'pendataan', 'tawaran'],
-  kunjungan: ['rute', 'giliran', 'kunjungan', 'kiriman', 'peta'],
-  warga: ['cari', 'individu', 'kabar', 'perubahan', 'sanggahan', 'keberatan', 'pengaduan', 'rujukan', 'akses',
-    'pelayanan', 'formulir/sanggahan', 'formulir/keberatan', 'kelompok', 'luar'],
-  data: ['perbaiki', 'perbaikan', 'kematian', 'telaah', 'lintas', 'pemadanan', 'impor/register', 'desil',
-    'jumlah_penduduk', 'batas_wilayah'],
-  bantuan: ['kelayakan', 'pbi', 'peserta', 'program', 'daerah', 'kuota', 'penerima', 'pembayaran'],
-  bulan: ['bulan', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'penetapan', 'benih', 'perpanjangan', 'daftar'],
-  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'mutu', 'penjangkauan', 'bukaan', 'temuan_bukaan',
-    'salinan'],
-  kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
+  tugas: ['usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'sanggahan', 'keberatan', 'pengaduan', 'pbi', 'pelayanan', 'kejadian', 'formulir/sanggahan', 'formulir/keberatan'],
+  usulan: ['desa', 'musyawarah', 'formulir'],
+  warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
+  data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
+  bantuan: ['program', 'daerah', 'peserta', 'penerima'],
+  bulan: ['bulan', 'penetapan', 'pengesahan'],
+  pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'penjangkauan', 'bukaan', 'mutu'],
+  kantor: ['kantor', 'petugas', 'pengakuan', 'admin'],
 } as const
 type Task = keyof typeof TASKS
 
@@ -36,12 +33,7 @@ export function arrangeMenu(pages: readonly MenuLink[]): MenuEntry[] {
   const home = { href: '/petugas', text: say('menunggu_anda'), pages: [] }
   const sorted = pages.toSorted((a, b) => placeOf(a).order - placeOf(b).order)
   if (sorted.length <= MOST_TASKS) return [home, ...sorted.map((page) => ({ ...page, pages: [page] }))]
-  const isCrowded = new Set(sorted.map((page) => placeOf(page).task)).size > MOST_TASKS
-  const groups = Map.groupBy(sorted, (page) => {
-    const { task } = placeOf(page)
-    // whoever has every task sends others on visits, mostly for proposals
-    return isCrowded && task === 'kunjungan' ? 'usulan' : task
-  })
+  const groups = Map.groupBy(sorted, (page) => placeOf(page).task)
   return [home, ...[...groups].flatMap(([task, own]) => entryOf(task, own))]
 }
 

@@ -5,22 +5,43 @@ import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { say } from './words.ts'
 import { PETA_FILES } from '../../../platform/web/client/peta.ts'
 
-/** The content of a kind of case or a noun: each section is a table. */
-export function Sections({ sections }: { sections: readonly Section[] }) {
-  return sections.map((section) =>
-    section.isFolded ? (
+/**
+ * The content of a kind of case or a noun: each section is a table. On a joined page they stand under the heading of
+ * their part, and an empty one takes one line.
+ */
+export function Sections({
+  sections,
+  isJoined = false,
+}: {
+  sections: readonly Section[]
+  isJoined?: boolean
+}) {
+  return sections.map((section) => {
+    if (isJoined && isEmpty(section))
+      return (
+        <p class="none">
+          <b lang={langOf(section.title)}>{section.title}</b> <span class="dim">{say('belum_ada')}</span>
+        </p>
+      )
+    return section.isFolded ? (
       <details class="folded">
         <summary lang={langOf(section.title)}>{section.title}</summary>
-        <Card {...section} />
+        <Card {...section} isJoined={isJoined} />
       </details>
     ) : (
-      <Card {...section} />
-    ),
-  )
+      <Card {...section} isJoined={isJoined} />
+    )
+  })
 }
 
+function isEmpty({ columns, rows, next, peta }: Section): boolean {
+  return columns !== undefined && rows.length === 0 && !next && !peta
+}
+
+type CardProps = Section & { isJoined: boolean }
+
 /** On an English page, a section whose title has no English is Indonesian throughout. */
-function Card(section: Section) {
+function Card(section: CardProps) {
   const own = { class: 'card slide', tabIndex: 0, 'aria-label': section.title }
   const content = <Content {...section} />
   return langOf(section.title) ? (
@@ -30,10 +51,11 @@ function Card(section: Section) {
   )
 }
 
-function Content({ title, columns, rows, next, peta, isFolded }: Section) {
+function Content({ title, columns, rows, next, peta, isFolded, isJoined }: CardProps) {
+  const Heading = isJoined ? 'h3' : 'h2'
   return (
     <>
-      {!isFolded && <h2>{title}</h2>}
+      {!isFolded && <Heading>{title}</Heading>}
       {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
       {rows.length > 0 && (

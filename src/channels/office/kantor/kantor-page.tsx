@@ -1,29 +1,26 @@
 import type { Section } from '../../../core/perkara/look.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import type { Todo } from './look-kantor.ts'
 
-/** One part of the administration: what there is, and what can be done. */
-interface Part {
+/** One topic of the administration: what there is, and what can be done. */
+export interface Topic {
   noun: string
+  /** Its anchor, where the noun's is taken. */
+  id?: string
   sections: readonly Section[]
   acts: readonly string[]
   /** What stands in the forms of its acts already. */
   known?: Readonly<Record<string, string>>
 }
 
-/** The administrator's page: what needs attention first, then all parts of the office. */
-export function KantorPage(props: { frame: Frame; todos: readonly Todo[]; parts: readonly Part[] }) {
-  const { frame, todos, parts } = props
+/** What needs attention first, then all topics of the office. */
+export function KantorTopics({ todos, topics }: { todos: readonly Todo[]; topics: readonly Topic[] }) {
   return (
-    <OfficePage frame={frame} title={say('kantor.judul')}>
-      <div class="row">
-        <h1>{`${say('kantor.judul')}: ${frame.place}`}</h1>
-      </div>
+    <>
       {todos.length > 0 && (
         <section class="card problem" aria-label={say('kantor.perlu')}>
-          <h2>{say('kantor.perlu')}</h2>
+          <h3>{say('kantor.perlu')}</h3>
           <ul>
             {todos.map(({ text, href }) => (
               <li>
@@ -34,25 +31,24 @@ export function KantorPage(props: { frame: Frame; todos: readonly Todo[]; parts:
         </section>
       )}
       <div class="facts">
-        {parts.map(({ noun, sections, acts, known }) => (
-          <div id={noun}>
-            <Sections sections={sections} />
+        {topics.map(({ noun, id = noun, sections, acts, known }) => (
+          <div id={id}>
+            <Sections sections={sections} isJoined />
             {acts.length > 0 && (
               <p class="row">
                 {acts.map((tindakan) => (
                   <a
-                    class="button"
+                    class="button quiet"
                     href={`/petugas/${noun}/${tindakan}${known ? `?${new URLSearchParams(known)}` : ''}`}
                   >
                     {say(tindakan)}
                   </a>
                 ))}
-                {noun === 'petugas' && <a href="/petugas/petugas">{say('kantor.semua_petugas')}</a>}
               </p>
             )}
           </div>
         ))}
       </div>
-    </OfficePage>
+    </>
   )
 }

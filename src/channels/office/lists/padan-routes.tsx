@@ -3,30 +3,20 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { openDaftarPadan, takeDaftarPadan } from '../../../records/padan/daftar-padan.ts'
 import { PEMADANAN_PAGE } from '../../../records/padan/look-berkas-padan.ts'
-import { tellKematian } from '../../../records/padan/settle-kematian.ts'
-import { KEMATIAN_PAGE, lookWaitingKematian } from '../../../records/individu/waiting-kematian.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { OfficePage } from '../frame/frame.tsx'
-import { readFrame } from '../frame/frame-store.ts'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
-import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 const ofFile = { params: Type.Object({ daftar_id: Uuid, bentuk: Type.Enum(['csv', 'xlsx']) }) }
 const WIDTHS = [19, 19, 30, 14, 14, 24, 18, 30]
 
 /**
  * GET /petugas/pemadanan/:daftar_id/daftar.:bentuk: a list for the civil registry office that this officer took within the last day.
- * GET /petugas/kematian: reported deaths that wait for their second source.
  */
 export function addPadanPages(scope: FastifyInstance, deps: OfficeDeps): void {
   const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
@@ -43,19 +33,5 @@ export function addPadanPages(scope: FastifyInstance, deps: OfficeDeps): void {
     }
     const body = Readable.from(writeXlsx({ nama: 'Pemadanan', widths: WIDTHS, rows }))
     return sendDownload(reply, { name, type: XLSX_TYPE, body })
-  })
-  scope.get(KEMATIAN_PAGE, async (request, reply) => {
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      requirePart(act, tellKematian)
-      const frame = await readFrame(act, deps, atOf(request))
-      return renderPage(
-        <OfficePage frame={frame} title={say('kematian')}>
-          <h1>{say('kematian')}</h1>
-          <p class="dim">{say('kematian.petunjuk')}</p>
-          <Sections sections={await lookWaitingKematian(act)} />
-        </OfficePage>,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
   })
 }

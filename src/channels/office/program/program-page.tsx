@@ -4,29 +4,9 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import type { Numbers, ProgramNumber } from '../../../benefits/program/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
-import { type UsulView, UsulCard } from '../forms/act-page.tsx'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
-
-/** Every programme that refers to this register, and changes that wait for the minister. */
-export function ProgramListPage(props: {
-  frame: Frame
-  sections: readonly Section[]
-  usulList: readonly UsulView[]
-}) {
-  const { frame, sections, usulList } = props
-  return (
-    <OfficePage frame={frame} title={say('program.judul')}>
-      <h1>{say('program.judul')}</h1>
-      <p>{say('program.kata')}</p>
-      {usulList.map((usul) => (
-        <UsulCard {...usul} />
-      ))}
-      <Sections sections={sections} />
-    </OfficePage>
-  )
-}
 
 /** One programme: who gets it, how much, and by which law. */
 export function ProgramPage(props: {

@@ -8,12 +8,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { isOwnProgram } from '../../../benefits/program/daerah.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
-import {
-  lookProgram,
-  lookPrograms,
-  lookPublished,
-  PROGRAM_PAGE,
-} from '../../../benefits/program/look-program.ts'
+import { lookProgram, lookPublished, PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import { lookSimulation } from '../../../benefits/program/look-simulation.ts'
 import { numbersOf, readNumbers, withNumbers, writeNumbers } from '../../../benefits/program/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
@@ -23,11 +18,10 @@ import { findPublished, readPrograms } from '../../../benefits/program/published
 import { simulate } from '../../../benefits/program/simulate.ts'
 import { lookTanggapan } from '../../../benefits/program/tanggapan-store.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { readUsul } from '../forms/read-usul.ts'
 import { atOf } from '../forms/form-page.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
-import { DraftPage, ProgramListPage, ProgramPage } from './program-page.tsx'
+import { DraftPage, ProgramPage } from './program-page.tsx'
 
 const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 const ofProgram = { params: Type.Object({ program: KodeProgram }) }
@@ -38,24 +32,11 @@ const draft = {
 }
 
 /**
- * /petugas/program: every programme, and changes that wait for the minister; /petugas/program/:program: who gets it, how much and by
+ * /petugas/program/:program: who gets it, how much and by
  * which law; .../coba: other numbers, and whom they would change. Rules are no secret: every officer reads them.
  */
 export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void {
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  typed.get(PROGRAM_PAGE, async (request, reply) => {
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const periode = periodeOf(act.now)
-      const inForce = await readPrograms(act, periode)
-      const ended = PROGRAMS.filter((one) => !inForce.some(({ program }) => program === one.program))
-      const mayPropose = hasPart(publishProgram, act.actor.peran)
-      const usulList = mayPropose ? await readUsul(act, deps, [publishProgram]) : []
-      const sections = [lookPrograms([...inForce, ...ended], periode)]
-      return renderPage(<ProgramListPage {...{ frame, sections, usulList }} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
-  })
   typed.get(`${PROGRAM_PAGE}/:program`, { schema: ofProgram }, async (request, reply) => {
     const html = await runAct(deps, requireActor(request), async (act) => {
       const program = await findProgram(act, request.params.program)

@@ -121,7 +121,10 @@ export class Officer {
   }
 
   async download(path: string): Promise<Buffer> {
-    return Buffer.from(await (await this.#send(path)).arrayBuffer())
+    const response = await this.#send(path)
+    // a part of a joined page leads there
+    const moved = response.headers.get('location')
+    return moved ? this.download(moved) : Buffer.from(await response.arrayBuffer())
   }
 
   async #json<T>(path: string, body?: object, type?: string): Promise<T> {

@@ -95,7 +95,7 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   )
 }
 
-function CariForm({ isian, kabkota, galat = {} }: CariProps) {
+export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kabkota' | 'galat'>) {
   const errorOf = (name: keyof CariIsian) => {
     const text = galat[name]
     return text === undefined ? undefined : { text: phrase(text), prefix: phrase('Kesalahan') }

@@ -1,0 +1,57 @@
+import type { MenuLink } from './frame.tsx'
+import { say } from './words.ts'
+
+/**
+ * Pages made of several parts, each part by its address after /petugas/. A role sees the parts that it has, at the
+ * address of the first of them. For a role with only one, that part is a page by itself.
+ */
+// biome-ignore format: one page, one line
+const JOINED: Readonly<Record<string, readonly string[]>> = {
+  bulan: ['bulan', 'penetapan', 'benih', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'musyawarah', 'perpanjangan'],
+  orang: ['individu', 'cari', 'kematian', 'kelompok'],
+  kunjungan: ['giliran', 'kunjungan', 'pendataan', 'penjangkauan'],
+  ganda: ['telaah', 'lintas'],
+  dasar: ['desil', 'jumlah_penduduk'],
+  program: ['program', 'daerah', 'kuota', 'peserta', 'daftar'],
+  penerima: ['penerima', 'pembayaran'],
+  pengawasan: ['bukaan', 'salinan', 'mutu'],
+  kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
+}
+
+/** A joined page as one role has it. */
+export interface Joined extends Pick<MenuLink, 'href' | 'text'> {
+  /** Their names. */
+  parts: readonly string[]
+}
+
+/** The joined page that shows this address to a role with these pages, if there is one. */
+export function findJoined(href: string, pages: readonly Pick<MenuLink, 'href'>[]): Joined | undefined {
+  for (const [name, all] of Object.entries(JOINED)) {
+    const parts = all.filter((part) => pages.some((page) => page.href === hrefOfPart(part)))
+    const [first = ''] = parts
+    if (parts.length > 1 && parts.some((part) => hrefOfPart(part) === href))
+      return { href: hrefOfPart(first), text: say(`gabungan.${name}`), parts }
+  }
+  return undefined
+}
+
+/** A role's pages as the menu has them: the parts of a joined page are one, with the sum of their counts. */
+export function joinPages(pages: readonly MenuLink[]): MenuLink[] {
+  const joined = new Map<string, MenuLink>()
+  for (const page of pages) {
+    const whole = findJoined(page.href, pages)
+    const { href, text } = whole ?? page
+    const jumlah = (joined.get(href)?.jumlah ?? 0) + (page.jumlah ?? 0)
+    joined.set(href, { href, text, jumlah, parts: whole?.parts.map(hrefOfPart) ?? [href] })
+  }
+  return [...joined.values()]
+}
+
+export function hrefOfPart(part: string): string {
+  return `/petugas/${part}`
+}
+
+/** Where a part stands on its joined page. `bagian` says which part the rest of the query is for. */
+export function hrefWithin(joined: Joined, part: string, query: Readonly<Record<string, string>>): string {
+  return `${joined.href}?${new URLSearchParams({ ...query, bagian: part })}#${part}`
+}

@@ -1,0 +1,79 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { assignFamilies } from '../../../records/individu/assign-families.ts'
+import { countFamilies } from '../../../records/individu/due-families.ts'
+import { lookDue, lookOwnVisits } from '../../../records/individu/look-due.ts'
+import { recordKunjungan } from '../../../benefits/kelayakan/record-kunjungan.ts'
+import { langOf, showIn } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { KodeDesa } from '../../../core/perkara/fields.ts'
+import type { Choice } from '../../../core/perkara/look.ts'
+import { readChoices } from '../forms/choices.ts'
+import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
+import type { Part } from '../parts/part.ts'
+
+/** Whom to visit next in a village, and for a field officer also the visits that were given to them. */
+export function duePart(deps: OfficeDeps): Part {
+  return {
+    name: 'giliran',
+    mayOpen: ({ actor }) => [assignFamilies, recordKunjungan].some((one) => hasPart(one, actor.peran)),
+    async show(act, { kode_desa: asked }) {
+      const [mayAssign, isVisitor] = [assignFamilies, recordKunjungan].map((one) =>
+        hasPart(one, act.actor.peran),
+      )
+      const { kode_desa: all = [] } = await readChoices(act, deps, [{ kode_desa: KodeDesa }])
+      if (asked !== undefined && !all.some(({ value }) => value === asked))
+        throw new Problem('sesi.di_luar_wilayah')
+      const villages = all.length > 1 ? await findLargest(act, all) : all
+      const kode_desa = asked ?? villages[0]?.value
+      const assign = {
+        href: `/petugas/kunjungan/assignFamilies?kode_desa=${kode_desa}`,
+        text: say('assignFamilies'),
+      }
+      return {
+        title: say('giliran'),
+        hint: say('giliran.petunjuk'),
+        acts: mayAssign && kode_desa !== undefined ? [assign] : [],
+        body: villages.length > 1 && <VillageChoice villages={villages} kode_desa={kode_desa} />,
+        sections: await showIn('id', async () => [
+          ...(isVisitor ? await lookOwnVisits(act) : []),
+          ...(kode_desa === undefined ? [] : await lookDue(act, kode_desa)),
+        ]),
+      }
+    },
+  }
+}
+
+/** The villages that have families in the register, the largest first: on a new register most have none yet. */
+async function findLargest(act: Act, villages: readonly Choice[]): Promise<Choice[]> {
+  const counts = await countFamilies(act, act.actor.kabkota.split(','))
+  const sizeOf = ({ value }: Choice) => counts.get(value) ?? 0
+  return villages
+    .filter((one) => sizeOf(one) > 0)
+    .toSorted((a, b) => sizeOf(b) - sizeOf(a))
+    .map((one) => ({ ...one, text: `${one.text}: ${sizeOf(one)} keluarga` }))
+}
+
+function VillageChoice({
+  villages,
+  kode_desa,
+}: {
+  villages: readonly Choice[]
+  kode_desa: string | undefined
+}) {
+  return (
+    <form class="row">
+      <label for="kode_desa">{say('kode_desa')}</label>
+      <div>
+        <select id="kode_desa" name="kode_desa">
+          {villages.map(({ value, text }) => (
+            <option value={value} selected={value === kode_desa} lang={langOf(text)}>
+              {text}
+            </option>
+          ))}
+        </select>
+      </div>
+      <button class="send">{say('tampilkan')}</button>
+    </form>
+  )
+}

@@ -1,0 +1,53 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { showIn } from '../../../platform/lib/language.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { isOffered, type OfficeDeps } from '../frame/office.ts'
+import { KANTOR_READERS } from './kantor.ts'
+import { lookCadangan, lookInstallation } from './look-installation.ts'
+import { findContact, findTodos, lookCalendar, lookRoles } from './look-kantor.ts'
+import { KantorTopics, type Topic } from './kantor-page.tsx'
+import { say } from '../frame/words.ts'
+import type { Part } from '../parts/part.ts'
+
+/** The acts that can be started from each topic. */
+const ACTS = {
+  penandatangan: ['recordPenandatangan', 'endPenandatangan'],
+  kantor: ['recordKantor'],
+  penyedia: ['addPenyedia'],
+  permintaan: ['askKuota', 'askPerpanjangan'],
+} as const
+
+/** What an administrator sees to in a regency, besides the officers themselves. */
+export function kantorPart(deps: OfficeDeps): Part {
+  return {
+    name: 'kantor',
+    mayOpen: ({ actor }) => KANTOR_READERS.includes(actor.peran),
+    async show(act) {
+      const todos = await findTodos(act)
+      // its tables have no English
+      const topics = await showIn('id', () => readTopics(act, deps))
+      return { title: say('kantor.bagian'), body: <KantorTopics topics={topics} todos={todos} /> }
+    },
+  }
+}
+
+async function readTopics(act: Act, deps: OfficeDeps): Promise<Topic[]> {
+  const look = async (noun: string): Promise<readonly Section[]> =>
+    (await deps.nouns[noun]?.(act, ''))?.sections ?? []
+  const topicOf = async (noun: keyof typeof ACTS): Promise<Topic> => ({
+    noun,
+    sections: await look(noun),
+    acts: ACTS[noun].filter((name) => deps.acts.some((one) => one.tindakan === name && isOffered(one, act))),
+  })
+  return [
+    { noun: 'peran', sections: [await lookRoles(act)], acts: [] },
+    { ...(await topicOf('kantor')), id: 'kontak', known: await findContact(act) },
+    await topicOf('penyedia'),
+    await topicOf('penandatangan'),
+    ...(act.luar.includes('kementerian') ? [] : [await topicOf('permintaan')]),
+    { noun: 'perpanjangan', sections: [await lookCalendar(act)], acts: [] },
+    { noun: 'cadangan', sections: [await lookInstallation(act), await lookCadangan(act)], acts: [] },
+    { noun: 'kerja', sections: await look('kerja'), acts: [] },
+    { noun: 'sambungan', sections: await look('sambungan'), acts: [] },
+  ]
+}

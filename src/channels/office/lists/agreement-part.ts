@@ -1,0 +1,15 @@
+import { showIn } from '../../../platform/lib/language.ts'
+import { lookAgreement, AGREEMENT_READERS } from '../../../benefits/penetapan/look-agreement.ts'
+import { say } from '../frame/words.ts'
+import type { Part } from '../parts/part.ts'
+
+/** How far blind interviews and visits agree. */
+export const agreementPart: Part = {
+  name: 'mutu',
+  mayOpen: ({ actor }) => AGREEMENT_READERS.some((peran) => peran === actor.peran),
+  show: async (act) => ({
+    title: say('mutu'),
+    hint: say('mutu.petunjuk'),
+    sections: await showIn('id', () => lookAgreement(act)),
+  }),
+}

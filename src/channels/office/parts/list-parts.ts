@@ -1,0 +1,27 @@
+import { bulanPart } from '../bulan/bulan-part.tsx'
+import { isDerived, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { duePart } from '../individu/due-part.tsx'
+import { kantorPart } from '../kantor/kantor-part.tsx'
+import { agreementPart } from '../lists/agreement-part.ts'
+import { programPart } from '../program/program-part.ts'
+import { kematianPart } from './kematian-part.ts'
+import { nounPart } from './noun-part.ts'
+import { cariPart, lintasPart, telaahPart } from './ganda-parts.tsx'
+import type { Part } from './part.ts'
+
+/** Every part: one for each noun whose page is derived, and those that are written by hand. */
+export function listParts(deps: OfficeDeps): Part[] {
+  const nouns = [...new Set(officeActsOf(deps.acts).map(({ noun }) => noun))]
+  return [
+    ...nouns.filter((noun) => isDerived(noun, deps)).map((noun) => nounPart(deps, noun)),
+    bulanPart(deps),
+    kantorPart(deps),
+    programPart(deps),
+    duePart(deps),
+    cariPart(deps),
+    telaahPart(deps),
+    lintasPart(deps),
+    kematianPart,
+    agreementPart,
+  ]
+}

@@ -1,0 +1,84 @@
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import type { Act } from '../../../platform/audit/act.ts'
+import { showIn } from '../../../platform/lib/language.ts'
+import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { readChoices } from '../forms/choices.ts'
+import { readUsul } from '../forms/read-usul.ts'
+import { WAITING_NOUN } from '../forms/waiting-records.ts'
+import {
+  isOffered,
+  isReader,
+  isStandIn,
+  isTypable,
+  isUuid,
+  type OfficeDeps,
+  officeActsOf,
+} from '../frame/office.ts'
+import { findWords, say } from '../frame/words.ts'
+import type { Part, PartView } from './part.ts'
+
+/** What exists of something that is not a case, derived from its look and its acts. */
+export function nounPart(deps: OfficeDeps, noun: string): Part {
+  return {
+    name: noun,
+    mayOpen: (act) =>
+      officeActsOf(deps.acts).some((one) => one.noun === noun && isOffered(one, act)) ||
+      isReader(noun, deps, act),
+    show: (act, { cari = '' }) => showNoun(act, deps, noun, cari),
+  }
+}
+
+async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string): Promise<PartView> {
+  const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
+  const acts = offered.filter((one) => one.noun === noun)
+  const standIns = offered.filter((one) => isStandIn(one, act.luar))
+  const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
+  // the tables of a noun have no English
+  const look = (await showIn('id', () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
+  // the second of two officers confirms what the first one sent, and starts nothing
+  const begun = acts.filter((one) => [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua))
+  const typable = begun.filter(
+    (one) => !one.isFromRow && isTypable(one, deps) && !isOnRow(one, look.sections),
+  )
+  const startable = await findStartable(act, deps, typable)
+  // a link to one thing searches for its id, which nobody should read
+  const typed = Value.Check(Uuid, cari) ? '' : cari
+  return {
+    title: say(`noun.${noun}`),
+    hint: findWords(`noun.${noun}.petunjuk`),
+    acts: startable.map(({ tindakan }) => ({ href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) })),
+    sections: look.sections,
+    usulList,
+    find: cari !== '' || look.hasMore ? typed : undefined,
+  }
+}
+
+/** An act on an existing thing that a row offers gets no button that would ask for the thing again. */
+function isOnRow(declared: OfficeAct, sections: readonly Section[]): boolean {
+  const start = `/petugas/${declared.noun}/${declared.tindakan}?`
+  const links = sections.flatMap(({ rows, next }) => [...rows.flat(), next ?? ''])
+  return (
+    Object.keys(thingsOf(declared)).length > 0 &&
+    links.some((cell) => typeof cell !== 'string' && cell.href?.startsWith(start))
+  )
+}
+
+/** The fields that name an existing thing. */
+function thingsOf({ fields }: OfficeAct): OfficeAct['fields'] {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([, schema]) => isUuid(schema) && !Type.IsOptional(schema)),
+  )
+}
+
+/** Without those that need an existing thing, such as a frozen list, when there is none. */
+async function findStartable(
+  act: Act,
+  deps: OfficeDeps,
+  acts: readonly OfficeAct[],
+): Promise<readonly OfficeAct[]> {
+  const choices = await readChoices(act, deps, acts.map(thingsOf))
+  return acts.filter((one) => Object.keys(thingsOf(one)).every((name) => choices[name]?.length !== 0))
+}
