@@ -9,3 +9,12 @@ export async function followJoined(
   const [, joined] = /^(.*\bbagian=(\w+))#\2$/.exec(answer.headers.location ?? '') ?? []
   return joined === undefined ? answer : get(joined)
 }
+
+/** One part of a joined page; the whole page where the part stands alone. */
+export function partOf(html: string, name: string): string {
+  return (
+    new RegExp(`<div id="${name}" class="joined">.*?(?=<div id="\\w+" class="joined">|$)`, 's').exec(
+      html,
+    )?.[0] ?? html
+  )
+}

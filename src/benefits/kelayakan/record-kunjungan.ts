@@ -28,6 +28,7 @@ const Answers = Type.Object(
  * which others examine. Problems: kunjungan.tidak_ada, kunjungan.sudah_dicatat.
  */
 export const recordKunjungan = defineOfficeAct('kunjungan', 'recordKunjungan', {
+  isFromRow: true,
   correction: { final: 'kunjungan_keluarga' },
   oleh: ['petugas_lapangan'],
   fields: {

@@ -31,6 +31,7 @@ const IN_FILES = sql`bpjs_butir b
 
 /** Two officers record that BPJS has received a file: the delivery of all its cases that still wait. Problem pbi.sudah_disampaikan. */
 export const deliverBerkasBpjs = defineRecordedAct('peserta', 'deliverBerkasBpjs', {
+  isFromRow: true,
   correction: { final: 'diterima' },
   pihak: 'bpjs',
   fields: { berkas_bpjs_id: Uuid },

@@ -11,6 +11,7 @@ import { lockCases, lockPengesahan, requireStatus, updatePengesahan } from './pe
  * Problems: pengesahan.tidak_ada, pengesahan.tidak_beku.
  */
 export const dissolveBatch = defineOfficeAct('pengesahan', 'dissolveBatch', {
+  isFromRow: true,
   correction: { by: 'freezeBatch' },
   oleh: ['kepala_opd'],
   fields: {

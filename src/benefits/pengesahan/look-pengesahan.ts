@@ -15,6 +15,7 @@ import { countReady, lookReady } from './look-ready.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import { findSentLetter } from './read-batch.ts'
 import { readListed } from './read-listed.ts'
+import { endPenandatangan } from './record-penandatangan.ts'
 
 const MOST = 24
 
@@ -126,9 +127,13 @@ const OFFICES: Readonly<Record<Penandatangan['jabatan'], string>> = {
 
 /** The signatories, with the end of their term. */
 export async function lookPenandatangan(act: Act): Promise<Look> {
-  const rows = (await findSignatories(act)).map(({ nama, jabatan, dasar, mulai, sampai, sertifikat }) => [
-    ...[nama, OFFICES[jabatan], mulai, sampai ?? 'seterusnya', dasar, tellCertificate(sertifikat, act.now)],
-  ])
+  const mayEnd = endPenandatangan.oleh.some((peran) => peran === act.actor.peran)
+  const rows = (await findSignatories(act)).map((one): Cell[] => {
+    const { penandatangan_id, nama, jabatan, dasar, mulai, sampai, sertifikat } = one
+    const href = `/petugas/penandatangan/endPenandatangan?penandatangan_id=${penandatangan_id}`
+    const until = sampai ?? (mayEnd ? { text: 'Akhiri wewenangnya', href } : 'seterusnya')
+    return [nama, OFFICES[jabatan], mulai, until, dasar, tellCertificate(sertifikat, act.now)]
+  })
   const columns = ['Nama', 'Jabatan', 'Mulai', 'Tidak lagi sejak', 'Dasar', 'Sertifikat elektronik']
   return { sections: [{ title: 'Penandatangan', columns, rows }] }
 }

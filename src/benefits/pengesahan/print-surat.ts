@@ -27,6 +27,7 @@ import { renderSurat } from './surat.ts'
  * pengesahan.tanggal_salah (before the freeze), pengesahan.nomor_dipakai (from a database constraint).
  */
 export const printSurat = defineOfficeAct('pengesahan', 'printSurat', {
+  isFromRow: true,
   correction: 'again',
   oleh: ['kepala_opd'],
   fields: {

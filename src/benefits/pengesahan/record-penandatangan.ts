@@ -58,6 +58,7 @@ async function readCertificate(act: Act, berkas: string): Promise<X509Certificat
 
 /** Ends a signatory's term: `sampai` is the first day on which they may not sign. */
 export const endPenandatangan = defineOfficeAct('penandatangan', 'endPenandatangan', {
+  isFromRow: true,
   correction: { by: 'recordPenandatangan' },
   oleh: ['admin_kabkota', 'kepala_opd'],
   fields: { penandatangan_id: Uuid, sampai: Tanggal, dasar: Dasar },

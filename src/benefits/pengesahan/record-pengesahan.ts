@@ -32,6 +32,7 @@ import { requireSigned } from './require-signed.ts'
  * pengesahan.nomor_dipakai (the file has endorsed another batch; from a database constraint), and those of the step.
  */
 export const recordPengesahan = defineOfficeAct('pengesahan', 'recordPengesahan', {
+  isFromRow: true,
   correction: { final: 'disahkan' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',

@@ -21,6 +21,7 @@ import { findLetters, getPenyerahan, ITEMS, isIncluded, type Penyerahan } from '
  * penyerahan.tidak_ada, penyerahan.sudah_dicatat, penyerahan.sebelum_surat.
  */
 export const recordPenyerahan = defineRecordedAct('penyerahan', 'recordPenyerahan', {
+  isFromRow: true,
   correction: { final: 'diterima' },
   pihak: 'kementerian',
   fields: { penyerahan_id: Uuid },

@@ -19,6 +19,7 @@ const FIELDS = {
  * still shows that the quorum was missing.
  */
 export const allowMusyawarah = defineOfficeAct('musyawarah', 'allowMusyawarah', {
+  isFromRow: true,
   correction: { final: 'izin_musyawarah' },
   oleh: ['camat'],
   dengan: 'camat',
@@ -28,6 +29,7 @@ export const allowMusyawarah = defineOfficeAct('musyawarah', 'allowMusyawarah', 
 
 /** The same, recorded from the note of a camat who is not on the installation. */
 export const recordIzinMusyawarah = defineRecordedAct('musyawarah', 'recordIzinMusyawarah', {
+  isFromRow: true,
   correction: { final: 'izin_musyawarah' },
   pihak: 'camat',
   fields: FIELDS,

@@ -14,6 +14,7 @@ import { getMusyawarah } from './musyawarah-store.ts'
  * musyawarah.tidak_ada, musyawarah.pindaian_salah.
  */
 export const recordBeritaAcara = defineOfficeAct('musyawarah', 'recordBeritaAcara', {
+  isFromRow: true,
   correction: 'again',
   oleh: ['operator_desa'],
   fields: { musyawarah_id: Uuid, berkas: FileField('application/pdf,image/jpeg,image/png') },

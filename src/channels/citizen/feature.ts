@@ -17,6 +17,7 @@ export const feature: Feature<unknown, CitizenDeps> = {
     {
       rank: 371,
       path: '/petugas/formulir/sanggahan',
+      begins: 'sanggahan',
       nama: 'Masukkan sanggahan kertas',
       keterangan: 'Penyanggah mendapat tiket dan PIN.',
       peran: ['operator_desa', 'verifikator'],
@@ -25,6 +26,7 @@ export const feature: Feature<unknown, CitizenDeps> = {
     {
       rank: 372,
       path: '/petugas/formulir/keberatan',
+      begins: 'keberatan',
       nama: 'Masukkan keberatan kertas',
       keterangan: 'Dengan tiket orangnya, tanpa PIN.',
       peran: ['operator_desa', 'verifikator'],

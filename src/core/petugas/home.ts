@@ -14,6 +14,8 @@ export interface OfficeSection {
   isDerived?: true
   /** Most offices never have such work: it is in no menu, and on the home page only while some waits. */
   isRare?: true
+  /** It is a form that begins a case of this kind. The inbox offers it beside that kind's other such acts. */
+  begins?: string
   /** Only while this party is not on the installation. */
   tanpa?: Pihak
   /** Only while it is. */

@@ -30,6 +30,7 @@ const Orang = Type.Object({
  * ministry's path, which the regency verifies within days. Problem kejadian.tutup.
  */
 export const addPeople = defineOfficeAct('pendataan', 'addPeople', {
+  isFromRow: true,
   correction: { by: 'usulan/withdrawUsulan' },
   oleh: ['petugas_lapangan', 'operator_desa', 'verifikator', 'pusdatin'],
   fields: {

@@ -37,6 +37,7 @@ const Release = { salinan_id: Uuid, kode_kabkota: KodeKabkota, dasar: Dasar }
 
 /** Two officers of the regency release what an auditor has asked for. Neither of them is that auditor, and neither gets the file. */
 export const releaseSalinan = defineOfficeAct('salinan', 'releaseSalinan', {
+  isFromRow: true,
   correction: { final: 'dibuka' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',

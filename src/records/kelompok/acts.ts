@@ -44,6 +44,7 @@ export const createKelompok = defineOfficeAct('kelompok', 'createKelompok', {
 
 /** Somebody of the register lives in the group from a day on, found by NIK or provisional number. Problem individu.tidak_ada. */
 export const enterKelompok = defineOfficeAct('kelompok', 'enterKelompok', {
+  isFromRow: true,
   correction: { by: 'leaveKelompok' },
   oleh: ['verifikator'],
   fields: { kelompok_id: Uuid, nomor_anggota: Type.String({ minLength: 13, maxLength: 30 }), mulai: Tanggal },
@@ -68,6 +69,7 @@ const Orang = Type.Object({
  * by families. Their card and NIK may follow. Who lives there already, by name and birth date, is not entered again.
  */
 export const listAnggota = defineOfficeAct('kelompok', 'listAnggota', {
+  isFromRow: true,
   correction: { by: 'leaveKelompok' },
   oleh: ['verifikator'],
   fields: {
@@ -139,6 +141,7 @@ async function giveFamilies(
 
 /** Proposes for the list everybody of the group who is not on it yet. Problem kelompok.sudah_diusulkan when there is nobody. */
 export const proposeAnggota = defineOfficeAct('kelompok', 'proposeAnggota', {
+  isFromRow: true,
   correction: { by: 'usulan/withdrawUsulan' },
   oleh: ['verifikator'],
   fields: { kelompok_id: Uuid },

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { partOf } from '../../../test/support/follow-joined.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { createCitizen, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import { sealIndividu } from '../individu/seal-individu.ts'
@@ -24,7 +25,12 @@ await sendOffice(regency, 'budi', createKelompok, { peristiwa_id: kelompok_id, .
 
 const page = async (nama: OfficerName = 'budi') => {
   const { statusCode, body } = await ask(nama, 'GET', `/petugas/kelompok?cari=${kelompok_id}`)
-  return { statusCode, body: body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ') }
+  return {
+    statusCode,
+    body: partOf(body, 'kelompok')
+      .replaceAll(/<[^>]+>/g, ' ')
+      .replaceAll(/\s+/g, ' '),
+  }
 }
 
 test('people without a card or NIK are members of the register through their institution, and its page names them and a contact', async () => {

@@ -5,6 +5,7 @@ import { after, test } from 'node:test'
 import { createCase, type Jalur, readCase, sendOffice, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { fillForm } from '../../../test/support/forms.ts'
+import { partOf } from '../../../test/support/follow-joined.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
 import {
   act,
@@ -93,6 +94,9 @@ function take(who: OfficerName, perkara_id: string, tindakan: string, ke: string
   })
 }
 
+const openDeaths = async (who: Parameters<typeof open>[0]): Promise<string> =>
+  partOf(await open(who, '/petugas/kematian'), 'kematian')
+
 test('the list leaves out protected people, is audited, and opens only for who took it', async () => {
   const plain = await propose('=Bu Sariyem')
   const hidden = await propose('Bu Rahasia', 'dikirim', 'khusus')
@@ -179,7 +183,7 @@ test('both officers see every sheet, row and word first; then only clear answers
     assert.equal(await stateOf(one), 'dikirim belum_dicek', one.nama)
   assert.equal((await testDb.owner.query('select from pemadanan')).rowCount, 3)
   assert.match(await open('hendra', `/petugas/kasus/${siti.perkara_id}`), /470\/12\/2026/)
-  assert.match(await open('budi', '/petugas/kematian'), /Ujang/)
+  assert.match(await openDeaths('budi'), /Ujang/)
   const again = await post('budi', { ...form, peristiwa_id: randomUUID() })
   assert.match(again.body, /Berkas ini sudah pernah dicatat/)
 
@@ -218,11 +222,7 @@ test('without the ministry the head accepts a difference, after the initials of 
     await take('hendra', perkara_id, tindakan, ke)
     assert.equal((await readCase(regency, perkara_id)).status, ke)
   }
-  assert.doesNotMatch(
-    await open('budi', '/petugas/kematian'),
-    /Nur Hasanah/,
-    'the two have said that she lives',
-  )
+  assert.doesNotMatch(await openDeaths('budi'), /Nur Hasanah/, 'the two have said that she lives')
 })
 
 test('without a university no sample holds a case, nor one that was drawn before it left', async () => {
@@ -269,16 +269,14 @@ test('a reported death waits in the queue of other officers until a second sourc
   ]
   for (const { individu_id } of [dead, alive]) await tell('rina', individu_id, 'meninggal', 'desa')
   assert.match(await open('asep', '/petugas'), /href="\/petugas\/kematian"/)
-  assert.match(textOf(await open('rina', '/petugas/kematian')), /Mbah Darmo .{0,70}Menunggu petugas lain/)
-  assert.doesNotMatch(await open('mimin', '/petugas/kematian'), /Mbah/)
-  assert.ok(
-    (await open('asep', '/petugas/kematian')).includes(`tellKematian?individu_id=${dead.individu_id}`),
-  )
+  assert.match(textOf(await openDeaths('rina')), /Mbah Darmo .{0,70}Menunggu petugas lain/)
+  assert.doesNotMatch(await openDeaths('mimin'), /Mbah/)
+  assert.ok((await openDeaths('asep')).includes(`tellKematian?individu_id=${dead.individu_id}`))
   await tell('asep', dead.individu_id, 'meninggal', 'desa')
-  assert.match(await open('budi', '/petugas/kematian'), /Mbah Darmo/, 'the same source twice is one')
+  assert.match(await openDeaths('budi'), /Mbah Darmo/, 'the same source twice is one')
   await tell('budi', dead.individu_id, 'meninggal', 'keluarga')
   await tell('budi', alive.individu_id, 'hidup', 'kunjungan')
-  assert.doesNotMatch(await open('asep', '/petugas/kematian'), /Mbah/)
+  assert.doesNotMatch(await openDeaths('asep'), /Mbah/)
   const { rows } = await testDb.owner.query(
     `select nama_lengkap from individu where status_hidup = 'meninggal'`,
   )
@@ -299,7 +297,7 @@ test('the reported death of a sealed person waits for their case team, without n
     individu_id,
     diminta_oleh: 'diri',
   })
-  const [team, other] = [await open('budi', '/petugas/kematian'), await open('sri', '/petugas/kematian')]
+  const [team, other] = [await openDeaths('budi'), await openDeaths('sri')]
   assert.ok(team.includes(`tellKematian?individu_id=${individu_id}`))
   assert.match(other, /Menunggu tim kasusnya/)
   assert.ok(!other.includes(individu_id))
@@ -307,7 +305,7 @@ test('the reported death of a sealed person waits for their case team, without n
   assert.equal(rows.length, 2)
   for (const row of rows) assert.doesNotMatch(row.split('</tr>')[0] ?? '', /Samaran|Pondok Rajeg/)
   for (const who of ['rina', 'asep'] as const)
-    assert.doesNotMatch(await open(who, '/petugas/kematian'), /orang ini dilindungi/)
+    assert.doesNotMatch(await openDeaths(who), /orang ini dilindungi/)
   await tell('budi', 'keluarga')
-  assert.doesNotMatch(await open('budi', '/petugas/kematian'), /orang ini dilindungi/)
+  assert.doesNotMatch(await openDeaths('budi'), /orang ini dilindungi/)
 })

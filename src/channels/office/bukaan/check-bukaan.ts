@@ -13,6 +13,7 @@ import { createTemuan } from './temuan-acts.ts'
  * examined already, one's own, or of another region.
  */
 export const checkBukaan = defineOfficeAct('bukaan', 'checkBukaan', {
+  isFromRow: true,
   correction: { final: 'tugas' },
   oleh: ['dpo', 'pusdatin'],
   fields: { bukaan_id: Uuid, hasil_bukaan: Type.Enum(['wajar', 'ditindak']) },

@@ -85,6 +85,7 @@ async function findOwner(act: Act, { tentang_id, kode_kabkota }: NewTemuan): Pro
  * bukaan.temuan_tidak_ada (closed already, or another role's), masukan.tidak_sah.
  */
 export const closeTemuanBukaan = defineOfficeAct('temuan_bukaan', 'closeTemuanBukaan', {
+  isFromRow: true,
   correction: { final: 'tugas' },
   oleh: ['kepala_opd', 'pengawas', 'admin_kabkota', 'dpo', 'pusdatin'],
   fields: {

@@ -3,6 +3,7 @@ import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
+import { INBOX } from '../queue/queue-address.ts'
 import { tellClock } from './clock.ts'
 import type { Frame, MenuLink } from './frame.tsx'
 import { joinPages } from './joined.ts'
@@ -39,10 +40,7 @@ async function readParts(
   const waiting = await countWaiting(act, turns)
   const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
   const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act, followsMinistry(act, deps)))
-  const counts = [
-    ...waiting.map(({ jenis, jumlah }) => ({ href: `/petugas/${jenis}`, jumlah })),
-    ...usulLinks,
-  ]
+  const counts = [...waiting.map(({ jumlah, isMore }) => ({ href: INBOX, jumlah, isMore })), ...usulLinks]
   const menu = arrangeMenu(joinPages(listPages(act, deps).map((page) => withCount(page, counts))))
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
@@ -63,7 +61,8 @@ async function readParts(
 
 function withCount(page: MenuLink, counts: readonly Omit<MenuLink, 'text'>[]): MenuLink {
   const own = counts.filter(({ href }) => href === page.href)
-  return { ...page, jumlah: own.reduce((sum, { jumlah = 0 }) => sum + jumlah, 0) }
+  const jumlah = own.reduce((sum, one) => sum + (one.jumlah ?? 0), 0)
+  return { ...page, jumlah, isMore: own.some(({ isMore }) => isMore) }
 }
 
 /** Whether this officer can be the second one for an act that an officer of the ministry began. */

@@ -16,6 +16,8 @@ export interface MenuLink {
   href: string
   text: string
   jumlah?: number
+  /** Counting stopped, so more than `jumlah` wait. */
+  isMore?: boolean
   /** The addresses of the parts that a page joins. */
   parts?: readonly string[]
 }
@@ -281,7 +283,8 @@ function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefine
       {links.map((link) => (
         <li>
           <a href={link.href} aria-current={link === current ? here : undefined}>
-            {link.text} {link.jumlah ? <span class="count">{tellCount(link.jumlah)}</span> : null}
+            {link.text}{' '}
+            {link.jumlah ? <span class="count">{link.isMore ? `${link.jumlah}+` : link.jumlah}</span> : null}
           </a>
         </li>
       ))}

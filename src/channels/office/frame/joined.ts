@@ -40,9 +40,13 @@ export function joinPages(pages: readonly MenuLink[]): MenuLink[] {
   const joined = new Map<string, MenuLink>()
   for (const page of pages) {
     const whole = findJoined(page.href, pages)
-    const { href, text } = whole ?? page
+    if (!whole) {
+      joined.set(page.href, page)
+      continue
+    }
+    const { href, text, parts } = whole
     const jumlah = (joined.get(href)?.jumlah ?? 0) + (page.jumlah ?? 0)
-    joined.set(href, { href, text, jumlah, parts: whole?.parts.map(hrefOfPart) ?? [href] })
+    joined.set(href, { href, text, jumlah, parts: parts.map(hrefOfPart) })
   }
   return [...joined.values()]
 }

@@ -7,7 +7,7 @@ import { say } from './words.ts'
  */
 // biome-ignore format: one task, one paragraph
 const TASKS = {
-  tugas: ['usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'sanggahan', 'keberatan', 'pengaduan', 'pbi', 'pelayanan', 'kejadian', 'formulir/sanggahan', 'formulir/keberatan'],
+  tugas: ['tugas'],
   usulan: ['desa', 'musyawarah', 'formulir'],
   warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
   data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
@@ -45,5 +45,7 @@ function entryOf(task: Task, pages: readonly MenuLink[]): MenuEntry[] {
   const [first] = pages
   if (!first) return []
   const jumlah = pages.reduce((sum, page) => sum + (page.jumlah ?? 0), 0)
-  return [{ href: first.href, text: pages.length > 1 ? say(`menu.${task}`) : first.text, jumlah, pages }]
+  return [
+    pages.length > 1 ? { href: first.href, text: say(`menu.${task}`), jumlah, pages } : { ...first, pages },
+  ]
 }

@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { phrase } from '../../../platform/lib/language.ts'
+import { INBOX } from '../queue/queue-address.ts'
 import type { MenuLink } from './frame.tsx'
 import {
   hasOwnPage,
@@ -16,8 +17,10 @@ import { say } from './words.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */
 export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
-  const sections = sectionsOf(act, deps).filter(({ path, isRare }) => !isRare && path.startsWith('/petugas/'))
-  const queues = kindsOf(deps.acts).filter(
+  const sections = sectionsOf(act, deps).filter(
+    ({ path, isRare, begins }) => !isRare && !begins && path.startsWith('/petugas/'),
+  )
+  const hasInbox = kindsOf(deps.acts).some(
     ({ acts }) =>
       findTurns(act, acts).length > 0 ||
       acts.some((one) => one.begin && isOffered(one, act) && isTypable(one, deps)),
@@ -26,7 +29,7 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
     ...sections
       .filter(({ path }) => !path.includes('#'))
       .map(({ path, nama }) => ({ href: path, text: phrase(nama) })),
-    ...queues.map(({ kind }) => ({ href: `/petugas/${kind.jenis}`, text: say(`jenis.${kind.jenis}`) })),
+    ...(hasInbox ? [{ href: INBOX, text: say('kotak_tugas') }] : []),
     ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
     // a section with a fragment names some work on a page, and the page itself only for those who just read it
     ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: phrase(nama) })),

@@ -1,17 +1,18 @@
 import { phrase } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
+import type { NextStep } from '../bulan/next-steps.ts'
 import { HomeFigures, type OwnFigures } from '../figures/home-figures.tsx'
-import { type Frame, type MenuLink, OfficePage, tellCount } from '../frame/frame.tsx'
+import { type Frame, type MenuLink, tellCount } from '../frame/frame.tsx'
 import { Due } from '../queue/queue-rows.tsx'
-import type { Waiting } from '../frame/queue-store.ts'
+import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
 import { Sections } from '../frame/sections.tsx'
 import { WALKERS } from '../tasks/list-tasks.ts'
 import { say } from '../frame/words.ts'
 
-/** A status in which cases wait, with the possible acts. */
+/** A status in which cases wait, with the name of the work. */
 export interface WaitingWork extends Waiting {
-  acts: readonly string[]
+  nama: string
   /** The page where they are taken. */
   href: string
   /** The earliest due date. */
@@ -23,6 +24,8 @@ interface HomePageProps {
   work: readonly WaitingWork[]
   /** The case with the earliest due date of all. */
   first: string | undefined
+  /** The steps of the month in which it is this officer's turn. */
+  steps: readonly NextStep[]
   /** Pages other than queues, with the number of waiting items. */
   sections: readonly CountedSection[]
   /** Acts and records that wait for this officer's confirmation and stand in no queue. */
@@ -41,6 +44,7 @@ export function HomePage({
   frame,
   work,
   first,
+  steps,
   sections,
   records,
   starts,
@@ -49,9 +53,9 @@ export function HomePage({
   now,
 }: HomePageProps) {
   const waiting = sections.filter(({ jumlah }) => jumlah)
-  const isIdle = work.length + records.length + waiting.length + stuck.length === 0
+  const isIdle = work.length + steps.length + records.length + waiting.length + stuck.length === 0
   return (
-    <OfficePage frame={frame} title={say('menunggu_anda')}>
+    <>
       <div class="row">
         <h1>{say('menunggu_anda')}</h1>
         {first !== undefined && (
@@ -69,6 +73,7 @@ export function HomePage({
         </p>
       )}
       <Sections sections={stuck} />
+      {steps.length > 0 && <Steps steps={steps} />}
       {work.length > 0 && <Work work={work} now={now} />}
       {records.map(({ href, text, jumlah = 0 }) => (
         <p>
@@ -83,7 +88,20 @@ export function HomePage({
       {isIdle && <p>{`${say('tidak_menunggu')} ${say(`nanti.${frame.officer.peran}`)}`}</p>}
       {starts.length > 0 && <Starts starts={starts} />}
       {figures !== null && <HomeFigures {...figures} />}
-    </OfficePage>
+    </>
+  )
+}
+
+function Steps({ steps }: Pick<HomePageProps, 'steps'>) {
+  return (
+    <section class="card">
+      <h2>{say('bulan.judul')}</h2>
+      {steps.map(({ href, text, hint }) => (
+        <p>
+          <a href={href}>{text}</a> <span class="dim">{hint}</span>
+        </p>
+      ))}
+    </section>
   )
 }
 
@@ -127,14 +145,14 @@ function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
           </tr>
         </thead>
         <tbody>
-          {work.map(({ jenis, status, acts, href, jumlah, tenggat }) => (
+          {work.map(({ jenis, status, nama, href, tenggat, ...count }) => (
             <tr>
               <td>
-                <a href={href}>{nameActs(acts)}</a>
+                <a href={href}>{nama}</a>
                 <span class="hint">{`${say(`jenis.${jenis}`)}: ${say(`status.${status}`)}`}</span>
               </td>
               <td class="n" data-kolom={say('kolom.jumlah')}>
-                {tellCount(jumlah)}
+                {formatWaiting(count)}
               </td>
               <td class="n" data-kolom={say('kolom.tenggat')}>
                 <Due tenggat={tenggat} now={now} />
@@ -145,12 +163,4 @@ function Work({ work, now }: Pick<HomePageProps, 'work' | 'now'>) {
       </table>
     </div>
   )
-}
-
-/** A longer list would hide what the row is about. The case's page offers all. */
-const MOST_NAMED = 2
-
-function nameActs(acts: readonly string[]): string {
-  const named = acts.slice(0, MOST_NAMED).map((tindakan) => say(tindakan))
-  return [...named, ...(acts.length > MOST_NAMED ? ['…'] : [])].join(', ')
 }

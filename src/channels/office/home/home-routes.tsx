@@ -1,17 +1,17 @@
 import type { FastifyInstance } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { isHourly } from '../../../core/perkara/due.ts'
 import { countSections } from '../../../core/petugas/home.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
 import { findOwnFigures } from '../figures/home-figures.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { hasNextSteps, listNextSteps } from '../bulan/next-steps.ts'
+import { addPage, type Shown } from '../frame/add-page.tsx'
+import type { OfficeFrame } from '../frame/frame-store.ts'
+import { say } from '../frame/words.ts'
+import { findWorkName } from './name-work.ts'
 import { HomePage, type WaitingWork } from './home-page.tsx'
 import { kindsOf, type OfficeDeps, sectionsOf } from '../frame/office.ts'
-import { runPage } from '../frame/run-page.ts'
 import { hrefOf } from '../queue/queue-address.ts'
 import { findFirst, findTurns, type Turn, type Waiting } from '../frame/queue-store.ts'
 import { findWaitingRecords } from '../forms/waiting-records.ts'
@@ -21,36 +21,42 @@ import { withCases } from '../queue/find-cases.ts'
 
 /** /petugas: the work that waits for an officer. */
 export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope.get('/petugas', async (request, reply) => {
-    const html = await runPage(deps, request, async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const turns = findTurns(
-        act,
-        kindsOf(deps.acts).flatMap(({ acts }) => acts),
-      )
-      const firsts = await findFirst(act, withCases(turns, frame.waiting))
-      const work = frame.waiting.flatMap((one): WaitingWork[] => {
-        const first = firsts.find(({ jenis, status }) => jenis === one.jenis && status === one.status)
-        const acts = actsOf(turns, one)
-        return first ? [{ ...one, acts, href: hrefOfWork(act, deps, one, acts), tenggat: first.tenggat }] : []
-      })
-      const sections = await countSections(act, sectionsOf(act, deps))
-      const stuck = await lookStuck(act, deps)
-      const records = await findWaitingRecords(act, deps)
-      const figures = await findOwnFigures(act, deps.wilayah)
-      const first = (firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id
-      return renderPage(
-        <HomePage
-          {...{ frame, work, first, sections, now: act.now }}
-          records={[...records, ...frame.usulLinks]}
-          starts={listStarts(act, deps)}
-          stuck={stuck}
-          figures={figures}
-        />,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+  addPage(scope, deps, {
+    path: '/petugas',
+    peran: () => true,
+    show: (act, { frame }) => showHome(act, deps, frame),
   })
+}
+
+async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise<Shown> {
+  const turns = findTurns(
+    act,
+    kindsOf(deps.acts).flatMap(({ acts }) => acts),
+  )
+  const firsts = await findFirst(act, withCases(turns, frame.waiting))
+  const work = frame.waiting.flatMap((one): WaitingWork[] => {
+    const first = firsts.find(({ jenis, status }) => jenis === one.jenis && status === one.status)
+    const turn = turns.find(({ kind, status }) => kind.jenis === one.jenis && status === one.status)
+    if (!first || !turn) return []
+    const nama = findWorkName(act.actor.peran, turn) ?? say(`jenis.${one.jenis}`)
+    return [{ ...one, nama, href: hrefOfWork(act, deps, one, actsOf(turn)), tenggat: first.tenggat }]
+  })
+  const sections = sectionsOf(act, deps).filter(({ path }) => !hasNextSteps(act, path))
+  const body = (
+    <HomePage
+      frame={frame}
+      work={work}
+      first={(firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id}
+      steps={await listNextSteps(act)}
+      sections={await countSections(act, sections)}
+      records={[...(await findWaitingRecords(act, deps)), ...frame.usulLinks]}
+      starts={listStarts(act, deps)}
+      stuck={await lookStuck(act, deps)}
+      figures={await findOwnFigures(act, deps.wilayah)}
+      now={act.now}
+    />
+  )
+  return { title: say('menunggu_anda'), body }
 }
 
 const DAY_MS = 86_400_000
@@ -82,7 +88,6 @@ function hrefOfWork(
   return hrefOf(jenis, { status })
 }
 
-function actsOf(turns: readonly Turn[], { jenis, status }: Waiting): string[] {
-  const own = turns.filter((turn) => turn.kind.jenis === jenis && turn.status === status)
-  return [...new Set(own.flatMap(({ steps }) => steps.map(({ tindakan }) => tindakan)))]
+function actsOf({ steps }: Turn): string[] {
+  return [...new Set(steps.map(({ tindakan }) => tindakan))]
 }

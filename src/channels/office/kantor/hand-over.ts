@@ -14,6 +14,7 @@ import { handOverVisits } from '../../../benefits/verifikasi/assign-visits.ts'
  * do this work.
  */
 export const handOverWork = defineOfficeAct('petugas', 'handOverWork', {
+  isFromRow: true,
   correction: { final: 'serah_kerja' },
   oleh: ['admin_kabkota'],
   tanda: () => ({}),

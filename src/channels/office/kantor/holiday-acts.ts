@@ -34,6 +34,7 @@ export const addHoliday = defineOfficeAct('hari_libur', 'addHoliday', {
 
 /** Says that a day is a working day after all. Deadlines that have begun keep it as a day off. */
 export const removeHoliday = defineOfficeAct('hari_libur', 'removeHoliday', {
+  isFromRow: true,
   correction: { by: 'addHoliday' },
   oleh: ROLES,
   fields: { tanggal: Tanggal, dasar: Words },
@@ -89,13 +90,14 @@ export async function lookHolidays(act: Act): Promise<Look> {
 function tellYear(days: readonly Holiday[], year: number): Section {
   return {
     title: `${say('noun.hari_libur')} ${year}`,
-    columns: [say('tanggal'), say('nama_libur'), say('dasar')],
+    columns: [say('tanggal'), say('nama_libur'), say('dasar'), say('kolom.langkah')],
     rows: days
       .filter(({ tanggal }) => tanggal.startsWith(String(year)))
       .map(({ tanggal, nama, dasar }) => [
         DAY.format(new Date(tanggal)),
         nama,
         dasar ?? say('libur.dihitung'),
+        { text: say('removeHoliday'), href: `/petugas/hari_libur/removeHoliday?tanggal=${tanggal}` },
       ]),
   }
 }

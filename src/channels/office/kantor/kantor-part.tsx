@@ -11,7 +11,7 @@ import type { Part } from '../parts/part.ts'
 
 /** The acts that can be started from each topic. */
 const ACTS = {
-  penandatangan: ['recordPenandatangan', 'endPenandatangan'],
+  penandatangan: ['recordPenandatangan'],
   kantor: ['recordKantor'],
   penyedia: ['addPenyedia'],
   permintaan: ['askKuota', 'askPerpanjangan'],

@@ -4,7 +4,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { Section } from '../../../core/perkara/look.ts'
 import { readChoices } from '../forms/choices.ts'
 import { readUsul } from '../forms/read-usul.ts'
 import { WAITING_NOUN } from '../forms/waiting-records.ts'
@@ -40,9 +39,7 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
   const look = (await showIn('id', () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
   // the second of two officers confirms what the first one sent, and starts nothing
   const begun = acts.filter((one) => [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua))
-  const typable = begun.filter(
-    (one) => !one.isFromRow && isTypable(one, deps) && !isOnRow(one, look.sections),
-  )
+  const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
   const startable = await findStartable(act, deps, typable)
   // a link to one thing searches for its id, which nobody should read
   const typed = Value.Check(Uuid, cari) ? '' : cari
@@ -54,16 +51,6 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
     usulList,
     find: cari !== '' || look.hasMore ? typed : undefined,
   }
-}
-
-/** An act on an existing thing that a row offers gets no button that would ask for the thing again. */
-function isOnRow(declared: OfficeAct, sections: readonly Section[]): boolean {
-  const start = `/petugas/${declared.noun}/${declared.tindakan}?`
-  const links = sections.flatMap(({ rows, next }) => [...rows.flat(), next ?? ''])
-  return (
-    Object.keys(thingsOf(declared)).length > 0 &&
-    links.some((cell) => typeof cell !== 'string' && cell.href?.startsWith(start))
-  )
 }
 
 /** The fields that name an existing thing. */

@@ -1,6 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
+import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Cell, Choice, FindChoices, Look } from '../../../core/perkara/look.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import type { Cell, Choice, FindChoices, Look, Section } from '../../../core/perkara/look.ts'
 import { BY_MINISTRY, listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { chooseKodeProgram } from '../../../benefits/program/publish-program.ts'
 import { say } from '../frame/words.ts'
@@ -43,9 +45,14 @@ async function findRoles(act: Act, find: string, id = ''): Promise<Row[]> {
   return rows
 }
 
-/** The officers of the region with their roles, by name, how they sign in, and links to the possible acts on each. */
+/**
+ * The officers of the region with their roles, by name, how they sign in, and links to the possible acts on each. An
+ * officer's id shows that one, with every act on them.
+ */
 export async function lookPetugas(act: Act, find: string): Promise<Look> {
-  const rows = await findRoles(act, find)
+  const isOne = Value.Check(Uuid, find)
+  const rows = isOne ? await findRoles(act, '', find) : await findRoles(act, find)
+  const [first] = rows
   const columns = [
     'nama',
     'peran',
@@ -60,7 +67,23 @@ export async function lookPetugas(act: Act, find: string): Promise<Look> {
   const table = { title: say('noun.petugas'), columns: columns.map((key) => say(key)) }
   return {
     hasMore: rows.length > MOST,
-    sections: [{ ...table, rows: rows.slice(0, MOST).map(tellRow) }],
+    sections: [
+      ...(isOne && first ? [formatActs(act, first)] : []),
+      { ...table, rows: rows.slice(0, MOST).map(tellRow) },
+    ],
+  }
+}
+
+function formatActs({ actor }: Act, { nama, petugas_id }: Row): Section {
+  const own = ['appointPetugas', 'createToken', 'revokeToken']
+  // Pusdatin has no visits and files of a regency to hand over
+  const acts = actor.peran === 'admin_kabkota' ? ['handOverWork', ...own] : own
+  return {
+    title: nama,
+    rows: acts.map((tindakan) => [
+      { text: say(tindakan), href: `/petugas/petugas/${tindakan}?petugas_id=${petugas_id}` },
+    ]),
+    next: { href: '/petugas/petugas', text: say('kantor.semua_petugas') },
   }
 }
 
@@ -77,7 +100,8 @@ function tellRow(row: Row): Cell[] {
   const help = row.pernah_berkunci && cara_masuk !== 'token' ? HELP.kunci : HELP[cara_masuk]
   const state = { text: '', tag: say(`cara_masuk.${cara_masuk}`) }
   return [
-    ...[nama, tellPeran(row), wilayah ?? say('nasional'), mulai, sampai ?? '', dasar],
+    { text: nama, href: `/petugas/petugas?cari=${petugas_id}` },
+    ...[tellPeran(row), wilayah ?? say('nasional'), mulai, sampai ?? '', dasar],
     cara_masuk === 'belum' ? { ...state, tone: 'warn' } : state,
     { text: say(help), href: `/petugas/petugas/${help}?petugas_id=${petugas_id}` },
     { text: say('endPenugasan'), href: `/petugas/petugas/endPenugasan?penugasan_id=${penugasan_id}` },

@@ -163,6 +163,7 @@ export const endPenugasan = defineOfficeAct('petugas', 'endPenugasan', {
  * only once.
  */
 export const createToken = defineOfficeAct('petugas', 'createToken', {
+  isFromRow: true,
   correction: { by: 'revokeToken' },
   tanda: TANDA,
   oleh: ADMIN,
@@ -183,6 +184,7 @@ export const createToken = defineOfficeAct('petugas', 'createToken', {
 
 /** Revokes all tokens of an officer, and ends the sessions that were opened with them. */
 export const revokeToken = defineOfficeAct('petugas', 'revokeToken', {
+  isFromRow: true,
   correction: { by: 'createToken' },
   oleh: ADMIN,
   fields: { petugas_id: Uuid },

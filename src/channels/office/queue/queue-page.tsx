@@ -8,6 +8,7 @@ import type { MarkCounts } from './queue-marks.ts'
 import { ORDER_NAMES } from './queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
 import { formatWaiting, type QueueRow, type Waiting } from '../frame/queue-store.ts'
+import type { MenuLink } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
 
 interface QueuePageProps extends RowsProps {
@@ -23,8 +24,8 @@ interface QueuePageProps extends RowsProps {
   marks: MarkCounts | null
   /** Places within the officer's region, as a filter. */
   places: readonly Choice[]
-  /** Acts that begin a case. */
-  begin: readonly CaseAct[]
+  /** The forms that begin a case. */
+  begin: readonly MenuLink[]
 }
 
 /** The waiting families and cases, earliest due date first. */
@@ -52,7 +53,7 @@ export function QueuePage(props: QueuePageProps) {
       <div class="filters">
         <Places {...props} />
         <Orders jenis={jenis} query={query} />
-        <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => declared)} />
+        <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => linkOfAct(declared))} />
         <Acts title={say('baru')} acts={begin} />
       </div>
       {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
@@ -123,15 +124,19 @@ function Orders({ jenis, query }: Pick<QueuePageProps, 'jenis' | 'query'>) {
   )
 }
 
-function Acts({ title, acts }: { title: string; acts: readonly CaseAct[] }) {
+export function linkOfAct({ kind, tindakan }: CaseAct): MenuLink {
+  return { href: `/petugas/${kind.jenis}/${tindakan}`, text: say(tindakan) }
+}
+
+function Acts({ title, acts }: { title: string; acts: readonly MenuLink[] }) {
   if (acts.length === 0) return null
   return (
     <p>
       {`${title}: `}
-      {acts.map(({ kind, tindakan }, n) => (
+      {acts.map(({ href, text }, n) => (
         <>
           {n > 0 && ', '}
-          <a href={`/petugas/${kind.jenis}/${tindakan}`}>{say(tindakan)}</a>
+          <a href={href}>{text}</a>
         </>
       ))}
     </p>

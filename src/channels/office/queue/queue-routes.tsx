@@ -4,19 +4,28 @@ import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { phrase } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
+import type { MenuLink } from '../frame/frame.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
-import { isOffered, isTypable, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import {
+  isOffered,
+  isTypable,
+  type KindOfCase,
+  kindsOf,
+  type OfficeDeps,
+  sectionsOf,
+} from '../frame/office.ts'
 import { findTurns } from '../frame/queue-store.ts'
 import { say } from '../frame/words.ts'
 import { readBundleLines } from './bundle-lines.ts'
 import { findPage, QUEUE_QUERY, type QueueQuery } from './find-cases.ts'
 import { hrefOf, INBOX } from './queue-address.ts'
-import { QueuePage } from './queue-page.tsx'
+import { linkOfAct, QueuePage } from './queue-page.tsx'
 
 /** /petugas/tugas: the waiting cases of every kind, one row a family. /petugas/{kind} redirects to its filter. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -81,13 +90,25 @@ async function showInbox(
       frame={frame}
       lines={await readBundleLines(act, deps, page.bundles, query.bagian !== 'semua')}
       bulk={bulk}
-      begin={jenis === undefined ? [] : acts.filter((one) => one.begin && isTypable(one, deps))}
+      begin={listBeginnings(act, deps, jenis, acts)}
       places={placesOf(act.actor.tugas, query.wilayah, deps)}
       villageOf={(kode) => deps.wilayah.path(kode).slice(-2).toReversed()}
       now={act.now}
     />
   )
   return { title, body }
+}
+
+/** The acts that begin a case of the chosen kind, and the paper forms that do. Without a kind, every paper form. */
+function listBeginnings(
+  act: Act,
+  deps: OfficeDeps,
+  jenis: string | undefined,
+  acts: readonly CaseAct[],
+): MenuLink[] {
+  const own = jenis === undefined ? [] : acts.filter((one) => one.begin && isTypable(one, deps))
+  const papers = sectionsOf(act, deps).filter(({ begins }) => begins && begins === (jenis ?? begins))
+  return [...own.map(linkOfAct), ...papers.map(({ path, nama }) => ({ href: path, text: phrase(nama) }))]
 }
 
 /** Whether cases of this kind can wait for the officer, or the officer can begin one here. */

@@ -18,6 +18,7 @@ import {
   sectionsOf,
 } from '../frame/office.ts'
 import { listPages } from '../frame/pages.ts'
+import { hrefOf } from '../queue/queue-address.ts'
 import { findWords, say } from '../frame/words.ts'
 
 /** Something that an officer may do. `key` is the name of its act, or its address after /petugas/. */
@@ -36,7 +37,7 @@ export const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi
 // biome-ignore format: a list of words
 const STARTS: readonly string[] = [
   'startUsulan', 'formulir', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan', 'assignVisits',
-  'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
+  'checkJawaban', 'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
 ]
 
 /** The tasks that this officer starts from the home page. */
@@ -105,15 +106,16 @@ function onPerson({ actor }: Act, task: Omit<Task, 'href' | 'hint'>): Task[] {
 function caseTasks(act: Act, deps: OfficeDeps): Task[] {
   return kindsOf(deps.acts).flatMap(({ kind: { jenis }, acts }) => {
     const about = say(`jenis.${jenis}`)
-    return acts
-      .filter((one) => isOffered(one, act))
-      .flatMap((one) => {
-        const task = { key: one.tindakan, text: say(one.tindakan), about }
-        if (!one.begin)
-          return [{ ...task, href: `/petugas/${jenis}`, hint: say('tugas.di_kasus', { halaman: about }) }]
-        if (!isTypable(one, deps)) return onPerson(act, task)
-        return [{ ...task, href: `/petugas/${jenis}/${one.tindakan}`, hint: about }]
-      })
+    const own = acts.filter((one) => isOffered(one, act))
+    const tasks = own.flatMap((one) => {
+      const task = { key: one.tindakan, text: say(one.tindakan), about }
+      if (!one.begin)
+        return [{ ...task, href: hrefOf(jenis), hint: say('tugas.di_kasus', { halaman: about }) }]
+      if (!isTypable(one, deps)) return onPerson(act, task)
+      return [{ ...task, href: `/petugas/${jenis}/${one.tindakan}`, hint: about }]
+    })
+    const queue = { key: jenis, href: hrefOf(jenis), text: about, hint: say('kotak_tugas'), about: '' }
+    return own.length > 0 ? [queue, ...tasks] : []
   })
 }
 
