@@ -85,7 +85,7 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
 
 /** Finds somebody by name, and opens their page. */
 export async function openPerson(clerk: Clerk, nama: string): Promise<void> {
-  await clerk.go('Layani warga', 'Cari orang')
+  await clerk.go('Layani warga')
   await clerk.enter({ nama })
   await clerk.go('Cari', nama, 'Orangnya datang atau menelepon')
 }
@@ -118,22 +118,20 @@ export function findTicket(letters: readonly string[], nama: string): Ticket {
 /** Hendra opens a step of the month's page. */
 export async function openStep(site: Site, nama: string): Promise<Clerk> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Sahkan daftar', 'Bulan ini')
+  await hendra.go('Bulan ini')
   await hendra.press(hendra.page.locator('main td a', { hasText: nama }))
   return hendra
 }
 
 /** A frozen list gets its letter: Hendra prints it, Sri uploads the signed paper, and Hendra endorses it. */
 export async function endorse(site: Site, daftar: string, nomor_surat: string): Promise<void> {
-  const hendra = await openStep(site, `Surat pengesahan ${daftar}`)
-  await hendra.go('Cetak surat')
+  const hendra = await at(site, 'Hendra')
+  await hendra.go(`Cetak surat daftar ${daftar}`)
   await hendra.send({ nomor_surat })
   const [, kode_cek = ''] = /Kode cek (\S+)/.exec(await hendra.read()) ?? []
   const scan = Buffer.concat([await hendra.download(nomor_surat), Buffer.from('\n% signed and scanned')])
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Surat yang ditunggu tanda tangannya')
-  await sri.press(sri.page.locator('main tr', { hasText: nomor_surat }).locator('a').first())
-  await sri.go('Catat surat yang sudah ditandatangani')
+  await sri.go(`Unggah surat bertanda tangan untuk daftar ${daftar}`)
   await sri.attach('berkas', 'pindaian.pdf', scan)
   await sri.send({ tanda_tangan: 'basah', kode_cek })
   await hendra.page.reload()
@@ -151,8 +149,8 @@ export async function agree(site: Site, tindakan: string): Promise<void> {
 
 /** Hendra prepares the files of an endorsed list, and takes its table. */
 export async function takeHandOver(site: Site, daftar: string): Promise<string> {
-  const hendra = await openStep(site, 'Penyerahan ke kementerian')
-  await hendra.goBeside(daftar, 'Siapkan berkasnya')
+  const hendra = await at(site, 'Hendra')
+  await hendra.go(`Siapkan berkas daftar ${daftar}`)
   await hendra.send()
   return String(await hendra.download('daftar.csv'))
 }
@@ -160,14 +158,14 @@ export async function takeHandOver(site: Site, daftar: string): Promise<string> 
 /** Sri copies the ministry's receipt for a list. It counts once `agree` has followed. */
 export async function copyReceipt(site: Site, daftar: string, dokumen: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Sahkan daftar', 'Penyerahan ke kementerian', daftar, 'Catat penyerahan ke kementerian')
+  await sri.go(`Catat tanda terima daftar ${daftar}`)
   await sri.send(dokumen)
 }
 
 /** Sri sends a file of the ministry, and stands on the page of its differences. */
 export async function compareAnswer(site: Site, file: string, about: Fields): Promise<Clerk> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Sahkan daftar', 'Jawaban kementerian', 'Kirim berkas jawaban')
+  await sri.go('Kirim berkas jawaban')
   await sri.attach('berkas_jawaban', 'jawaban.csv', file)
   await sri.send({ ...about, wilayah: '3201' })
   await site.work()
@@ -195,10 +193,9 @@ export async function recordAnswer(site: Site, verifikator: Clerk, nomor_dokumen
 /** Sri copies an outside party's document onto one case of a queue, and Nining agrees on the case's page. */
 export async function recordOnCase(site: Site, queue: string, nama: string, fields: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  const task = queue === 'Jaminan kesehatan' ? 'Urus bantuan' : 'Layani warga'
-  await sri.go(task, queue, nama)
+  await sri.go('Kotak tugas', queue, nama)
   await sri.send(fields)
   const nining = await at(site, 'Nining')
-  await nining.go(task, queue, nama, 'Setujui dan simpan')
+  await nining.go('Kotak tugas', queue, nama, 'Setujui dan simpan')
   await site.work()
 }

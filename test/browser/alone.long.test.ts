@@ -90,13 +90,13 @@ test('the administrator comes in by the link of `pasang`, and invites the office
     ['Rina', 'operator_desa', DESA],
   ] as const) {
     const lilis = await at(site, 'Lilis')
-    await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Undang petugas')
+    await lilis.go('Pengelolaan kantor', 'Undang petugas')
     await lilis.send({ nama, peran, kode_wilayah, dasar: DASAR })
     await useLink(site, nama, await lilis.read())
   }
   for (const nama of ['Budi', 'Sri']) {
     const lilis = await at(site, 'Lilis')
-    await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Beri peran')
+    await lilis.go('Pengelolaan kantor', 'Beri peran')
     const petugas_id = `${nama}, verifikator, Kabupaten Bogor`
     await lilis.send({ petugas_id, peran: 'petugas_lapangan', kode_wilayah: '3201', dasar: DASAR })
   }
@@ -117,11 +117,11 @@ test('the administrator comes in by the link of `pasang`, and invites the office
 test('the command line confirms the head, the head everybody else, and the signatory is recorded', async () => {
   await site.command('petugas', 'akui', 'Hendra')
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Kelola kantor', 'Akun yang belum diakui', 'Akui akun')
+  await hendra.go('Pengelolaan kantor', 'Akui akun')
   for (const nama of ['Nining', 'Budi', 'Sri', 'Rina']) await hendra.tick(`${nama},`)
   await hendra.send()
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Kelola kantor', 'Pengelolaan kantor', 'Catat penandatangan')
+  await lilis.go('Pengelolaan kantor', 'Catat penandatangan')
   await lilis.send({ nama: 'Rahmat Hidayat', jabatan: 'kepala_daerah', dasar: 'Kepmendagri 131/2025' })
 })
 
@@ -141,7 +141,7 @@ test('the existing register comes in, and who receives aid by it is found', asyn
 
 test('the village sends its file and holds its meeting, and Maryam gets her ticket there', async () => {
   const rina = await at(site, 'Rina')
-  await rina.go('Urus usulan', 'Impor usulan')
+  await rina.go('Rapikan data', 'Impor usulan')
   await rina.attach('berkas', 'desa.csv', VILLAGE_FILE)
   await rina.go('Kirim berkas')
   await site.work()
@@ -151,7 +151,7 @@ test('the village sends its file and holds its meeting, and Maryam gets her tick
   await rina.go('Menunggu Anda', 'Buat PIN baru')
   await rina.send({ tiket })
   maryam = await readTicket(rina)
-  await rina.go('Urus usulan', 'Usulan', 'Masukkan daftar awal desa')
+  await rina.go('Kotak tugas', 'Usulan', 'Masukkan daftar awal desa')
   await rina.page.getByText('Tandai semua').click()
   await rina.send()
   await rina.go('Urus usulan', 'Musyawarah desa', 'Catat siapa yang hadir')
@@ -178,24 +178,24 @@ test('three people propose themselves: one without a NIK, one for the regency’
 
 test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Slamet', async () => {
   const budi = await at(site, 'Budi', 'petugas_lapangan')
-  await budi.go('Kunjungi warga', 'Kunjungan hari ini')
+  await budi.go('Kunjungan hari ini')
   for (const _ of ['Maryam', 'Slamet', 'Yohana', 'Inah']) {
     await budi.go('Catat hasil')
     const home = { tanpa_tempat_tinggal: 'false', lantai_tanah: 'true' }
     await budi.send({ hasil: 'ditemui', setuju: 'true', ...home, rekomendasi: 'layak' })
-    await budi.go('Kunjungi warga', 'Kunjungan hari ini')
+    await budi.go('Kunjungan hari ini')
   }
   await reads(site, slamet, 'Status sekarang Sudah dikunjungi', 'Dinas Sosial memeriksa hasil kunjungan.')
   const sri = await at(site, 'Sri', 'verifikator')
   for (const nama of ['Maryam', 'Yohana', 'Inah']) {
-    await sri.go('Urus usulan', 'Usulan', nama)
+    await sri.go('Kotak tugas', 'Usulan', nama)
     await sri.send({ langkah: 'verifyUsulan.layak' })
   }
   const refusal = { alasan: 'mampu', bukti: 'Rumah tembok.', kata: 'Rumah Anda dinilai layak huni.' }
-  await sri.go('Urus usulan', 'Usulan', 'Slamet')
+  await sri.go('Kotak tugas', 'Usulan', 'Slamet')
   await sri.send({ langkah: 'verifyUsulan.usul_tidak_layak', ...refusal })
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Urus usulan', 'Usulan', 'Slamet')
+  await hendra.go('Kotak tugas', 'Usulan', 'Slamet')
   await hendra.tick('Tegaskan tidak layak')
   await hendra.send({ bukti: 'Catatan kunjungan.' })
   await site.work()
@@ -209,11 +209,11 @@ test('Slamet reads why and appeals; the two who had no part in the refusal grant
   await warga.go('Ajukan keberatan')
   await warga.sees('Keberatan Anda sudah kami terima.')
   const lilis = await at(site, 'Lilis', 'verifikator')
-  await lilis.go('Layani warga', 'Keberatan', 'Slamet')
+  await lilis.go('Kotak tugas', 'Keberatan', 'Slamet')
   await lilis.tick('Telaah')
   await lilis.send({ alasan: 'Sarankan dikabulkan' })
   const nining = await at(site, 'Nining')
-  await nining.go('Layani warga', 'Keberatan', 'Slamet')
+  await nining.go('Kotak tugas', 'Keberatan', 'Slamet')
   await nining.tick(/^\s*Kabulkan/)
   await nining.send({ kata: 'Anda benar.' })
   await reads(site, slamet, 'Status sekarang Memenuhi syarat', 'Dikabulkan', 'usulan Anda dibuka lagi.')
@@ -232,9 +232,9 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
   await sri.go('Periksa kelayakannya')
   await sri.send({ program: 'BPNT', sumber_kelayakan: 'lapangan', bukti: 'Tokonya sudah dua.' })
   const lilis = await at(site, 'Lilis', 'verifikator')
-  await lilis.go('Urus bantuan', 'Jaminan kesehatan', 'Ujang')
+  await lilis.go('Kotak tugas', 'Jaminan kesehatan', 'Ujang')
   await lilis.send({ langkah: 'verifyPbi.diusulkan' })
-  await lilis.go('Urus bantuan', 'Kelayakan', 'Karto')
+  await lilis.go('Kotak tugas', 'Kelayakan', 'Karto')
   await lilis.send({ langkah: 'assessKelayakan.diusulkan_tidak_layak', ...SHOPS })
   await reads(site, ujang, 'Status sekarang Menunggu surat bupati atau wali kota')
   await site.turnTo('2026-11-09')
@@ -244,7 +244,7 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
 
 test('the month’s page leads Hendra to two letters; nobody reads "sent" for a signature', async () => {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Sahkan daftar', 'Bulan ini')
+  await hendra.go('Bulan ini')
   await hendra.sees(
     'Berikutnya: Pembekuan daftar',
     'Giliran Anda: Surat pengesahan PBI-JKN',
@@ -265,12 +265,12 @@ test('exactly the endorsed people are handed over, and read "sent" once two offi
     parse<{ nama_lengkap: string }>(table, { columns: true, bom: true })
       .map((row) => row.nama_lengkap)
       .toSorted()
-  assert.deepEqual(namesIn(await takeHandOver(site, 'Usulan data')), ['Maryam', 'Slamet', 'Yohana Kogoya'])
+  assert.deepEqual(namesIn(await takeHandOver(site, 'usulan')), ['Maryam', 'Slamet', 'Yohana Kogoya'])
   assert.deepEqual(namesIn(await takeHandOver(site, 'PBI-JKN')), ['Ujang'])
-  await copyReceipt(site, 'Usulan data', { nomor_dokumen: 'TT/1', tanggal_dokumen: '2026-11-10' })
+  await copyReceipt(site, 'usulan', { nomor_dokumen: 'TT/1', tanggal_dokumen: '2026-11-10' })
   await reads(site, yohana, NOT_SENT)
   await agree(site, 'Catat penyerahan')
-  await copyReceipt(site, 'Perubahan peserta', { nomor_dokumen: 'TT/2', tanggal_dokumen: '2026-11-10' })
+  await copyReceipt(site, 'PBI-JKN', { nomor_dokumen: 'TT/2', tanggal_dokumen: '2026-11-10' })
   await agree(site, 'Catat penyerahan')
   const history = 'Dikirim ke Kementerian Sosial, dengan dokumen TT/1 tanggal 10 November 2026.'
   await reads(site, yohana, SENT, 'Menunggu keputusan Kementerian Sosial.', history)
@@ -280,7 +280,7 @@ test('exactly the endorsed people are handed over, and read "sent" once two offi
 test('Karto’s time to answer ends, and Hendra agrees that he leaves; he still receives', async () => {
   await site.turnTo('2026-11-24')
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Urus bantuan', 'Kelayakan', 'Karto')
+  await hendra.go('Kotak tugas', 'Kelayakan', 'Karto')
   await hendra.tick('Setuju ia keluar')
   await hendra.send(SHOPS)
   await reads(site, karto, 'Dua petugas setuju. Masih perlu surat bupati atau wali kota.', '(BPNT) Menerima')
@@ -292,7 +292,7 @@ test('the regent decides the rice by a decree, and Inah receives it', async () =
   await hendra.send()
   await site.work()
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Urus bantuan', 'Program daerah', 'Catat keputusannya')
+  await sri.go('Program bantuan', 'Catat keputusannya')
   await sri.send({ nomor_dokumen: '400/7/2026', tanggal_dokumen: '2026-11-24' })
   await agree(site, 'Catat keputusan bupati')
   await reads(site, inah, 'Status sekarang Disetujui bupati atau wali kota', 'Beras untuk lansia Menerima')
@@ -340,13 +340,13 @@ test('Ujang’s insurance works only once BPJS has said so', async () => {
 })
 
 test('the third letter takes Karto’s removal to the ministry', async () => {
-  const hendra = await openStep(site, 'Pembekuan daftar')
-  await hendra.go('Bekukan daftar ini')
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Bekukan daftar kelayakan')
   await hendra.send()
   await endorse(site, 'kelayakan', '460/3/2026')
   await reads(site, karto, NOT_SENT)
-  assert.match(await takeHandOver(site, 'Kelayakan'), /"Karto".*"Hentikan","BPNT"/)
-  await copyReceipt(site, 'Kelayakan:', december('TT/4'))
+  assert.match(await takeHandOver(site, 'kelayakan'), /"Karto".*"Hentikan","BPNT"/)
+  await copyReceipt(site, 'kelayakan', december('TT/4'))
   await agree(site, 'Catat penyerahan')
   await reads(site, karto, SENT, '(BPNT) Menerima')
 })
@@ -384,7 +384,7 @@ test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its 
     'keberatan sampai 4 Februari 2027',
   )
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Sahkan daftar', 'Bulan ini')
+  await hendra.go('Bulan ini')
   await hendra.sees(
     'Penyerahan ke kementerian selesai',
     'Jawaban kementerian selesai 5 jawaban diterapkan bulan ini. 0 kasus menunggu jawaban.',

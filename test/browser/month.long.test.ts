@@ -57,15 +57,13 @@ test('Ratna of the ministry appoints the national officers', async () => {
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
   await ratna.press('Urus bantuan')
-  await ratna.press('Kuota program')
   await ratna.press('Catat kuota')
   await ratna.type('Program', 'Program Sembako')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
   await ratna.type('Jumlah', '3')
   await ratna.type('Dasar', 'SK Dirjen 9/2026')
   await ratna.send()
-  await ratna.press('Sahkan daftar')
-  await ratna.press('Benih undian')
+  await ratna.press('Bulan ini')
   await ratna.press('Janjikan benih')
   await ratna.type('Benih', 'padi menguning di sawah')
   await ratna.send()
@@ -73,7 +71,7 @@ test('Ratna records the quota and commits the seed', async () => {
 
 test('Lilis records the regency’s signatory', async () => {
   const lilis = await office.at('Lilis')
-  await lilis.press('Kelola kantor')
+  await lilis.press('Pengelolaan kantor')
   await lilis.press('Catat penandatangan')
   await lilis.type('Nama', 'Rahmat Hidayat')
   await lilis.type('Jabatan', 'Kepala daerah')
@@ -84,7 +82,7 @@ test('Lilis records the regency’s signatory', async () => {
 
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
-  await siti.press('Urus usulan')
+  await siti.press('Rapikan data')
   await siti.press('Impor usulan')
   await siti.attach('Berkas usulan', 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
@@ -121,7 +119,7 @@ test('Pak Slamet proposes himself on the public site', async () => {
 test('Siti puts the villagers on the first list, and records the decisions of the meeting', async () => {
   await office.turnTo('03')
   const siti = await office.at('Siti')
-  await siti.press('Masukkan daftar awal desa')
+  await siti.press('Susun daftar awal desa')
   await siti.press('Tandai semua')
   await siti.send()
   await office.turnTo('05')
@@ -142,7 +140,7 @@ test('Siti puts the villagers on the first list, and records the decisions of th
   }
   await siti.send()
   await office.at('Siti')
-  await siti.press('Hasil musyawarah')
+  await siti.press('Catat hasil musyawarah')
   await siti.press('Tandai semua')
   await siti.send()
   assert.match(await siti.read(), /Tidak ada yang menunggu/)
@@ -151,7 +149,6 @@ test('Siti puts the villagers on the first list, and records the decisions of th
 test('Dedi visits the four of them', async () => {
   await office.turnTo('07')
   const dedi = await office.at('Dedi')
-  await dedi.press('Kunjungi warga')
   await dedi.press('Kunjungan hari ini')
   for (const _ of ['Sariyem', 'Maryam', 'Yohana', 'Slamet']) {
     await dedi.press('Catat hasil')
@@ -162,7 +159,6 @@ test('Dedi visits the four of them', async () => {
     await dedi.type(/^Lantai tanah atau plesteran/, 'Ya')
     await dedi.type(/^Rekomendasi Anda/, 'Layak')
     await dedi.send()
-    await dedi.press('Kunjungi warga')
     await dedi.press('Kunjungan hari ini')
   }
   await office.at('Dedi')
@@ -194,7 +190,7 @@ test('Asep, head of the office, confirms the refusal as the second officer', asy
   await asep.type(/^Bukti/, 'Catatan kunjungan 7 November.')
   await asep.send()
   await office.at('Asep')
-  assert.match(await asep.read(), /Daftar yang perlu disahkan 1/, 'his next task is the letter')
+  assert.match(await asep.read(), /Bekukan daftar usulan/, 'his next task is the letter')
 })
 
 test('Pak Slamet reads the reason, and appeals', async () => {
@@ -225,10 +221,7 @@ let letter: Buffer
 test('Asep freezes the list, which now includes Slamet again, and prints the letter', async () => {
   await office.turnTo('13')
   const asep = await office.at('Asep')
-  await asep.press('Sahkan daftar')
-  await asep.press('Surat pengesahan')
-  await asep.press('Bekukan daftar')
-  await asep.type('Untuk daftar', 'Usulan daerah')
+  await asep.press('Bekukan daftar usulan')
   await asep.send()
   assert.match(await asep.read(), /Jumlah\s+4/)
   await asep.press('Lanjut')
@@ -243,16 +236,16 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
   await office.turnTo('14')
   const signed = appendSignature(letter, (bytes) => signBytes(REGENT, bytes))
   const maria = await office.at('Maria')
-  await maria.press(/Surat yang ditunggu tanda tangannya/)
+  await maria.press('Surat pengesahan')
   const [kode = ''] = /\S{9}(?=\s+460)/.exec(await maria.read()) ?? []
-  await maria.press('Catat surat yang sudah ditandatangani')
+  await office.at('Maria')
+  await maria.press('Unggah surat bertanda tangan untuk daftar usulan')
   await maria.type('Tanda tangan', 'Elektronik')
   await maria.attach('Berkas', 'surat.pdf', signed)
   await maria.type('Kode cek pada surat', kode)
   await maria.send()
   const asep = await office.at('Asep')
-  await asep.press('Sahkan daftar')
-  await asep.press('Surat pengesahan')
+  await asep.press('Bulan ini')
   await asep.press('November 2026')
   assert.match(await asep.read(), /Sah menurut dua program pemeriksa/)
   await asep.press('Sahkan daftar ini')
@@ -262,8 +255,7 @@ test('The regent signs it; Maria uploads it, and Asep endorses it after the prog
 test('Siti corrects a name that differs from the civil registry', async () => {
   await office.turnTo('18')
   const siti = await office.at('Siti')
-  await siti.press('Urus usulan')
-  await siti.press(/^Usulan( \d+)?$/)
+  await siti.press('Perbaiki data usulan')
   await siti.press('Mulai dari yang paling mendesak')
   assert.match(await siti.read(), /Maryam/)
   await siti.mark(/^Perbaiki data/)
@@ -302,13 +294,11 @@ test('Wahyu of the university asks the other three again', async () => {
 test('Ratna opens the seed and proposes the month; the minister decides it', async () => {
   await office.turnTo('20')
   const ratna = await office.at('Ratna')
-  await ratna.press('Sahkan daftar')
-  await ratna.press('Benih undian')
+  await ratna.press('Bulan ini')
   await ratna.press('Buka benih')
   await ratna.type('Benih', 'padi menguning di sawah')
   await ratna.send()
-  await ratna.press('Sahkan daftar')
-  await ratna.press('Penetapan bulanan')
+  await ratna.press('Bulan ini')
   await ratna.press('Tetapkan bulan')
   await ratna.type('Dasar', 'Kepmensos 200/HUK/2026')
   await ratna.send()
@@ -329,8 +319,7 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
 
 test('Ratna and the minister publish the list, and Pak Slamet reads that he is on it', async () => {
   const ratna = await office.at('Ratna')
-  await ratna.press('Sahkan daftar')
-  await ratna.press('Daftar untuk umum')
+  await ratna.press('Urus bantuan')
   await ratna.press('Buka atau tutup untuk umum')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
   await ratna.type(/^Nama penerima/, 'Bisa dibaca siapa pun')

@@ -10,16 +10,40 @@ import { runWithout } from '../support/regency.ts'
 import { mainOf } from '../support/visitor.ts'
 
 const LATIHAN = 'https://latihan.example.go.id'
-const { regency, app, ask } = await openEveryRole({ SETARA_LATIHAN: LATIHAN })
+const { regency, app, ask, send } = await openEveryRole({ SETARA_LATIHAN: LATIHAN })
 const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url)).body
 
-for (const [way, luar] of [
-  ['with all parties', []],
-  ['in a regency on its own', PIHAK],
+/** The pages in each role's menu and its rows of tabs: with all parties, and in a regency on its own. Join before adding one. */
+const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]>> = {
+  operator_desa: [13, 13],
+  camat: [2, 1],
+  petugas_lapangan: [6, 6],
+  verifikator: [12, 14],
+  kepala_opd: [11, 12],
+  penandatangan: [2, 2],
+  admin_kabkota: [9, 9],
+  pengawas: [1, 1],
+  dpo: [3, 3],
+  auditor: [3, 3],
+  provinsi: [3, 3],
+  kemendagri: [1, 0],
+  perguruan_tinggi: [4, 0],
+  peneliti: [1, 1],
+  dukcapil: [2, 0],
+  petugas_faskes: [2, 2],
+  pemilik_program: [2, 0],
+  pusdatin: [14, 0],
+  menteri: [4, 0],
+}
+
+for (const [way, luar, column] of [
+  ['with all parties', [], 0],
+  ['in a regency on its own', PIHAK, 1],
 ] as const)
-  test(`${way}, every role has at most eight entries: each another page, none a form of an act`, async (t) => {
+  test(`${way}, every role has at most eight entries and its number of pages, each once`, async (t) => {
     await runWithout(regency, luar)
     t.after(() => runWithout(regency, []))
+    const counts = new Map<string, number>()
     for (const peran of PERAN_PETUGAS) {
       const menu = navOf(await read(peran, '/petugas'))
       assert.ok(menu.length >= 1 && menu.length <= 8, `${peran}: ${menu.length}`)
@@ -39,7 +63,9 @@ for (const [way, luar] of [
         'name these pages in TASKS of src/channels/office/frame/menu.ts',
       )
       for (const href of pages) assert.doesNotMatch(href, /[A-Z]/, 'the name of an act')
+      counts.set(peran, pages.length)
     }
+    assert.deepEqual(counts, new Map(PERAN_PETUGAS.map((peran) => [peran, PAGES[peran][column]])))
   })
 
 test('who has four roles sees the menu of the chosen one only', async () => {
@@ -55,24 +81,24 @@ test('who has four roles sees the menu of the chosen one only', async () => {
 const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], string])[] = [
   ['operator_desa', 'propose somebody', ['Usulkan seseorang'], 'desa/startUsulan'],
   ['operator_desa', 'enter a paper form', ['Masukkan formulir kertas'], 'formulir'],
-  ['operator_desa', 'import a list', ['Urus usulan', 'Impor usulan'], 'impor'],
+  ['operator_desa', 'import a list', ['Rapikan data', 'Impor usulan'], 'impor'],
   ['operator_desa', 'record a village meeting', ['Catat musyawarah'], 'musyawarah/recordMusyawarah'],
   ['operator_desa', 'give a new PIN', ['Buat PIN baru'], 'tiket/givePin'],
   ['operator_desa', 'have health cover restored', ['Minta jaminan aktif lagi'], 'pbi/startReaktivasi'],
   ['operator_desa', 'hand over letters', ['Layani warga', 'Surat untuk diserahkan'], 'kabar'],
   ['operator_desa', 'repair data', ['Rapikan data'], 'perbaiki'],
-  ['petugas_lapangan', 'see the visits of today', ['Kunjungi warga'], 'rute'],
-  ['petugas_lapangan', 'confirm a death', ['Rapikan data', 'Kabar duka yang perlu dipastikan'], 'kematian'],
-  ['verifikator', 'verify proposals', ['Urus usulan'], 'usulan'],
+  ['petugas_lapangan', 'see the visits of today', ['Kunjungan hari ini'], 'rute'],
+  ['petugas_lapangan', 'confirm a death', ['Cari orang dan keluarga'], 'individu'],
+  ['verifikator', 'verify proposals', ['Kotak tugas', 'Usulan'], 'tugas?jenis=usulan'],
   ['verifikator', 'share out visits', ['Bagi kunjungan'], 'kunjungan/assignVisits'],
-  ['verifikator', 'answer objections', ['Layani warga', 'Sanggahan'], 'sanggahan'],
+  ['verifikator', 'answer objections', ['Kotak tugas', 'Sanggahan'], 'tugas?jenis=sanggahan'],
   ['verifikator', 'judge duplicates', ['Rapikan data', 'Catatan yang mungkin satu orang'], 'telaah'],
-  ['verifikator', 'check health cover', ['Urus bantuan', 'Jaminan kesehatan (PBI-JKN)'], 'pbi'],
-  ['kepala_opd', 'have the list signed', ['Sahkan daftar', 'Surat pengesahan'], 'pengesahan'],
-  ['kepala_opd', 'judge appeals', ['Layani warga', 'Keberatan'], 'keberatan'],
+  ['verifikator', 'check health cover', ['Kotak tugas', 'Jaminan kesehatan (PBI-JKN)'], 'tugas?jenis=pbi'],
+  ['kepala_opd', 'have the list signed', ['Bulan ini', 'Bekukan daftar'], 'pengesahan/freezeBatch'],
+  ['kepala_opd', 'judge appeals', ['Kotak tugas', 'Keberatan'], 'tugas?jenis=keberatan'],
   ['kepala_opd', 'see what is late', ['Pantau kerja'], 'kemajuan'],
   ['admin_kabkota', 'invite an officer', ['Undang petugas'], 'petugas/invitePetugas'],
-  ['pusdatin', 'determine the month', ['Sahkan daftar', 'Hitung dampaknya dulu'], 'penetapan/previewMonth'],
+  ['pusdatin', 'determine the month', ['Bulan ini', 'Hitung dampaknya dulu'], 'penetapan/previewMonth'],
 ]
 
 test('twenty everyday tasks are each at most two clicks from home, also when nothing waits', async () => {
@@ -102,7 +128,7 @@ test('the addresses of removed pages lead to where their things are, for the sam
     ['admin_kabkota', 'kerja', '/petugas/kantor#kerja'],
     ['admin_kabkota', 'sambungan', '/petugas/kantor#sambungan'],
   ] as const) {
-    assert.equal((await ask(peran, `/petugas/${from}`)).headers.location, to)
+    assert.equal((await send(peran, `/petugas/${from}`)).headers.location, to)
     const [path = '', part = 'halaman'] = to.split('#')
     const { statusCode, body } = await ask(peran, path)
     assert.ok(statusCode === 200 && body.includes(`id="${part}"`), to)
@@ -163,10 +189,10 @@ test('it finds only what the role may do here, and no task for a name', async ()
   await runWithout(regency, [])
 })
 
-test('an entry counts the cases of its pages, and a role that searches for nobody finds nobody', async () => {
+test('the inbox counts what waits, and a role that searches for nobody finds nobody', async () => {
   await createCase(regency, 'Bu Sariyem', 'terverifikasi_lapangan')
   const home = await read('verifikator', '/petugas')
-  assert.match(home, /Urus usulan <span class="count">1</)
+  assert.match(home, /Kotak tugas <span class="count">1</)
   assert.ok(linksOf(mainOf(home)).some(({ href }) => href === LATIHAN))
   assert.doesNotMatch((await ask('camat', '/petugas/cari', { nama: 'Sariyem' })).body, /Bu Sariyem/)
 })

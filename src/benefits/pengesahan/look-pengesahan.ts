@@ -131,7 +131,7 @@ export async function lookPenandatangan(act: Act): Promise<Look> {
   const rows = (await findSignatories(act)).map((one): Cell[] => {
     const { penandatangan_id, nama, jabatan, dasar, mulai, sampai, sertifikat } = one
     const href = `/petugas/penandatangan/endPenandatangan?penandatangan_id=${penandatangan_id}`
-    const until = sampai ?? (mayEnd ? { text: 'Akhiri wewenangnya', href } : 'seterusnya')
+    const until = sampai ?? (mayEnd ? { text: 'Akhiri jabatan penandatangan', href } : 'seterusnya')
     return [nama, OFFICES[jabatan], mulai, until, dasar, tellCertificate(sertifikat, act.now)]
   })
   const columns = ['Nama', 'Jabatan', 'Mulai', 'Tidak lagi sejak', 'Dasar', 'Sertifikat elektronik']

@@ -87,12 +87,13 @@ export async function lookPendataan(act: Act): Promise<Look> {
   )
   const columns = ['Kejadian', 'Pendataan', 'Berlaku sampai', 'Dasar', 'Orang', 'Langkah', 'Tanpa sinyal']
   const mayOpen = READERS.includes(act.actor.peran)
+  const mayAdd = [...LISTERS, 'pusdatin'].includes(act.actor.peran)
   const list = rows.map(({ perkara_id, nama, terbuka, berlaku_sampai, dasar, jumlah }): Cell[] => [
     mayOpen ? { text: nama, href: `/petugas/kasus/${perkara_id}` } : nama,
     { text: '', tag: terbuka ? 'dibuka' : 'ditutup', tone: terbuka ? 'good' : 'info' },
     ...[berlaku_sampai, dasar, String(jumlah)],
-    terbuka && LISTERS.includes(act.actor.peran)
-      ? { text: 'Data orangnya', href: `/petugas/pendataan/addPeople?kejadian_id=${perkara_id}` }
+    terbuka && mayAdd
+      ? { text: 'Data orang karena kejadian', href: `/petugas/pendataan/addPeople?kejadian_id=${perkara_id}` }
       : '',
     terbuka ? { text: 'Cetak lembar', href: `/petugas/pendataan/${perkara_id}.pdf` } : '',
   ])

@@ -11,6 +11,7 @@ import { findOfMonth, type PengesahanRow } from '../../../benefits/pengesahan/pe
 import { findLeftOut, findSentLetter } from '../../../benefits/pengesahan/read-batch.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
 import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
 import { countDue, findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { say } from '../frame/words.ts'
 
@@ -24,9 +25,10 @@ export interface NextStep {
 const PENGESAHAN = '/petugas/pengesahan'
 const ROLES: readonly string[] = ['kepala_opd', 'verifikator']
 
-/** Does `listNextSteps` name the waiting work of this section step by step? */
-export function hasNextSteps({ actor }: Act, path: string): boolean {
-  return ROLES.includes(actor.peran) && [PENGESAHAN, PENYERAHAN].includes(path.replace(/#.*/, ''))
+/** Do these steps name the waiting work of this section already, one by one? */
+export function isNamedBy(steps: readonly NextStep[], path: string): boolean {
+  const page = path.replace(/#.*/, '')
+  return [PENGESAHAN, PENYERAHAN].includes(page) && steps.some(({ href }) => href.startsWith(page))
 }
 
 /** The steps from the freezing of a list to the ministry's answer in which it is this officer's turn. */
@@ -93,11 +95,16 @@ async function listLetters(act: Act): Promise<NextStep[]> {
 
 async function listHandOvers(act: Act): Promise<NextStep[]> {
   const steps: NextStep[] = []
-  const mayPrepare = await isPenyerah(act, act.actor.kabkota.slice(0, 4))
+  const kode_kabkota = act.actor.kabkota.slice(0, 4)
+  const mayPrepare = await isPenyerah(act, kode_kabkota)
   for (const kegiatan of mayPrepare ? KEGIATAN_PENGESAHAN : [])
     if ((await countDue(act, kegiatan)) > 0)
       steps.push(stepOf('siapkan', `${PENYERAHAN}/preparePenyerahan?kegiatan=${kegiatan}`, kegiatan))
-  for (const { penyerahan_id, kegiatan } of await findPrepared(act)) {
+  // deaths and moves go with the next list, or by themselves when there is none
+  if (mayPrepare && steps.length === 0 && (await findDueMutasi(act, kode_kabkota)).length > 0)
+    steps.push(stepOf('siapkan', `${PENYERAHAN}/preparePenyerahan?kegiatan=kelayakan`, 'mutasi'))
+  for (const { penyerahan_id, jumlah, mutasi, ...prepared } of await findPrepared(act)) {
+    const kegiatan = jumlah === 0 && mutasi > 0 ? 'mutasi' : prepared.kegiatan
     if (mayPrepare) steps.push(stepOf('serahkan', `${PENYERAHAN}/${penyerahan_id}`, kegiatan))
     if (act.actor.peran === 'verifikator')
       steps.push(

@@ -63,7 +63,7 @@ export interface Turn {
  * Statuses in which cases wait for the officer's role, in the order of the step tables. An act that is `aside` puts a case only into
  * the queue of the second officer, after somebody has given their initials.
  */
-export function findTurns(act: Act, acts: readonly CaseAct[]): Turn[] {
+export function findTurns(act: Pick<Act, 'actor' | 'luar'>, acts: readonly CaseAct[]): Turn[] {
   const { peran } = act.actor
   return [...Map.groupBy(acts, ({ kind }) => kind)].flatMap(([kind, own]) => {
     const asideOf = new Map(

@@ -5,7 +5,7 @@ import { countSections } from '../../../core/petugas/home.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
 import { findOwnFigures } from '../figures/home-figures.tsx'
-import { hasNextSteps, listNextSteps } from '../bulan/next-steps.ts'
+import { isNamedBy, listNextSteps } from '../bulan/next-steps.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import { say } from '../frame/words.ts'
@@ -41,13 +41,14 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
     const nama = findWorkName(act.actor.peran, turn) ?? say(`jenis.${one.jenis}`)
     return [{ ...one, nama, href: hrefOfWork(act, deps, one, actsOf(turn)), tenggat: first.tenggat }]
   })
-  const sections = sectionsOf(act, deps).filter(({ path }) => !hasNextSteps(act, path))
+  const steps = await listNextSteps(act)
+  const sections = sectionsOf(act, deps).filter(({ path }) => !isNamedBy(steps, path))
   const body = (
     <HomePage
       frame={frame}
       work={work}
       first={(firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id}
-      steps={await listNextSteps(act)}
+      steps={steps}
       sections={await countSections(act, sections)}
       records={[...(await findWaitingRecords(act, deps)), ...frame.usulLinks]}
       starts={listStarts(act, deps)}
