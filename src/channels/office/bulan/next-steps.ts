@@ -8,11 +8,11 @@ import { findJawabanMonth } from '../../../benefits/jawaban/jawaban-store.ts'
 import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
 import { KEGIATAN_PENGESAHAN } from '../../../benefits/pengesahan/pengesahan.ts'
 import { findOfMonth, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
-import { findLeftOut, findSentLetter } from '../../../benefits/pengesahan/read-batch.ts'
+import { findSentLetter, hasReady } from '../../../benefits/pengesahan/read-batch.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
 import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
-import { countDue, findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import { findPrepared, hasDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { say } from '../frame/words.ts'
 
 /** A step of the month that this officer can take now, with the address of its form or its thing. */
@@ -63,7 +63,7 @@ async function listFreezing(act: Act, kode_kabkota: string): Promise<NextStep[]>
     const { jendela } = BATCH_KINDS[kegiatan]
     if (jendela !== null && !isOpen(jendela.beku, act.now, tempat)) continue
     if (await findOfMonth(act, { kode_kabkota, periode, kegiatan })) continue
-    if ((await findLeftOut(act, { kegiatan, kode_kabkota })).jumlah === 0) continue
+    if (!(await hasReady(act, { kegiatan, kode_kabkota }))) continue
     const query = new URLSearchParams({ kegiatan, kode_kabkota })
     steps.push(stepOf('beku', `${PENGESAHAN}/freezeBatch?${query}`, kegiatan))
   }
@@ -98,7 +98,7 @@ async function listHandOvers(act: Act): Promise<NextStep[]> {
   const kode_kabkota = act.actor.kabkota.slice(0, 4)
   const mayPrepare = await isPenyerah(act, kode_kabkota)
   for (const kegiatan of mayPrepare ? KEGIATAN_PENGESAHAN : [])
-    if ((await countDue(act, kegiatan)) > 0)
+    if (await hasDue(act, kegiatan))
       steps.push(stepOf('siapkan', `${PENYERAHAN}/preparePenyerahan?kegiatan=${kegiatan}`, kegiatan))
   // deaths and moves go with the next list, or by themselves when there is none
   if (mayPrepare && steps.length === 0 && (await findDueMutasi(act, kode_kabkota)).length > 0)
