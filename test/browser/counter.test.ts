@@ -95,5 +95,13 @@ test('a verifikator enters a family that the search did not find, and gets one r
     program_keluarga: 'BPNT',
   })
   await budi.send()
-  await budi.sees(/Wagiyem .* Tole .* Wagiyem .*\(BPNT\).* PIN \d{6}/)
+  await budi.sees(
+    'Tanda terima usulan Diterima di Dinas Sosial pada 10 November 2026',
+    /Wagiyem Masuk daftar.* Tole Masuk daftar.* Wagiyem Program Sembako \(BPNT\) Tiket 3201\S+, PIN \d{6}/,
+  )
+  await budi.page.emulateMedia({ media: 'print' })
+  assert.doesNotMatch(await budi.page.innerText('body'), /Ctrl|Menunggu Anda|Buka halaman/)
+  await budi.page.emulateMedia({ media: 'screen' })
+  await budi.go('Buka halaman keluarganya')
+  await budi.sees('Usulan: BPNT semuanya, 2 orang')
 })

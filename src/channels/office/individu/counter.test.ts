@@ -92,6 +92,13 @@ test('a walk-in family is one family, and each programme is asked once, for an a
   await verify(regency, pkh, 'layak', 'sri')
 })
 
+test('a family known by names alone is made once when its form is sent again', async () => {
+  const form = { ...walkIn('Nama', 0), anggota_keluarga: [{ nama_lengkap: 'Mbah Nama' }] }
+  const first = await send('budi', 'startKeluarga', form)
+  assert.equal(first.hasil.length, 3)
+  assert.deepEqual(await send('budi', 'startKeluarga', form), first)
+})
+
 test('two officers who type the same family make it once', async () => {
   const answers = await Promise.all([
     send('budi', 'startKeluarga', walkIn('Iman', 2)),

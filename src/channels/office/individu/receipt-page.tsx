@@ -53,7 +53,7 @@ function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
     received: say(isVillage ? 'tanda_terima.di_desa' : 'tanda_terima.di_dinas', { tanggal }),
     tickets: {
       title: say('tanda_terima.isi'),
-      columns: [say('kolom.nama'), say('kolom.usulan'), say('tanda_terima.tiket')],
+      columns: [say('kolom.nama'), say('jenis.usulan'), say('tanda_terima.tiket')],
       rows,
     },
     notes: [
