@@ -9,7 +9,7 @@ import { Kata } from '../../../core/perkara/fields.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { takeOne } from '../../../core/perkara/record-step.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import { ALASAN, isHouseholdReason } from '../../../intake/usulan/alasan.ts'
+import { ALASAN, isFamilyReason } from '../../../intake/usulan/alasan.ts'
 import { memberStepId, readShown, takeBundles } from '../forms/take-bundles.ts'
 import { type FormBody, idOf, readChosen } from '../forms/take-form.ts'
 
@@ -60,7 +60,7 @@ async function findMeant(
   members: readonly Member[],
 ): Promise<readonly Member[]> {
   const alasan = 'alasan' in input ? String(input.alasan) : ''
-  if (!Object.hasOwn(ALASAN, alasan) || isHouseholdReason(alasan)) return members
+  if (!Object.hasOwn(ALASAN, alasan) || isFamilyReason(alasan)) return members
   const ids = members.map(({ perkara_id }) => perkara_id)
   const cases = alasan === 'ganda' ? [perkara] : await readPerkara(act, kind, ids)
   const own = cases.filter(({ individu_id }) => individu_id === perkara.individu_id)
