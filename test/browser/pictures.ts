@@ -44,7 +44,7 @@ const DUTIES = [
   ['lintas-1366', 'verifikator', '/petugas/lintas', 'table a'],
   ['mitra-1366', 'pusdatin', `/petugas/mitra/recordMitra?${IZIN}`, ''],
   ['musyawarah-1366', 'operator_desa', '/petugas/musyawarah', ''],
-  ['orang-1366', 'verifikator', '/petugas/tugas?jenis=usulan', 'td a|a[href*="/petugas/individu/"]'],
+  ['orang-1366', 'verifikator', '/petugas/tugas?jenis=usulan', 'td a|a[href*="/petugas/keluarga/"]'],
   ['pbi-1366', 'verifikator', '/petugas/tugas?jenis=pbi', 'td a'],
   ['pemadanan-1366', 'verifikator', '/petugas/tugas?jenis=usulan&status=perlu_perbaikan', 'td a'],
   ['penetapan-1366', 'menteri', '/petugas/penetapan', ''],
