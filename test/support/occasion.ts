@@ -11,6 +11,9 @@ import { createKelompok } from '../../src/records/kelompok/acts.ts'
 import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
 import { approveImpor } from '../../src/intake/impor/register/approve-impor.ts'
+import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
+import type { ImporDeps } from '../../src/intake/impor/store/impor-run.ts'
+import { runTakeBack } from '../../src/intake/impor/take-back/run-take-back.ts'
 import { getImpor } from '../../src/intake/impor/store/impor-store.ts'
 import { type ImporInput, resumeImpor, runImpor } from '../../src/intake/impor/run-impor.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
@@ -74,8 +77,18 @@ export async function imporOf(
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   const chunks = Readable.from([Buffer.from(`nama_lengkap,kode_desa,catatan\nWagiman,${DESA},${periode}\n`)])
   const input = { chunks, nama_berkas: `usulan-${periode}.csv`, tanggal: hari, ...purpose }
+  if (purpose.tujuan === 'register') await finishRegisters(regency, deps)
   const { impor_id } = await run(deps, actor(nama), input)
   return impor_id
+}
+
+/** Runs the jobs that earlier acts left: no register is stored while another is taken back. */
+async function finishRegisters({ testDb }: Regency, deps: ImporDeps): Promise<void> {
+  const { rows } = await testDb.owner.query(`select impor_id from impor where tujuan = 'register'`)
+  for (const isi of rows) {
+    await continueImpor(deps, actor('sistem'), isi)
+    await runTakeBack(deps, actor('sistem'), isi)
+  }
 }
 
 /** `runImpor` for a register that its sender has stored. */

@@ -272,7 +272,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { impor_id }
   },
-  referDesa: async () => ({ kode_desa: DESA_LAIN }),
+  referDesa: async () => ({ kode_desa: DESA }),
   handOverImpor: async (at) => ({
     impor_id: await imporOf(at, 'rina', {}, startImpor),
     penerus_id: at.regency.petugas.rina,

@@ -36,8 +36,12 @@ const USUAL: RegisterRow = {
 export async function createRegisterDesk(regency: Regency) {
   const client = await createImporClient(regency)
   const app = createOfficeApp(doorsOf(regency), imporRoutes(client.deps))
-  let now = Date.parse(WINDOW_OPEN)
-  const wait = () => regency.testDb.setJam(new Date((now += 60_000)).toISOString())
+  const wait = async () => {
+    const { rows } = await regency.testDb.owner.query<{ now: Date }>(
+      `select jam() + interval '1 minute' as now`,
+    )
+    await regency.testDb.setJam(rows[0]?.now.toISOString() ?? WINDOW_OPEN)
+  }
   const get = (nama: OfficerName, url: string) =>
     app.inject({ url, headers: { cookie: `petugas=${tokenOf(nama)}`, accept: 'text/html' } })
 

@@ -18,7 +18,7 @@ export interface BarisPasangan
 
 export const PER_PAGE = 25
 
-/** The pairs in the session's scope, and the number of pairs of each kind. Pairs with merged records are left out. */
+/** The pairs in the session's scope, and the number of pairs of each kind. Pairs with merged or void records are left out. */
 export async function listPasangan(
   act: Act,
   saringan: Filter,
@@ -54,7 +54,7 @@ function pairs(act: Act) {
       left join telaah t on t.pasangan_id = p.pasangan_id and t.urutan = p.urutan and t.kode_kabkota = p.kode_kabkota),
     orang as materialized (
       select individu_id, kode_desa, nik_bi, digabung_ke, protection_level from individu
-      where individu_id in (select individu_id from p union all select individu_id_lain from p)),
+      where individu_id in (select individu_id from p union all select individu_id_lain from p) and batal_id is null),
     daftar as (
       select p.pasangan_id, p.asal, p.bobot, p.status, p.created_at, array[a.kode_desa, b.kode_desa] as desa,
         case when p.status = 'sama' then case when p.lintas then 'pindah' else 'digabung' end

@@ -11,9 +11,10 @@ import { PERAN_TELAAH } from './telaah.ts'
 export async function lookGanda(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<Section[]> {
   if (!PERAN_TELAAH.some((peran) => peran === act.actor.peran)) return []
   const { rows } = await sql<{ pasangan_id: string }>`
-    select pasangan_id from pasangan
+    select pasangan_id from pasangan p
     where (individu_id = ${individu_id} or individu_id_lain = ${individu_id}) and kode_kabkota = ${kode_kabkota}
-      and status in ('terbuka', 'ragu')
+      and status in ('terbuka', 'ragu') and not exists (select from individu i
+        where i.individu_id in (p.individu_id, p.individu_id_lain) and i.kode_kabkota = p.kode_kabkota and i.batal_id is not null)
     order by bobot desc, pasangan_id`.execute(act.tx)
   if (rows.length === 0) return []
   const links = rows.map(({ pasangan_id }, n) => [

@@ -108,6 +108,6 @@ export async function findOrang(
   const { rows } = await sql<OrangPasangan>`
     select individu_id, kode_desa, kode_kabkota, protection_level, digabung_ke, created_at,
       nik_bi is not null as ada_nik, terdaftar_sejak is not null as terdaftar
-    from individu where individu_id = any (${individuIds}::uuid[])`.execute(act.tx)
+    from individu where individu_id = any (${individuIds}::uuid[]) and batal_id is null`.execute(act.tx)
   return new Map(rows.map((row) => [row.individu_id, row]))
 }

@@ -28,8 +28,10 @@ export async function countFamilies(
   kabkotaList: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   const { rows } = await sql<{ kode_desa: string; jumlah: number }>`
-    select kode_desa, count(*)::int as jumlah from keluarga
-    where kode_kabkota = any (${kabkotaList}::text[]) group by kode_desa`.execute(tx)
+    select kode_desa, count(*)::int as jumlah from keluarga k
+    where kode_kabkota = any (${kabkotaList}::text[]) and exists (select from anggota_keluarga a
+      where a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null)
+    group by kode_desa`.execute(tx)
   return new Map(rows.map((row) => [row.kode_desa, row.jumlah]))
 }
 

@@ -30,7 +30,7 @@ export function MendPage(props: MendPageProps) {
       <div class="row">
         <h1>{nama_lengkap}</h1>
         <span class="dim">{village}</span>
-        <a href={`/petugas/individu/${individu_id}?keperluan=diperbaiki`}>{say('orang.buka')}</a>
+        <a href={personHref(individu_id)}>{say('orang.buka')}</a>
       </div>
       {verdicts.length > 0 && <Again sent={{ verdicts, body }} errors={errorsOf(verdicts)} />}
       <form method="post" class="two" autocomplete="off" novalidate>
@@ -43,6 +43,10 @@ export function MendPage(props: MendPageProps) {
       </form>
     </OfficePage>
   )
+}
+
+function personHref(individu_id: string): string {
+  return `/petugas/individu/${individu_id}?keperluan=diperbaiki`
 }
 
 /** Our columns beside those of the civil registry; what differs is marked by a word and by colour. */
@@ -137,9 +141,14 @@ function Todo({ repairs, findings, sides, now, individu_id, isListed }: MendPage
           <a href={`/petugas/kasus/${perkara_id}`}>{say('perbaiki.langkah_lain')}</a>
         </p>
       ))}
-      {findings.map(({ kode, expected, tindakan }) => (
+      {findings.map(({ kode, kolom, expected, tindakan }) => (
         <div class="field">
-          {expected} {tindakan}
+          {expected}{' '}
+          {EDITABLE.has(kolom) ? (
+            tindakan
+          ) : (
+            <a href={personHref(individu_id)}>{say('perbaiki.di_halaman_orang')}</a>
+          )}
           <label class="pilih">
             <input type="checkbox" name="sudah_benar" value={kode} /> {say('perbaiki.benar')}
           </label>

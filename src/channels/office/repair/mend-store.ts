@@ -19,6 +19,7 @@ import { say } from '../frame/words.ts'
 /** A finding of an import in words. */
 interface Finding {
   kode: string
+  kolom: string
   expected: string
   tindakan: string
 }

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { CATALOGUE } from './catalogue.ts'
+import { CATALOGUE, type CatalogueError } from './catalogue.ts'
 import { checkBaris } from './check-row.ts'
 import { type Kode, kodeOf } from '../read/codes.ts'
 import type { Baris } from '../read/row.ts'
@@ -67,8 +67,8 @@ export async function recheckAnomali(
 }
 
 /** What an officer reads about a finding: what was expected, and what to do. */
-export function tellAnomali(kode: string): { expected: string; tindakan: string } | undefined {
-  const all: Readonly<Record<string, { expected: string; tindakan: string }>> = CATALOGUE
+export function tellAnomali(kode: string): CatalogueError | undefined {
+  const all: Readonly<Record<string, CatalogueError>> = CATALOGUE
   return all[kode]
 }
 

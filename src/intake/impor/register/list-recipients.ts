@@ -8,6 +8,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
+import { joinByHash } from './by-hash.ts'
 import { recordJejak } from './jejak-store.ts'
 
 export const RECIPIENTS_JOB = 'impor.penerima'
@@ -31,6 +32,7 @@ export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown)
   if (!Value.Check(JobInput, isi)) return
   const { impor_id, kode_kabkota } = isi
   const people = await runAct(deps, sistem, async (act) => {
+    await joinByHash(act)
     const unlisted = await findUnlisted(act, kode_kabkota)
     await noteListed(act, isi, unlisted)
     return unlisted

@@ -27,12 +27,13 @@ export async function findKept(act: Act, reach: Reach): Promise<Kept> {
   const touched = made.union(known)
   const people = touched.union(new Set(familyOf.keys()))
   const used = await findUsed(act, reach, people)
-  const hidden = await findProtected(act, reach.kode_kabkota, people)
+  const hidden = await findProtected(act, reach.kode_kabkota, used)
   const familiesOf = (id: string): string[] => [familyOf.get(id) ?? [], formerOf.get(id) ?? []].flat()
   const held = new Set([...used.difference(hidden)].flatMap((id) => [id, ...familiesOf(id)]))
   const kept = [...touched].filter((id) => used.has(id) || familiesOf(id).some((one) => held.has(one)))
   const ids = new Set([...held, ...[...kept, ...used].flatMap((id) => [id, ...familiesOf(id)])])
-  return { ids, named: kept.filter((id) => !hidden.has(id)) }
+  const unnamed = await findProtected(act, reach.kode_kabkota, kept)
+  return { ids, named: kept.filter((id) => !unnamed.has(id)) }
 }
 
 /** Those of these people who are sealed, or have a case on the special path, or are party to a complaint. */

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import { joinByHash } from '../register/by-hash.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findKept } from './find-kept.ts'
 import { findReach, findRegencies, sharesLabel } from './find-reach.ts'
@@ -17,6 +18,7 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
   const tarik = await findTarik(act, impor)
   if (tarik?.menentukan) throw new Problem('impor.ditarik')
   const isLooked = impor.jumlah <= MOST_PREVIEWED
+  await joinByHash(act)
   let named: readonly string[] = []
   let [isShared, isOnly] = [false, true]
   for (const kode_kabkota of isLooked ? await findRegencies(act, impor) : []) {
@@ -55,6 +57,10 @@ function desilRows({ jumlah_tersimpan }: Impor): Row[] {
 }
 
 function registerRows({ jumlah_tersimpan, jumlah_diperbarui }: Impor, isOnly: boolean): Row[] {
+  const known: Row = [
+    `${count(jumlah_diperbarui)} baris tentang orang yang sudah tercatat`,
+    'Data, keluarga, rumah, desil, bantuan, dan pendaftarannya kembali seperti sebelum berkas ini.',
+  ]
   return [
     [
       `${count(jumlah_tersimpan)} orang baru`,
@@ -62,10 +68,7 @@ function registerRows({ jumlah_tersimpan, jumlah_diperbarui }: Impor, isOnly: bo
         ? 'Keluar dari register: tidak terdaftar, tidak ditemukan, tidak dihitung, dan tidak ikut keputusan berikutnya. Rujukan, temuan, dan surat yang belum diserahkan dibatalkan.'
         : 'Tetap di register sampai berkas yang sama, kiriman petugas lain, juga ditarik.',
     ],
-    [
-      `${count(jumlah_diperbarui)} baris tentang orang yang sudah tercatat`,
-      'Data, keluarga, rumah, desil, bantuan, dan pendaftarannya kembali seperti sebelum berkas ini.',
-    ],
+    ...(jumlah_diperbarui > 0 ? [known] : []),
     [
       'Kecuali',
       'Orang yang sejak itu punya kasus, diubah petugas, masuk keputusan, dibayar, atau disebut berkas yang lebih baru tetap seperti sekarang, bersama keluarganya. Berkas yang lebih baru juga keliru? Tarik berkas itu dahulu.',

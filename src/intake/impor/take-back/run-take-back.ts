@@ -12,6 +12,7 @@ import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { peristiwaCell } from '../../../core/penduduk/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { joinByHash } from '../register/by-hash.ts'
 import { recordJejak } from '../register/jejak-store.ts'
 import { findImpor, type Impor, markTakenBack } from '../store/impor-store.ts'
 import { closeOpened } from './close-opened.ts'
@@ -77,6 +78,7 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
  */
 async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
   const { impor_id } = impor
+  await joinByHash(act)
   const reach = await findReach(act, impor, kode_kabkota)
   // so that no case begins between the look at who stays and the removal
   if (!(await isCitus(act.tx)))

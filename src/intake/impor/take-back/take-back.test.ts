@@ -5,8 +5,17 @@ import fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { fillForm } from '../../../../test/support/forms.ts'
+import { playMonth } from '../../../../test/support/ministry.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
-import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { createPasangan, judge, modelOf, putModel } from '../../../../test/support/pasangan.ts'
+import {
+  act,
+  createCitizen,
+  createRegency,
+  DESA,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
 import { createRegisterDesk, type RegisterRow } from '../../../../test/support/register-files.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
@@ -25,6 +34,8 @@ after(async () => {
 const read = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
 const personOf = async (nama: string) =>
   (await read('select * from individu where nama_lengkap = $1 and batal_id is null', nama))[0]
+/** Those of other features, which this file does not run. */
+const dropJobs = () => read('delete from graphile_worker._private_jobs')
 const cardOf = (n: number): string => `320101010110${String(n).padStart(4, '0')}`
 const nikOf = (n: number): string => `320101420780${String(n).padStart(4, '0')}`
 const api = (nama: OfficerName, tindakan: string, input: object) =>
@@ -123,6 +134,13 @@ test('its people are not found any more, what it opened is closed, and the same 
     const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: '2026-11' } as const
     await insertKabar(a, [{ ...notice, individu_id, kode_desa: DESA, kode_kabkota: '3201' }])
   })
+  await putModel(regency, modelOf('uji'))
+  const pair = await createPasangan(
+    regency,
+    individu_id,
+    (await createCitizen(regency, 'Mince K')).individu_id,
+    { model: modelOf('uji') },
+  )
   const page = `/petugas/impor/${impor_id}`
   assert.match(await open('agus', page), /takeBackRegister[^]*?Tarik kembali berkas ini/)
   assert.match(await askBack(impor_id), /2 orang baru[^]*Keluar dari register[^]*tidak ada yang tetap/)
@@ -138,6 +156,7 @@ test('its people are not found any more, what it opened is closed, and the same 
     ),
     [{ status: 'ditarik', kabar: 'batal', tenggat: null }],
   )
+  await assert.rejects(judge(regency, 'budi', pair, 'sama'), { code: 'telaah.tidak_ada' })
   assert.notEqual(await store(rows), impor_id)
   assert.equal(await isFound(), true)
 })
@@ -161,9 +180,7 @@ test('whoever was built on stays with their family and is named; a protected per
   await fillForm(app, 'rina', `/petugas/perbaiki/${(await personOf('Ketut Sari')).individu_id}`, [
     ['nama_ibu_kandung', 'Ni Luh'],
   ])
-  await testDb.owner.query(
-    `select graphile_worker.complete_jobs(array(select id from graphile_worker._private_jobs))`,
-  )
+  await dropJobs()
   const hidden = await personOf('Siti Sembunyi')
   await act(regency, 'budi', (a) =>
     sealIndividu(a, { ...hidden, sumber: 'desa', tanggal_sumber: '2026-11-10' }),
@@ -284,4 +301,19 @@ test('only a stored register can be taken back, and none is stored meanwhile', a
   await wait()
   assert.match((await api('agus', 'approveImpor', { impor_id: waiting })).body, /impor\.sedang_ditarik/)
   await drain()
+})
+
+test('the next decision knows nobody of a file that was taken back, and whoever it has listed stays', async () => {
+  await runWithout(regency, [])
+  const listed = { terdaftar_sejak: '2026-09' }
+  await takeBack(await store([{ nik: nikOf(601), nama_lengkap: 'Rukmini Ditarik' }], listed), 'ratna', 'joko')
+  const impor_id = await store([{ nik: nikOf(602), nama_lengkap: 'Sulastri Diputus' }], listed)
+  await playMonth(regency, { periode: '2026-11', benih: 'ab'.repeat(32), dasar: 'SK 11/2026', kuota: 10 })
+  await dropJobs()
+  const lines =
+    await read(`select distinct nama_lengkap from penetapan_butir join individu using (individu_id)
+    where nama_lengkap ~ 'Rukmini|Sulastri'`)
+  assert.deepEqual(lines, [{ nama_lengkap: 'Sulastri Diputus' }])
+  assert.match(await takeBack(impor_id, 'ratna', 'joko'), /1 orang tetap[^]*Sulastri Diputus/)
+  assert.equal((await personOf('Sulastri Diputus')).terdaftar_sejak, '2026-09')
 })
