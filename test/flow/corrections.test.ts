@@ -93,10 +93,10 @@ test('a take-back leads to the status before the step, and needs the same humans
   assert.deepEqual(faults, [])
 })
 
-test('a final act gives its reason', () => {
-  const faults = findFaults(
-    (correction) =>
-      typeof correction === 'object' && 'final' in correction && !findWords(`koreksi.${correction.final}`),
-  )
+test('a final act gives its reason, and a text that is named exists', () => {
+  const faults = findFaults((correction) => {
+    if (typeof correction !== 'object') return false
+    return !findWords(`koreksi.${'final' in correction ? correction.final : (correction.text ?? 'by')}`)
+  })
   assert.deepEqual(faults, [])
 })

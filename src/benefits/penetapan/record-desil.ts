@@ -27,7 +27,7 @@ const BATCH = 5000
  * Problem masukan.tidak_sah.
  */
 export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
-  correction: 'again',
+  correction: { by: 'recordDesil', text: 'versi' },
   oleh: ['admin_kabkota', 'pusdatin'],
   fields: {
     kode_kabkota: KodeKabkota,

@@ -17,7 +17,7 @@ import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store
  * masukan.tidak_sah (the id belongs to another judgement).
  */
 export const judgePasangan = defineOfficeAct('pasangan', 'judgePasangan', {
-  correction: { by: 'unmergeIndividu' },
+  correction: { by: 'unmergeIndividu', text: 'telaah' },
   oleh: PERAN_TELAAH,
   fields: {
     pasangan_id: Uuid,

@@ -33,7 +33,8 @@ interface Movers {
  * pindah.sudah, keluarga.bukan_anggota.
  */
 export const movePerubahan = defineAct(perubahan, 'movePerubahan', {
-  correction: ({ ke }) => ({ by: ke === 'diubah' ? 'moveIndividu' : 'resumePerubahan' }),
+  correction: ({ ke }) =>
+    ke === 'diubah' ? { by: 'moveIndividu' } : { by: 'resumePerubahan', text: 'minta_pindah' },
   ke: {
     diubah: { kode_desa: KodeDesa, alamat: Street, ...MOVERS },
     menunggu_pindah: { kode_kabkota_tujuan: KodeKabkota, ...MOVERS, kata: Kata },

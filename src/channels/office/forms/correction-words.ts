@@ -8,7 +8,7 @@ import { say } from '../frame/words.ts'
 export function formatCorrection(correction: Correction): string {
   if (typeof correction === 'string') return say(`koreksi.${correction}`)
   if ('final' in correction) return say(`koreksi.${correction.final}`)
-  return say('koreksi.by', { apa: say(correction.by.split('/').at(-1) ?? '') })
+  return say(`koreksi.${correction.text ?? 'by'}`, { apa: say(correction.by.split('/').at(-1) ?? '') })
 }
 
 /** The line for a step that this officer may take on a case. */
