@@ -5,6 +5,7 @@ import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/ke
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import { type Family, getFamily, peopleOf, recordOpened } from '../../../records/individu/open-family.ts'
+import { findRecordBulk } from '../../../records/individu/open-person.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
@@ -14,7 +15,8 @@ import { lookBundles } from './family-cases.ts'
 import { FamilyPage } from './family-page.tsx'
 import { lookBackground, lookMembers, lookSummary } from './look-family.ts'
 import { findPersonActs } from './person-acts.ts'
-import { askPurpose } from './person-page.tsx'
+import { askPurpose, offerEmergency } from './person-page.tsx'
+import { isSealedFrom } from './person-routes.tsx'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -27,7 +29,10 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     params: Type.Object({ keluarga_id: Uuid }),
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
     async show(act, { params, query: { keperluan } }) {
-      const family = await getFamily(act, params.keluarga_id)
+      const id = params.keluarga_id
+      const isPerson = (await findRecordBulk(act, [id])).length > 0
+      if (isPerson && (await isSealedFrom(act, id))) return offerEmergency(id)
+      const family = await getFamily(act, id)
       return keperluan ? showFamily(act, deps, family, keperluan) : askPurpose()
     },
   })

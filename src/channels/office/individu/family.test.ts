@@ -155,7 +155,8 @@ for (const [nama, relative] of [
         await read(who, family.keluarga_id),
         (await read(who, twin.keluarga_id)).replaceAll(`${nama}x`, nama),
       )
-    assert.equal((await ask('sri', 'GET', `/petugas/keluarga/${individu_id}`)).statusCode, 404)
+    const closed = await ask('sri', 'GET', `/petugas/keluarga/${individu_id}`)
+    assert.deepEqual([closed.statusCode, closed.body.includes('openDarurat')], [404, true])
     assert.match(
       await read('budi', individu_id),
       /Namanya dilindungi .*Keluarga: 5 orang/,

@@ -53,7 +53,7 @@ export function addPersonPage(scope: FastifyInstance, deps: OfficeDeps): void {
 }
 
 /** Whether a verifikator can ask to see this person in an emergency. Nobody else learns that there is a sealed person. */
-async function isSealedFrom(act: Act, individu_id: string): Promise<boolean> {
+export async function isSealedFrom(act: Act, individu_id: string): Promise<boolean> {
   if (act.actor.peran !== 'verifikator' || !(await findRecord(act, individu_id)).isSealed) return false
   return findPerson(act, individu_id).then(
     () => false,
