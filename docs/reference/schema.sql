@@ -814,7 +814,7 @@ create table desil (
 create index desil_kabkota on desil using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
 create policy baca on desil for select using (dalam_lingkup(kode_kabkota, null) and dalam_kolom('desil'));
 create policy buat on desil for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem'])));
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem', 'kepala_opd'])));
 grant insert, select on desil to setara_nasional, setara_pekerja, setara_petugas;
 
 create table kematian_keterangan (
@@ -5432,6 +5432,19 @@ create table kematian_anggota (
 );
 create policy lingkup on kematian_anggota using dalam_lingkup(kode_kabkota, null);
 grant insert, select on kematian_anggota to setara_nasional, setara_pekerja, setara_petugas;
+
+create table menunggu_desil (
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  tenggat date not null,
+  kode_kabkota text not null,
+  primary key (keluarga_id, kode_kabkota)
+);
+create index menunggu_desil_tenggat on menunggu_desil (kode_kabkota, tenggat);
+create policy lingkup on menunggu_desil using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['sistem', 'pusdatin', 'verifikator', 'kepala_opd'])));
+grant select on menunggu_desil to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on menunggu_desil to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

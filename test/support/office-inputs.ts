@@ -317,6 +317,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   givePin: async ({ regency, periode }) => ({
     tiket: (await createCase(regency, `Lupa PIN ${periode}`)).tiket,
   }),
+  rankKeluarga: async ({ regency, periode }) => ({
+    individu_id: (await createCitizen(regency, `Tanpa desil ${periode}`)).individu_id,
+    sumber_desil: 'DTSEN',
+  }),
   recordDesil: ({ hari }) => ({
     ...{ ...BOGOR, tanggal: hari, sumber_desil: 'DTSEN', versi: hari },
     tabel: 'no_kk,desil\n3201011203150007,3',

@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { enqueueUnranked } from '../../core/penduduk/unranked.ts'
 import { resumePenghentian, takeBackPenghentian } from '../kelayakan/penghentian.ts'
 import { cancelPencatatan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
@@ -97,6 +98,7 @@ async function carryOut(run: Run, jawaban: Jawaban): Promise<void> {
     const list = await readButir(act, jawaban, { after: kursor, most: AT_ONCE })
     if (pembatal_id === null) await applyButir(act, jawaban, list)
     else await undoButir(act, jawaban, list)
+    if (until === jumlah) await enqueueUnranked(act, kode_kabkota)
     if (pembatal_id !== null && kursor === 0) {
       await cancelPencatatan(act, pencatatan_id, kode_kabkota)
       await takeBackPenghentian(act, pencatatan_id)

@@ -6,6 +6,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { isCorrection } from '../../core/periode/periode.ts'
 import { ALIVE_JOB } from '../../core/penduduk/record-kematian.ts'
+import { enqueueUnranked } from '../../core/penduduk/unranked.ts'
 import { closeList } from './close-list.ts'
 import { determineInsurance } from './determine-pbi.ts'
 import { determineKelayakan, findLeaving, settleRestored } from './determine-kelayakan.ts'
@@ -74,6 +75,7 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
   })
   // for who was said to be alive while this list was being written
   await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  await enqueueUnranked(act, kode_kabkota)
   await clearFacts(act, scope)
   const isi = {
     akar: akar.toString('hex'),

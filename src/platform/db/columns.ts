@@ -999,6 +999,12 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  menunggu_desil: {
+    keluarga_id: 'uuid',
+    individu_id: 'uuid',
+    tenggat: 'date',
+    kode_kabkota: 'text',
+  },
   migrasi: {
     nama: 'text',
     sidik: 'text',

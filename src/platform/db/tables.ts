@@ -1085,6 +1085,13 @@ export interface MedanDesa {
   kode_kabkota: string
 }
 
+export interface MenungguDesil {
+  keluarga_id: string
+  individu_id: string
+  tenggat: string
+  kode_kabkota: string
+}
+
 export interface Migrasi {
   nama: string
   sidik: string
@@ -2787,6 +2794,7 @@ export interface DB {
   log_sequencer: LogSequencer
   log_tile: LogTile
   medan_desa: MedanDesa
+  menunggu_desil: MenungguDesil
   migrasi: Migrasi
   mitra: Mitra
   mitra_izin: MitraIzin

@@ -53,5 +53,6 @@ export async function createOwnKeluarga(
   await createKeluargaBulk(act, [{ keluarga_id, no_kk: null, kode_desa, sumber: 'petugas' }])
   const hubungan_keluarga = HUBUNGAN.kepala_keluarga
   await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti })
-  if (asal_id !== null) await followDesil(act, { asal_id, keluarga_id, kode_kabkota })
+  // somebody without a family has a decile under their own id
+  await followDesil(act, { asal_id: asal_id ?? person.individu_id, keluarga_id, kode_kabkota })
 }

@@ -1,5 +1,6 @@
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { UNRANKED_JOB } from '../../core/penduduk/unranked.ts'
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { deleteOldFoto, FOTO_JOB } from '../../intake/usulan/foto-jobs.ts'
 import { akses, lookAkses, openAkses } from './akses.ts'
@@ -22,11 +23,13 @@ import { chooseProgram } from './look-kepesertaan.ts'
 import { lookIndividu } from './look-lately.ts'
 import { choosePeristiwa } from './look-peristiwa.ts'
 import { countAsked } from './look-pindah.ts'
+import { UNRANKED_SECTIONS } from './look-unranked.ts'
 import { recordMedan } from './medan.ts'
 import { mendIndividu } from './mend-individu.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from './move-regency.ts'
 import { openDarurat } from './open-darurat.ts'
 import { proposePerson } from './propose-person.ts'
+import { rankKeluarga } from './rank-keluarga.ts'
 import { recordKepesertaan } from './record-kepesertaan.ts'
 import { recordPindahKeluar, recordPindahMasuk } from './record-pindah.ts'
 import { sealIndividu, unsealIndividu } from './seal-individu.ts'
@@ -34,6 +37,7 @@ import { shareHunian } from './share-hunian.ts'
 import { chooseFamily } from './split-keluarga.ts'
 import { createSuratTerdaftar } from './surat-terdaftar.ts'
 import { undoPeristiwa } from './undo-peristiwa.ts'
+import { runUnranked } from './unranked-store.ts'
 import { KEMATIAN_SECTION } from './waiting-kematian.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
@@ -75,6 +79,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
       ],
     },
     { rank: 50, list: [recordMedan] },
+    { rank: 255, list: [rankKeluarga] },
     { rank: 70, list: [sealIndividu, unsealIndividu, openDarurat] },
   ],
   nouns: { individu: lookIndividu },
@@ -89,6 +94,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     program_bantuan: chooseProgram,
   },
   menu: [
+    ...UNRANKED_SECTIONS.map((section) => ({ ...section, rank: 115 })),
     { ...KEMATIAN_SECTION, rank: 110 },
     {
       rank: 230,
@@ -118,6 +124,13 @@ export const feature: Feature<unknown, { alamat: string }> = {
   jobs: (deps, sistem) => ({
     // started by each family that came out of another one
     [DESIL_JOB]: { run: (isi) => runDesil(deps, sistem, isi) },
+    // also started by each act that lists people
+    [UNRANKED_JOB]: {
+      rank: 125,
+      cron: '50 17 * * *',
+      atStart: true,
+      run: (isi) => runUnranked(deps, sistem, isi),
+    },
     [FOTO_JOB]: { rank: 120, cron: '40 17 * * *', run: () => deletePhotos(deps, sistem) },
   }),
   routes: async () => {

@@ -12,7 +12,7 @@ export interface FamilyRank {
 }
 
 export async function findFamilyRank(act: Act, person: Person): Promise<FamilyRank> {
-  const keluarga_id = await findKeluarga(act, person)
+  const keluarga_id = (await findKeluarga(act, person)) ?? person.individu_id
   const own = sql`keluarga_id = ${keluarga_id}::uuid and kode_kabkota = ${person.kode_kabkota}`
   const ranks = await sql<NonNullable<FamilyRank['rank']>>`
     select desil, desil_sampai, sumber, versi, tanggal from desil where ${own}

@@ -13,6 +13,7 @@ import type { Cell, Look, LookNoun, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { findKeluarga } from '../individu/enter-keluarga.ts'
 import { KRITERIA_WORDS, lookHunian } from '../individu/look-hunian.ts'
+import { lookListedUnranked } from '../individu/look-unranked.ts'
 import { findOpenPindah } from '../individu/move-regency.ts'
 import { findRecord, mayOpen, type Person } from '../individu/open-person.ts'
 import { chooseFamily } from '../individu/split-keluarga.ts'
@@ -111,9 +112,10 @@ export async function findHolder(
 
 const MOST_WAITING = 200
 
-/** Beside the upload of ranks: the families that were visited and wait for a new one. Only the ministry reads who they are. */
+/** Beside the upload of ranks: who is listed without one and, for the ministry, the families that were visited and wait for a new one. */
 export const lookUnranked: LookNoun = async (act) => {
-  if (act.actor.peran !== 'pusdatin') return { sections: [] }
+  const listed = await lookListedUnranked(act)
+  if (act.actor.peran !== 'pusdatin') return { sections: listed }
   const { rows: cases } = await sql<{ individu_id: string; perkara_id: string; semua: number }>`
     select individu_id, perkara_id, count(*) over ()::int as semua from perkara
     where jenis = 'perubahan' and status = 'menunggu_peringkat' and tenggat is not null
@@ -132,5 +134,7 @@ export const lookUnranked: LookNoun = async (act) => {
     rows.push([no_kk, kode_desa, rank ? tellDesil(rank) : '', hunian?.tanggal_sumber ?? '', seen.join('\n')])
   }
   const title = `Sudah dikunjungi, menunggu peringkat baru: ${cases[0]?.semua ?? 0} keluarga`
-  return { sections: [{ title, columns: ['No. KK', 'Desa', 'Desil', 'Dilihat', 'Keadaan'], rows }] }
+  return {
+    sections: [...listed, { title, columns: ['No. KK', 'Desa', 'Desil', 'Dilihat', 'Keadaan'], rows }],
+  }
 }

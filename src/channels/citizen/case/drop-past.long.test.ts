@@ -96,7 +96,9 @@ for (const kind of [usulan, perubahan, sanggahan, keberatan, pengaduan, pbi, kel
       }
     }
     assert.ok(read > 1)
-    // an appeal is forwarded only to an absent ministry, for which no date is named
-    const missed = Object.keys(kind.tempo).filter((one) => !waiting.has(one) && one !== 'diteruskan')
+    // only an absent ministry's steps lead to these two
+    const missed = Object.keys(kind.tempo).filter(
+      (one) => !waiting.has(one) && !['diteruskan', 'menunggu_daftar'].includes(one),
+    )
     assert.deepEqual(missed, [])
   })

@@ -2,6 +2,7 @@ import { type TProperties, Type } from 'typebox'
 import type { Kelayakan } from '../../../benefits/kelayakan/details.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
 import type { Option } from '../../../core/perkara/options.ts'
+import type { Due } from '../../../core/perkara/read-due.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
 import { REAKTIVASI, SUMBER_USULAN } from '../../../benefits/pbi/details.ts'
@@ -75,6 +76,8 @@ export interface OwnCase {
   /** The holder is known to be the person or their family, and may report in their name. */
   mayReport?: boolean
   peringkat?: FamilyRank | null
+  /** They are listed without a decile: by when they should have one. */
+  rankDue?: Due | null
   /** Referrals to services: this case itself, or those of its person. */
   pelayanan?: readonly OwnReferral[]
   /** What a correction asks for, and what the register says since it was settled. */

@@ -1,13 +1,17 @@
 import { type Static, Type } from 'typebox'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { takesCases } from '../../../platform/db/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import { endOfDate } from '../../../core/periode/wib.ts'
+import { readDue } from '../../../core/perkara/read-due.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
+import { findRankDue } from '../../../records/individu/unranked-store.ts'
 import { type FamilyRank, findFamilyRank } from '../../../records/perubahan/family-rank.ts'
 import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 import { type Holder, holderActor } from './holder.ts'
@@ -34,7 +38,7 @@ export async function readReportPart(
   perkara: PerkaraRow,
   holder: Holder,
   own: Pick<OwnCase, 'bantuan' | 'recorded' | 'steps' | 'isBrief'>,
-): Promise<{ mayReport: boolean; peringkat: FamilyRank | null }> {
+): Promise<{ mayReport: boolean; peringkat: FamilyRank | null } & Pick<OwnCase, 'rankDue'>> {
   // before sending a visit, the officer made sure who asks
   const isVisited = !own.isBrief && own.steps.some(({ tindakan }) => tindakan === 'visitPerubahan')
   const mayRead = Boolean(own.bantuan ?? own.recorded) || isVisited
@@ -43,7 +47,10 @@ export async function readReportPart(
   const person = await findRecord(act, perkara.individu_id)
   // the record of who has moved away belongs to another office
   if (person.status_hidup === 'pindah') return { mayReport: false, peringkat: null }
-  return { mayReport, peringkat: mayRead ? await findFamilyRank(act, person) : null }
+  const peringkat = mayRead ? await findFamilyRank(act, person) : null
+  const isAwaited = peringkat && !peringkat.rank?.desil && takesCases(act, person.kode_desa)
+  const last = isAwaited ? await findRankDue(act, person) : null
+  return { mayReport, peringkat, rankDue: last === null ? null : readDue(act.now, endOfDate(last)) }
 }
 
 /**

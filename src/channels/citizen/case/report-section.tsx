@@ -14,6 +14,7 @@ import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
+import { Deadline } from '../../../platform/web/deadline.tsx'
 import { formatTanggal } from '../../../platform/web/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
 import { tellAnswer } from '../../lapangan/check-answers.ts'
@@ -105,6 +106,14 @@ function RankSection(props: Props & { peringkat: FamilyRank }) {
       <p class="govuk-body">
         {!own.bantuan?.desil && told} {kata.kata}
       </p>
+      {own.rankDue && (
+        <>
+          <p class="govuk-body">
+            {own.luar?.includes('kementerian') ? kata.olehDinas : kata.olehKementerian}
+          </p>
+          <Deadline bahasa={bahasa} of={own.rankDue} />
+        </>
+      )}
       <p class="govuk-body">
         {hunian ? fill(kata.sumber, source(hunian.sumber, hunian.tanggal_sumber)) : kata.kosong}
       </p>

@@ -1,4 +1,5 @@
 import { phrase } from '../../../platform/lib/language.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
 import type { NextStep } from '../bulan/next-steps.ts'
@@ -106,10 +107,15 @@ function Steps({ steps }: Pick<HomePageProps, 'steps'>) {
 }
 
 function Pages({ sections }: Pick<HomePageProps, 'sections'>) {
-  return sections.map(({ path, nama, jumlah, keterangan }) => (
+  return sections.map(({ path, nama, jumlah, keterangan, due }) => (
     <p>
       <a href={path}>{phrase(nama)}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
-      <span class="dim">{phrase(keterangan)}</span>
+      <span class="dim">{phrase(keterangan)}</span>{' '}
+      {due && (
+        <span class={due.isLate ? 'tag bad' : 'dim'}>
+          {say(due.isLate ? 'tenggat_lewat' : 'tenggat_pertama', { hari: formatTanggal(due.hari) })}
+        </span>
+      )}
     </p>
   ))
 }

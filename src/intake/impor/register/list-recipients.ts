@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { getImpor } from '../store/impor-store.ts'
@@ -22,6 +23,7 @@ const JobInput = Type.Object({ impor_id: Type.String(), kode_kabkota: Type.Strin
 export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota: string): Promise<void> {
   if (!act.luar.includes('kementerian')) return
   await enqueue(act.tx, { nama: RECIPIENTS_JOB, isi: { impor_id, kode_kabkota }, key: impor_id })
+  await enqueueUnranked(act, kode_kabkota)
 }
 
 /**

@@ -1,0 +1,72 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { phrase } from '../../platform/lib/language.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { Cell, Section } from '../../core/perkara/look.ts'
+import type { OfficeSection } from '../../core/petugas/home.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { countUnranked, findFirstRankDue, findUnranked } from './unranked-store.ts'
+
+const WORK = {
+  path: '/petugas/desil#halaman',
+  nama: 'Keluarga terdaftar tanpa desil',
+  count: countUnranked,
+  due: findFirstRankDue,
+}
+
+/** The ministry ranks. While it is not on the installation, the office asks it and records the answer. */
+export const UNRANKED_SECTIONS: readonly OfficeSection[] = [
+  { ...WORK, keterangan: 'Bantuan mereka menunggu desil.', peran: ['pusdatin'], dengan: 'kementerian' },
+  {
+    ...WORK,
+    keterangan: 'Bantuan mereka menunggu desil. Tanyakan ke kementerian, lalu catat.',
+    peran: ['verifikator', 'kepala_opd'],
+    tanpa: 'kementerian',
+  },
+]
+
+const MOST_SHOWN = 20
+
+/** Who is listed without a decile, those that are due first, each with the link that records one. */
+export async function lookListedUnranked(act: Act): Promise<Section[]> {
+  const waiting = await findUnranked(act, MOST_SHOWN)
+  if (waiting.length === 0) return []
+  const ids = waiting.map(({ individu_id }) => individu_id)
+  const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
+  const isi = { keperluan: 'perubahan' satisfies Keperluan }
+  await recordAuditBulk(
+    act,
+    waiting.map(({ individu_id: subject_id, kode_kabkota }) => ({
+      jenis: 'individu.open',
+      kode_kabkota,
+      subject_id,
+      isi,
+    })),
+  )
+  const none = phrase('belum ada')
+  const rows = waiting.flatMap(({ individu_id, tenggat }): Cell[][] => {
+    const fakta = facts.get(individu_id)
+    if (!fakta) return []
+    const due: Cell =
+      tenggat < dateOf(act.now) ? { text: tenggat, tag: phrase('terlambat'), tone: 'bad' } : tenggat
+    const next = {
+      text: phrase('Catat desil'),
+      href: `/petugas/desil/rankKeluarga?individu_id=${individu_id}`,
+    }
+    const desa = loadWilayah().nama(fakta.kode_desa)
+    return [[fakta.nama_lengkap, due, next, fakta.nik ?? none, cards.get(individu_id) ?? none, desa]]
+  })
+  const title = phrase('Terdaftar tanpa desil: {jumlah} keluarga', { jumlah: await countUnranked(act) })
+  const columns = [
+    phrase('Nama'),
+    phrase('Paling lambat'),
+    phrase('Langkah'),
+    'NIK',
+    phrase('No. KK'),
+    phrase('Desa'),
+  ]
+  return [{ title, columns, rows }]
+}
