@@ -5,6 +5,8 @@ import { continueImpor, IMPOR_JOB } from '../../src/intake/impor/impor-jobs.ts'
 import { listRecipients, RECIPIENTS_JOB } from '../../src/intake/impor/register/list-recipients.ts'
 import { imporRoutes } from '../../src/intake/impor/pages/impor-routes.tsx'
 import { IDLE_JOB } from '../../src/intake/impor/take-back/close-opened.ts'
+import { UNRANKED_JOB } from '../../src/core/penduduk/unranked.ts'
+import { runUnranked } from '../../src/records/individu/unranked-store.ts'
 import { runTakeBack, TAKE_BACK_JOB } from '../../src/intake/impor/take-back/run-take-back.ts'
 import { runIdle } from '../../src/records/padan/pemadanan-jobs.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
@@ -45,6 +47,7 @@ export async function createImporClient(regency: Regency) {
         [RECIPIENTS_JOB]: (isi) => listRecipients(deps, actor('sistem'), isi),
         [TAKE_BACK_JOB]: (isi) => runTakeBack(deps, actor('sistem'), isi),
         [IDLE_JOB]: (isi) => runIdle(deps, actor('sistem'), isi),
+        [UNRANKED_JOB]: (isi) => runUnranked(deps, actor('sistem'), isi),
       }),
     close: () => app.close(),
   }

@@ -22,7 +22,7 @@ export const pbi = defineKind('pbi', {
     acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
   },
   details: readPbi,
-  passing: ['freezeBatch', 'dissolveBatch', 'rollOver'],
+  passing: ['freezeBatch', 'dissolveBatch', 'rollOver', 'closeDeceased', 'reopenDeceased'],
   tempo: {
     calon: 7,
     reaktivasi_diusulkan: { darurat: '24h', kronis: 3, miskin: 10 },
@@ -77,6 +77,9 @@ export const pbi = defineKind('pbi', {
     // for a ministry that has joined the installation since it refused
     { dari: ['ditolak'], tindakan: 'grantKeberatan', oleh: { pusdatin: 'pemutus' }, ke: { disahkan: '' }, jalur: ['tambah'], kedua: { pusdatin: 'penelaah' } },
     { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
+    { dari: ['calon', 'diusulkan', 'disahkan'], tindakan: 'closeDeceased', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['tambah'] },
+    { dari: ['ditarik'], tindakan: 'reopenDeceased', oleh: SISTEM, ke: { calon: '', diusulkan: '', disahkan: '' }, jalur: ['tambah'], syarat: 'kembali' },
+    { dari: ['penghapusan_diusulkan', 'diusulkan', 'menunggu_pengesahan', 'disahkan'], tindakan: 'closeAlive', oleh: SISTEM, ke: { aktif: '' }, jalur: ['hapus'] },
     { dari: ['calon'], tindakan: 'withdrawPbi', oleh: { verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],

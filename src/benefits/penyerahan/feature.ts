@@ -1,5 +1,7 @@
+import { DEATHS_JOB } from '../../core/penduduk/record-kematian.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { assignPenyerahan, choosePenyerah } from './assign-penyerahan.ts'
+import { followDeaths } from './follow-deaths.ts'
 import { lookIzin } from './look-izin.ts'
 import { choosePenyerahan, lookPenyerahan } from './look-penyerahan.ts'
 import { preparePenyerahan } from './prepare-penyerahan.ts'
@@ -17,5 +19,14 @@ export const feature: Feature = {
   ],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },
+  jobs: (deps, sistem) => ({
+    // also started by each death, and by its undoing
+    [DEATHS_JOB]: {
+      rank: 115,
+      cron: '12 17 * * *',
+      atStart: true,
+      run: (isi) => followDeaths(deps, sistem, isi),
+    },
+  }),
   menu: [...PENYERAHAN_SECTIONS.map((section) => ({ ...section, rank: 190 }))],
 }

@@ -88,7 +88,8 @@ async function lookTakenBack(act: Act): Promise<Section[]> {
   const { rows } = await sql<{ perkara_id: string; waktu: Date }>`
     select distinct p.perkara_id, e.waktu from ${ITEMS}
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
-    where (${sql.join(left, sql` or `)}) and e.peran not in ('luar', 'sistem') and e.waktu > jam() - interval '60 days'
+    where (${sql.join(left, sql` or `)}) and (e.peran not in ('luar', 'sistem') or e.tindakan in ('closeDeceased', 'closeAlive'))
+      and e.waktu > jam() - interval '60 days'
     order by e.waktu desc, p.perkara_id`.execute(act.tx)
   if (rows.length === 0) return []
   const days = new Map(rows.map(({ perkara_id, waktu }) => [perkara_id, dateOf(waktu)]))

@@ -11,6 +11,8 @@ export const KABAR = {
     'Musyawarah desa belum menyepakati usulan Anda. Lihat alasannya dengan tiket dan PIN. Anda boleh mengajukan keberatan.',
   'usulan.tidak_layak':
     'Ada keputusan tentang usulan Anda. Lihat alasannya dengan tiket dan PIN. Anda boleh mengajukan keberatan.',
+  'usulan.meninggal':
+    'Usulan ditutup karena orangnya tercatat meninggal. Keluarganya masih perlu bantuan? Usulkan atas nama anggota lain di kantor desa.',
   'usulan.ditarik':
     'Usulan Anda sudah dibatalkan. Bila bukan Anda yang memintanya, tanya kantor desa. Anda boleh mengusulkan lagi kapan saja.',
   'usulan.duplikat': 'Usulan Anda digabung dengan usulan lain yang sama. Tiket Anda tetap berlaku.',

@@ -13,6 +13,8 @@ import { returnAlive } from './return-alive.ts'
 
 /** Job: gives back what people lost who were said to have died (src/benefits/penetapan). */
 export const ALIVE_JOB = 'penetapan.hidup_lagi'
+/** Job: closes the open proposals of the dead, and opens them again (src/benefits/penyerahan). */
+export const DEATHS_JOB = 'kematian.perkara'
 
 /**
  * `keterangan_id` is chosen by the caller: the same statement sent twice counts once. `bukti`: who said it and how
@@ -68,6 +70,7 @@ async function followFamily(
   proof: readonly Keterangan[],
 ): Promise<void> {
   const said = { sumber, ...(bukti && { bukti }) }
+  await enqueue(act.tx, { nama: DEATHS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   const effective = findEffective(earlier)
   if (effective) {
     await returnAlive(act, { individu_id, urutan: effective.urutan, kode_kabkota }, effective.hari, said)

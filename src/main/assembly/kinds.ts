@@ -65,6 +65,13 @@ import { startPbi } from '../../benefits/pbi/start-pbi.ts'
 import { startReaktivasi } from '../../benefits/pbi/start-reaktivasi.ts'
 import { pbi } from '../../benefits/pbi/steps.ts'
 import { KELAYAKAN_BATCH, USULAN_BATCH } from '../../benefits/pengesahan/batch-steps.ts'
+import {
+  closeAlive,
+  closeDeceasedPbi,
+  closeDeceasedUsulan,
+  reopenDeceasedPbi,
+  reopenDeceasedUsulan,
+} from '../../benefits/penyerahan/deceased-acts.ts'
 import { determineDaerah, endAidDaerah, referDaerah } from '../../benefits/penetapan/determine-daerah.ts'
 import { endAid } from '../../benefits/penetapan/determine-kelayakan.ts'
 import { determine } from '../../benefits/penetapan/determine-usulan.ts'
@@ -84,6 +91,8 @@ const USULAN = {
   listUsulan,
   withdrawUsulan,
   mergeUsulan,
+  closeDeceased: closeDeceasedUsulan,
+  reopenDeceased: reopenDeceasedUsulan,
   decideMusyawarah,
   recordVerifikasiLapangan,
   missVisit,
@@ -156,6 +165,9 @@ const PBI = {
   sendBpjs,
   recordJawabanBpjs,
   repairPbi,
+  closeDeceased: closeDeceasedPbi,
+  reopenDeceased: reopenDeceasedPbi,
+  closeAlive,
 }
 
 /** The kinds of case that take acts from folders after their own. */

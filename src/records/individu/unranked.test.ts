@@ -62,7 +62,9 @@ async function readOwn(): Promise<string> {
 }
 
 test('the month’s list starts the job that finds them', async () => {
-  const { rowCount } = await owner.query('select from graphile_worker.jobs where task_identifier = $1', [UNRANKED_JOB])
+  const { rowCount } = await owner.query('select from graphile_worker.jobs where task_identifier = $1', [
+    UNRANKED_JOB,
+  ])
   assert.equal(rowCount, 1)
 })
 

@@ -11,7 +11,7 @@ import { orang } from '../../../test/support/people.ts'
 import { drainQueue } from '../../../test/support/queue.ts'
 import { act, actor, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import { ALIVE_JOB } from '../../core/penduduk/record-kematian.ts'
+import { ALIVE_JOB, DEATHS_JOB } from '../../core/penduduk/record-kematian.ts'
 import { referUsulan } from '../../intake/rujukan/open-rujukan.ts'
 import { type DukcapilServer, startDukcapil } from '../../demo/simulasi/dukcapil-server.ts'
 import { acceptDifference, acceptMatch } from './accept-difference.ts'
@@ -57,6 +57,7 @@ async function work(...changed: Row[]): Promise<void> {
     [CHECK_JOB]: (isi, { job }) => runCheck(deps, sistem, isi, job.id),
     // the monthly decision's part, which has its own tests
     [ALIVE_JOB]: () => {},
+    [DEATHS_JOB]: () => {},
   })
 }
 
