@@ -14,7 +14,7 @@ export interface Member {
 }
 
 /** A family as a register file brings it. Its members are women, each a year younger than the one before. */
-export async function createHousehold(
+export async function createFamily(
   regency: Regency,
   members: readonly Member[],
 ): Promise<{ keluarga_id: string; ids: string[] }> {

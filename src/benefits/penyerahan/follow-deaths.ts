@@ -79,7 +79,7 @@ async function findClosed({ tx }: Act): Promise<Found[]> {
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = p.urutan
     where i.status_hidup = 'hidup' and e.tindakan = 'closeDeceased' and not exists (select from perkara n
       where n.individu_id = p.individu_id and n.kode_kabkota = p.kode_kabkota and n.jenis = p.jenis
-        and n.tenggat is not null and n.created_at >= e.waktu and n.perkara_id <> p.perkara_id
+        and n.tenggat is not null and n.kode_kabkota = e.kode_kabkota and n.created_at >= e.waktu and n.perkara_id <> p.perkara_id
         and (n.jenis = 'usulan' or n.jalur in ('tambah', 'hapus')))`.execute(tx)
   return rows
 }

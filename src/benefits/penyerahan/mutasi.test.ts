@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { createCase } from '../../../test/support/cases.ts'
-import { createHousehold, reportAlive, reportDeath } from '../../../test/support/kematian.ts'
+import { createFamily, reportAlive, reportDeath } from '../../../test/support/kematian.ts'
 import { createPengesahanTest } from '../../../test/support/pengesahan.ts'
 import { seal } from '../../../test/support/penyerahan.ts'
 import { act, actor, listCitizen, runWithout } from '../../../test/support/regency.ts'
@@ -19,7 +19,7 @@ const { hendra, record } = await openOffice(regency, '2026-11-10')
 
 /** A listed couple that receives Sembako and PKH; the first of them also has health insurance. */
 async function createRecipients(first: string, second: string, nik?: string): Promise<string[]> {
-  const { ids, keluarga_id } = await createHousehold(regency, [
+  const { ids, keluarga_id } = await createFamily(regency, [
     { nama: first, hubungan_keluarga: 1 },
     { nama: second, hubungan_keluarga: 3, ...(nik && { nik }) },
   ])

@@ -43,6 +43,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.tidak_disepakati': { kind: 'decision', isPrivate: false, during: ['tidak_disepakati'] },
   'usulan.tidak_layak': { kind: 'decision', isPrivate: false, during: ['tidak_layak'] },
   'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
+  'usulan.meninggal': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
   'usulan.duplikat': { kind: 'news', isPrivate: false, during: ['duplikat'] },
   'usulan.disahkan': { kind: 'news', isPrivate: false, during: ['disahkan', ...SENT] },
   'usulan.dikirim': { kind: 'news', isPrivate: false, during: SENT },

@@ -1,6 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
-import { dateOf } from '../periode/wib.ts'
 
 /** A kind of work for officers, with the page where it is done. */
 export interface OfficeSection {
@@ -11,8 +10,7 @@ export interface OfficeSection {
   peran: readonly string[]
   /** Counts the items that wait for this officer, within the officer's scope; null for work that is not counted. */
   count: ((act: Act) => Promise<number>) | null
-  /** The day by which the first of them is due, YYYY-MM-DD. */
-  due?: (act: Act) => Promise<string | null>
+  due?: (act: Act) => Promise<FirstDue | null>
   /** The page itself is derived from the acts of its noun. */
   isDerived?: true
   /** Most offices never have such work: it is in no menu, and on the home page only while some waits. */
@@ -23,6 +21,12 @@ export interface OfficeSection {
   tanpa?: Pihak
   /** Only while it is. */
   dengan?: Pihak
+}
+
+/** The day by which the first item of some work is due, YYYY-MM-DD. */
+export interface FirstDue {
+  hari: string
+  isLate: boolean
 }
 
 /** A task that the search box found, with what to do at its address. */
@@ -38,7 +42,7 @@ export type FindTasks = (act: Act, typed: string) => readonly FoundTask[]
 /** A kind of work with the number of items for one officer. */
 export interface CountedSection extends Pick<OfficeSection, 'path' | 'nama' | 'keterangan'> {
   jumlah: number | null
-  due?: { hari: string; isLate: boolean }
+  due?: FirstDue
 }
 
 /** The kinds of work for this officer's role, each with the number of waiting items. */
@@ -47,9 +51,8 @@ export async function countSections(act: Act, list: readonly OfficeSection[]): P
   for (const { path, nama, keterangan, peran, count, due, isRare } of list) {
     if (!peran.includes(act.actor.peran)) continue
     const jumlah = count && (await count(act))
-    const hari = jumlah ? await due?.(act) : null
-    const first = hari ? { due: { hari, isLate: hari < dateOf(act.now) } } : {}
-    if (jumlah || !isRare) counted.push({ path, nama, keterangan, jumlah, ...first })
+    const first = jumlah ? await due?.(act) : null
+    if (jumlah || !isRare) counted.push({ path, nama, keterangan, jumlah, ...(first && { due: first }) })
   }
   return counted
 }

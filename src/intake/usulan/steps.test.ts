@@ -3,7 +3,9 @@ import { test } from 'node:test'
 import { ALASAN, ALASAN_PENETAPAN, ALASAN_TIDAK_LAYAK } from './alasan.ts'
 import { usulan } from './steps.ts'
 
-const { steps, jalur: BRANCHES, tempo } = usulan
+const { jalur: BRANCHES, tempo } = usulan
+/** After a wrong death a case only returns to where it stood; that step decides nothing. */
+const steps = usulan.steps.filter(({ tindakan }) => tindakan !== 'reopenDeceased')
 const STATUS = [...new Set(steps.map(({ ke }) => ke))]
 /** Final statuses: nothing is due, but an appeal is possible. */
 const ENDED = STATUS.filter((status) => !(status in tempo))

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamilies } from '../../../test/support/families.ts'
-import { createHousehold, type Member, reportAlive, reportDeath } from '../../../test/support/kematian.ts'
+import { createFamily, type Member, reportAlive, reportDeath } from '../../../test/support/kematian.ts'
 import { act, createRegency, DESA_LAIN } from '../../../test/support/regency.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { nomorSementara } from '../../core/penduduk/individu.ts'
@@ -43,7 +43,7 @@ const member = (hubungan: fc.Arbitrary<number | null>): fc.Arbitrary<Member> =>
     // a register that was imported today, or long ago
     dari: fc.constantFrom(TODAY, '2020-01-01'),
   })
-const household = fc
+const family = fc
   .tuple(
     member(fc.constantFrom(1, 1, 1, null)),
     fc.array(member(fc.constantFrom(3, 3, 4, 4, 5, 6, 7, 8, 9, null)), { maxLength: 4 }),
@@ -52,8 +52,8 @@ const household = fc
 const day = fc.constantFrom(TODAY, '2026-10-01')
 
 test('a death that is undone leaves every fact of the family as it was', async () => {
-  const property = fc.asyncProperty(household, fc.constantFrom(0, 0, 1, 2), day, async (members, n, died) => {
-    const { ids } = await createHousehold(regency, members)
+  const property = fc.asyncProperty(family, fc.constantFrom(0, 0, 1, 2), day, async (members, n, died) => {
+    const { ids } = await createFamily(regency, members)
     const dead = ids[n % ids.length] ?? ''
     const before = await readFacts(ids)
     await reportDeath(regency, dead, died)
@@ -103,20 +103,14 @@ const undo = (individu_id: string, peristiwa_penting_id: string) =>
 
 test('so does every other event that is undone', async () => {
   for (const [seed, event] of EVENTS.entries()) {
-    const property = fc.asyncProperty(
-      household,
-      household,
-      fc.nat(1),
-      day,
-      async (ours, theirs, n, mulai) => {
-        const { ids } = await createHousehold(regency, ours)
-        const others = (await createHousehold(regency, theirs)).ids
-        const before = await readFacts([...ids, ...others])
-        const takeBack = await record(event, ids[n % ids.length] ?? '', others[0], ids.slice(2, 3), mulai)
-        await takeBack()
-        assert.deepEqual(await readFacts([...ids, ...others]), before)
-      },
-    )
+    const property = fc.asyncProperty(family, family, fc.nat(1), day, async (ours, theirs, n, mulai) => {
+      const { ids } = await createFamily(regency, ours)
+      const others = (await createFamily(regency, theirs)).ids
+      const before = await readFacts([...ids, ...others])
+      const takeBack = await record(event, ids[n % ids.length] ?? '', others[0], ids.slice(2, 3), mulai)
+      await takeBack()
+      assert.deepEqual(await readFacts([...ids, ...others]), before)
+    })
     await fc.assert(property, { seed, numRuns: 2, endOnFailure: true })
   }
 })
@@ -128,7 +122,7 @@ const COUPLE: readonly Member[] = [
 ]
 
 test('what somebody changed while the man counted as dead is kept', async () => {
-  const [husband = '', wife = ''] = (await createHousehold(regency, COUPLE)).ids
+  const [husband = '', wife = ''] = (await createFamily(regency, COUPLE)).ids
   await reportDeath(regency, husband)
   await bear(wife, 'Ujang')
   const said = { individu_id: wife, sumber: 'petugas', tanggal_sumber: TODAY }
@@ -143,7 +137,7 @@ test('two wrong deaths in one family can be undone in either order', async () =>
     [0, 1],
     [1, 0],
   ]) {
-    const { ids } = await createHousehold(regency, COUPLE)
+    const { ids } = await createFamily(regency, COUPLE)
     const before = await readFacts(ids)
     for (const id of ids.slice(0, 2)) await reportDeath(regency, id)
     for (const n of order) await reportAlive(regency, ids[n] ?? '')
@@ -153,7 +147,7 @@ test('two wrong deaths in one family can be undone in either order', async () =>
 })
 
 test('a death that an earlier release stored is undone too, and a delivered notice is corrected', async () => {
-  const { ids } = await createHousehold(regency, COUPLE)
+  const { ids } = await createFamily(regency, COUPLE)
   const [husband = '', wife = ''] = ids
   await reportDeath(regency, husband)
   await owner.query('delete from kematian_anggota where individu_id = $1', [husband])
@@ -173,7 +167,7 @@ test('a wedding is not undone while a child born since would stay behind alone',
 })
 
 test('undoing a split does not bring back a family that has moved since', async () => {
-  const { ids, keluarga_id } = await createHousehold(regency, COUPLE)
+  const { ids, keluarga_id } = await createFamily(regency, COUPLE)
   const takeBack = await record(() => [leaveKeluarga, {}], ids[2] ?? '')
   await record(() => [moveIndividu, { kode_desa: DESA_LAIN, sekeluarga: true }], ids[0] ?? '')
   await takeBack()

@@ -5,6 +5,8 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { enqueueUnranked, RANK_DUE } from '../../core/penduduk/unranked.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { FirstDue } from '../../core/petugas/home.ts'
 import { caresFor } from './case-team.ts'
 import type { Person } from './open-person.ts'
 
@@ -76,8 +78,9 @@ export async function countUnranked(act: Act): Promise<number> {
 }
 
 /** The day by which the first of them is due. */
-export async function findFirstRankDue(act: Act): Promise<string | null> {
-  return (await findUnranked(act, 1))[0]?.tenggat ?? null
+export async function findFirstRankDue(act: Act): Promise<FirstDue | null> {
+  const [first] = await findUnranked(act, 1)
+  return first ? { hari: first.tenggat, isLate: first.tenggat < dateOf(act.now) } : null
 }
 
 /** The last day by which this person should have a decile; null when they are not listed. */

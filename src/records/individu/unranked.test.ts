@@ -6,7 +6,7 @@ import { caseWeb } from '../../../test/support/case-web.ts'
 import { createSampleApp } from '../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createRecipients, individuOf } from '../../../test/support/kelayakan.ts'
-import { createHousehold } from '../../../test/support/kematian.ts'
+import { createFamily } from '../../../test/support/kematian.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { orang } from '../../../test/support/people.ts'
 import { seal } from '../../../test/support/penyerahan.ts'
@@ -43,11 +43,11 @@ await owner.query('delete from desil')
 await testDb.setJam('2026-11-25T09:00:00+07:00')
 const alone = orang('Pak Sendiri')
 await act(regency, 'sistem', (a) => createIndividuBulk(a, [alone]))
-const couple = await createHousehold(regency, [
+const couple = await createFamily(regency, [
   { nama: 'Karto', hubungan_keluarga: 1 },
   { hubungan_keluarga: 3 },
 ])
-const [hiding = ''] = (await createHousehold(regency, [{ nama: 'Ningsih', hubungan_keluarga: 1 }])).ids
+const [hiding = ''] = (await createFamily(regency, [{ nama: 'Ningsih', hubungan_keluarga: 1 }])).ids
 for (const id of [alone.individu_id, ...couple.ids, hiding]) await listCitizen(regency, id, '2026-10')
 await seal(regency, hiding)
 await runUnranked(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
