@@ -179,11 +179,10 @@ test('three people propose themselves: one without a NIK, one for the regency’
 test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Slamet', async () => {
   const budi = await at(site, 'Budi', 'petugas_lapangan')
   await budi.go('Kunjungan hari ini')
+  await budi.go('Catat hasil')
   for (const _ of ['Maryam', 'Slamet', 'Yohana', 'Inah']) {
-    await budi.go('Catat hasil')
     const home = { tanpa_tempat_tinggal: 'false', lantai_tanah: 'true' }
     await budi.send({ hasil: 'ditemui', setuju: 'true', ...home, rekomendasi: 'layak' })
-    await budi.go('Kunjungan hari ini')
   }
   await reads(site, slamet, 'Status sekarang Sudah dikunjungi', 'Dinas Sosial memeriksa hasil kunjungan.')
   const sri = await at(site, 'Sri', 'verifikator')

@@ -150,8 +150,8 @@ test('Dedi visits the four of them', async () => {
   await office.turnTo('07')
   const dedi = await office.at('Dedi')
   await dedi.press('Kunjungan hari ini')
+  await dedi.press('Catat hasil')
   for (const _ of ['Sariyem', 'Maryam', 'Yohana', 'Slamet']) {
-    await dedi.press('Catat hasil')
     await dedi.type('Tanggal', `${MONTH}-07`)
     await dedi.type(/^Apakah keluarganya ditemui/, 'Ditemui')
     await dedi.type(/^Keluarga bersedia ditanya/, 'Ya')
@@ -159,7 +159,6 @@ test('Dedi visits the four of them', async () => {
     await dedi.type(/^Lantai tanah atau plesteran/, 'Ya')
     await dedi.type(/^Rekomendasi Anda/, 'Layak')
     await dedi.send()
-    await dedi.press('Kunjungan hari ini')
   }
   await office.at('Dedi')
   assert.match(await dedi.read(), /Tidak ada yang menunggu/)

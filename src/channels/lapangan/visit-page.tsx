@@ -33,6 +33,7 @@ export function VisitPage({ frame, blocks, previous, names, ...form }: VisitPage
   return (
     <OfficePage frame={frame} title={faults.length > 0 ? `Belum tersimpan: ${title}` : title}>
       <div class="visit">
+        {isVisit && <a href="/petugas/rute">{`‹ ${say('rute')}`}</a>}
         {previous !== undefined && <Saved terima_id={previous} />}
         <h1>{title}</h1>
         {tugas && <Whereabouts tugas={tugas} />}
