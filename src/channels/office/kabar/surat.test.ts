@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
+import { sql } from 'kysely'
 import { createCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamily, type Family, nextVillage } from '../../../../test/support/jawaban.ts'
@@ -215,6 +216,11 @@ test('the time to answer starts with the real delivery, and a delivery that a co
   await testDb.setJam('2026-12-11T09:00:00+07:00')
   await confirm(regency, perkara_id)
   assert.match(await post('undoHandKabar', undo), /kabar\.sudah_dipakai/)
+  const forget = sql`delete from diberitahu where perkara_id = ${perkara_id}`
+  await assert.rejects(
+    act(regency, 'rina', ({ tx }) => forget.execute(tx)),
+    'the database keeps the day too',
+  )
   await testDb.setJam('2026-11-10T09:00:00+07:00')
 })
 
