@@ -21,7 +21,8 @@ import { seedOf } from './propose-daerah.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { RULES, saveFacts } from './saved-facts.ts'
 import { tellLines } from './tell-lines.ts'
-import { FEW, lockRegency, MANY } from './write-list.ts'
+import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
+import { FEW, MANY } from './write-list.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>

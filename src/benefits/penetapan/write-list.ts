@@ -4,6 +4,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { isCorrection } from '../../core/periode/periode.ts'
 import { ALIVE_JOB } from '../../core/penduduk/record-kematian.ts'
 import { enqueueUnranked } from '../../core/penduduk/unranked.ts'
@@ -90,16 +91,6 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
   }
   await recordAudit(act, { jenis: 'penetapan.write_list', kode_kabkota, subject_id: null, isi })
   return true
-}
-
-/** First key of the advisory lock; the regency is the second. */
-const TURN = 5375
-
-/** A regency's lists are written one after the other. False: another one is being written. */
-export async function lockRegency({ tx }: Act, kode_kabkota: string): Promise<boolean> {
-  const { rows } = await sql<{ isFree: boolean }>`
-    select pg_try_advisory_xact_lock(${TURN}, ${Number(kode_kabkota)}::int) as "isFree"`.execute(tx)
-  return rows[0]?.isFree === true
 }
 
 async function takeTurn(act: Act, kode_kabkota: string, periode: string): Promise<boolean> {

@@ -96,7 +96,9 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,
       exists (select from pasangan t where p.individu_id in (t.individu_id, t.individu_id_lain)
-        and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu') and ${inRegency(act.tx, 't')})
+        and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu') and ${inRegency(act.tx, 't')}
+        and not exists (select from individu x where x.individu_id in (t.individu_id, t.individu_id_lain)
+          and x.kode_kabkota = t.kode_kabkota and x.batal_id is not null and ${inRegency(act.tx, 'x')}))
       or exists (select from perkara q join usulan w on w.perkara_id = q.perkara_id and w.kode_kabkota = q.kode_kabkota
         where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and q.tenggat is not null
           and ${inRegency(act.tx, 'q')}

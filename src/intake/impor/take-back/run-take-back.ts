@@ -10,6 +10,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { peristiwaCell } from '../../../core/penduduk/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { joinByHash } from '../register/by-hash.ts'
@@ -78,6 +79,8 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
  */
 async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
   const { impor_id } = impor
+  // a list that is written meanwhile would give places to people who are leaving
+  await holdLists(act, kode_kabkota)
   await joinByHash(act)
   const reach = await findReach(act, impor, kode_kabkota)
   // so that no case begins between the look at who stays and the removal
