@@ -11,7 +11,7 @@ import { createCase, holderOf, readCase, step, verify, WELL_OFF, WORDS } from '.
 import { createSampleApp } from '../support/citizen-app.ts'
 import { beginCase } from '../support/first-case.ts'
 import { fillForm } from '../support/forms.ts'
-import { createVisitedFamily } from '../support/household.ts'
+import { createVisitedFamily } from '../support/visited-family.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { createPengesahanTest, dissolve, freeze } from '../support/pengesahan.ts'
 import { drainQueue } from '../support/queue.ts'
