@@ -61,7 +61,7 @@ test('Budi proposes that she leaves, with a reason and words for her', async () 
 test('Rina of the village hands over the letter', async () => {
   const rina = await at('rina', '/petugas/kabar')
   assert.match(await rina.read(), /Bu Sariyem/)
-  await rina.download('Cetak')
+  await rina.download('Cetak 1 surat')
   await rina.send()
 })
 
