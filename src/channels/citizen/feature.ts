@@ -15,6 +15,15 @@ export const feature: Feature<unknown, CitizenDeps> = {
       count: null,
     },
     {
+      rank: 370,
+      path: '/petugas/formulir',
+      begins: 'usulan',
+      nama: 'Masukkan formulir kertas',
+      keterangan: 'Formulir yang diisi warga di kertas menjadi usulan seperti yang lain.',
+      peran: ['verifikator'],
+      count: null,
+    },
+    {
       rank: 371,
       path: '/petugas/formulir/sanggahan',
       begins: 'sanggahan',

@@ -249,7 +249,8 @@ function Who({ officer: { nama = '', peran, roles = [] }, place }: Frame) {
 
 /** The tasks, and on a page of a task its other pages. */
 function Menu({ menu, path }: Frame) {
-  const page = findPage(menu, path)
+  // a family's page belongs with those of its people
+  const page = findPage(menu, path.replace('/petugas/keluarga/', '/petugas/individu/'))
   const task = menu.find(({ href, pages }) => href === path || pages.some((one) => one === page))
   const hasSisters = task !== undefined && task.pages.length > 1 && page?.href === path
   return (

@@ -58,6 +58,7 @@ export const SAME: ReadonlyMap<string, readonly string[]> = new Map(
 
 /** What clerks call a task besides its title: by the name of its act, or its address after /petugas/. */
 export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
+  startKeluarga: 'loket datang keluarga baru kk usul daftar pkh bpnt',
   startUsulan: 'usul daftar tambah warga miskin baru bantuan dtks dtsen calon penerima',
   proposePerson: 'usul bantuan dtks dtsen',
   desa: 'status hasil nasib',
@@ -115,6 +116,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   kelayakan: 'graduasi mampu hapus penerima bantuan',
   openKelayakan: 'graduasi mampu kaya hapus penerima bantuan',
   pbi: 'bpjs',
+  proposePbi: 'bpjs kis jaminan kesehatan pbi',
   startPbi: 'bpjs daftar kartu gratis',
   startReaktivasi: 'bpjs reaktivasi aktif nonaktif mati kartu sakit',
   proposePenghapusan: 'bpjs',

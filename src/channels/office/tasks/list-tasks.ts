@@ -36,8 +36,8 @@ export const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi
 /** What is begun most often from nothing, for the home page. */
 // biome-ignore format: a list of words
 const STARTS: readonly string[] = [
-  'startUsulan', 'formulir', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan', 'assignVisits',
-  'checkJawaban', 'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
+  'startKeluarga', 'startUsulan', 'formulir', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan',
+  'assignVisits', 'checkJawaban', 'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
 ]
 
 /** The tasks that this officer starts from the home page. */
