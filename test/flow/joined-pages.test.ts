@@ -64,7 +64,7 @@ test('a part in which something waits stands first, and the top of the page says
   await createCase(regency, 'Bu Euis', 'disahkan', 'langsung')
   await runWithout(regency, PIHAK)
   const page = await read('kepala_opd', '/petugas/bulan')
-  assert.equal(partsOf(page)[0], 'penyerahan')
+  assert.deepEqual(partsOf(page).slice(0, 3), ['penyerahan', 'bulan', 'pengesahan'])
   assert.match(
     textOf(mainOf(page), ' '),
     /Di halaman ini: Penyerahan ke kementerian 1 menunggu Surat pengesahan/,
@@ -76,7 +76,8 @@ test('the acts on an officer or a holiday start from their row, and no button as
   const acts = ['createToken', 'revokeToken', 'handOverWork']
   for (const tindakan of [...acts, 'removeHoliday', 'endPenandatangan'])
     assert.ok(!links.some(({ href }) => href.endsWith(`/${tindakan}`)), tindakan)
-  assert.ok(links.some(({ href }) => /removeHoliday\?tanggal=\d{4}-08-17$/.test(href)))
+  const all = links.findLast(({ text }) => text === 'Tampilkan semua baris') ?? assert.fail('not shortened')
+  assert.match(await read('admin_kabkota', all.href), /removeHoliday\?tanggal=\d{4}-08-17"/)
   const { href: own } = links.find(({ text }) => text === 'budi') ?? assert.fail('no row')
   const offered = linksOf(partOf(await read('admin_kabkota', own), 'petugas'))
   for (const tindakan of acts) {

@@ -14,6 +14,7 @@ import { rankFamilies } from './rank-families.ts'
  * next call gives the next ones.
  */
 export const assignFamilies = defineOfficeAct('kunjungan', 'assignFamilies', {
+  isFromRow: true,
   correction: { final: 'pembagian' },
   oleh: ['operator_desa', 'verifikator', 'kepala_opd'],
   fields: {

@@ -32,7 +32,6 @@ export async function lookIndividu(act: Act): Promise<Look> {
     title: 'Yang Anda buka sejak kemarin',
     columns: ['Nama', 'Desa', 'Dibuka'],
     rows: await tellPeople(act, await findOpened(act), 'terakhir'),
-    next: { href: '/petugas/cari', text: 'Cari orang lain dengan nama atau NIK' },
   }
   if (act.actor.kabkota === '*') return { sections: [...moves, opened] }
   const proposed: Section = {

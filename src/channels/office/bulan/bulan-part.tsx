@@ -17,7 +17,7 @@ export function bulanPart({ wilayah }: OfficeDeps): Part {
   return {
     name: 'bulan',
     mayOpen: ({ actor }) => BULAN_SECTION.peran.includes(actor.peran),
-    isLead: true,
+    lead: 'overview',
     async show(act) {
       const regencies = []
       for (const kode of act.actor.kabkota.split(','))

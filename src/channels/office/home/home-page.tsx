@@ -99,7 +99,7 @@ function Steps({ steps }: Pick<HomePageProps, 'steps'>) {
       <h2>{say('bulan.judul')}</h2>
       {steps.map(({ href, text, hint }) => (
         <p>
-          <a href={href}>{text}</a> <span class="dim">{hint}</span>
+          <a href={href}>{text}</a> <span class="hint">{hint}</span>
         </p>
       ))}
     </section>

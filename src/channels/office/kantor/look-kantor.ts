@@ -90,7 +90,7 @@ export async function lookRoles(act: Act): Promise<Section> {
   const known = new Map(rows.map(({ peran, jumlah }) => [peran, jumlah]))
   const shown = PERAN_PETUGAS.filter((peran) => known.has(peran))
   return {
-    title: say('noun.petugas'),
+    title: say('kantor.jumlah_petugas'),
     rows: shown.map((peran) => [
       say(`peran.${peran}`),
       say('kantor.orang', { jumlah: known.get(peran) ?? 0 }),

@@ -19,7 +19,7 @@ export function cariPart({ wilayah }: OfficeDeps): Part {
   return {
     name: 'cari',
     mayOpen: ({ actor }) => PERAN_CARI.includes(actor.peran),
-    isLead: true,
+    lead: 'work',
     hasOwnRoute: true,
     async show({ actor }) {
       const isian = { nama: '', lahir: '', wilayah: '', tempat: '' }
@@ -41,7 +41,7 @@ export function telaahPart({ wilayah }: OfficeDeps): Part {
   return {
     name: 'telaah',
     mayOpen: ({ actor }) => PERAN_TELAAH.some((peran) => peran === actor.peran),
-    isLead: true,
+    lead: 'work',
     hasOwnRoute: true,
     async show(act, query) {
       const saringan = FILTERS.find((one) => one === query['saringan']) ?? 'terbuka'

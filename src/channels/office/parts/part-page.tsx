@@ -43,13 +43,13 @@ export function JoinedPage({ title, parts }: { title: string; parts: readonly Sh
           </span>
         ))}
       </p>
-      {parts.map((part) => (
-        <div id={part.name} class={part.isLead ? undefined : 'joined'}>
+      {parts.map((part, n) => (
+        <div id={part.name} class={part.isLead && n === 0 ? undefined : 'joined'}>
           {!part.isLead && (
             <div class="row">
               <h2>{part.title}</h2>
               <Waiting jumlah={part.waiting} />
-              <Acts acts={part.acts} isQuiet={part.waiting === 0} />
+              <Acts acts={part.acts} isQuiet />
             </div>
           )}
           <Content name={part.name} view={part} isJoined={!part.isLead} />

@@ -11,8 +11,11 @@ export interface Part {
   /** Its address after /petugas/. */
   name: string
   mayOpen(act: Act): boolean
-  /** It opens a joined page, under that page's heading, whatever waits in the other parts. */
-  isLead?: true
+  /**
+   * It gives a joined page its heading, and has none of its own. `work` stands first; an `overview` stands after the
+   * parts in which something waits.
+   */
+  lead?: 'work' | 'overview'
   /** A folder that knows nothing of the workbench serves its address, and shows it there when it stands alone. */
   hasOwnRoute?: true
   show(act: Act, query: PartQuery, frame: Frame): Promise<PartView>

@@ -4,11 +4,18 @@ import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { hrefOfPart, type Joined } from '../frame/joined.ts'
 import { type OfficeDeps, sectionsOf } from '../frame/office.ts'
+import { say } from '../frame/words.ts'
 import { listParts } from './list-parts.ts'
 import type { PartQuery, PartView } from './part.ts'
 import { JoinedPage, type ShownPart } from './part-page.tsx'
 
-/** Reads the parts of a joined page. Its lead stands first, then the parts in which something waits. */
+const ORDER = ['work', 'waiting', 'overview', undefined] as const
+
+/** Parts whose tables are long and hold no waiting work. Their own address shows every row. */
+const LONG: readonly string[] = ['petugas', 'hari_libur']
+const FIRST_ROWS = 8
+
+/** Reads the parts of a joined page, and puts those in which something waits first. */
 export async function showJoined(
   act: Act,
   deps: OfficeDeps,
@@ -17,17 +24,17 @@ export async function showJoined(
 ): Promise<Shown> {
   const all = listParts(deps)
   const asked = query['bagian'] ?? joined.parts[0]
-  const shown: ShownPart[] = []
+  const shown: (ShownPart & { rank: number })[] = []
   for (const name of joined.parts) {
     const part = all.find((one) => one.name === name)
     if (!part?.mayOpen(act)) continue
-    const view = await part.show(act, name === asked ? query : {}, frame)
-    const isLead = part.isLead === true
-    shown.push({ ...view, name, isLead, waiting: isLead ? 0 : await countWaiting(act, deps, name, view) })
+    const whole = await part.show(act, name === asked ? query : {}, frame)
+    const view = name !== asked && LONG.includes(name) ? shorten(name, whole) : whole
+    const waiting = part.lead ? countOwn(view) : await countWaiting(act, deps, name, view)
+    const rank = ORDER.indexOf(part.lead === 'work' ? 'work' : waiting > 0 ? 'waiting' : part.lead)
+    shown.push({ ...view, name, isLead: part.lead !== undefined, waiting, rank })
   }
-  const parts = shown.toSorted(
-    (a, b) => Number(b.isLead) - Number(a.isLead) || Math.sign(b.waiting) - Math.sign(a.waiting),
-  )
+  const parts = shown.toSorted((a, b) => a.rank - b.rank)
   const title = parts.find(({ isLead }) => isLead)?.title ?? joined.text
   return { title, body: <JoinedPage title={title} parts={parts} /> }
 }
@@ -36,5 +43,18 @@ async function countWaiting(act: Act, deps: OfficeDeps, name: string, view: Part
   const own = sectionsOf(act, deps).filter(({ path }) => path.split('#')[0] === hrefOfPart(name))
   const counted = (await countSections(act, own)).reduce((sum, { jumlah }) => sum + (jumlah ?? 0), 0)
   // some counts include the acts that wait for a second officer
-  return Math.max(counted, view.usulList?.filter(({ isMine }) => isMine).length ?? 0)
+  return Math.max(counted, countOwn(view))
+}
+
+/** The proposed acts that this officer may confirm. */
+function countOwn({ usulList = [] }: PartView): number {
+  return usulList.filter(({ isMine }) => isMine).length
+}
+
+function shorten(name: string, view: PartView): PartView {
+  const next = { href: hrefOfPart(name), text: say('gabungan.semua') }
+  const sections = view.sections?.map((one) =>
+    one.rows.length > FIRST_ROWS ? { ...one, rows: one.rows.slice(0, FIRST_ROWS), next } : one,
+  )
+  return { ...view, sections: sections ?? [] }
 }

@@ -14,7 +14,7 @@ export function programPart(deps: OfficeDeps): Part {
   return {
     name: 'program',
     mayOpen: () => true,
-    isLead: true,
+    lead: 'overview',
     async show(act) {
       const periode = periodeOf(act.now)
       const inForce = await readPrograms(act, periode)
