@@ -86,5 +86,5 @@ test('without the ministry an endorsed list waits for its hand-over, and no answ
   assert.deepEqual(names, [...BEFORE, 'Penyerahan ke kementerian', 'Jawaban kementerian', ...AFTER])
   assert.match(steps['Penyerahan ke kementerian'] ?? '', /^perlu dikerjakan 0 kasus .* 1 belum diserahkan/)
   assert.match(steps['Jawaban kementerian'] ?? '', /^belum waktunya .* 0 kasus menunggu jawaban/)
-  assert.match(steps['Kabar untuk warga'] ?? '', /^perlu dikerjakan 1 surat/)
+  assert.match(steps['Kabar untuk warga'] ?? '', /^tidak ada yang menunggu 0 surat/, 'news needs no paper')
 })

@@ -29,10 +29,10 @@ export function addPartPages(scope: FastifyInstance, deps: OfficeDeps): void {
         const joined = joinedOf(act)
         return joined && joined.href !== path ? hrefWithin(joined, part.name, query) : undefined
       },
-      async show(act, { query, frame }) {
+      async show(act, { query }) {
         const joined = joinedOf(act)
-        if (joined) return showJoined(act, deps, joined, { query, frame })
-        const view = await part.show(act, query, frame)
+        if (joined) return showJoined(act, deps, joined, query)
+        const view = await part.show(act, query)
         return { title: view.title, body: <PartPage name={part.name} view={view} /> }
       },
     })
@@ -52,7 +52,7 @@ export async function answerJoined(deps: OfficeDeps, request: FastifyRequest): P
       if (!joined) return null
       if (joined.href !== path) return redirectAnswer(hrefWithin(joined, part.name, query))
       const frame = await readFrame(act, deps, atOf(request))
-      return htmlAnswer(renderShown(frame, await showJoined(act, deps, joined, { query, frame })))
+      return htmlAnswer(renderShown(frame, await showJoined(act, deps, joined, query)))
     }),
   )
 }

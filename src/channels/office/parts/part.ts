@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { UsulView } from '../forms/act-page.tsx'
-import type { Frame, MenuLink } from '../frame/frame.tsx'
+import type { MenuLink } from '../frame/frame.tsx'
 
 export type PartQuery = Readonly<Record<string, string>>
 
@@ -18,7 +18,7 @@ export interface Part {
   lead?: 'work' | 'overview'
   /** A folder that knows nothing of the workbench serves its address, and shows it there when it stands alone. */
   hasOwnRoute?: true
-  show(act: Act, query: PartQuery, frame: Frame): Promise<PartView>
+  show(act: Act, query: PartQuery): Promise<PartView>
 }
 
 export interface PartView {

@@ -1,7 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { countSections } from '../../../core/petugas/home.ts'
 import type { Shown } from '../frame/add-page.tsx'
-import type { Frame } from '../frame/frame.tsx'
 import { hrefOfPart, type Joined } from '../frame/joined.ts'
 import { type OfficeDeps, sectionsOf } from '../frame/office.ts'
 import { say } from '../frame/words.ts'
@@ -20,7 +19,7 @@ export async function showJoined(
   act: Act,
   deps: OfficeDeps,
   joined: Joined,
-  { query, frame }: { query: PartQuery; frame: Frame },
+  query: PartQuery,
 ): Promise<Shown> {
   const all = listParts(deps)
   const asked = query['bagian'] ?? joined.parts[0]
@@ -28,7 +27,7 @@ export async function showJoined(
   for (const name of joined.parts) {
     const part = all.find((one) => one.name === name)
     if (!part?.mayOpen(act)) continue
-    const whole = await part.show(act, name === asked ? query : {}, frame)
+    const whole = await part.show(act, name === asked ? query : {})
     const view = name !== asked && LONG.includes(name) ? shorten(name, whole) : whole
     const waiting = part.lead ? countOwn(view) : await countWaiting(act, deps, name, view)
     const rank = ORDER.indexOf(part.lead === 'work' ? 'work' : waiting > 0 ? 'waiting' : part.lead)
