@@ -165,12 +165,18 @@ test('nor for somebody who has died since', async () => {
 })
 
 test('the citizen reads that a step was taken back, but neither the wrong decision nor the officer’s reason', async () => {
-  const kasus = await createCase(regency, 'Bu Membaca', 'tidak_layak')
-  assert.ok((await openCase(site, kasus)).body.includes(WORDS))
-  await takeBack('hendra', kasus.perkara_id, 'usul_tidak_layak')
-  const { body } = await openCase(site, kasus)
-  assert.match(body, /Petugas menarik kembali langkah yang keliru/)
-  assert.ok(!body.includes(WORDS) && !body.includes(REASON))
+  const refusals = [
+    ['hendra', 'tidak_layak', 'usul_tidak_layak'],
+    ['rina', 'tidak_disepakati', 'daftar_awal'],
+  ] as const
+  for (const [who, status, before] of refusals) {
+    const kasus = await createCase(regency, `Bu Membaca ${who}`, status)
+    assert.ok((await openCase(site, kasus)).body.includes(WORDS))
+    await takeBack(who, kasus.perkara_id, before)
+    const { body } = await openCase(site, kasus)
+    assert.match(body, /Petugas menarik kembali langkah yang keliru/)
+    assert.ok(!body.includes(WORDS) && !body.includes(REASON))
+  }
 })
 
 test('a proposed refusal that the citizen never saw leaves no trace on her page', async () => {
