@@ -112,3 +112,12 @@ test('who moved out of the regency is reported too, and the family that stays ke
   )
   assert.match(lines.join('\n'), /BPNT \| Lanjutkan untuk keluarganya, atas nama penerus \| Wati/)
 })
+
+test('the move of somebody sealed is told to nobody', async () => {
+  const [individu_id = ''] = await createRecipients('Lastri', 'Yati')
+  await seal(regency, individu_id)
+  const move = { individu_id, kode_kabkota_tujuan: '3276', sekeluarga: 'false', mulai: '2026-11-02' }
+  assert.equal((await record('/petugas/individu/recordPindahKeluar', move)).statusCode, 200)
+  await runPindah(regency.setara, actor('sistem'), {})
+  assert.deepEqual(await handOver(), [])
+})
