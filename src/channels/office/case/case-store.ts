@@ -131,7 +131,10 @@ async function isSealed(act: Act, { individu_id, kode_kabkota }: Perkara): Promi
 
 /** Neighbours can't read reasons and texts, except those that ask them to do something now. */
 function hideWords(options: readonly Option[]) {
-  const isAsked = options.some(({ problem }) => problem === null)
+  // being able to withdraw a case is no reason to read why it is refused
+  const isAsked = options.some(
+    ({ problem, act, step }) => problem === null && (!act.aside || step.ke === step.dari),
+  )
   return (step: TakenStep, _n: number, all: readonly TakenStep[]): TakenStep =>
     isAsked && step === all.findLast(({ stands }) => stands)
       ? step

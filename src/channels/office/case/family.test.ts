@@ -91,6 +91,7 @@ test('a household reason refuses the family, and the head confirms it once', asy
   await (await openDecision('budi', family[0]))(REFUSE)
   assert.deepEqual(await statusesOf(family), Array(3).fill('usul_tidak_layak'))
   assert.equal((await rowsOf('hendra')).length, 1)
+  assert.ok(!(await read('rina', pageOf(family[0]))).includes(WELL_OFF.kata), 'the village reads no reason')
   await (await openDecision('hendra', family[0]))({ ...WELL_OFF, langkah: 'confirmTidakLayak.tidak_layak' })
   assert.deepEqual(await statusesOf(family), Array(3).fill('tidak_layak'))
 })
