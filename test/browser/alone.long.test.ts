@@ -247,7 +247,7 @@ test('the month’s page leads Hendra to two letters; nobody reads "sent" for a 
   await hendra.sees(
     'Berikutnya: Pembekuan daftar',
     'Giliran Anda: Surat pengesahan PBI-JKN',
-    /Verifikasi kelayakan ditunggu [^0]*0 menunggu putusan\. 1 masih boleh menjawab/,
+    /Verifikasi kelayakan ditunggu [^0]*0 menunggu putusan\. 1 keluarga \(1 orang\) masih boleh menjawab/,
   )
   await hendra.go('Pembekuan daftar', 'Bekukan daftar ini')
   await hendra.send()
@@ -386,7 +386,7 @@ test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its 
   await hendra.go('Bulan ini')
   await hendra.sees(
     'Penyerahan ke kementerian selesai',
-    'Jawaban kementerian selesai 5 jawaban diterapkan bulan ini. 0 kasus menunggu jawaban.',
+    'Jawaban kementerian selesai 5 jawaban diterapkan bulan ini. 0 menunggu jawaban.',
     'Pembayaran selesai',
   )
 })

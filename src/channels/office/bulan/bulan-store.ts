@@ -1,18 +1,26 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { ANSWER_DAYS } from '../../../benefits/kelayakan/details.ts'
 import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { addPeriode, dateOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { isWithin } from '../frame/queue-store.ts'
-import type { Month, OpenCases } from './bulan.ts'
+import type { Month, OpenCases, People, Taken } from './bulan.ts'
+import { familyOfCaseSql } from '../../../core/perkara/bundle.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
+
+const IS_LISTED = sql`p.jenis in ('usulan', 'pbi', 'kelayakan')`
+
+/** The person of case `p` as one of `People`. */
+export function personSql(tx: Act['tx']): RawBuilder<People[number]> {
+  return sql`json_build_object('family', ${familyOfCaseSql(tx)}, 'individu_id', coalesce(p.individu_id, p.perkara_id))`
+}
 
 /** This month in a regency, with its open cases of all months. */
 export async function readMonth(act: Act, kode_kabkota: string): Promise<Month> {
   const { tx, now } = act
   const { rows: open } = await sql<OpenCases>`
     select jenis, jalur, status, periode, ${isAnswering(now)} as "isAnswering", count(*)::int as jumlah,
-      min(tenggat) as tenggat
+      coalesce(json_agg(${personSql(tx)}) filter (where ${IS_LISTED}), '[]') as people, min(tenggat) as tenggat
     from perkara p where kode_kabkota = ${kode_kabkota} and tenggat is not null and not ${isDeclined(act)}
     group by 1, 2, 3, 4, 5`.execute(tx)
   return { kode_kabkota, periode: periodeOf(now), open }
@@ -35,17 +43,18 @@ function isAnswering(now: Date) {
 /** Steps have no index by time, so they are found by their cases: open ones, and those of the last months. */
 const MONTHS_BACK = 6
 
-/** On how many cases each act was taken since the month began, by `<kind> <act>`. */
-export async function countTaken(
-  { tx }: Act,
-  { kode_kabkota, periode }: Month,
-): Promise<ReadonlyMap<string, number>> {
-  const { rows } = await sql<{ jenis: string; tindakan: string; jumlah: number }>`
-    select e.jenis, e.tindakan, count(distinct e.perkara_id)::int as jumlah from perkara p
+/** On whose cases each act was taken since the month began, by `<kind> <act>`. */
+export async function countTaken({ tx }: Act, { kode_kabkota, periode }: Month): Promise<Taken> {
+  const { rows } = await sql<{ jenis: string; acts: string[]; person: People[number] }>`
+    select p.jenis, p.acts, ${personSql(tx)} as person from (
+    select p.perkara_id, p.kode_kabkota, p.jenis, p.jalur, p.individu_id, array_agg(distinct e.tindakan) as acts from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}
+    where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])} and ${IS_LISTED}
       and (p.tenggat is not null or p.periode >= ${addPeriode(periode, -MONTHS_BACK)}) and e.waktu >= ${startOfDate(`${periode}-01`)}
       and ${standsSql()}
-    group by e.jenis, e.tindakan`.execute(tx)
-  return new Map(rows.map(({ jenis, tindakan, jumlah }) => [`${jenis} ${tindakan}`, jumlah]))
+    group by 1, 2, 3, 4, 5) p`.execute(tx)
+  const steps = rows.flatMap(({ jenis, acts, person }) =>
+    acts.map((tindakan) => ({ ...person, key: `${jenis} ${tindakan}` })),
+  )
+  return Map.groupBy(steps, ({ key }) => key)
 }

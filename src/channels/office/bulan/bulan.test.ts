@@ -58,8 +58,11 @@ test('the head reaches the month from the home page; where nothing happened, not
 test('it follows the proposals to their letter, with who is next and by when', async () => {
   await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
   const ready = await readMonth()
-  assert.match(ready.next, /^Berikutnya: Pembekuan daftar \. Daftar usulan: 1 siap dibekukan/)
-  assert.match(ready.steps['Kunjungan'] ?? '', /^selesai 1 dikunjungi bulan ini/)
+  assert.match(
+    ready.next,
+    /^Berikutnya: Pembekuan daftar \. Daftar usulan: 1 keluarga \(1 orang\) siap dibekukan/,
+  )
+  assert.match(ready.steps['Kunjungan'] ?? '', /^selesai 1 keluarga \(1 orang\) dikunjungi bulan ini/)
   assert.match(ready.steps['Pembekuan daftar'] ?? '', /kepala dinas sosial 17 November 2026$/)
   await testDb.setJam(WINDOW_CLOSED)
   assert.match((await readMonth()).steps['Pembekuan daftar'] ?? '', /^masanya lewat .* ikut bulan depan/)
@@ -69,7 +72,7 @@ test('it follows the proposals to their letter, with who is next and by when', a
   const frozen = await readMonth()
   assert.match(
     frozen.next,
-    /Kunjungan \. 1 dikunjungi bulan ini\. 1 menunggu kunjungan\. Giliran Anda: Surat pengesahan usulan/,
+    /Kunjungan \. 1 keluarga \(1 orang\) dikunjungi bulan ini\. 1 keluarga \(1 orang\) menunggu kunjungan\. Giliran Anda: Surat pengesahan usulan/,
   )
   assert.match(
     frozen.steps['Surat pengesahan usulan'] ?? '',
@@ -84,7 +87,10 @@ test('without the ministry an endorsed list waits for its hand-over, and no answ
   const { steps } = await readMonth()
   const names = Object.keys(steps).filter((nama) => !nama.startsWith('Program daerah'))
   assert.deepEqual(names, [...BEFORE, 'Penyerahan ke kementerian', 'Jawaban kementerian', ...AFTER])
-  assert.match(steps['Penyerahan ke kementerian'] ?? '', /^perlu dikerjakan 0 kasus .* 1 belum diserahkan/)
-  assert.match(steps['Jawaban kementerian'] ?? '', /^belum waktunya .* 0 kasus menunggu jawaban/)
+  assert.match(
+    steps['Penyerahan ke kementerian'] ?? '',
+    /^perlu dikerjakan 0 dicatat .* 1 keluarga \(1 orang\) belum diserahkan/,
+  )
+  assert.match(steps['Jawaban kementerian'] ?? '', /^belum waktunya .* 0 menunggu jawaban/)
   assert.match(steps['Kabar untuk warga'] ?? '', /^tidak ada yang menunggu 0 surat/, 'news needs no paper')
 })

@@ -1,4 +1,5 @@
 import type { OfficeSection } from '../../../core/petugas/home.ts'
+import { countFamilies, type Member } from '../../../benefits/verifikasi/families.ts'
 import { say } from '../frame/words.ts'
 
 /** The head's page of the month. */
@@ -31,6 +32,17 @@ export interface MonthStep {
   tenggat: Date | null
 }
 
+/** Whom some cases are about. */
+export type People = readonly Pick<Member, 'family' | 'individu_id'>[]
+
+/** The people on whose cases each act was taken since the month began, by `<kind> <act>`. */
+export type Taken = ReadonlyMap<string, People>
+
+/** "41 keluarga (123 orang)", or just "0". */
+export function formatPeople(people: People): string {
+  return people.length === 0 ? '0' : countFamilies(people)
+}
+
 /** The open cases of a regency that are in one place. */
 export interface OpenCases {
   jenis: string
@@ -40,6 +52,8 @@ export interface OpenCases {
   /** A removal that nobody may confirm yet: the person's time to answer has not ended, or not begun. */
   isAnswering: boolean
   jumlah: number
+  /** Only for the kinds that go into lists. */
+  people: People
   tenggat: Date
 }
 
@@ -54,10 +68,11 @@ export interface Month {
 export function sumOpen(
   { open }: Month,
   isWanted: (cases: OpenCases) => boolean,
-): { jumlah: number; tenggat: Date | null } {
+): { jumlah: number; people: People; tenggat: Date | null } {
   const own = open.filter(isWanted)
   return {
     jumlah: own.reduce((sum, { jumlah }) => sum + jumlah, 0),
+    people: own.flatMap(({ people }) => people),
     tenggat: findEarliest(own.map(({ tenggat }) => tenggat)),
   }
 }

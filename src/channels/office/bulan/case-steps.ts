@@ -1,6 +1,14 @@
 import { hrefOf } from '../queue/queue-address.ts'
 import { say } from '../frame/words.ts'
-import { type Month, type MonthStep, type OpenCases, pickKeadaan, sumOpen } from './bulan.ts'
+import {
+  formatPeople,
+  type Month,
+  type MonthStep,
+  type OpenCases,
+  pickKeadaan,
+  sumOpen,
+  type Taken,
+} from './bulan.ts'
 
 interface CaseWork {
   name: string
@@ -53,18 +61,22 @@ const WORK: readonly CaseWork[] = [
 ]
 
 /** The work on single cases that comes before the lists: proposals, visits, verification. */
-export function tellCaseSteps(month: Month, taken: ReadonlyMap<string, number>): MonthStep[] {
+export function tellCaseSteps(month: Month, taken: Taken): MonthStep[] {
   return WORK.map(({ name, jenis, acts, isWaiting, href }) => {
     const isOwn = (cases: OpenCases) => cases.jenis === jenis && isWaiting(cases)
-    const { jumlah, tenggat } = sumOpen(month, (cases) => isOwn(cases) && !cases.isAnswering)
-    const answering = sumOpen(month, (cases) => isOwn(cases) && cases.isAnswering).jumlah
-    const more = answering > 0 ? ` ${say('bulan.menjawab', { jumlah: answering })}` : ''
-    const sudah = acts.reduce((sum, tindakan) => sum + (taken.get(`${jenis} ${tindakan}`) ?? 0), 0)
+    const { jumlah, people, tenggat } = sumOpen(month, (cases) => isOwn(cases) && !cases.isAnswering)
+    const answering = sumOpen(month, (cases) => isOwn(cases) && cases.isAnswering).people
+    const more = answering.length > 0 ? ` ${say('bulan.menjawab', { jumlah: formatPeople(answering) })}` : ''
+    const sudah = acts.flatMap((tindakan) => taken.get(`${jenis} ${tindakan}`) ?? [])
     return {
       nama: say(`bulan.${name}`),
       href: href ?? hrefOf(jenis, { bagian: 'semua' }),
-      keadaan: pickKeadaan({ giliran: jumlah > 0, ditunggu: answering > 0, selesai: sudah > 0 }),
-      kata: say(`bulan.${name}.kata`, { sudah, jumlah }) + more,
+      keadaan: pickKeadaan({
+        giliran: jumlah > 0,
+        ditunggu: answering.length > 0,
+        selesai: sudah.length > 0,
+      }),
+      kata: say(`bulan.${name}.kata`, { sudah: formatPeople(sudah), jumlah: formatPeople(people) }) + more,
       oleh: say(`bulan.${name}.oleh`),
       tenggat,
     }

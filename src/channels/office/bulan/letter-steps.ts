@@ -3,18 +3,28 @@ import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../../../benefits/pengesahan/pengesahan.ts'
 import { findOfMonth, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { findSentLetter } from '../../../benefits/pengesahan/read-batch.ts'
+import { readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { countUnasked } from '../../../benefits/penyerahan/look-izin.ts'
 import { closeOf, isOpen } from '../../../core/periode/periode.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { say } from '../frame/words.ts'
-import { findEarliest, type Keadaan, type Month, type MonthStep, pickKeadaan, sumOpen } from './bulan.ts'
+import {
+  findEarliest,
+  formatPeople,
+  type Keadaan,
+  type Month,
+  type MonthStep,
+  type People,
+  pickKeadaan,
+  sumOpen,
+} from './bulan.ts'
 
 /** One of the month's lists, frozen or not. */
 interface List {
   kegiatan: KegiatanPengesahan
   batch: PengesahanRow | null
-  /** How many cases are ready for it. */
-  ready: number
+  /** Who is in it, or else ready for it. */
+  people: People
   freezing: Keadaan
   freezeBy: Date | null
   letterBy: Date | null
@@ -39,15 +49,15 @@ async function readList(act: Act, month: Month, kegiatan: KegiatanPengesahan): P
   const { jenis, jalur, siap, jendela } = BATCH_KINDS[kegiatan]
   const tempat = await findPlace(act.tx, kode_kabkota)
   const batch = await findOfMonth(act, { kode_kabkota, periode, kegiatan })
-  const { jumlah: ready } = sumOpen(
+  const { people: ready } = sumOpen(
     month,
     (one) => one.jenis === jenis && one.status === siap && jalur.includes(one.jalur),
   )
   const freezeBy = jendela && closeOf(jendela.beku, periode, tempat)
   const letterBy = jendela && closeOf(jendela.surat, periode, tempat)
-  const list = { kegiatan, batch, ready, freezeBy, letterBy }
+  const list = { kegiatan, batch, people: batch ? await readListed(act, batch) : ready, freezeBy, letterBy }
   if (batch) return { ...list, freezing: 'selesai' }
-  if (ready === 0) return { ...list, freezing: 'kosong' }
+  if (ready.length === 0) return { ...list, freezing: 'kosong' }
   if (jendela === null || isOpen(jendela.beku, act.now, tempat)) return { ...list, freezing: 'giliran' }
   return { ...list, freezing: freezeBy !== null && freezeBy <= act.now ? 'lewat' : 'nanti' }
 }
@@ -72,10 +82,10 @@ function findFreezeBy(lists: readonly List[]): Date | null {
 }
 
 function tellFreezing(lists: readonly List[]): MonthStep {
-  const said = lists.map(({ kegiatan, batch, ready, freezing }) =>
+  const said = lists.map(({ kegiatan, people, freezing }) =>
     say(`bulan.beku.${freezing}`, {
       daftar: say(`bulan.daftar.${kegiatan}`),
-      jumlah: batch?.jumlah ?? ready,
+      jumlah: formatPeople(people),
     }),
   )
   return {
@@ -89,7 +99,10 @@ function tellFreezing(lists: readonly List[]): MonthStep {
   }
 }
 
-async function tellLetter(act: Act, { kegiatan, batch, freezing, letterBy }: List): Promise<MonthStep> {
+async function tellLetter(
+  act: Act,
+  { kegiatan, batch, people, freezing, letterBy }: List,
+): Promise<MonthStep> {
   const step = {
     nama: say('bulan.surat', { daftar: say(`bulan.daftar.${kegiatan}`) }),
     href: batch ? `${PAGE}/${batch.pengesahan_id}` : PAGE,
@@ -100,7 +113,7 @@ async function tellLetter(act: Act, { kegiatan, batch, freezing, letterBy }: Lis
     const kata = say(isComing ? 'bulan.surat.belum_beku' : 'bulan.surat.tanpa_daftar')
     return { ...step, kata, keadaan: isComing ? 'nanti' : freezing, tenggat: isComing ? letterBy : null }
   }
-  const values = { jumlah: batch.jumlah, nomor: batch.nomor_surat ?? '' }
+  const values = { jumlah: formatPeople(people), nomor: batch.nomor_surat ?? '' }
   if (batch.status !== 'beku')
     return { ...step, keadaan: 'selesai', kata: say('bulan.surat.disahkan', values), tenggat: null }
   if (letterBy !== null && letterBy <= act.now)

@@ -9,9 +9,17 @@ import { addPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { PROGRESS } from '../progress/progress-page.tsx'
 import { hrefOf } from '../queue/queue-address.ts'
 import { say } from '../frame/words.ts'
-import { type Month, type MonthStep, type OpenCases, pickKeadaan, sumOpen } from './bulan.ts'
-
-type Taken = ReadonlyMap<string, number>
+import {
+  formatPeople,
+  type Month,
+  type MonthStep,
+  type OpenCases,
+  type People,
+  pickKeadaan,
+  sumOpen,
+  type Taken,
+} from './bulan.ts'
+import { personSql } from './bulan-store.ts'
 
 const AT_MINISTRY: readonly string[] = ['dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos']
 
@@ -23,37 +31,40 @@ function isEndorsed({ jenis, status }: OpenCases): boolean {
 export async function tellMinistrySteps(act: Act, month: Month, taken: Taken): Promise<MonthStep[]> {
   if (!act.luar.includes('kementerian')) return [tellSending(month, taken), await tellDecision(act, month)]
   // a protected person who has not agreed waits neither for the hand-over nor for an answer
-  const { rows } = await sql<{ undelivered: number; delivered: number }>`
-    select count(*) filter (where waits and may)::int as undelivered, count(*) filter (where not waits)::int as delivered
-    from (select ${isUndelivered} as waits, ${mayLeave} as may from perkara p
+  const { rows } = await sql<{ undelivered: People | null; delivered: People | null }>`
+    select json_agg(person) filter (where waits and may) as undelivered, json_agg(person) filter (where not waits) as delivered
+    from (select ${isUndelivered} as waits, ${mayLeave} as may, ${personSql(act.tx)} as person from perkara p
       where p.kode_kabkota = ${month.kode_kabkota} and p.tenggat is not null and ${isForMinistry}
         and (p.status = 'disahkan' or p.jenis = 'usulan' and p.status = any (${AT_MINISTRY}::text[]))) c`.execute(
     act.tx,
   )
-  const { undelivered = 0, delivered = 0 } = rows[0] ?? {}
-  return [tellHandOver(month, taken, undelivered), await tellAnswer(act, month, delivered, undelivered)]
+  const [undelivered, delivered] = [rows[0]?.undelivered ?? [], rows[0]?.delivered ?? []]
+  return [
+    tellHandOver(month, taken, undelivered),
+    await tellAnswer(act, month, delivered, undelivered.length),
+  ]
 }
 
-function tellHandOver(month: Month, taken: Taken, jumlah: number): MonthStep {
-  const sudah = [...taken].reduce((sum, [key, n]) => (key.endsWith(' recordPenyerahan') ? sum + n : sum), 0)
+function tellHandOver(month: Month, taken: Taken, waiting: People): MonthStep {
+  const sudah = [...taken].flatMap(([key, people]) => (key.endsWith(' recordPenyerahan') ? people : []))
   return {
     nama: say('bulan.serah'),
     href: PENYERAHAN,
-    keadaan: pickKeadaan({ giliran: jumlah > 0, selesai: sudah > 0 }),
-    kata: say('bulan.serah.kata', { sudah, jumlah }),
+    keadaan: pickKeadaan({ giliran: waiting.length > 0, selesai: sudah.length > 0 }),
+    kata: say('bulan.serah.kata', { sudah: formatPeople(sudah), jumlah: formatPeople(waiting) }),
     oleh: say('bulan.serah.oleh'),
     isForHead: true,
-    tenggat: jumlah > 0 ? sumOpen(month, ({ status }) => status === 'disahkan').tenggat : null,
+    tenggat: waiting.length > 0 ? sumOpen(month, ({ status }) => status === 'disahkan').tenggat : null,
   }
 }
 
-async function tellAnswer(act: Act, month: Month, jumlah: number, undelivered: number): Promise<MonthStep> {
+async function tellAnswer(act: Act, month: Month, waiting: People, undelivered: number): Promise<MonthStep> {
   const answers = await findJawabanMonth(act, month.kode_kabkota, month.periode)
   const count = (tahap: string) => answers.filter((one) => one.tahap === tahap).length
   const [siap, dicatat, sudah] = [count('siap'), count('dicatat'), count('selesai')]
   const tugas = await countTasks(act)
   const said = [
-    say('bulan.jawaban.kata', { sudah, jumlah }),
+    say('bulan.jawaban.kata', { sudah, jumlah: formatPeople(waiting) }),
     siap > 0 && say('bulan.jawaban.siap', { jumlah: siap }),
     dicatat > 0 && say('bulan.jawaban.dicatat', { jumlah: dicatat }),
     tugas > 0 && say('bulan.jawaban.tugas', { jumlah: tugas }),
@@ -63,7 +74,7 @@ async function tellAnswer(act: Act, month: Month, jumlah: number, undelivered: n
     href: '/petugas/jawaban',
     keadaan: pickKeadaan({
       giliran: siap + tugas > 0,
-      ditunggu: jumlah + dicatat > 0,
+      ditunggu: waiting.length + dicatat > 0,
       nanti: undelivered > 0,
       selesai: sudah > 0,
     }),
@@ -74,16 +85,16 @@ async function tellAnswer(act: Act, month: Month, jumlah: number, undelivered: n
 }
 
 function tellSending(month: Month, taken: Taken): MonthStep {
-  const { jumlah, tenggat } = sumOpen(
+  const { jumlah, people, tenggat } = sumOpen(
     month,
     ({ jenis, status }) => jenis === 'usulan' && status === 'disahkan',
   )
-  const sudah = taken.get('usulan sendBatch') ?? 0
+  const sudah = taken.get('usulan sendBatch') ?? []
   return {
     nama: say('bulan.kirim'),
     href: hrefOf('usulan', { bagian: 'semua', status: jumlah > 0 ? 'disahkan' : undefined }),
-    keadaan: pickKeadaan({ ditunggu: jumlah > 0, selesai: sudah > 0 }),
-    kata: say('bulan.kirim.kata', { sudah, jumlah }),
+    keadaan: pickKeadaan({ ditunggu: jumlah > 0, selesai: sudah.length > 0 }),
+    kata: say('bulan.kirim.kata', { sudah: formatPeople(sudah), jumlah: formatPeople(people) }),
     oleh: say('bulan.kirim.oleh'),
     tenggat,
   }
@@ -98,7 +109,7 @@ async function tellDecision({ tx }: Act, month: Month): Promise<MonthStep> {
     href: PROGRESS,
     keadaan: isDecided ? 'selesai' : 'ditunggu',
     kata: say(isDecided ? 'bulan.penetapan.sudah' : 'bulan.penetapan.belum', {
-      jumlah: sumOpen(month, isEndorsed).jumlah,
+      jumlah: formatPeople(sumOpen(month, isEndorsed).people),
     }),
     oleh: say('peran.menteri'),
     tenggat: isDecided ? null : startOfDate(`${addPeriode(month.periode, 1)}-01`),
