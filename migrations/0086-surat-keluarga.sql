@@ -1,4 +1,4 @@
--- squawk-ignore-file require-concurrent-index-creation
+-- squawk-ignore-file ban-drop-constraint, require-concurrent-index-creation
 -- Letters are printed by household, and a print's delivery is recorded at once. Notices stay rows of one person.
 
 -- 'halaman': the notice goes neither by SMS nor on paper. What it says stands on the person's page.

@@ -229,10 +229,7 @@ test('taking an answer back cancels its unsent letters, corrects delivered ones,
   const keberatan = await contest('Halimah')
   await assertReceiving(without('Painem', 'Halimah'), 'Painem')
   for (const one of records) await takeBack(one)
-  assert.deepEqual(
-    [await lettersTo('Painem'), await lettersTo('Halimah')],
-    [[], ['kabar.ralat']],
-  )
+  assert.deepEqual([await lettersTo('Painem'), await lettersTo('Halimah')], [[], ['kabar.ralat']])
   assert.match(await readCase('Painem'), /salah kami catat.*Menerima/)
   assert.deepEqual(await query('select status from perkara where perkara_id = $1', keberatan), [
     { status: 'diajukan' },
