@@ -82,6 +82,23 @@ test('a wrong death is corrected by the next hand-over if it went with one, and 
   assert.deepEqual(await handOver(), [])
 })
 
+test('the month’s page names a report as waiting until its delivery is recorded', async () => {
+  const readStep = async () => wordsOf(await hendra.browser.get('/petugas/bulan'))
+  const waiting =
+    /Penyerahan ke kementerian perlu dikerjakan .*?\b(\d+) laporan meninggal atau pindah menunggu/
+  const count = async () => Number(waiting.exec(await readStep())?.[1] ?? 0)
+  assert.equal(await count(), 0)
+  const [individu_id = ''] = await createRecipients('Wiryo', 'Tukinem')
+  await reportDeath(regency, individu_id)
+  assert.equal(await count(), 1)
+  const id = randomUUID()
+  await prepare(id)
+  assert.equal(await count(), 1)
+  await take(id, 'mutasi.csv')
+  await record(`${PAGE}/recordPenyerahan`, { penyerahan_id: id })
+  assert.equal(await count(), 0)
+})
+
 test('a sealed widow is neither named nor cut off, and the pages for typing and the annex hold the report', async () => {
   const [husband = '', wife = ''] = await createRecipients('Darno', 'Ningsih')
   await seal(regency, wife)

@@ -5,6 +5,8 @@ import { countTasks } from '../../../benefits/jawaban/tasks.ts'
 import { isUndelivered } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { isForMinistry, mayLeave } from '../../../benefits/pengesahan/izin-store.ts'
 import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
+import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
+import { findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { addPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { PROGRESS } from '../progress/progress-page.tsx'
 import { hrefOf } from '../queue/queue-address.ts'
@@ -40,18 +42,29 @@ export async function tellMinistrySteps(act: Act, month: Month, taken: Taken): P
   )
   const [undelivered, delivered] = [rows[0]?.undelivered ?? [], rows[0]?.delivered ?? []]
   return [
-    tellHandOver(month, taken, undelivered),
+    tellHandOver(month, taken, undelivered, await countReports(act, month)),
     await tellAnswer(act, month, delivered, undelivered.length),
   ]
 }
 
-function tellHandOver(month: Month, taken: Taken, waiting: People): MonthStep {
+/** The reports of deaths and moves that are not delivered yet, prepared or not. */
+async function countReports(act: Act, { kode_kabkota }: Month): Promise<number> {
+  const due = await findDueMutasi(act, kode_kabkota)
+  const prepared = (await findPrepared(act)).filter((one) => one.kode_kabkota === kode_kabkota)
+  return prepared.reduce((sum, { mutasi }) => sum + mutasi, due.length)
+}
+
+function tellHandOver(month: Month, taken: Taken, waiting: People, reports: number): MonthStep {
   const sudah = [...taken].flatMap(([key, people]) => (key.endsWith(' recordPenyerahan') ? people : []))
+  const said = [
+    say('bulan.serah.kata', { sudah: formatPeople(sudah), jumlah: formatPeople(waiting) }),
+    reports > 0 && say('bulan.serah.mutasi', { jumlah: reports }),
+  ]
   return {
     nama: say('bulan.serah'),
     href: PENYERAHAN,
-    keadaan: pickKeadaan({ giliran: waiting.length > 0, selesai: sudah.length > 0 }),
-    kata: say('bulan.serah.kata', { sudah: formatPeople(sudah), jumlah: formatPeople(waiting) }),
+    keadaan: pickKeadaan({ giliran: waiting.length + reports > 0, selesai: sudah.length > 0 }),
+    kata: said.filter(Boolean).join(' '),
     oleh: say('bulan.serah.oleh'),
     isForHead: true,
     tenggat: waiting.length > 0 ? sumOpen(month, ({ status }) => status === 'disahkan').tenggat : null,
