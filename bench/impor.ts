@@ -143,6 +143,8 @@ export async function storeFiles(
 ): Promise<number> {
   const keystore = openKeystore(join(dir, 'kunci'))
   const tugas = { peran: 'operator_desa', wilayah: '3204', dasar: 'SK 1', mulai: '2020-01-01' }
+  // a regency without a verifier takes no proposals
+  await addPetugas({ db: testDb.db, keystore }, { ...tugas, nama: 'Euis', peran: 'verifikator' })
   const urls = JSON.stringify(roleUrls(testDb.url))
   const children: ChildProcess[] = []
   for (const path of paths) {

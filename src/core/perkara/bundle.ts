@@ -22,18 +22,6 @@ export function familyOfCaseSql(tx: Act['tx'], p = 'p'): RawBuilder<string> {
       and ${inRegency(tx, 'ba')} and ${inRegency(tx, 'bi')}), ${column('perkara_id')})`
 }
 
-/** The grouping id of each of these cases that the session may see. */
-export async function findFamilyOfCases(
-  act: Act,
-  perkara_ids: readonly string[],
-): Promise<Map<string, string>> {
-  if (perkara_ids.length === 0) return new Map()
-  const { rows } = await sql<{ perkara_id: string; family: string }>`
-    select p.perkara_id, ${familyOfCaseSql(act.tx)} as family from perkara p
-    where p.perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(act.tx)
-  return new Map(rows.map(({ perkara_id, family }) => [perkara_id, family]))
-}
-
 /** "41 keluarga (123 orang)", in the language of the page. */
 export function formatFamilies(keluarga: number | string, orang: number | string): string {
   return phrase('{keluarga} keluarga ({orang} orang)', { keluarga, orang })
