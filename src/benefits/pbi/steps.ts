@@ -22,7 +22,7 @@ export const pbi = defineKind('pbi', {
     acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
   },
   details: readPbi,
-  passing: ['freezeBatch', 'dissolveBatch', 'rollOver', 'closeDeceased', 'reopenDeceased'],
+  passing: ['freezeBatch', 'dissolveBatch', 'rollOver'],
   tempo: {
     calon: 7,
     reaktivasi_diusulkan: { darurat: '24h', kronis: 3, miskin: 10 },

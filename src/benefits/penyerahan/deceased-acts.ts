@@ -20,6 +20,7 @@ export const closeDeceasedUsulan = defineAct(usulan, 'closeDeceased', {
 export const reopenDeceasedUsulan = defineAct(usulan, 'reopenDeceased', {
   ke: {
     diajukan: {},
+    perlu_dilengkapi: {},
     daftar_awal: {},
     daftar_akhir: {},
     terverifikasi_lapangan: {},

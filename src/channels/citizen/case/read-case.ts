@@ -35,7 +35,7 @@ import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
-import { standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
+import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
 
 interface Step {
   perkara_id: string
@@ -128,6 +128,7 @@ function findHeard(
 ): Step[] {
   const hears = (step: Step) => !untrue.includes(step.tindakan) && audienceFor(step.perkara_id)?.hears(step)
   return history.filter((step) => {
+    if (DEATH_STEPS.includes(step.tindakan)) return hears(step)
     if (step.tindakan !== TAKE_BACK) return step.stands && hears(step)
     const { perkara_id, urutan_pulih } = step
     return history.some(

@@ -18,7 +18,7 @@ import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { findWords, say } from '../frame/words.ts'
-import { TAKE_BACK } from '../../../core/perkara/standing.ts'
+import { DEATH_STEPS, TAKE_BACK } from '../../../core/perkara/standing.ts'
 
 interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   frame: Frame
@@ -210,7 +210,7 @@ function Steps({ perkara_id, steps }: StepsProps) {
               <td>{formatDay(waktu)}</td>
               <td>
                 {say(tindakan)}{' '}
-                {!stands && tindakan !== TAKE_BACK && (
+                {!stands && tindakan !== TAKE_BACK && !DEATH_STEPS.includes(tindakan) && (
                   <span class="tag warn">{say('koreksi.tidak_berlaku')}</span>
                 )}
               </td>
