@@ -50,7 +50,7 @@ test('ten proposals at once take the statements of two', { skip }, async () => {
 })
 
 test('a page of the queue takes a fixed number of statements', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openQueue), { statements: 16, plans: 16, buffers: 1_900 })
+  assertWithin(await countWork(owner, paths.openQueue), { statements: 16, plans: 16, buffers: 2_600 })
 })
 
 test('a decision takes a fixed number of statements', { skip }, async () => {

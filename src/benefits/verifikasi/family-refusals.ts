@@ -1,6 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
+import { familyCasesSql } from '../../core/perkara/bundle.ts'
 import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
@@ -51,37 +53,37 @@ export function findRefusalsIn(
 ): Promise<ReadonlyMap<string, FamilyRefusal>> {
   return selectRefusals(
     act,
-    sql`p.kode_kabkota = ${kode_kabkota} and p.status = any (${statuses}::text[]) and p.tenggat is not null`,
+    sql`p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.status = any (${statuses}::text[]) and p.tenggat is not null`,
   )
 }
 
 async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map<string, FamilyRefusal>> {
   const { tx, actor } = act
   const statuses = [...DECIDERS, 'sistem'].includes(actor.peran) ? REFUSED : ['tidak_disepakati']
-  // `e` is the step that refused `r`. `f` is the one that proposed it: a mere confirmation holds nobody a second time.
+  // Few families have a refusal, and finding them is cheap. The whole statement takes long to plan.
+  const { rows: near } = await sql<{ perkara_id: string }>`${PLAN_ONCE}
+    select distinct p.perkara_id from ${familyCasesSql(tx, where)}
+    where s.jenis = 'usulan' and s.status = any (${statuses}::text[]) and s.perkara_id <> p.perkara_id`.execute(
+    tx,
+  )
+  if (near.length === 0) return new Map()
+  const stepOf = (acts: readonly string[]) => sql`(select l.alasan, l.waktu from peristiwa l
+    where l.perkara_id = s.perkara_id and l.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'l')}
+      and l.tindakan = any (${acts}::text[]) and ${standsSql('l', tx)} order by l.urutan desc limit 1)`
+  // `e` is the step that refused `s`. `f` is the one that proposed it: a mere confirmation holds nobody a second time.
   const { rows } = await sql<FamilyRefusal & { affected: string }>`
-    select p.perkara_id as affected, r.perkara_id, r.status, e.alasan
-    from perkara p
-    join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota and b.sampai is null
-    join perkara r on r.individu_id = b.individu_id and r.kode_kabkota = b.kode_kabkota
-    join peristiwa e on e.perkara_id = r.perkara_id and e.kode_kabkota = r.kode_kabkota
-      and e.urutan = ${lastStepSql(tx, ['decideMusyawarah', 'verifyUsulan', 'confirmTidakLayak'])}
-    join peristiwa f on f.perkara_id = r.perkara_id and f.kode_kabkota = r.kode_kabkota
-      and f.urutan = ${lastStepSql(tx, ['decideMusyawarah', 'verifyUsulan'])}
-    where ${where} and ${inRegency(tx, 'p')} and p.jenis = 'usulan'
+    select p.perkara_id as affected, s.perkara_id, s.status, e.alasan
+    from ${familyCasesSql(tx, sql`p.perkara_id = any (${near.map(({ perkara_id }) => perkara_id)}::uuid[])`)},
+    lateral ${stepOf(['decideMusyawarah', 'verifyUsulan', 'confirmTidakLayak'])} e,
+    lateral ${stepOf(['decideMusyawarah', 'verifyUsulan'])} f
+    where p.jenis = 'usulan'
       and p.status = any (${[...UNDECIDED, ...ELIGIBLE]}::text[])
-      and r.jenis = 'usulan' and r.status = any (${statuses}::text[]) and e.alasan = any (${REASONS}::text[])
+      and s.jenis = 'usulan' and s.status = any (${statuses}::text[]) and e.alasan = any (${REASONS}::text[])
       and e.waktu > p.created_at - make_interval(days => ${VALID_DAYS})
-      and ${isUnprotectedSql(tx, 'p')} and ${isUnprotectedSql(tx, 'r')}
+      and ${isUnprotectedSql(tx, 'p')} and ${isUnprotectedSql(tx, 's')}
       and not ${isOvertakenSql(tx)} and not ${isReleasedSql(tx)}
-    order by e.waktu, r.perkara_id`.execute(tx)
+    order by e.waktu, s.perkara_id`.execute(tx)
   return new Map(rows.map(({ affected, ...refusal }) => [affected, refusal]))
-}
-
-function lastStepSql(tx: Act['tx'], acts: readonly string[]): RawBuilder<number> {
-  return sql`(select max(l.urutan) from peristiwa l where l.perkara_id = r.perkara_id and l.kode_kabkota = r.kode_kabkota
-    and ${inRegency(tx, 'l')} and l.tindakan = any (${acts}::text[]) and ${standsSql('l', tx)})`
 }
 
 function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
@@ -94,8 +96,8 @@ function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
 /** The refused person was proposed anew after the refusal was final, and found eligible. */
 function isOvertakenSql(tx: Act['tx']): RawBuilder<boolean> {
   return sql`exists (select from perkara n
-    where n.individu_id = r.individu_id and n.kode_kabkota = r.kode_kabkota and ${inRegency(tx, 'n')}
-      and n.jenis = 'usulan' and n.jalur <> 'khusus' and n.created_at > e.waktu and r.status <> 'usul_tidak_layak'
+    where n.individu_id = s.individu_id and n.kode_kabkota = s.kode_kabkota and ${inRegency(tx, 'n')}
+      and n.jenis = 'usulan' and n.jalur <> 'khusus' and n.created_at > e.waktu and s.status <> 'usul_tidak_layak'
       and n.status <> all (${[...UNDECIDED, ...REFUSED, 'ditarik', 'duplikat']}::text[]))`
 }
 

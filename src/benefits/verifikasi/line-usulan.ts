@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { noteEnglish, phrase } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
-import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
@@ -32,7 +32,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
   const mayName = peran === 'operator_desa' || (isOwnWork && peran === 'petugas_lapangan')
   const people = await readLines(act, perkara_ids, 'daftar_usulan', mayName)
   if (people.lines.size === 0 || peran === 'petugas_lapangan') return people
-  if (!DECIDERS.includes(peran)) return withRefusals(act, people, [...people.lines.keys()])
+  if (!DECIDERS.includes(peran)) return withRefusals(act, people)
   const homeless = phrase(TAGS.tanpa_rumah.tag)
   const rows = await readRows(act, [...people.lines.keys()])
   const advice = await findAdvice(
@@ -55,15 +55,14 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
   })
   const columns = [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns]
-  const inFamilies = rows.flatMap(({ perkara_id, anggota }) => (anggota > 1 ? perkara_id : []))
-  return withRefusals(act, { columns, lines: new Map(lines) }, inFamilies)
+  return withRefusals(act, { columns, lines: new Map(lines) })
 }
 
-/** Adds a doubt to those of these cases whose relative was refused for a reason that concerns the household. */
-async function withRefusals(act: Act, read: Lines, perkara_ids: readonly string[]): Promise<Lines> {
+/** Adds a doubt to the cases whose relative was refused for a reason that concerns the household. */
+async function withRefusals(act: Act, read: Lines): Promise<Lines> {
   const lines = new Map(read.lines)
   const doubt = tagOf(phrase('anggota keluarganya ditolak'), 'bad')
-  for (const perkara_id of (await findFamilyRefusals(act, perkara_ids)).keys()) {
+  for (const perkara_id of (await findFamilyRefusals(act, [...lines.keys()])).keys()) {
     const line = lines.get(perkara_id)
     if (line) lines.set(perkara_id, { ...line, doubts: [...(line.doubts ?? []), doubt] })
   }
@@ -86,12 +85,12 @@ function tagOf(tag: string, tone: Tone, text = ''): Cell {
 }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
-  const { rows } = await sql<Row>`
+  const { rows } = await sql<Row>`${PLAN_ONCE}
     select p.perkara_id, p.kode_desa, u.program,
-      (select count(*)::int from anggota_keluarga a
-        join individu m on m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota
-        where a.keluarga_id = ${familyOfCaseSql(act.tx)} and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-          and m.protection_level = 'biasa'
+      (select count(*) filter (where (select m.protection_level = 'biasa' from individu m
+          where m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota and ${inRegency(act.tx, 'm')}))::int
+        from anggota_keluarga a
+        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
           and ${inRegency(act.tx, 'a')}) as anggota,
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,

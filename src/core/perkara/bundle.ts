@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { inRegency } from '../../platform/db/citus.ts'
+import { fence, inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { phrase } from '../../platform/lib/language.ts'
 import type { Perkara, PerkaraRow } from './perkara-store.ts'
@@ -41,23 +41,14 @@ export async function findBundles(
 ): Promise<Map<string, Member[]>> {
   if (!kind.family || perkara_ids.length === 0) return new Map()
   const branches = sql.join(kind.family.jalur.map((jalur) => sql.lit(jalur)))
-  // `offset 0` keeps the order of the lookups: under row policies the planner expects too few rows, and would scan
   const { rows } = await sql<
     Member & { asked: string; own: string; status: string; jalur: string }
   >`${PLAN_ONCE}
     select p.perkara_id as asked, p.jalur as own, p.status, s.perkara_id, s.urutan, s.jalur
-    from (select * from perkara where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} offset 0) p,
-    lateral (select keluarga_id from anggota_keluarga
-      where individu_id = p.individu_id and kode_kabkota = p.kode_kabkota and sampai is null
-        and ${inRegency(act.tx)} offset 0) own,
-    lateral (select individu_id, hubungan_keluarga from anggota_keluarga
-      where keluarga_id = own.keluarga_id and kode_kabkota = p.kode_kabkota and sampai is null
-        and ${inRegency(act.tx)} offset 0) a,
-    lateral (select * from perkara
-      where individu_id = a.individu_id and kode_kabkota = p.kode_kabkota and ${inRegency(act.tx)} offset 0) s,
-    lateral (select tanggal_lahir from individu
-      where individu_id = a.individu_id and kode_kabkota = p.kode_kabkota and protection_level = 'biasa'
-        and ${inRegency(act.tx)} offset 0) i
+    from ${familyCasesSql(act.tx, sql`p.perkara_id = any (${perkara_ids}::uuid[])`)},
+    lateral (select tanggal_lahir from individu i
+      where i.individu_id = s.individu_id and i.kode_kabkota = p.kode_kabkota and i.protection_level = 'biasa'
+        and ${inRegency(act.tx, 'i')} ${fence(act.tx)}) i
     where s.jenis = p.jenis and s.status = p.status and s.kode_desa = p.kode_desa and s.jalur in (${branches})
     order by a.hubungan_keluarga, i.tanggal_lahir, s.individu_id, s.created_at, s.perkara_id`.execute(act.tx)
   const same = rows.filter(
@@ -69,6 +60,22 @@ export async function findBundles(
       .filter(([asked, members]) => members.length > 1 && members.some((one) => one.perkara_id === asked))
       .map(([asked, members]) => [asked, members.map(({ perkara_id, urutan }) => ({ perkara_id, urutan }))]),
   )
+}
+
+/**
+ * A FROM list: each case `p` that meets `where`, with every membership `a` of its person's family and every case `s` of that
+ * member, its own too. It does not leave out who is sealed.
+ */
+export function familyCasesSql(tx: Act['tx'], where: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`(select * from perkara p where ${where} and ${inRegency(tx, 'p')} ${fence(tx)}) p,
+    lateral (select keluarga_id from anggota_keluarga own
+      where own.individu_id = p.individu_id and own.kode_kabkota = p.kode_kabkota and own.sampai is null
+        and ${inRegency(tx, 'own')} ${fence(tx)}) own,
+    lateral (select individu_id, hubungan_keluarga from anggota_keluarga a
+      where a.keluarga_id = own.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+        and ${inRegency(tx, 'a')} ${fence(tx)}) a,
+    lateral (select * from perkara s
+      where s.individu_id = a.individu_id and s.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 's')} ${fence(tx)}) s`
 }
 
 /** A value that is equal for the cases of one bundle, for counting those of one status. `p` is a row of `perkara`. */

@@ -34,6 +34,14 @@ export function inRegency(tx: Tx, alias?: string): RawBuilder<unknown> {
   return sql`${sql.raw(alias ? `${alias}.` : '')}kode_kabkota = ${kode}`
 }
 
+/**
+ * Ends a subquery that must be run as it is written: under row policies the planner expects too few rows, and may scan
+ * instead of looking up. A cluster runs such a statement for one regency only, so there a wider session gets none.
+ */
+export function fence(tx: Tx): RawBuilder<unknown> {
+  return isKnownCitus() && findOnlyRegency(tx) === null ? sql`` : sql`offset 0`
+}
+
 type Settings = Readonly<Record<string, string>>
 
 /**

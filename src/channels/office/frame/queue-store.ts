@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findOnlyRegency, inRegency } from '../../../platform/db/citus.ts'
+import { fence, findOnlyRegency, inRegency } from '../../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
@@ -194,9 +194,9 @@ export async function findWaitingAmong(
   perkara_ids: readonly string[],
 ): Promise<QueueRow[]> {
   if (perkara_ids.length === 0 || turns.length === 0) return []
-  // `offset 0`: the cases are found by their ids, never by reading a queue
+  // the cases are found by their ids, never by reading a queue
   const named = sql`${LISTED} from (select * from perkara
-    where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} offset 0) p`
+    where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} ${fence(act.tx)}) p`
   const parts = turns.map((turn) => sql`(${selectTurn(act, turn, [], named)})`)
   return (await sql<QueueRow>`${PLAN_ONCE}${sql.join(parts, sql` union all `)}`.execute(act.tx)).rows
 }
