@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { addPetugas } from '../../src/core/petugas/petugas-command.ts'
+import { findActor } from '../../src/core/petugas/petugas-store.ts'
+import { checkUsulan, imporUsulan } from '../../src/intake/impor/impor-usulan.ts'
+import { createImporDeps } from '../../src/main/assembly/impor-deps.ts'
 import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { createSmsDesk } from '../../src/main/assembly/sms.ts'
 import { wordsIn } from '../../src/platform/web/words/words.ts'
@@ -87,4 +94,28 @@ test('a stored emergency promises nothing, and Pusdatin answers it, not another 
 test('with the next verifier the case goes on', async () => {
   await appointElsewhere(regency, 'Bu Euis', '3276')
   assert.match((await openCase(app, stored)).body, /24 jam/)
+})
+
+test('the regency that the installation was set up for imports proposals before it has a verifier', async (t) => {
+  const { setara } = regency
+  const dir = await mkdtemp(join(tmpdir(), 'setara-unstaffed-'))
+  t.after(() => rm(dir, { recursive: true }))
+  const deps = createImporDeps(setara)
+  const path = join(dir, 'usulan.csv')
+  await writeFile(
+    path,
+    'nik;nama_lengkap;kode_desa;nama_ibu_kandung\n3204054107600001;Siti Aminah;3204052001;Ponirah\n',
+  )
+  const term = { peran: 'operator_desa', wilayah: '3204', dasar: 'SK 1', mulai: '2020-01-01' }
+  const actor = await findActor(setara.db, await addPetugas(setara, { ...term, nama: 'Operator Bandung' }))
+  const input = {
+    path,
+    nama_berkas: 'usulan.csv',
+    tanggal: '2026-11-10',
+    kamus: 'siak' as const,
+    wilayah: deps.wilayah,
+  }
+  assert.match((await checkUsulan(input, { deps, actor })).laporan.join('\n'), /wilayah/i)
+  await testDb.owner.query(`update installation set kode_wilayah = '3204'`)
+  assert.match((await imporUsulan(input, { deps, actor })).laporan.join('\n'), /1 usulan disimpan/)
 })

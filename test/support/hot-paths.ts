@@ -81,6 +81,7 @@ export async function createHotPaths(
 async function createImporter({ setara }: Regency, path: string): Promise<HotPaths['importRows']> {
   const deps = { ...setara, wilayah: loadWilayah(), files: createImporFiles(setara.db) }
   const tugas = { peran: 'operator_desa', wilayah: '3204', dasar: 'SK 1', mulai: '2020-01-01' }
+  await addPetugas(setara, { ...tugas, nama: 'Verifikator Bandung', peran: 'verifikator' })
   const actor = await findActor(setara.db, await addPetugas(setara, { nama: 'Operator Bandung', ...tugas }))
   let written = 0
   return async (jumlah) => {

@@ -291,7 +291,12 @@ test('former pages lead to today’s', async () => {
   ] as const)
     assert.equal((await ask('budi', from)).headers.location, to)
   assert.equal(await tell('budi', '/petugas/usulan/lain'), '404 halaman.tidak_ada')
-  const queueOf = async (query: string) => (await ask('hendra', `/petugas/usulan?${query}`)).body.includes(id)
+  const queueOf = async (query: string) => {
+    const { location = '' } = (await ask('hendra', `/petugas/usulan?${query}`)).headers
+    const { statusCode, body } = await ask('hendra', location)
+    assert.equal(statusCode, 200)
+    return body.includes(id)
+  }
   assert.deepEqual(
     [await queueOf('saringan=giliran&halaman=1'), await queueOf('saringan=semua')],
     [false, true],

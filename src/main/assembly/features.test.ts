@@ -70,7 +70,13 @@ test('ranks give the order, not the folders', () => {
     ['usulan', 'perbaikan', 'rujukan'],
   )
   const names = ACTS.filter(({ noun }) => noun === 'individu').map(({ tindakan }) => tindakan)
-  assert.deepEqual(names.slice(0, 3), ['proposePerson', 'startPerubahan', 'correctIndividu'])
+  assert.deepEqual(names.slice(0, 5), [
+    'startKeluarga',
+    'proposeKeluarga',
+    'proposePerson',
+    'startPerubahan',
+    'correctIndividu',
+  ])
   const run = async () => {}
   const jobs = joinJobs([{ last: { run } }, { second: { rank: 20, run } }, { first: { rank: 10, run } }])
   assert.deepEqual(Object.keys(jobs), ['first', 'second', 'last'])

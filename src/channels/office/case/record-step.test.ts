@@ -59,7 +59,10 @@ test('a record waits for a verifikator, then for a head who reads it, and the hi
   const berkas_dokumen = await regency.setara.berkas.put(PDF)
   for (const _ of [1, 2]) assert.equal(await prepare('budi', perkara_id, { berkas_dokumen }), 'diproses')
   assert.deepEqual(await queues(), [false, true])
-  assert.match((await ask('hendra', 'GET', '/petugas')).body, /href="\/petugas\/rujukan\?status=diproses"/)
+  assert.match(
+    (await ask('hendra', 'GET', '/petugas')).body,
+    /href="\/petugas\/tugas\?jenis=rujukan&amp;status=diproses"/,
+  )
   const shown = await page('hendra', perkara_id)
   assert.match(shown, /disiapkan budi.*Akta lahir &lt;b>Sariyem.*470\/12\/2026/s)
   const href = `/petugas/kasus/${perkara_id}/dokumen/${uuidFrom('catat', perkara_id)}`
