@@ -115,7 +115,7 @@ test('the regency that the installation was set up for imports proposals before 
     kamus: 'siak' as const,
     wilayah: deps.wilayah,
   }
-  assert.match((await checkUsulan(input, { deps, actor })).laporan.join('\n'), /wilayah/i)
+  assert.match((await checkUsulan(input, { deps, actor })).laporan.join('\n'), /LUAR_WILAYAH/)
   await testDb.owner.query(`update installation set kode_wilayah = '3204'`)
   assert.match((await imporUsulan(input, { deps, actor })).laporan.join('\n'), /1 usulan disimpan/)
 })
