@@ -229,7 +229,8 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
   },
   LUAR_WILAYAH: {
     kolom: 'kode_desa',
-    expected: 'Desa atau kelurahan di wilayah tugas Anda.',
+    expected:
+      'Desa atau kelurahan di wilayah tugas Anda. Untuk usulan, kabupatennya sudah punya verifikator atau kepala dinas di sini.',
     tindakan:
       'Baris ini belum disimpan. Kirim lewat petugas wilayah itu, atau perbaiki kode desanya lalu kirim lagi.',
   },
