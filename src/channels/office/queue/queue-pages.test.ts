@@ -57,15 +57,15 @@ test('the home page counts the work that waits for this officer', async () => {
   ]
   await createPasangan(regency, one.individu_id, other.individu_id)
   const desk = { 'usulan terverifikasi_lapangan': 1, 'sanggahan diajukan': 1 }
-  const pairs = { 'Catatan yang mungkin satu orang': 1 }
+  const pairs = { 'Catatan yang mungkin satu orang': 1, 'Perbaiki data': 4 }
   assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
   assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')
   const visits =
-    /href="\/petugas\/rute">Kunjungan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n"[^>]*>1</
+    /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n"[^>]*>1 keluarga \(1 orang\)</
   assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
   assert.deepEqual(
     await waits('rina'),
-    { 'Surat untuk diserahkan': 1 },
+    { 'Surat untuk diserahkan': 1, 'Perbaiki data': 4 },
     'who came by themselves is visited first',
   )
   assert.deepEqual(await waits('agus'), { 'Pengelolaan kantor': 4 }, 'a new office has things to set up')
@@ -89,7 +89,8 @@ test('two proposals of one person: the merge waits for the head of the office on
   const marked = async (status: string) =>
     /mungkin sudah ada/.test(await read('sri', `/petugas/tugas?jenis=usulan&bagian=semua&status=${status}`))
   assert.deepEqual([await marked('daftar_awal'), await marked('diajukan')].toSorted(), [false, true])
-  const waits = async () => /Gabungkan, orangnya sama/.test((await ask('hendra', 'GET', '/petugas')).body)
+  const waits = async () =>
+    /Putuskan penggabungan usulan ganda/.test((await ask('hendra', 'GET', '/petugas')).body)
   assert.equal(await waits(), false)
   await paraf(regency, twin.perkara_id, 'budi', 'mergeUsulan', 'duplikat')
   assert.equal(await waits(), true)
