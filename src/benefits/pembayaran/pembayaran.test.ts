@@ -156,7 +156,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
   const page = await ask(
     'budi',
     'GET',
-    `/petugas/individu/${kasusOf(pakMade).warga.individu_id}?keperluan=diperiksa`,
+    `/petugas/keluarga/${kasusOf(pakMade).warga.individu_id}?keperluan=diperiksa`,
   )
   assert.match(plain(page.body), /Kabar pembayaran .* TIDAK LAYAK GIS November 2026 pos 20 November 2026/)
 })
