@@ -27,7 +27,9 @@ export interface RowsProps {
 export function Rows(props: RowsProps) {
   const { jenis, bundles, bulk, lines } = props
   // otherwise each row would say the same
-  const hasStatus = jenis === undefined || new Set(bundles.map(({ lead }) => lead.status)).size > 1
+  const isMixed = new Set(bundles.map(({ lead }) => `${lead.jenis} ${lead.status}`)).size > 1
+  // a kind with columns of its own is known by them
+  const hasStatus = isMixed || (jenis === undefined && lines.columns.length < 2)
   const possible = bulk.filter((one) => bundles.some((bundle) => isWaitingFor(one, bundle)))
   const hasBoxes = possible.length > 0
   return (
