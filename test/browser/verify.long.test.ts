@@ -78,7 +78,8 @@ test('a verifikator decides twenty prepared cases with two keys each, and each i
     await press(page, '1', 'Enter')
   }
   assert.deepEqual(seen.toSorted(), names, 'saving opens the next case, until there is none')
-  assert.equal(new URL(page.url()).pathname, '/petugas/tugas?jenis=usulan')
+  const { pathname, searchParams } = new URL(page.url())
+  assert.deepEqual([pathname, searchParams.get('jenis')], ['/petugas/tugas', 'usulan'])
   for (const perkara_id of cases.values()) assert.equal((await readCase(regency, perkara_id)).status, 'layak')
 })
 

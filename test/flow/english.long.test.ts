@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { isOffered, kindsOf, officeActsOf, rolesOf } from '../../src/channels/office/frame/office.ts'
 import { countProgress } from '../../src/channels/office/progress/count-progress.ts'
+import { hrefOf, INBOX } from '../../src/channels/office/queue/queue-address.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createCase } from '../support/cases.ts'
@@ -43,7 +44,8 @@ test('home, its figures and every queue are English for every role', async () =>
   for (const peran of ROLES) {
     const asking = { actor: actor(playerOf(peran), peran), luar: [] }
     const own = kindsOf(ACTS).filter(({ acts }) => acts.some((one) => isOffered(one, asking)))
-    for (const url of ['/petugas', ...own.map(({ kind }) => `/petugas/${kind.jenis}`)]) {
+    const queues = own.map(({ kind }) => hrefOf(kind.jenis))
+    for (const url of ['/petugas', ...queues, ...(queues.length > 0 ? [INBOX] : [])]) {
       const { statusCode, body } = await open(peran, url)
       assert.equal(statusCode, 200, `${peran} ${url}`)
       found.push(...check(url, body))
@@ -97,7 +99,7 @@ for (const { kind, acts } of kindsOf(ACTS).filter((one) => one.kind.jenis !== 'a
         found.push(...check(peran, body), ...marked.filter((title) => !INDONESIAN_SECTIONS.includes(title)))
       }
     }
-    for (const peran of roles) found.push(...check(peran, (await open(peran, `/petugas/${kind.jenis}`)).body))
+    for (const peran of roles) found.push(...check(peran, (await open(peran, hrefOf(kind.jenis))).body))
     assert.deepEqual([...new Set(found)], [])
   })
 

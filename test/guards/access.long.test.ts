@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, LightMyRequestResponse } from 'fastify'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { createImporDeps } from '../../src/main/assembly/impor-deps.ts'
@@ -15,6 +15,7 @@ import { createToken } from '../../src/core/petugas/token-store.ts'
 import { addFoto, listFoto } from '../../src/intake/usulan/foto-store.ts'
 import { recordRencana } from '../../src/measures/rencana/record-rencana.ts'
 import { MOVED } from '../../src/channels/office/frame/moved.ts'
+import { INBOX } from '../../src/channels/office/queue/queue-address.ts'
 import { APP_PATH, SHELL } from '../../src/channels/lapangan/app/bundle.ts'
 import { WORKED } from '../support/board.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
@@ -68,6 +69,10 @@ const RESCUERS: readonly Role[] = [
   'peneliti',
 ]
 const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
+/** Who has a queue of some kind of case. */
+const CASE_ROLES: readonly Role[] = ACTS.filter(
+  (act) => 'kind' in act && !('through' in act && act.through),
+).flatMap(humansOf)
 
 /** The same page in another language, which redirects to the page itself. */
 const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
@@ -119,7 +124,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/foto-hunian/:foto_id': { open: [] },
   // those whom the officer has opened lately, and who were proposed last
   'GET /petugas/individu': { plain: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
-  // asks for the purpose before it shows a name
+  // these ask for the purpose before they show a name
   'GET /petugas/keluarga/:keluarga_id': { open: SEARCHERS },
   'GET /petugas/individu/:individu_id': { open: SEARCHERS },
   // these two people are not in the register
@@ -299,6 +304,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     ],
   },
   // show the names of waiting cases, except for sealed people
+  'GET /petugas/tugas': { open: CASE_ROLES, plain: ['verifikator'] },
   'GET /petugas/usulan': { plain: ['verifikator'] },
   'GET /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },
   'POST /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },
@@ -425,13 +431,13 @@ async function tellAbout(
 let asked = 0
 /**
  * Sends a request as an officer ('' is anonymous). Each request comes from another network, so that no rate limit
- * applies.
+ * applies. The address of a kind's queue is followed to the inbox.
  */
-async function ask(route: string, who: string, subject: Subject) {
+async function ask(route: string, who: string, subject: Subject): Promise<LightMyRequestResponse> {
   const [method = '', path = ''] = route.split(' ')
   const token = tokens.get(who)
   asked += 1
-  return app.inject({
+  const answer = await app.inject({
     method: method as 'GET' | 'POST',
     url: path.replaceAll(/:(\w+)/g, (_, name: string) => params[subject][name] ?? uuidFrom(name)),
     headers: {
@@ -442,6 +448,8 @@ async function ask(route: string, who: string, subject: Subject) {
     remoteAddress: `10.${asked >> 8}.${asked & 255}.1`,
     ...(method === 'POST' && { payload: {} }),
   })
+  const { location = '' } = answer.headers
+  return method === 'GET' && location.startsWith(INBOX) ? ask(`GET ${location}`, who, subject) : answer
 }
 
 /** Whether the sender is allowed: an empty form is then refused because of its fields, not because of the sender. */

@@ -75,13 +75,14 @@ const CHANGEABLE = [
   'delete angka_berjalan', // counted again every few minutes
   'delete berkas', // the file of an import that was not begun; letters and scans stay
   'delete bukaan', // hours that are over and raised no alarm, by setara_pekerja
+  'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
   'delete fakta_butir', // temporary results of a count
   'delete fakta_keluarga', // facts for one month's decision, replaced for the next one
   'delete fakta_orang',
   'delete fakta_pecah',
   'delete fakta_program',
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
-  'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
+  'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
@@ -95,6 +96,7 @@ const CHANGEABLE = [
   'update anggota_kelompok', // the day on which a person left; another group on the same day
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected
+  'update anomali_individu', // the findings that are left, their due date and the person's village
   'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
   'update bukaan', // the number of people whom an officer opened within the hour
@@ -105,6 +107,7 @@ const CHANGEABLE = [
   'update foto_hunian', // erased when newer ones have replaced it, by setara_pekerja
   'update impor', // its cursor
   'update impor_baris', // the case that was created from a row
+  'update impor_tarik', // that the file is taken back, by setara_pekerja
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far
   'update jawaban_butir', // who closed its task, once
@@ -146,6 +149,7 @@ const CHANGEABLE = [
   'update penugasan', // its last day
   'update penyerahan', // the record of its delivery, once
   'update penyerahan_butir', // the tick of who types it
+  'update penyerahan_mutasi', // likewise
   'update perkara', // the status that results from its steps
   'update persetujuan', // withdrawn
   'update perubahan', // what was written into the register for it
