@@ -2,9 +2,18 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { freeze } from '../../../../test/support/pengesahan.ts'
-import { createRegency, runWithout, WINDOW_CLOSED, WINDOW_OPEN } from '../../../../test/support/regency.ts'
+import {
+  actor,
+  createRegency,
+  listCitizen,
+  runWithout,
+  WINDOW_CLOSED,
+  WINDOW_OPEN,
+} from '../../../../test/support/regency.ts'
+import { followDeaths } from '../../../benefits/penyerahan/follow-deaths.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -93,4 +102,17 @@ test('without the ministry an endorsed list waits for its hand-over, and no answ
   )
   assert.match(steps['Jawaban kementerian'] ?? '', /^belum waktunya .* 0 menunggu jawaban/)
   assert.match(steps['Kabar untuk warga'] ?? '', /^tidak ada yang menunggu 0 surat/, 'news needs no paper')
+})
+
+test('a death alone keeps the hand-over open', async () => {
+  const { individu_id } = (
+    await testDb.owner.query(`select individu_id from perkara where status = 'disahkan'`)
+  ).rows[0]
+  await listCitizen(regency, individu_id, '2026-01')
+  await reportDeath(regency, individu_id)
+  await followDeaths(regency.setara, actor('sistem'), {})
+  assert.match(
+    (await readMonth()).steps['Penyerahan ke kementerian'] ?? '',
+    /^perlu dikerjakan .* 0 belum diserahkan\. 1 laporan meninggal atau pindah menunggu/,
+  )
 })
