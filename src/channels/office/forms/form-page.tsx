@@ -69,7 +69,7 @@ export interface FormPage {
   ): Promise<{ verdicts: Verdict[]; next: (act: Act) => Promise<string> }>
 }
 
-/** Maximum size of a form: texts for twenty-five people, or a scanned letter. */
+/** Maximum size of a form: texts for a hundred families, or a scanned letter. */
 const FORM_BYTES = LIMITS.formBytes
 
 /**

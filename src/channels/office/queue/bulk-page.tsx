@@ -14,12 +14,15 @@ import { formatShown, SHOWN_FIELD } from '../forms/take-bundles.ts'
 import { listMarked, takeMarked } from '../forms/take-form.ts'
 import { OfficePage } from '../frame/frame.tsx'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
-import { findTurns, PAGE } from '../frame/queue-store.ts'
+import { findTurns } from '../frame/queue-store.ts'
 import { say } from '../frame/words.ts'
 import { type BundleLine, readBundleLines } from './bundle-lines.ts'
 import { Cells, Doubts, Who } from './bundle-parts.tsx'
 import { hrefOf, withQuery } from './queue-address.ts'
 import { readBundles } from './queue-bundles.ts'
+
+/** A village's month fits on one page. */
+const MOST_FAMILIES = 100
 
 /** The families that wait for an act, each with the results that can be chosen for many at once. */
 export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): FormPage {
@@ -156,9 +159,9 @@ async function readRows(
 /** The cases of each family, the head first. */
 async function readFamilies(act: Act, declared: CaseAct, picked: readonly string[]): Promise<Perkara[][]> {
   const { kind } = declared
-  const waiting = async () => (await readBundles(act, findTurns(act, [declared]), {}, PAGE)).bundles
+  const waiting = async () => (await readBundles(act, findTurns(act, [declared]), {}, MOST_FAMILIES)).bundles
   const leads =
-    picked.length > 0 ? picked.slice(0, PAGE) : (await waiting()).map(({ lead }) => lead.perkara_id)
+    picked.length > 0 ? picked.slice(0, MOST_FAMILIES) : (await waiting()).map(({ lead }) => lead.perkara_id)
   const bundles = await findBundles(act, kind, leads)
   const families = leads.map((id) => bundles.get(id)?.map(({ perkara_id }) => perkara_id) ?? [id])
   const cases = await readPerkara(act, kind, families.flat())
