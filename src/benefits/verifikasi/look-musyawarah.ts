@@ -111,20 +111,20 @@ async function lookAgenda({ tx, actor }: Act): Promise<Section[]> {
         nama,
         countFamilies(waiting.get(kode) ?? []),
         { text: 'Cetak agenda dan daftar hadir', href: `${PAGE}/agenda.pdf?kode_desa=${kode}` },
-        { text: 'Catat siapa yang hadir', href: `${PAGE}/recordMusyawarah?${attendanceOf(kode)}` },
+        { text: 'Catat siapa yang hadir', href: `${PAGE}/recordMusyawarah?kode_desa=${kode}` },
         { text: 'Catat SPTJM', href: `${PAGE}/recordMusyawarah?kode_desa=${kode}&${NOBODY_MET}` },
       ]),
     },
   ]
 }
 
-/** The same for the statement that replaces a meeting. */
+/** How the form begins for the statement that replaces a meeting. */
 const NOBODY_MET = 'dasar=sptjm&hadir_perempuan=0&hadir_laki_laki=0'
 
-/** The query for the meeting form, with a prepared row for each group that must be listed. */
-function attendanceOf(kode_desa: string): URLSearchParams {
-  const rows = INVITED.map((kelompok, n) => [`kehadiran.${n}.kelompok`, kelompok])
-  return new URLSearchParams([['kode_desa', kode_desa], ['dasar', 'berita_acara'], ...rows])
+/** How the form of a meeting begins: with a prepared row for each group that must be listed. */
+export const NEW_MEETING: Readonly<Record<string, string>> = {
+  dasar: 'berita_acara',
+  ...Object.fromEntries(INVITED.map((kelompok, n) => [`kehadiran.${n}.kelompok`, kelompok])),
 }
 
 /** For who allows them, the meetings that wait for a decision; for others, all of them. */

@@ -5,11 +5,13 @@ import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
 import { lookHeld } from '../../benefits/pengesahan/look-held.ts'
 import { getMusyawarah } from '../../benefits/verifikasi/musyawarah-store.ts'
+import { NEW_MEETING } from '../../benefits/verifikasi/look-musyawarah.ts'
 import { openPerson } from '../../records/individu/open-person.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { type CaseAct, type OfficeAct, takersOf } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
+import type { Verdict } from '../../core/perkara/take.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { pageOfThing } from './forms/read-usul.ts'
@@ -53,6 +55,9 @@ const BEGINS: Readonly<Record<string, string>> = {
   announceSurvei: 'survei_id',
 }
 
+/** The page that follows these acts shows their result, by family. A page that says it first would only cost a click. */
+const SHOWN_NEXT: readonly string[] = ['freezeBatch', 'recordPengesahan', 'recordPenyerahan']
+
 /** Acts that begin on another page than that of their noun lead back there. */
 const BEGUN_AT: Readonly<Record<string, string>> = {
   assignFamilies: '/petugas/giliran',
@@ -75,7 +80,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
       const today = todayOf(act)
       const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
-      const body = { ...fresh, ...request.query, ...again?.body }
+      const isMeeting = declared.tindakan === 'recordMusyawarah' && !('dasar' in request.query) && !again
+      const body = { ...fresh, ...(isMeeting && NEW_MEETING), ...request.query, ...again?.body }
       const errors = errorsOf(again?.verdicts ?? [], fields)
       const choices = await readChoices(act, deps, [fields], body)
       const given = { ...chooseOnly(declared.tindakan, choices), ...body }
@@ -86,7 +92,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       return page(act, { frame, again, form, sections, act: asked, isProposed, cases: [], isEmpty: false })
     },
     async take(act, body, { query }) {
-      const verdicts = await takeAlone(act, declared, body)
+      const taken = await takeAlone(act, declared, body)
+      const verdicts = SHOWN_NEXT.includes(declared.tindakan) ? taken.map(dropResult) : taken
       const begun = BEGINS[declared.tindakan]
       const made = begun ? { [begun]: body['peristiwa_id'] } : {}
       if (declared.tindakan === 'findBukaan')
@@ -103,6 +110,10 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }
+}
+
+function dropResult({ hasil: _shownNext, ...verdict }: Verdict): Verdict {
+  return verdict
 }
 
 /** The meeting's decisions come next, unless its list has to wait for the camat. */

@@ -52,7 +52,7 @@ export function SignPage(props: {
         <input type="hidden" name="isi_tanda" value={asked.isi_tanda} />
         <input type="hidden" name="tanda" />
         <button class="send">{say(file ? 'ekspor.tombol' : 'tanda.tombol')}</button>{' '}
-        <a href={file?.from ?? frame.path}>{say('tanda.batal')}</a>
+        <a href={file?.from ?? frame.path}>{say(file ? 'ekspor.kembali' : 'tanda.batal')}</a>
       </form>
       <p class="dim">
         {say('tanda.belum_punya')} <a href="/petugas/akun">{say('akun')}</a>

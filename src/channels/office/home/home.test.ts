@@ -49,6 +49,17 @@ test('waiting work has its name and counts families, not the names of its button
   assert.doesNotMatch(home, /Penegasan kedua|Gabungkan/)
 })
 
+test('the village begins its import and its meeting there, and finds a row for each invited group', async () => {
+  assert.match(await readHome('rina'), /href="\/petugas\/impor">Impor usulan/)
+  const href = await click('rina', 'Catat musyawarah')
+  const chosenOn = async (url: string): Promise<string[]> => {
+    const { body } = await ask('rina', 'GET', url)
+    return [...mainOf(body).matchAll(/<option value="([a-z_]+)" selected/g)].map(([, value = '']) => value)
+  }
+  assert.deepEqual(await chosenOn(href), ['berita_acara', 'perempuan', 'disabilitas', 'lansia', 'ormas'])
+  assert.deepEqual(await chosenOn(`${href}?dasar=sptjm`), ['sptjm'], 'nobody met')
+})
+
 test('each step of a list is one click from the home page of the officer whose turn it is', async () => {
   await runWithout(regency)
   await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
