@@ -9,12 +9,56 @@ export interface Ticket {
   pin: string
 }
 
+export const DESA = '3201011001'
+export const DASAR = 'SK 821/2/2026'
+
 /** Opens an invitation, and makes a passkey. */
 export async function useLink(site: Site, nama: string, text: string): Promise<Clerk> {
   const clerk = await site.browserOf(nama)
   await clerk.page.goto(/\/petugas\/undangan\/\w+/.exec(text)?.[0] ?? assert.fail(text))
   await clerk.go('Buat kunci sandi di perangkat ini')
   return clerk
+}
+
+/** Lilis, the administrator, invites these officers, and each makes a passkey. */
+export async function invite(
+  site: Site,
+  officers: readonly (readonly [nama: string, peran: string, kode_wilayah: string])[],
+): Promise<void> {
+  for (const [nama, peran, kode_wilayah] of officers) {
+    const lilis = await at(site, 'Lilis')
+    await lilis.go('Undang petugas')
+    await lilis.send({ nama, peran, kode_wilayah, dasar: DASAR })
+    await useLink(site, nama, await lilis.read())
+  }
+}
+
+/** The command line confirms Hendra, he confirms these officers, and Lilis records who signs. */
+export async function confirmOffice(site: Site, officers: readonly string[]): Promise<void> {
+  await site.command('petugas', 'akui', 'Hendra')
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Pengelolaan kantor', 'Akui akun')
+  for (const nama of officers) await hendra.tick(`${nama},`)
+  await hendra.send()
+  const lilis = await at(site, 'Lilis', 'admin_kabkota')
+  await lilis.go('Pengelolaan kantor', 'Catat penandatangan')
+  await lilis.send({ nama: 'Rahmat Hidayat', jabatan: 'kepala_daerah', dasar: 'Kepmendagri 131/2025' })
+}
+
+/** Lilis stores a file of the existing register, and stands on its page. */
+export async function importRegister(site: Site, name: string, file: string): Promise<Clerk> {
+  const lilis = await at(site, 'Lilis', 'admin_kabkota')
+  await lilis.go('Rapikan data', 'Register yang sudah ada')
+  await lilis.enter({ asal: 'SIKS-NG' })
+  await lilis.attach('berkas', name, file)
+  await lilis.go('Kirim dan periksa')
+  await site.work()
+  await lilis.page.reload()
+  await lilis.go('Simpan ke register')
+  await lilis.send()
+  await site.work()
+  await lilis.page.reload()
+  return lilis
 }
 
 /** An officer on their home page, signed in again if the session has ended. `peran`: for those who have several. */
@@ -127,14 +171,34 @@ export async function openStep(site: Site, nama: string): Promise<Clerk> {
 export async function endorse(site: Site, daftar: string, nomor_surat: string): Promise<void> {
   const hendra = await at(site, 'Hendra')
   await hendra.go(`Cetak surat daftar ${daftar}`)
-  await hendra.send({ nomor_surat })
-  const [, kode_cek = ''] = /Kode cek (\S+)/.exec(await hendra.read()) ?? []
-  const scan = Buffer.concat([await hendra.download(nomor_surat), Buffer.from('\n% signed and scanned')])
+  await signLetter(site, daftar, await printLetter(hendra, nomor_surat))
+}
+
+/** What goes to the regent's desk. */
+export interface Letter {
+  kode_cek: string
+  surat: Buffer
+  lampiran: Buffer
+}
+
+/** From the form of a list's letter, the head prints the letter and its annex. */
+export async function printLetter(head: Clerk, nomor_surat: string): Promise<Letter> {
+  await head.send({ nomor_surat })
+  const [, kode_cek = ''] = /Kode cek (\S+)/.exec(await head.read()) ?? []
+  const surat = await head.download(nomor_surat)
+  return { kode_cek, surat, lampiran: await head.download('Unduh, untuk dibaca') }
+}
+
+/** The letter comes back signed. Sri uploads it; Hendra looks at her scan and endorses the list. */
+export async function signLetter(site: Site, daftar: string, { kode_cek, surat }: Letter): Promise<void> {
+  const scan = Buffer.concat([surat, Buffer.from('\n% signed and scanned')])
   const sri = await at(site, 'Sri', 'verifikator')
   await sri.go(`Unggah surat bertanda tangan untuk daftar ${daftar}`)
   await sri.attach('berkas', 'pindaian.pdf', scan)
   await sri.send({ tanda_tangan: 'basah', kode_cek })
-  await hendra.page.reload()
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Surat pengesahan', 'Lihat dulu isinya')
+  assert.ok(scan.equals(await hendra.download('Basah, di kertas')))
   await hendra.go('Sahkan daftar ini')
   await site.work()
 }

@@ -7,10 +7,15 @@ import {
   at,
   check,
   compareAnswer,
+  confirmOffice,
   copyReceipt,
+  DASAR,
+  DESA,
   endorse,
   findTicket,
   handLetters,
+  importRegister,
+  invite,
   openPerson,
   openStep,
   propose,
@@ -31,8 +36,6 @@ import { openSite } from './alone-site.ts'
 const site = await openSite('2026-11-02', readFileSync('test/support/program/beras.yaml', 'utf8'))
 after(() => site.close())
 
-const DESA = '3201011001'
-const DASAR = 'SK 821/2/2026'
 const NIK = {
   sariyem: '3201015708610001',
   darsih: '3201014403720002',
@@ -82,18 +85,13 @@ let karto: Ticket
 
 test('the administrator comes in by the link of `pasang`, and invites the office', async () => {
   await useLink(site, 'Lilis', site.screen)
-  for (const [nama, peran, kode_wilayah] of [
+  await invite(site, [
     ['Hendra', 'kepala_opd', '3201'],
     ['Nining', 'kepala_opd', '3201'],
     ['Budi', 'verifikator', '3201'],
     ['Sri', 'verifikator', '3201'],
     ['Rina', 'operator_desa', DESA],
-  ] as const) {
-    const lilis = await at(site, 'Lilis')
-    await lilis.go('Pengelolaan kantor', 'Undang petugas')
-    await lilis.send({ nama, peran, kode_wilayah, dasar: DASAR })
-    await useLink(site, nama, await lilis.read())
-  }
+  ])
   for (const nama of ['Budi', 'Sri']) {
     const lilis = await at(site, 'Lilis')
     await lilis.go('Pengelolaan kantor', 'Beri peran')
@@ -115,27 +113,11 @@ test('the administrator comes in by the link of `pasang`, and invites the office
 })
 
 test('the command line confirms the head, the head everybody else, and the signatory is recorded', async () => {
-  await site.command('petugas', 'akui', 'Hendra')
-  const hendra = await at(site, 'Hendra')
-  await hendra.go('Pengelolaan kantor', 'Akui akun')
-  for (const nama of ['Nining', 'Budi', 'Sri', 'Rina']) await hendra.tick(`${nama},`)
-  await hendra.send()
-  const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Pengelolaan kantor', 'Catat penandatangan')
-  await lilis.send({ nama: 'Rahmat Hidayat', jabatan: 'kepala_daerah', dasar: 'Kepmendagri 131/2025' })
+  await confirmOffice(site, ['Nining', 'Budi', 'Sri', 'Rina'])
 })
 
 test('the existing register comes in, and who receives aid by it is found', async () => {
-  const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Rapikan data', 'Register yang sudah ada')
-  await lilis.enter({ asal: 'SIKS-NG' })
-  await lilis.attach('berkas', 'siks.csv', REGISTER)
-  await lilis.go('Kirim dan periksa')
-  await site.work()
-  await lilis.page.reload()
-  await lilis.go('Simpan ke register')
-  await lilis.send()
-  await site.work()
+  await importRegister(site, 'siks.csv', REGISTER)
   await (await check(site, PEOPLE.sariyem)).sees('Nama, desa, dan tanggal lahir ini ada di daftar.')
 })
 

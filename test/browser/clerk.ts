@@ -59,6 +59,13 @@ export class Clerk {
     assert.deepEqual(await this.page.locator('main .problem[role=alert]:visible').allInnerTexts(), [])
   }
 
+  /** Looks for somebody with the search box of every page, and opens their family as a clerk at the counter does. */
+  async findFamily(nama: string): Promise<void> {
+    await this.page.fill('.find input[name=nama]', nama)
+    await Promise.all([this.page.waitForEvent('load'), this.page.keyboard.press('Enter')])
+    await this.go(nama, 'Orangnya datang')
+  }
+
   async tick(label: string | RegExp): Promise<void> {
     await this.page.locator('main label:visible', { hasText: label }).first().click()
   }

@@ -4,23 +4,34 @@ const ESCAPES: Readonly<Record<string, string>> = { b: '\b', t: '\t', n: '\n', f
 
 /** The bold words of one of our PDFs, page by page. Its pages begin with a bold heading, so that font is its first. */
 export function readBoldText(pdf: Buffer): string[] {
+  return readFont(pdf, 0)
+}
+
+/** The other words of such a PDF, page by page. */
+export function readPlainText(pdf: Buffer): string[] {
+  return readFont(pdf, 1)
+}
+
+function readFont(pdf: Buffer, font: number): string[] {
   const streams = [...pdf.toString('latin1').matchAll(/stream\n([^]*?)\nendstream/g)].map(([, body = '']) =>
     body.startsWith('x') ? inflateSync(Buffer.from(body, 'latin1')).toString('latin1') : body,
   )
-  const table = streams.find((one) => one.includes('beginbfchar')) ?? ''
+  const table = streams.filter((one) => one.includes('beginbfchar'))[font] ?? ''
   const letters = new Map(
-    [...table.matchAll(/<(\w{4})> <(\w{4})>/g)].map(([, glyph = '', code = '']) => [
+    [...table.matchAll(/<(\w{4})> <(\w+)>/g)].map(([, glyph = '', code = '']) => [
       Number.parseInt(glyph, 16),
-      String.fromCharCode(Number.parseInt(code, 16)),
+      // a ligature stands for several letters
+      Buffer.from(code, 'hex').swap16().toString('utf16le'),
     ]),
   )
   const toWords = (run: string) =>
     readGlyphs(run)
       .map((glyph) => letters.get(glyph))
       .join('')
+  const runs = new RegExp(`/f${font} [^[]*\\[(.*)\\] TJ`, 'g')
   return streams
     .filter((one) => one.includes('] TJ'))
-    .map((page) => [...page.matchAll(/\/f0 [^[]*\[(.*)\] TJ/g)].map(([, run = '']) => toWords(run)).join(' '))
+    .map((page) => [...page.matchAll(runs)].map(([, run = '']) => toWords(run)).join(' '))
 }
 
 /** A run is strings of two bytes a glyph, with spacing between them. */

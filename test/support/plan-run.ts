@@ -14,6 +14,7 @@ export interface RunPlan {
 
 /** These take minutes each. They start first, so that the lanes end at about the same time. */
 export const LONGEST: readonly string[] = [
+  'test/browser/alone-month.long.test.ts',
   'test/browser/month.long.test.ts',
   'test/flow/month.long.test.ts',
   'test/browser/tour.long.test.ts',
