@@ -79,15 +79,14 @@ export function familyCasesSql(tx: Act['tx'], where: RawBuilder<unknown>): RawBu
 }
 
 /** A value that is equal for the cases of one bundle, for counting those of one status. `p` is a row of `perkara`. */
-export function bundleOfCaseSql(tx: Act['tx'], kind: Kind, status: string, p = 'p'): RawBuilder<unknown> {
-  const column = (name: string) => sql.ref(`${p}.${name}`)
-  const alone = sql`${column('perkara_id')}::text`
+export function bundleOfCaseSql(tx: Act['tx'], kind: Kind, status: string): RawBuilder<unknown> {
+  const alone = sql`p.perkara_id::text`
   if (!kind.family) return alone
   const steps = kind.family.jalur.map(
     (jalur) => sql`when ${sql.lit(jalur)} then ${sql.lit(stepOf(kind, status, jalur))}`,
   )
-  return sql`coalesce(case ${column('jalur')} ${sql.join(steps, sql` `)} end || ${column('kode_desa')}
-    || ${familyOfCaseSql(tx, p)}::text, ${alone})`
+  return sql`coalesce(case p.jalur ${sql.join(steps, sql` `)} end || p.kode_desa
+    || ${familyOfCaseSql(tx)}::text, ${alone})`
 }
 
 /** Whether the page of this case takes the act on the whole family. A take-back does where the step that it undoes does. */

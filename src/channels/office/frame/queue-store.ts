@@ -96,25 +96,25 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
   if (turns.length === 0) return []
   const counts = turns.map((turn) => {
     const parts = regionsOf(act).map(
-      (region) => sql`(${selectTurn(act, turn, region, COUNTED)} limit ${sql.lit(MOST_COUNTED)})`,
+      (region) => sql`(${selectTurn(act, turn, region, counted(act, turn))} limit ${sql.lit(MOST_COUNTED)})`,
     )
     const cases = sql`select * from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
-    const people = turn.kind.family ? sql`count(distinct coalesce(w.individu_id, w.perkara_id))` : sql`null`
+    const people = turn.kind.family ? sql`count(distinct w.person)` : sql`null`
     return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status,
-        ${countBundles(act, turn)} as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
+        count(distinct w.bundle)::int as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
       from (${cases}) w`
   })
   const { rows } = await sql<Waiting>`${planFor(act)}${sql.join(counts, sql` union all `)}`.execute(act.tx)
   return rows.filter(({ jumlah }) => jumlah > 0)
 }
 
-/** The columns that `countBundles` reads. */
-const COUNTED = sql`p.perkara_id, p.individu_id, p.jalur, p.kode_desa, p.kode_kabkota from perkara p`
-
-/** How many rows of the queue the cases `w` of one turn make. */
-function countBundles({ tx }: Act, { kind, status }: Turn): RawBuilder<unknown> {
-  if (!kind.family) return sql`count(*)::int`
-  return sql`count(distinct ${bundleOfCaseSql(tx, kind, status, 'w')} collate "C")::int`
+/**
+ * What is counted of each case `p` of a turn: its row of the queue, and its person. A cluster can look up the family only
+ * here, beside the table.
+ */
+function counted({ tx }: Act, { kind, status }: Turn): RawBuilder<unknown> {
+  return sql`${bundleOfCaseSql(tx, kind, status)} collate "C" as bundle,
+    coalesce(p.individu_id, p.perkara_id) as person from perkara p`
 }
 
 /**
@@ -205,8 +205,8 @@ export async function findWaitingAmong(
 export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKey): Promise<number | null> {
   const counts = turns.flatMap((turn) =>
     regionsOf(act).map(
-      (region) => sql`select ${countBundles(act, turn)} as jumlah, count(*)::int as kasus
-        from (${selectTurn(act, turn, [...region, isBefore(one)], COUNTED)} limit ${sql.lit(MOST_COUNTED)}) w`,
+      (region) => sql`select count(distinct w.bundle)::int as jumlah, count(*)::int as kasus
+        from (${selectTurn(act, turn, [...region, isBefore(one)], counted(act, turn))} limit ${sql.lit(MOST_COUNTED)}) w`,
     ),
   )
   if (counts.length === 0) return 0
