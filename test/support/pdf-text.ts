@@ -36,10 +36,22 @@ function readFont(pdf: Buffer, font: number): string[] {
 
 /** A run is strings of two bytes a glyph, with spacing between them. */
 function readGlyphs(run: string): number[] {
-  const text = [...run.matchAll(/\(((?:\\.|[^\\)])*)\)/g)].map(([, part]) => part).join('')
+  const text = joinStrings(run)
   const plain = text.replace(/\\(\d{3}|.)/g, (_, sign: string) =>
     sign.length === 3 ? String.fromCharCode(Number.parseInt(sign, 8)) : (ESCAPES[sign] ?? sign),
   )
   const bytes = Buffer.from(plain, 'latin1')
   return Array.from({ length: bytes.length / 2 }, (_, n) => bytes.readUInt16BE(2 * n))
+}
+
+/** Brackets that come in pairs stand in a string without a backslash. */
+function joinStrings(run: string): string {
+  let depth = 0
+  let text = ''
+  for (const [sign] of run.matchAll(/\\?[^]/g)) {
+    if (sign === ')') depth -= 1
+    if (depth > 0) text += sign
+    if (sign === '(') depth += 1
+  }
+  return text
 }
