@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { findBundles, formatFamilies } from '../../../core/perkara/bundle.ts'
+import { findCaseNames } from '../../../core/perkara/case-names.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { findOptions } from '../../../core/perkara/options.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
@@ -139,6 +140,12 @@ async function readRows(
     return { all, members: members.length > 0 ? members : all }
   })
   const { lines } = await readBundleLines(act, deps, families, true)
+  // a list is logged once a day; this page decides, so each opening is logged, as a case's page is
+  await findCaseNames(
+    act,
+    families.flatMap(({ members }) => members.map(({ perkara_id }) => perkara_id)),
+    'usulan',
+  )
   return families.flatMap(({ all, members }) => {
     const [perkara] = members
     const line = lines.get(perkara?.perkara_id ?? '')
