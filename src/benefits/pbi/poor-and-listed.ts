@@ -4,6 +4,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { tellDesil } from '../../core/penduduk/desil.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell } from '../../core/perkara/look.ts'
+import { NEIGHBOURS } from '../../records/individu/case-team.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import { findFamilyRank } from '../../records/perubahan/family-rank.ts'
 import { askPrograms } from '../program/look-answers.ts'
@@ -14,6 +15,8 @@ import { askPrograms } from '../program/look-answers.ts'
  */
 export async function requirePoorAndListed(act: Act, individu_id: string): Promise<void> {
   const person = await findRecord(act, individu_id)
+  // a refusal would tell the village about somebody who hides; the verifikator's check follows anyway
+  if (person.isSealed && NEIGHBOURS.includes(act.actor.peran)) return
   if (person.terdaftar_sejak === null) throw new Problem('pbi.belum_terdaftar')
   const answer = (await askPrograms(act, person, 'PBI'))?.list.get('PBI')?.answer
   const { rank } = await findFamilyRank(act, person)

@@ -62,7 +62,8 @@ const MUTASI = 'Laporan meninggal atau pindah'
 
 /** What a hand-over is called: by its activity, unless it holds only reports. */
 export function formatPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): string {
-  return jumlah === 0 && mutasi > 0 ? MUTASI : KEGIATAN[kegiatan].nama
+  if (jumlah > 0) return KEGIATAN[kegiatan].nama
+  return mutasi > 0 ? MUTASI : 'Tanpa isi'
 }
 
 /** "41 keluarga (123 orang), 2 laporan" */

@@ -234,6 +234,14 @@ for (const [what, change] of Object.entries(CHANGES))
     if ((await statusesOf([family[2]]))[0] === WAITS) await clearQueue([family[2]])
   })
 
+test('on the village’s list somebody who died stays with their family, and is marked', async () => {
+  const [head] = await createVisitedFamily(regency, ['Ahyar', 'Aliyah'])
+  await reportDeath(regency, head.individu_id)
+  const rows = await rowsOf('rina', '/petugas/desa?cari=Ahyar')
+  assert.equal(rows.length, 1)
+  assert.match(rows[0] ?? '', /Aliyah.*Ahyar : Tercatat meninggal\./)
+})
+
 test('a member who reaches the step while the form is open is not passed over', async () => {
   const { members } = await createWaitingFamily(regency, ['Yohana', 'Bayi Yohana'])
   const [mother, baby] = members as [Member, Member]

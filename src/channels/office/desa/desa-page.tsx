@@ -154,8 +154,8 @@ function Row({ family }: { family: Family<UsulanRow> }) {
 
 /** Once for the whole family, or for each group of members whose proposals stand elsewhere. */
 function Results({ family }: { family: Family<UsulanRow> }) {
-  const results = Map.groupBy(family, ({ status, jalur }) =>
-    say([`jadinya.${status}.${jalur}`, `jadinya.${status}`]),
+  const results = Map.groupBy(family, ({ status, jalur, isDead }) =>
+    isDead ? say('desa.meninggal') : say([`jadinya.${status}.${jalur}`, `jadinya.${status}`]),
   )
   if (results.size === 1) return <>{[...results.keys()]}</>
   return [...results].map(([result, members]) => (

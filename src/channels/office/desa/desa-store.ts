@@ -43,6 +43,8 @@ export interface UsulanRow extends CaseMember {
   periode: string
   program: string | null
   created_at: Date
+  /** They stay in the row of the family with which they were proposed. */
+  isDead: boolean
   /** The name fits the search. */
   isFound: boolean
 }
@@ -66,7 +68,8 @@ export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<DesaLi
   const { rows } = await sql<UsulanRow>`
     select p.perkara_id, i.individu_id, p.kode_desa, p.kode_kabkota, i.nama_lengkap as nama,
       left(i.tanggal_lahir::text, 4) as lahir, p.status, p.jalur, p.periode, p.created_at, u.program,
-      coalesce(a.keluarga_id, p.perkara_id) as family, a.hubungan_keluarga as hubungan,
+      coalesce(a.keluarga_id, case when i.status_hidup = 'meninggal' then p.keluarga_id end, p.perkara_id) as family,
+      a.hubungan_keluarga as hubungan, i.status_hidup = 'meninggal' as "isDead",
       i.nama_norm like all (${words}::text[]) as "isFound"
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota

@@ -6,9 +6,11 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamilies } from '../../../../test/support/families.ts'
 import { flatten } from '../../../../test/support/forms.ts'
 import { createFive, payFive } from '../../../../test/support/family-of-five.ts'
+import { sealMember } from '../../../../test/support/visited-family.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
+  createCitizen,
   createRegency,
   DESA,
   DESA_LAIN,
@@ -16,6 +18,7 @@ import {
   type OfficerName,
 } from '../../../../test/support/regency.ts'
 import { readRequests } from '../../../benefits/penyerahan/read-findings.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { readUsulan } from '../../../intake/usulan/details.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { FamilyTickets } from '../../../records/individu/family-usulan.ts'
@@ -216,4 +219,19 @@ test('“poor and listed” insures several members at once, and only where it i
     anggota_pbi: [unranked],
   })
   assert.deepEqual(askedIn(waiting), ['Ibu Obor PBI'], 'a missing decile refuses nobody')
+})
+
+test('the village learns nothing by that reason of whether a sealed person is listed', async () => {
+  const { individu_id } = await createCitizen(regency, 'Wulan Tersembunyi')
+  const nik = '3201016001020013'
+  const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
+  await act(regency, 'budi', (a) => changeIndividu(a, { individu_id, fakta: { nik }, ...source }))
+  await sealMember(regency, { individu_id, perkara_id: '' })
+  const url = `/api/v1/perkara/${randomUUID()}/startPbi`
+  const answer = await ask('rina', 'POST', url, {
+    peristiwa_id: randomUUID(),
+    nik,
+    sumber_pbi: 'miskin_terdaftar',
+  })
+  assert.equal(answer.statusCode, 200, answer.body)
 })

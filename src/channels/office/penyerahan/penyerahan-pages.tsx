@@ -47,7 +47,7 @@ export function PenyerahanPage(props: PenyerahanProps) {
         )}
       </div>
       {tanggal === null ? (
-        <p class="note warn">{say('penyerahan.belum')}</p>
+        <p class="note warn">{say(jumlah + mutasi === 0 ? 'penyerahan.tanpa_isi' : 'penyerahan.belum')}</p>
       ) : (
         <p class="note good">
           {say('penyerahan.sudah', { hari: formatTanggal(tanggal), nomor: nomor ?? '' })}
