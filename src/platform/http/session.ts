@@ -78,7 +78,8 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
 
 /** A reviewer from outside has the appeal, their account and the guides. The database shows them nothing else either. */
 function isForPenelaah(url: string, perkara_id: string): boolean {
-  const [path = ''] = url.replace(/^\/(en|jv|su)\//, '/').split('?')
+  const [path = '', query] = url.replace(/^\/(en|jv|su)\//, '/').split('?')
+  if (path === '/petugas/tugas') return new URLSearchParams(query).get('jenis') === 'keberatan'
   const own = /^\/petugas(\/(keberatan|akun|keluar|peran)|\/(masuk|undangan|panduan)(\/.*)?)?$/
   return own.test(path) || path === `/petugas/kasus/${perkara_id}`
 }

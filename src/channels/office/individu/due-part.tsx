@@ -1,3 +1,4 @@
+import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { assignFamilies } from '../../../records/individu/assign-families.ts'
 import { countFamilies } from '../../../records/individu/due-families.ts'
@@ -17,6 +18,7 @@ export function duePart(deps: OfficeDeps): Part {
   return {
     name: 'giliran',
     mayOpen: ({ actor }) => [assignFamilies, recordKunjungan].some((one) => hasPart(one, actor.peran)),
+    takes: { kode_desa: Type.Optional(KodeDesa) },
     async show(act, { kode_desa: asked }) {
       const [mayAssign, isVisitor] = [assignFamilies, recordKunjungan].map((one) =>
         hasPart(one, act.actor.peran),

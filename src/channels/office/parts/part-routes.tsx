@@ -24,7 +24,7 @@ export function addPartPages(scope: FastifyInstance, deps: OfficeDeps): void {
     addPage(scope, deps, {
       path,
       peran: (act) => part.mayOpen(act),
-      query: Query,
+      query: Type.Record(Type.String(), Type.String(), { properties: part.takes ?? {} }),
       movedTo(act, query) {
         const joined = joinedOf(act)
         return joined && joined.href !== path ? hrefWithin(joined, part.name, query) : undefined

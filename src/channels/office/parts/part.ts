@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import type { TProperties } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { UsulView } from '../forms/act-page.tsx'
@@ -18,6 +19,8 @@ export interface Part {
   lead?: 'work' | 'overview'
   /** A folder that knows nothing of the workbench serves its address, and shows it there when it stands alone. */
   hasOwnRoute?: true
+  /** The parameters of its address that are checked before it is shown. */
+  takes?: TProperties
   show(act: Act, query: PartQuery): Promise<PartView>
 }
 
