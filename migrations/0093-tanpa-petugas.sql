@@ -26,9 +26,10 @@ revoke execute on function tanpa_petugas(text[]) from public;
 grant execute on function tanpa_petugas(text[]) to setara_petugas, setara_nasional, setara_pekerja, setara_publik;
 
 -- As in 0041, and also the cases of regencies without officers. While the ministry is on the installation, these are Pusdatin's to
--- answer and not another regency's. Complaints stay with the inspectors.
-create or replace function perkara_luar() returns table (perkara_id uuid, akar_id uuid, jenis text, jalur text, individu_id uuid,
-    kode_desa text, kode_kabkota text, created_at timestamptz, dijawab timestamptz)
+-- answer and not another regency's. Complaints stay with the inspectors. For counting, `paling_banyak` asks for only so many
+-- unanswered cases; null asks for all cases.
+create function perkara_luar(paling_banyak integer) returns table (perkara_id uuid, akar_id uuid, jenis text, jalur text,
+    individu_id uuid, kode_desa text, kode_kabkota text, created_at timestamptz, dijawab timestamptz)
   language plpgsql stable security definer set search_path = pg_catalog, public as $$
 #variable_conflict use_column
 declare
@@ -53,12 +54,31 @@ begin
     lain := lain || public.tanpa_petugas(case when not semua then dilayani end);
   end if;
   if cardinality(lain) = 0 then return; end if;
+  if paling_banyak is not null then
+    return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
+        null::timestamptz
+      from public.perkara p
+      where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
+        and (p.jenis = 'pengaduan') = (sebagai = 'pengawas') and not exists (select from public.jawaban_luar j
+          where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
+      limit paling_banyak;
+    return;
+  end if;
   return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
       (select max(j.waktu) from public.jawaban_luar j
        where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
     from public.perkara p
     where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
       and (p.jenis = 'pengaduan') = (sebagai = 'pengawas');
+end $$;
+revoke execute on function perkara_luar(integer) from public;
+grant execute on function perkara_luar(integer) to setara_petugas, setara_nasional;
+
+create or replace function perkara_luar() returns table (perkara_id uuid, akar_id uuid, jenis text, jalur text, individu_id uuid,
+    kode_desa text, kode_kabkota text, created_at timestamptz, dijawab timestamptz)
+  language plpgsql stable security definer set search_path = pg_catalog, public as $$
+begin
+  return query select * from public.perkara_luar(null);
 end $$;
 grant execute on function perkara_luar(), jawab_luar(uuid, uuid, uuid, bytea) to setara_nasional;
 

@@ -6016,35 +6016,8 @@ create or replace function perkara_luar()
     returns table(perkara_id uuid, akar_id uuid, jenis text, jalur text, individu_id uuid, kode_desa text,
       kode_kabkota text, created_at timestamptz,
       dijawab timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
-#variable_conflict use_column
-declare
-  kini date := (public.jam() at time zone 'Asia/Jakarta')::date;
-  oleh uuid := public.petugas_sesi();
-  sebagai text := public.peran_sesi();
-  dilayani text[] := array(select l.kode_wilayah from public.layanan l);
-  semua boolean := '0000' = any (dilayani);
-  lain text[] := '{}';
 begin
-  if not exists (
-    select from public.penugasan g join public.layanan l on semua or starts_with(l.kode_wilayah, g.kode_wilayah)
-    where g.petugas_id = oleh and g.peran = sebagai and g.peran in ('kepala_opd', 'verifikator', 'pengawas', 'pusdatin')
-      and g.mulai <= kini and (g.sampai is null or g.sampai > kini)) then
-    return;
-  end if;
-  if not semua then
-    lain := array(select w.kode from public.wilayah w join public.wilayah v on v.kode = w.kode_induk
-      where v.kode_induk is null and w.kode <> all (dilayani));
-  end if;
-  if sebagai in ('pusdatin', 'pengawas') or exists (select from public.pihak_luar x where x.pihak = 'kementerian') then
-    lain := lain || public.tanpa_petugas(case when not semua then dilayani end);
-  end if;
-  if cardinality(lain) = 0 then return; end if;
-  return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
-      (select max(j.waktu) from public.jawaban_luar j
-       where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
-    from public.perkara p
-    where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
-      and (p.jenis = 'pengaduan') = (sebagai = 'pengawas');
+  return query select * from public.perkara_luar(null);
 end $$;
 -- may call it: setara_nasional, setara_petugas
 
@@ -6273,6 +6246,52 @@ begin
         and g.mulai <= kini and (g.sampai is null or g.sampai > kini)));
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
+
+create or replace function perkara_luar(paling_banyak integer)
+    returns table(perkara_id uuid, akar_id uuid, jenis text, jalur text, individu_id uuid, kode_desa text,
+      kode_kabkota text, created_at timestamptz,
+      dijawab timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+#variable_conflict use_column
+declare
+  kini date := (public.jam() at time zone 'Asia/Jakarta')::date;
+  oleh uuid := public.petugas_sesi();
+  sebagai text := public.peran_sesi();
+  dilayani text[] := array(select l.kode_wilayah from public.layanan l);
+  semua boolean := '0000' = any (dilayani);
+  lain text[] := '{}';
+begin
+  if not exists (
+    select from public.penugasan g join public.layanan l on semua or starts_with(l.kode_wilayah, g.kode_wilayah)
+    where g.petugas_id = oleh and g.peran = sebagai and g.peran in ('kepala_opd', 'verifikator', 'pengawas', 'pusdatin')
+      and g.mulai <= kini and (g.sampai is null or g.sampai > kini)) then
+    return;
+  end if;
+  if not semua then
+    lain := array(select w.kode from public.wilayah w join public.wilayah v on v.kode = w.kode_induk
+      where v.kode_induk is null and w.kode <> all (dilayani));
+  end if;
+  if sebagai in ('pusdatin', 'pengawas') or exists (select from public.pihak_luar x where x.pihak = 'kementerian') then
+    lain := lain || public.tanpa_petugas(case when not semua then dilayani end);
+  end if;
+  if cardinality(lain) = 0 then return; end if;
+  if paling_banyak is not null then
+    return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
+        null::timestamptz
+      from public.perkara p
+      where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
+        and (p.jenis = 'pengaduan') = (sebagai = 'pengawas') and not exists (select from public.jawaban_luar j
+          where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
+      limit paling_banyak;
+    return;
+  end if;
+  return query select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.individu_id, p.kode_desa, p.kode_kabkota, p.created_at,
+      (select max(j.waktu) from public.jawaban_luar j
+       where j.akar_id = p.akar_id and j.perkara_id = p.perkara_id and j.kode_kabkota = p.kode_kabkota)
+    from public.perkara p
+    where p.kode_kabkota = any (lain) and p.tenggat is not null and p.jenis not in ('rujukan', 'perbaikan', 'kejadian')
+      and (p.jenis = 'pengaduan') = (sebagai = 'pengawas');
+end $$;
+-- may call it: setara_nasional, setara_petugas
 
 create or replace function orang_daftar(daftar uuid, kabkota text)
     returns table(individu_id uuid, nama_lengkap text, tanggal_lahir date,

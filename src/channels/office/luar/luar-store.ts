@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { MOST_COUNTED } from '../frame/queue-store.ts'
 
 /** An open case of a region that is not served, or has no officers. */
 export interface OutsideCase
@@ -24,7 +25,8 @@ export async function listOutside(act: Act): Promise<OutsideCase[]> {
 }
 
 export async function countOutside(act: Act): Promise<number> {
-  return (await listOutside(act)).filter(({ dijawab }) => dijawab === null).length
+  const { rows } = await sql`select from perkara_luar(${MOST_COUNTED}::int)`.execute(act.tx)
+  return rows.length
 }
 
 /** Runs `fn` with the regions of these cases in the session's scope, for their people's keys and audit entries. */
