@@ -121,7 +121,8 @@ function checkFold(kasus: OwnCaseRef, rows: readonly Baris[]): void {
   const onward = stepsOn(usulan, []).filter((step) => step.dari === at && step.jalur === kasus.jalur)
   // what was refused goes on by an appeal, or by a correction of its month
   const isContested = onward.every(
-    ({ tindakan }) => tindakan === 'grantKeberatan' || at.startsWith('tidak_ditetapkan'),
+    ({ tindakan }) =>
+      ['grantKeberatan', 'reopenDeceased'].includes(tindakan) || at.startsWith('tidak_ditetapkan'),
   )
   assert.equal(kasus.tenggat === null, isContested, `lost: nobody is waited for at ${at}`)
 }

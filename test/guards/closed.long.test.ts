@@ -44,6 +44,7 @@ const FUNCTIONS = [
   'indikator_periode(text,text,text[])',
   'indikator_wilayah(text)',
   'penduduk_bulan(text,text,integer)',
+  'periksa_pengesahan(text)',
   'periksa_surat(uuid,text)',
   'tanpa_petugas(text[])',
 ]
