@@ -79,7 +79,11 @@ function explore(kind: Kind, declared: readonly CaseAct[], histories: readonly S
   }
   for (const pelaku of histories) begin(pelaku)
   for (const { state, outlooks } of graph.values()) {
-    const here = acts.filter(({ tindakan }) => kind.find(tindakan, state.jalur, state.status).length > 0)
+    // a reopening restores the state before the closing, which the graph has already
+    const here = acts.filter(
+      ({ tindakan }) =>
+        tindakan !== 'reopenDeceased' && kind.find(tindakan, state.jalur, state.status).length > 0,
+    )
     for (const [n, luar] of INSTALLATIONS.entries()) {
       const signature = signatureOf(kind, state, n)
       if (!outlooks.has(signature)) outlooks.set(signature, look(kind, here, state, luar, add))
