@@ -280,6 +280,16 @@ test('every dependency is wanted: exact, and with its reason', () => {
     all.filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version)).map(([name]) => name),
     'not an exact version',
   )
+  // only a developer runs the stylesheet's build
+  const shipped = program.filter(({ path }) => !/-for-test\.|^src\/platform\/web\/css\/pick/.test(path))
+  assertNone(
+    shipped.flatMap((file) =>
+      packagesOf(file)
+        .filter((name) => dev.some(([one]) => `${name}/`.startsWith(`${one}/`)))
+        .map((name) => `${file.path} imports ${name}`),
+    ),
+    'an installed package has no development dependencies',
+  )
 })
 
 test('the checks of this file can fail', () => {

@@ -422,6 +422,7 @@ async function tellAbout(
     foto_id,
     impor_id,
     individu_id: warga.individu_id,
+    keluarga_id: warga.keluarga_id,
     program: 'PKH',
     kode_desa: DESA,
     indikator: 'mutakhir',

@@ -169,6 +169,8 @@ export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: 
     return { ...samples, akar_id: (await createCase(regency, nama, 'tidak_layak', 'langsung')).perkara_id }
   if (['startPbi', 'startReaktivasi', 'proposePenghapusan'].includes(tindakan))
     await createByNik(regency, nama, samples.nik, tindakan === 'proposePenghapusan')
+  // the first reason of the list needs somebody who is listed
+  if (tindakan === 'startPbi') return { ...samples, sumber_pbi: 'phk' }
   // the first reason of the list needs a proven death
   if (tindakan === 'proposePenghapusan') return { ...samples, alasan: 'mampu' }
   if (['openKelayakan', 'openAkses'].includes(tindakan))

@@ -1,7 +1,7 @@
-import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { CsvSplitter } from '../../platform/lib/formats/csv-splitter.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -30,8 +30,7 @@ export const recordSuratBpjs = defineRecordedAct('peserta', 'recordSuratBpjs', {
   },
   async run(act, { berkas_dijawab_id, peristiwa_id: acuan }) {
     const { isi } = await openBpjsFile(act, berkas_dijawab_id)
-    const sent = parse<{ acuan: string; perubahan: Change }>(isi, { columns: true, bom: true })
-    const removed = new Set(sent.filter(({ perubahan }) => perubahan === 'HAPUS').map((row) => row.acuan))
+    const removed = readRemoved(isi)
     const inputs = (await findUnanswered(act, berkas_dijawab_id)).map(({ perkara_id, urutan }) => {
       const ke = removed.has(`${perkara_id}-${urutan}`) ? ('nonaktif' as const) : ('aktif' as const)
       return { perkara_id, peristiwa_id: uuidFrom(acuan, perkara_id), acuan, ke }
@@ -40,6 +39,14 @@ export const recordSuratBpjs = defineRecordedAct('peserta', 'recordSuratBpjs', {
     return { jawaban_dicatat: inputs.length }
   },
 })
+
+/** The references of the rows in which a file asked to remove a member. */
+function readRemoved(isi: string): Set<string | undefined> {
+  const splitter = new CsvSplitter(',')
+  const [headings = [], ...rows] = [...splitter.push(isi.replace(/^\uFEFF/, '')), ...splitter.end()]
+  const [acuan, perubahan] = [headings.indexOf('acuan'), headings.indexOf('perubahan')]
+  return new Set(rows.filter((row) => row[perubahan] === ('HAPUS' satisfies Change)).map((row) => row[acuan]))
+}
 
 /** Rows `b` of files whose case `p` still waits for the answer to that row. Its delivery is one more step than the file knew. */
 function unansweredSql({ tx }: Act) {
