@@ -4,7 +4,7 @@ import { PROBLEMS } from '../src/platform/lib/problem.ts'
 import { KABAR } from '../src/core/kabar/kabar.ts'
 import { ALASAN_SANGGAHAN } from '../src/oversight/sanggahan/alasan.ts'
 import { ALASAN } from '../src/intake/usulan/alasan.ts'
-import { wordsIn } from '../src/platform/web/words/words.ts'
+import { wordsIn } from '../src/platform/lib/words/words.ts'
 
 /**
  * Words that offices use, and what people say. A new one enters here with its plain word.

@@ -169,7 +169,7 @@ test('names are words of the glossary, not their synonyms', () => {
 
 test('an Indonesian word in the name of a function, type or constant stands in the glossary', () => {
   const catalogue = (name: string) =>
-    readFileSync(join(root, 'src', 'platform', 'web', 'words', `${name}.json`), 'utf8').replace(
+    readFileSync(join(root, 'src', 'platform', 'lib', 'words', `${name}.json`), 'utf8').replace(
       /"[^"]*": /g,
       '',
     )

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type Bahasa, type Words, wordsIn } from '../../src/platform/web/words/words.ts'
+import { type Bahasa, type Words, wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createCase } from '../support/cases.ts'
 import { createCitizen, listCitizen, type Regency } from '../support/regency.ts'
 import { fieldsOf, type Hands, mainOf, type SeenPage, textOf } from '../support/visitor.ts'

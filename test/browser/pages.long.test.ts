@@ -7,7 +7,7 @@ import type { Browser, BrowserContextOptions, Page, Response } from 'playwright-
 import type { Accessibility } from '../../src/channels/citizen/help/help.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { OFFLINE } from '../../src/platform/web/client/offline.ts'
-import { addressOf, BAHASA, type Bahasa } from '../../src/platform/web/words/words.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../src/platform/lib/words/words.ts'
 import { AXE, assertFit, assertHtmlFits, overflowPx } from '../support/axe.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { openChromium } from '../support/chromium.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import fastify from 'fastify'
-import { wordsIn } from '../../src/platform/web/words/words.ts'
+import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createNotices } from '../support/notices.ts'
 import { createRegency } from '../support/regency.ts'

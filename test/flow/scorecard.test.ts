@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { wordsIn } from '../../src/platform/web/words/words.ts'
+import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { changeIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { CariDesa } from '../../src/core/wilayah/village-search.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'

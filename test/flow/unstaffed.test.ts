@@ -10,7 +10,7 @@ import { checkUsulan, imporUsulan } from '../../src/intake/impor/impor-usulan.ts
 import { createImporDeps } from '../../src/main/assembly/impor-deps.ts'
 import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { createSmsDesk } from '../../src/main/assembly/sms.ts'
-import { wordsIn } from '../../src/platform/web/words/words.ts'
+import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'

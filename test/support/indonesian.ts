@@ -1,8 +1,8 @@
 import OFFICE_EN from '../../src/channels/office/frame/words.en.json' with { type: 'json' }
 import OFFICE_ID from '../../src/channels/office/frame/words.json' with { type: 'json' }
 import PHRASES from '../../src/platform/lib/english.json' with { type: 'json' }
-import PUBLIC_EN from '../../src/platform/web/words/en.json' with { type: 'json' }
-import PUBLIC_ID from '../../src/platform/web/words/id.json' with { type: 'json' }
+import PUBLIC_EN from '../../src/platform/lib/words/en.json' with { type: 'json' }
+import PUBLIC_ID from '../../src/platform/lib/words/id.json' with { type: 'json' }
 
 /** Placeholders, codes with digits, and what is typed as it stands: quoted values, the columns of a file, a command. */
 const LITERAL =

@@ -7,7 +7,7 @@ import { InsetText } from '../../platform/web/components/inset-text/inset-text.t
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { Textarea } from '../../platform/web/components/textarea/textarea.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Asked } from './ask-pelayanan.ts'
 import { JENIS_PELAYANAN, namePenyedia, type Penyedia } from './penyedia-store.ts'
 import type { AskFault, TypedAsk } from './read-ask.ts'

@@ -1,7 +1,7 @@
 /**
  * What a programme can say about somebody's aid. The fifteen with a name in `siks` are the payment statuses of SIKS-NG; the
  * next three are what programmes report by themselves; `lain` is any other, kept in the sender's words.
- * What people read stands in src/platform/web/words under `pembayaran.<code>`.
+ * What people read stands in src/platform/lib/words under `pembayaran.<code>`.
  */
 export const KEADAAN = {
   calon_penerima: { siks: 'SK / CALON PENERIMA', next: 'program', contest: null, isServed: true },

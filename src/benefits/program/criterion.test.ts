@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { BAHASA, type Bahasa, findText } from '../../platform/web/words/words.ts'
+import { BAHASA, type Bahasa, findText } from '../../platform/lib/words/words.ts'
 import { criterionOf, sayCriterion } from './criterion.ts'
 import { FACTS, type Subject } from './facts.ts'
 import { programsOf } from './load-programs.ts'

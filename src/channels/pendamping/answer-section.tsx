@@ -1,7 +1,7 @@
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Textarea } from '../../platform/web/components/textarea/textarea.tsx'
 import type { PageContext } from '../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../platform/lib/words/words.ts'
 
 /** What a companion typed as the client's answer, and why it could not be sent. */
 export interface TypedAnswer {

@@ -8,7 +8,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { renderPage } from '../../platform/web/page.tsx'
-import { addressOf, type Bahasa, wordsIn } from '../../platform/web/words/words.ts'
+import { addressOf, type Bahasa, wordsIn } from '../../platform/lib/words/words.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { promiseTicket } from '../../oversight/log/receipt-store.ts'
 import {

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { addressOf, BAHASA } from '../../platform/web/words/words.ts'
+import { addressOf, BAHASA } from '../../platform/lib/words/words.ts'
 import { renameFields } from '../../core/perkara/read-input.ts'
 
 type Names = Readonly<Record<string, string>>

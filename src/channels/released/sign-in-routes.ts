@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { Problem } from '../../platform/lib/problem.ts'
-import { addressOf, BAHASA } from '../../platform/web/words/words.ts'
+import { addressOf, BAHASA } from '../../platform/lib/words/words.ts'
 
 const schema = { body: Type.Object({ token: Type.Optional(Type.String()) }) }
 

@@ -4,7 +4,7 @@ import { CariDesa, type FoundVillage } from '../../core/wilayah/village-search.t
 import { renderFormulir } from '../../channels/citizen/paper/print-form.ts'
 import { isSenderName } from '../../channels/citizen/sms/smpp-address.ts'
 import { hasSms } from '../settings/carriers.ts'
-import { BAHASA } from '../../platform/web/words/words.ts'
+import { BAHASA } from '../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { CommandInput } from './command.ts'
 import { readChoice, readNumber, wrong } from './option.ts'

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact'
-import { addressOf, type Bahasa } from '../../platform/web/words/words.ts'
+import { addressOf, type Bahasa } from '../../platform/lib/words/words.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { type DemoState, doorOf, tourDoorOf } from './demo-door.ts'

@@ -1,4 +1,4 @@
-import type { Bahasa } from '../../platform/web/words/words.ts'
+import type { Bahasa } from '../../platform/lib/words/words.ts'
 import type { PeranPetugas } from '../../core/petugas/petugas.ts'
 
 /** The demo's own words are in the two languages of the workbench. */

@@ -1,4 +1,4 @@
-import { addressOf } from '../../platform/web/words/words.ts'
+import { addressOf } from '../../platform/lib/words/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS, type OfficerName } from '../../demo/simulasi/month/officers.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'

@@ -9,7 +9,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
-import { addressOf } from '../../platform/web/words/words.ts'
+import { addressOf } from '../../platform/lib/words/words.ts'
 import { DEMO_BAHASA, demoBahasaOf, SMS_WORDS } from './demo-words.ts'
 
 export const SMS_PATH = '/coba/sms'

@@ -1,6 +1,6 @@
 import { Page, type PageContext } from '../../platform/web/page.tsx'
-import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/web/words/format.ts'
-import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../platform/web/words/words.ts'
+import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/lib/words/format.ts'
+import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { nameOfProgram } from '../../benefits/program/load-programs.ts'
 import { type Angka, type Publication, type Results, type Survei, UKURAN } from './published-store.ts'

@@ -1,7 +1,7 @@
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
-import { formatAngka, formatTanggal } from '../../platform/web/words/format.ts'
+import { formatAngka, formatTanggal } from '../../platform/lib/words/format.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { pathOf, titleOf } from './look-survei.ts'
 import type { Survei } from './published-store.ts'

@@ -10,7 +10,7 @@ import { HEADERS } from '../../platform/http/headers.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
-import { addressOf, BAHASA, wordsIn } from '../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Routes } from '../../core/perkara/declare-feature.ts'
 import { findProof, findSigners } from './receipt-store.ts'
 

@@ -1,7 +1,7 @@
 import qrcode from 'qrcode'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import type { PageContext } from '../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../platform/lib/words/words.ts'
 import { writeExtra } from './receipt.ts'
 import type { LogReceipt } from './receipt-store.ts'
 

@@ -1,6 +1,6 @@
 /**
  * The purpose for which an officer opened a person's data. It is stored in the audit entry of each access (`*.open`,
- * `*.open_foto`, `*.find`). The person reads it in their own language: `kasus.dibuka.sebab.<code>` in src/platform/web/words.
+ * `*.open_foto`, `*.find`). The person reads it in their own language: `kasus.dibuka.sebab.<code>` in src/platform/lib/words.
  * A new code does not compile until it has its words in all four languages.
  */
 export type Keperluan =

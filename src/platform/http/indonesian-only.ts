@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { addressOf, BAHASA } from '../web/words/words.ts'
+import { addressOf, BAHASA } from '../lib/words/words.ts'
 import { redirectAnswer, sendAnswer } from './answer.ts'
 
 /** For pages that exist only in Indonesian: redirects the addresses of other languages to them. */

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type OfficeBahasa, showIn } from '../lib/language.ts'
-import { BAHASA, type Bahasa } from '../web/words/words.ts'
+import { BAHASA, type Bahasa } from '../lib/words/words.ts'
 import { redirectAnswer, sendAnswer } from './answer.ts'
 import { readCookie, setCookie } from './cookie.ts'
 

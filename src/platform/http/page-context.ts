@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify'
-import { bahasaOf } from '../web/words/words.ts'
+import { bahasaOf } from '../lib/words/words.ts'
 import type { PageContext, Service } from '../web/page.tsx'
 import { hasStyle } from './headers.ts'
 import { chosenBahasa } from './office-language.ts'

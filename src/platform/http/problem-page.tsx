@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import type { Problem } from '../lib/problem.ts'
-import { wordsIn } from '../web/words/words.ts'
+import { wordsIn } from '../lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../web/page.tsx'
 import { type Answer, htmlAnswer } from './answer.ts'
 import { sayProblem } from './problem-words.ts'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { general } from '../lib/problems/general.ts'
 import { PROBLEMS, Problem, type ProblemCode } from '../lib/problem.ts'
-import { BAHASA } from '../web/words/words.ts'
+import { BAHASA } from '../lib/words/words.ts'
 import { sayProblem } from './problem-words.ts'
 
 const CODES = Object.keys(PROBLEMS) as ProblemCode[]

@@ -1,7 +1,7 @@
 import { phrase } from '../lib/language.ts'
 import { sayBytes } from '../lib/limits.ts'
 import type { Problem } from '../lib/problem.ts'
-import { type Bahasa, fill, findText, textOf } from '../web/words/words.ts'
+import { type Bahasa, fill, findText, textOf } from '../lib/words/words.ts'
 
 interface ProblemWords {
   pesan: string

@@ -1,5 +1,5 @@
-import { formatTanggalOf } from './words/format.ts'
-import { type Bahasa, wordsIn } from './words/words.ts'
+import { formatTanggalOf } from '../lib/words/format.ts'
+import { type Bahasa, wordsIn } from '../lib/words/words.ts'
 
 /** By when the next step is due. Once that day is over, only that the step is late, and whom to ask. */
 export function Deadline(props: {

@@ -1,5 +1,5 @@
 import type { PageContext } from './page.tsx'
-import { addressOf } from './words/words.ts'
+import { addressOf } from '../lib/words/words.ts'
 
 /** Links to other pages below each other, large enough for a finger. */
 export function LinkList(props: {

@@ -8,8 +8,8 @@ import { STYLE } from './css/stylesheet.ts'
 import { DIAL } from './dial.ts'
 import { VERSI } from '../lib/version.ts'
 import { OFFLINE } from './client/offline.ts'
-import { formatTanggal } from './words/format.ts'
-import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from './words/words.ts'
+import { formatTanggal } from '../lib/words/format.ts'
+import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from '../lib/words/words.ts'
 
 /** Who runs the service, and how people reach them. */
 export interface Service {

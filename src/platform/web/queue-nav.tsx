@@ -1,5 +1,5 @@
-import { formatAngka } from './words/format.ts'
-import { fill, type Words, wordsIn } from './words/words.ts'
+import { formatAngka } from '../lib/words/format.ts'
+import { fill, type Words, wordsIn } from '../lib/words/words.ts'
 
 interface Filter {
   href: string

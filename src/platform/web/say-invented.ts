@@ -1,6 +1,6 @@
 import type { Service } from './page.tsx'
-import { formatPeriode } from './words/format.ts'
-import { type Bahasa, fill, wordsIn } from './words/words.ts'
+import { formatPeriode } from '../lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../lib/words/words.ts'
 
 /** What stands beside the demo's figures: its earlier months are invented. '' in any other register. */
 export function sayInvented(bahasa: Bahasa, demo: Service['demo']): string {

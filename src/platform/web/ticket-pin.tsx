@@ -1,5 +1,5 @@
 import { Input } from './components/input/input.tsx'
-import { wordsIn } from './words/words.ts'
+import { wordsIn } from '../lib/words/words.ts'
 import type { PageContext } from './page.tsx'
 
 /** The ticket and PIN fields that open a case. A typed PIN is never shown again. */

@@ -8,7 +8,7 @@ import { InsetText } from '../../platform/web/components/inset-text/inset-text.t
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { SummaryList } from '../../platform/web/components/summary-list/summary-list.tsx'
 import { Table } from '../../platform/web/components/table/table.tsx'
-import { formatAngka, formatTanggal } from '../../platform/web/words/format.ts'
+import { formatAngka, formatTanggal } from '../../platform/lib/words/format.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { KABAR_WORDS, sayCause, sayTugas } from './lintas-words.ts'
 import { KABAR, LINTAS_PER_PAGE, type TugasLintas } from './lintas-tasks.ts'

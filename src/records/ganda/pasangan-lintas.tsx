@@ -1,6 +1,6 @@
 import { dateOf } from '../../core/periode/wib.ts'
 import { InsetText } from '../../platform/web/components/inset-text/inset-text.tsx'
-import { formatTanggal } from '../../platform/web/words/format.ts'
+import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { KABAR_WORDS } from './lintas-words.ts'
 import type { OpenPasangan } from './open-pasangan.ts'
 import type { Pasangan } from './pasangan-store.ts'

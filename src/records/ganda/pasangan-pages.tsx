@@ -4,7 +4,7 @@ import { ErrorSummary } from '../../platform/web/components/error-summary/error-
 import { InsetText } from '../../platform/web/components/inset-text/inset-text.tsx'
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { Table } from '../../platform/web/components/table/table.tsx'
-import { formatTanggal } from '../../platform/web/words/format.ts'
+import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { Textarea } from '../../platform/web/components/textarea/textarea.tsx'
 import { WarningText } from '../../platform/web/components/warning-text/warning-text.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'

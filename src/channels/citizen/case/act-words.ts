@@ -1,4 +1,4 @@
-import { type Bahasa, type Words, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
 
 type ActWords = Words['kasus']['tindakan']['aksi']['changePin']
 

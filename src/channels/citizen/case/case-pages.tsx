@@ -6,8 +6,8 @@ import {
   NotificationBanner,
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
 import type { FotoGalat } from '../../../intake/usulan/foto.ts'
-import { formatTanggalOf } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, type Words, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
 import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'

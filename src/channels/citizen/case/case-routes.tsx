@@ -17,7 +17,7 @@ import { drawQr, linkOf, printSurat } from '../../../records/individu/print-sura
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { RevokePage, RevokedPage } from '../../pendamping/receipt-pages.tsx'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { CaseDesk } from './case-desk.ts'
 import { ActionBody, FotoBody, readTicketPin, SessionBody, SuratBody, TicketBody } from './case-fields.ts'

@@ -1,7 +1,7 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
-import { formatTanggalOf, formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggalOf, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import type { PendampingOfCase } from './own-case.ts'
 

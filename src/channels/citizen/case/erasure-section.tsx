@@ -1,5 +1,5 @@
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** The form that asks for erasure. */
 export const ERASE = '/usul?untuk=diri&minta=perubahan&keliru=hapus'

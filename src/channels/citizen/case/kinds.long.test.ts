@@ -25,7 +25,7 @@ import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.t
 import { perubahan } from '../../../records/perubahan/steps.ts'
 import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
-import { BAHASA, findText } from '../../../platform/web/words/words.ts'
+import { BAHASA, findText } from '../../../platform/lib/words/words.ts'
 import type { Step } from '../../../core/perkara/steps.ts'
 import { givePin } from '../paper/give-pin.ts'
 import { audienceOf } from './audience.ts'

@@ -1,8 +1,8 @@
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Opening } from './read-openings.ts'
 
 /** Who opened the reader's data: which office, when, what for. Folded, like whatever else is the reader's alone. */

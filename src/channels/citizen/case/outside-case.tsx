@@ -1,6 +1,6 @@
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { OutsideSection } from '../place/outside-pages.tsx'
 import type { OwnCase } from './own-case.ts'
 

@@ -1,8 +1,8 @@
 import { Type } from 'typebox'
 import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { anchorOfForm } from './action-pages.tsx'
 import { REPORT } from './report-section.tsx'
 

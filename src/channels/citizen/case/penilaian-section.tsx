@@ -7,7 +7,7 @@ import {
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { addressOf, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Answers, QUESTIONS } from '../../../measures/indikator/penilaian.ts'
 import { SessionBody } from './case-fields.ts'
 import type { OwnCase } from './own-case.ts'

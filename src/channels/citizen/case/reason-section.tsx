@@ -1,7 +1,7 @@
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from './own-case.ts'
 import { sayAlasan, saySyarat } from './reason-words.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ALASAN_SANGGAHAN, KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
 import { ALASAN, getAlasan } from '../../../intake/usulan/alasan.ts'
-import { BAHASA } from '../../../platform/web/words/words.ts'
+import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { sayAlasan, sayAlasanSanggahan } from './reason-words.ts'
 
 test('every reason of a decision has a text in each language; the Indonesian one is equal to the text of the rule', () => {

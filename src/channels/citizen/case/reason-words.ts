@@ -1,7 +1,7 @@
 import type { KodeAlasanSanggahan } from '../../../oversight/sanggahan/alasan.ts'
 import { type Criterion, sayCriterion } from '../../../benefits/program/criterion.ts'
 import type { Alasan } from '../../../intake/usulan/alasan.ts'
-import { type Bahasa, findText, textOf } from '../../../platform/web/words/words.ts'
+import { type Bahasa, findText, textOf } from '../../../platform/lib/words/words.ts'
 
 /** The reason, and what would change the decision. */
 export interface ReasonWords {

@@ -1,8 +1,8 @@
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { ERASE } from './erasure-section.tsx'
 import type { Recorded } from './read-recorded.ts'
 

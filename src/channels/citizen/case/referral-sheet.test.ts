@@ -8,7 +8,7 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { act, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { referUsulan } from '../../../intake/rujukan/open-rujukan.ts'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 
 let testDb: TestDatabase
 let regency: Regency

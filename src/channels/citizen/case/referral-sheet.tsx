@@ -1,6 +1,6 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import type { RujukanPart } from './own-case.ts'
 

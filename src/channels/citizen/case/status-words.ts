@@ -1,4 +1,4 @@
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from './own-case.ts'
 
 /** The name of a status, and the text about what happens next. */

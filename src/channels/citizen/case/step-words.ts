@@ -1,5 +1,5 @@
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from './own-case.ts'
 
 /** In these steps an outside party only receives something: the office did them. */

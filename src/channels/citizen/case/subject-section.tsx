@@ -1,6 +1,6 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggalOf, formatTanggal } from '../../../platform/web/words/format.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggalOf, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from './own-case.ts'
 import { sayAlasanSanggahan } from './reason-words.ts'
 

@@ -3,8 +3,8 @@ import type { Surat } from '../../../records/individu/surat-terdaftar.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatPukul } from '../../../platform/web/words/format.ts'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPukul } from '../../../platform/lib/words/format.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** What the buttons of the letter's page ask for. */
 export const CARA_SURAT = ['lihat', 'pdf', 'baru', 'kembali'] as const

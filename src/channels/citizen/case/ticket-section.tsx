@@ -1,6 +1,6 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatPukul } from '../../../platform/web/words/format.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPukul } from '../../../platform/lib/words/format.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { TicketUse } from './ticket-use.ts'
 
 /** When the ticket was opened before. Whoever handed the PIN over could have opened it too. */

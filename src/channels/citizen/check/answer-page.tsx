@@ -2,7 +2,7 @@ import {
   BannerHeading,
   NotificationBanner,
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
 import type { CheckAnswer } from './check.ts'
 

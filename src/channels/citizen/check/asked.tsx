@@ -1,7 +1,7 @@
 import { render } from 'preact-render-to-string'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
-import { addressOf, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { KANTOR_DESA } from '../help/kantor-pages.tsx'
 import type { TypedCheck } from './check.ts'
 

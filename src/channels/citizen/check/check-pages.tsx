@@ -4,7 +4,7 @@ import { DateInput } from '../../../platform/web/components/date-input/date-inpu
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { KANTOR_DESA } from '../help/kantor-pages.tsx'
 import { Voice } from '../help/voice.tsx'

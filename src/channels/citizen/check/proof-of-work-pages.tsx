@@ -1,5 +1,5 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { OFFLINE } from '../../../platform/web/client/offline.ts'
 import type { TypedCheck } from './check.ts'

@@ -1,4 +1,4 @@
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { AudioLanguage } from '../help/audio.ts'
 
 /**

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { hasPengawas } from '../../../oversight/pengaduan/pengawas.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { NOWHERE } from '../form/form.ts'
 
 /** While no inspector is appointed for the place, the page that says where complaints are read. */

@@ -6,7 +6,7 @@ import { caseWeb } from '../../../../test/support/case-web.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { createRegency, DESA } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
-import { BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { PENGADUAN_FORM } from './questions.ts'
 

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { Form } from '../form/form.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'

@@ -3,7 +3,7 @@ import { DateInput } from '../../../platform/web/components/date-input/date-inpu
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type FormWords, type QuestionWords, sayFault } from './question-words.ts'
 import type { GivenAnswer, FieldControl } from './journey.ts'
 import { PICTURES } from './pictures.ts'

@@ -1,7 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
-import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { SearchBody } from '../place/choose-place.tsx'
 import { FormPages } from './draft-session.tsx'
 import type { FormDeps } from './form-deps.ts'

@@ -1,4 +1,4 @@
-import type { Bahasa } from '../../../platform/web/words/words.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** The answers to one question, by field, in parsed form. */
 export type GivenAnswer = Readonly<Record<string, string>>

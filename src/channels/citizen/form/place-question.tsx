@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Wilayah } from '../../../core/wilayah/wilayah.ts'
 import type { PickedPlace, PlaceChooser, TypedSearch } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'

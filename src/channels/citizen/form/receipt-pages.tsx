@@ -1,7 +1,7 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page } from '../../../platform/web/page.tsx'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'

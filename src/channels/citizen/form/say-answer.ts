@@ -1,5 +1,5 @@
-import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { QuestionWords } from './question-words.ts'
 import type { GivenAnswer, FieldControl, Question } from './journey.ts'
 

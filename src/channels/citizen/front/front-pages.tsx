@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { DIAL } from '../../../platform/web/dial.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import type { VNode } from 'preact'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { addressOf, BAHASA, type Bahasa } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { FrontPage } from './front-pages.tsx'
 

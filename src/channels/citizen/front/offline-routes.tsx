@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
 import { OFFLINE } from '../../../platform/web/client/offline.ts'
 

@@ -1,8 +1,8 @@
 import type { CalendarRow } from '../../../core/periode/calendar.ts'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
-import { formatRentang } from '../../../platform/web/words/format.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { formatRentang } from '../../../platform/lib/words/format.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { PageContext } from '../../../platform/web/page.tsx'
 
 /** The windows of a month: first and last day, and whether they are open now. */

@@ -2,7 +2,7 @@ import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { DIAL } from '../../../platform/web/dial.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** Where people choose their village to see its office. */
 export const KANTOR_DESA = '/bantuan/kantor/desa'

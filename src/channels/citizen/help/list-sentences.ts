@@ -1,4 +1,4 @@
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { readOutActs, readOutTicket } from '../case/read-out-case.ts'
 import { readOutCheck } from '../check/read-out-check.ts'
 import { PENGADUAN_FORM } from '../complain/questions.ts'

@@ -1,5 +1,5 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { type AudioLanguage, spokenOn } from './audio.ts'
 import { speechOf } from './sentences.ts'
 

@@ -17,7 +17,7 @@ import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { askAnswer, recordTold } from '../../../oversight/sanggahan/answer-sanggahan.ts'
 import { screenSanggahan } from '../../../oversight/sanggahan/screen-sanggahan.ts'
 import { concludeSanggahan, verifySanggahan } from '../../../oversight/sanggahan/verify-sanggahan.ts'
-import { BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { SANGGAHAN_FORM } from './questions.ts'
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { Form } from '../form/form.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'

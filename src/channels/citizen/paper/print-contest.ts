@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
 import { createSheet } from './print-form.ts'
 

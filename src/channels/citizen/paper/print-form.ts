@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import qrcode from 'qrcode'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { FoundVillage } from '../../../core/wilayah/village-search.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { createNomorFormulir, qrFormulir, writeNomorFormulir } from './form-words.ts'

@@ -3,7 +3,7 @@ import { FIELD_WORDS, sayLevel } from '../../../records/ganda/telaah-words.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
-import { addressOf } from '../../../platform/web/words/words.ts'
+import { addressOf } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type TypedSheet, SHEET_FIELDS, YA } from './entry.ts'
 

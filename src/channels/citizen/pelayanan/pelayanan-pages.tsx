@@ -3,7 +3,7 @@ import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { TicketAndPin } from '../form/receipt-pages.tsx'
 
 const WHO = ['nama_lengkap', 'lahir', 'alamat'] as const

@@ -2,7 +2,7 @@ import { isServed } from '../../../platform/db/layanan.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 
 interface OutsideProps {
   context: PageContext

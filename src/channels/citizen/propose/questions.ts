@@ -6,7 +6,7 @@ import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import { isDecidedMonthly, programsOf, SERVED } from '../../../benefits/program/load-programs.ts'
 import type { Program } from '../../../benefits/program/program.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
   readTicks,
   readSixteen,

@@ -11,7 +11,7 @@ import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan
 import type { Koreksi } from '../../../records/perubahan/submit-perubahan.ts'
 import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import type { AskedReaktivasi } from '../../../benefits/pbi/request-reaktivasi.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { moveOf } from './move-questions.ts'
 import { FOR_WHOM, isReport, NAMED_PROGRAMS } from './questions.ts'

@@ -1,6 +1,6 @@
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
-import { sayBirth } from '../../../platform/web/words/say-birth.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { type AnggotaLine, readAnggotaLines } from './read-anggota.ts'
 
 /** How each line about the family was understood, to be checked before sending. */

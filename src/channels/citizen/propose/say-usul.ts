@@ -1,5 +1,5 @@
 import { SERVED } from '../../../benefits/program/load-programs.ts'
-import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
 import { sayProgram } from '../case/program-name.ts'
 import type { Answers } from '../form/journey.ts'
 import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'

@@ -1,7 +1,7 @@
 import { phrase, bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'

@@ -1,5 +1,5 @@
 import { fold } from '../../../platform/lib/text/everyday.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
   type KeberatanDeps,
   type KeberatanDraft,

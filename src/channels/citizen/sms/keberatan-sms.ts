@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { criterionOf } from '../../../benefits/program/criterion.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { nameOfProgram } from '../../../benefits/program/load-programs.ts'

@@ -1,5 +1,5 @@
 import { Problem } from '../../../platform/lib/problem.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Question, QUESTIONS } from '../../../measures/indikator/penilaian.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { Holder } from '../case/holder.ts'

@@ -1,4 +1,4 @@
-import type { Bahasa } from '../../../platform/web/words/words.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import type { Question } from '../../../measures/indikator/penilaian.ts'
 
 const KEYWORDS = new Map<string, Bahasa>([

@@ -1,7 +1,7 @@
 import { readTiket } from '../../../platform/lib/crockford.ts'
 import { fold } from '../../../platform/lib/text/everyday.ts'
 import { isPin } from '../../../core/perkara/tiket.ts'
-import type { Bahasa } from '../../../platform/web/words/words.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** What a sender can ask for with a keyword. */
 export type SmsCommand = 'bantuan' | 'status' | 'cek' | 'usul' | 'lupa' | 'stop' | 'bahasa'

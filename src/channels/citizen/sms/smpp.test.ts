@@ -5,7 +5,7 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSmsc, type Smsc } from '../../../../test/support/smsc.ts'
 import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { SmsDesk, type IncomingSms } from './answer-sms.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'

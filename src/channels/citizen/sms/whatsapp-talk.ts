@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { chooseWhatsapp } from '../../../core/kabar/sms-target.ts'
 
 /** What only WhatsApp's conversation has: choosing it for notices, going back, and a message that is no text. */

@@ -1,4 +1,4 @@
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** What a voice reads of the page with the four questions. */
 export function readOutVisit(bahasa: Bahasa): string[] {

@@ -11,7 +11,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/off
 import { act, createRegency, runWithout } from '../../../../test/support/regency.ts'
 import { DOKUMEN_SAMPLE, recordBare, walkWithout } from '../../../../test/support/without.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { returnRujukan } from '../../../intake/rujukan/acts.ts'
 import { rujukan } from '../../../intake/rujukan/steps.ts'
 

@@ -1,4 +1,4 @@
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { corongOf, pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import { TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayLabel } from '../../../measures/indikator/indikator-words.ts'

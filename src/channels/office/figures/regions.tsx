@@ -1,5 +1,5 @@
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
-import { formatAngka } from '../../../platform/web/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import { type KodeIndikator, LIMA_T } from '../../../measures/indikator/indikator.ts'

@@ -1,5 +1,5 @@
-import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Nilai } from '../../../measures/indikator/find-indikator.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { sayLabel } from '../../../measures/indikator/indikator-words.ts'

@@ -5,7 +5,7 @@ import { bahasaShown, langOf, type OfficeBahasa } from '../../../platform/lib/la
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
 import type { Service } from '../../../platform/web/page.tsx'
-import { textOf } from '../../../platform/web/words/words.ts'
+import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from './in-language.tsx'

@@ -7,7 +7,7 @@ import {
   type Values,
 } from '../../../platform/lib/language.ts'
 import { PROBLEMS } from '../../../platform/lib/problem.ts'
-import { listWordKeys, textOf } from '../../../platform/web/words/words.ts'
+import { listWordKeys, textOf } from '../../../platform/lib/words/words.ts'
 import { COLUMNS } from '../../../benefits/penyerahan/columns.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { INPUT_WORDS } from '../../../measures/rencana/inputs.ts'

@@ -5,7 +5,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { findActor, inForce } from '../../../core/petugas/petugas-store.ts'
 import { sendSurel } from '../../../core/petugas/surel.ts'
-import { formatPukul } from '../../../platform/web/words/format.ts'
+import { formatPukul } from '../../../platform/lib/words/format.ts'
 import { findTurns, readQueue } from '../frame/queue-store.ts'
 import { say } from '../frame/words.ts'
 

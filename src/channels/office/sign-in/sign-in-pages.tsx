@@ -8,7 +8,7 @@ import { ErrorSummary } from '../../../platform/web/components/error-summary/err
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { addressOf } from '../../../platform/web/words/words.ts'
+import { addressOf } from '../../../platform/lib/words/words.ts'
 import { say } from '../frame/words.ts'
 
 /** Officers' pages before sign-in: in the public layout. */

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
-import { wordsIn } from '../../../platform/web/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Figures } from './angka.ts'
 import { type Names, nameHal } from './angka-words.ts'
 

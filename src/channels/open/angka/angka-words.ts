@@ -1,6 +1,6 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatAngka } from '../../../platform/web/words/format.ts'
-import { type Bahasa, fill, findText, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Nilai } from '../../../measures/indikator/find-indikator.ts'
 import { sayCount } from '../../office/figures/say-nilai.ts'
 import { type Figures, type Penduduk, type Share, shareOf } from './angka.ts'

@@ -1,5 +1,5 @@
-import { formatAngka, formatPeriode } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { FigureTable, LineChart } from '../../office/figures/charts.tsx'
 import { type AngkaProps, pathOf, sayHal } from './angka-words.ts'
 import { type Tile, TileMap } from './chart.tsx'

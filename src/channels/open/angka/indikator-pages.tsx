@@ -1,7 +1,7 @@
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page } from '../../../platform/web/page.tsx'
-import { formatPeriode } from '../../../platform/web/words/format.ts'
-import { addressOf, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPeriode } from '../../../platform/lib/words/format.ts'
+import { addressOf, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Nilai, pickNilai, trendOf } from '../../../measures/indikator/find-indikator.ts'
 import {
   INDIKATOR,

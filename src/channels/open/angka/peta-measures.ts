@@ -1,4 +1,4 @@
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import type { KodeIndikator } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'

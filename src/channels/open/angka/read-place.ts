@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findNilai, findNilaiInside } from '../../../measures/indikator/find-indikator.ts'
 import { sayProgram } from '../../citizen/case/program-name.ts'

@@ -1,6 +1,6 @@
 import { Table } from '../../../platform/web/components/table/table.tsx'
-import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { wordsOfStatus } from '../../citizen/case/status-words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'

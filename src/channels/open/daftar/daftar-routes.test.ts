@@ -7,7 +7,7 @@ import { createPenerima, decideLists } from '../../../../test/support/recipients
 import { createApp } from '../../../platform/http/app.ts'
 import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { addDaftarRoutes, LISTS_AN_HOUR } from './daftar-routes.tsx'
 import { findDasar, listRecipients } from './daftar-store.ts'

@@ -6,7 +6,7 @@ import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { readPage } from '../../../platform/http/page-number.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { Wilayah, WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { PlaceChooser, SearchBody } from '../../citizen/place/choose-place.tsx'

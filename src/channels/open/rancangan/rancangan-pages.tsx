@@ -10,8 +10,8 @@ import {
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatPeriode, formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Rancangan } from './rancangan-store.ts'
 
 /** A comment without a text. */

@@ -11,7 +11,7 @@ import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { addTanggapan } from '../../../benefits/program/tanggapan-store.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { RancanganPage } from './rancangan-pages.tsx'
 import { findOpenRancangan } from './rancangan-store.ts'
 

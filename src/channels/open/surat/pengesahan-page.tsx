@@ -2,8 +2,8 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 
 export const PENGESAHAN_CHECK = '/surat/pengesahan'
 

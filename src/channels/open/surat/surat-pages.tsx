@@ -1,8 +1,8 @@
 import type { SignedSurat } from '../../../records/individu/sign-surat.ts'
 import { SURAT_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggal } from '../../../platform/web/words/format.ts'
-import { addressOf, wordsIn } from '../../../platform/web/words/words.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** Nothing about the person is said unless the letter is valid. */
 export type SuratVerdict = { hasil: 'berlaku'; isi: SignedSurat } | { hasil: 'habis' | 'diganti' | 'palsu' }

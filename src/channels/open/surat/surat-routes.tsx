@@ -9,7 +9,7 @@ import { readSurat, suratKeys } from '../../../records/individu/sign-surat.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { addressOf, BAHASA } from '../../../platform/web/words/words.ts'
+import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { PENGESAHAN_CHECK, PengesahanCheckPage, type PrintedLetter } from './pengesahan-page.tsx'
 import { SuratCheckPage, type SuratVerdict } from './surat-pages.tsx'
 

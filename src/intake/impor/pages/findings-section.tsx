@@ -1,4 +1,4 @@
-import { formatAngka } from '../../../platform/web/words/format.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { columnWords } from '../read/column-names.ts'
 import { isUnstored, type FindingGroup } from '../findings.ts'

@@ -4,7 +4,7 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatAngka, formatTanggal } from '../../../platform/web/words/format.ts'
+import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.ts'
 import type { FindingGroup } from '../findings.ts'
 import { Findings } from './findings-section.tsx'
 import type { Account } from '../account/account.ts'

@@ -1,4 +1,4 @@
-import { formatAngka } from '../../../platform/web/words/format.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { RalatGroup } from '../mend/tell-ralat.ts'
 
 /** What an import mended in records that were stored before. `mayOpen`: this officer may open people and cases. */

@@ -1,5 +1,5 @@
 import { Select, type SelectItem } from '../../../platform/web/components/select/select.tsx'
-import { formatAngka } from '../../../platform/web/words/format.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { columnWords } from '../read/column-names.ts'
 import { isWordColumn } from '../read/word-columns.ts'
 import { choicesOf } from '../read/words.ts'

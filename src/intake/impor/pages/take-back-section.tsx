@@ -1,6 +1,6 @@
 import { dateOf } from '../../../core/periode/wib.ts'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
-import { formatAngka, formatTanggal } from '../../../platform/web/words/format.ts'
+import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { KEPT_NEXT, KEPT_PROTECTED, type KeptPage } from '../take-back/list-kept.ts'
 import { type Tarik, WAITS_DAYS } from '../take-back/tarik-store.ts'

@@ -1,4 +1,4 @@
-import { zoneOf } from '../../lib/local-time.ts'
+import { zoneOf } from '../local-time.ts'
 import type { Bahasa } from './words.ts'
 
 /** WIB: all legal time limits use this time zone. */

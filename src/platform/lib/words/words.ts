@@ -1,6 +1,7 @@
 import EN from './en.json' with { type: 'json' }
 import ID from './id.json' with { type: 'json' }
 import JV from './jv.json' with { type: 'json' }
+import { formatMessage, type Values } from './message.ts'
 import SU from './su.json' with { type: 'json' }
 
 export const BAHASA = ['id', 'en', 'jv', 'su'] as const
@@ -78,13 +79,18 @@ export function findText(bahasa: Bahasa, key: string): string | undefined {
   return catalogue[key]
 }
 
-/** Fills the placeholders of a text: `{nama}`. */
-export function fill(text: string, values: Readonly<Record<string, string>>): string {
-  return text.replace(/\{(\w+)\}/g, (place, name: string) => {
-    const value = values[name]
-    if (value === undefined) throw new RangeError(`nothing to put at ${place} in: ${text}`)
-    return value
-  })
+/** The language of each text that counts or formats a number. The others read the same by any language's rules. */
+const COUNTING = new Map(
+  BAHASA.toReversed().flatMap((bahasa) =>
+    Object.values(CATALOGUES[bahasa])
+      .filter((text) => /\{\w+,/.test(text))
+      .map((text) => [text, bahasa] as const),
+  ),
+)
+
+/** Formats a text of a catalogue, which is an ICU message: `{nama}`, `{umur, plural, one {# year} other {# years}}`. */
+export function fill(text: string, values: Values): string {
+  return formatMessage(COUNTING.get(text) ?? 'id', text, values)
 }
 
 /** The path of a page in a language: Indonesian has no prefix, the others have /en, /jv, /su. */

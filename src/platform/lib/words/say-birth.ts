@@ -1,4 +1,4 @@
-import { type Birth, boxesOf, type DateBoxes, readBirthBoxes } from '../../lib/text/typed-birth.ts'
+import { type Birth, boxesOf, type DateBoxes, readBirthBoxes } from '../text/typed-birth.ts'
 import { formatPeriode, formatTanggal } from './format.ts'
 import { type Bahasa, fill, wordsIn } from './words.ts'
 

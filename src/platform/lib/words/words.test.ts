@@ -37,7 +37,7 @@ test('each translation has the same placeholders as the Indonesian text', () => 
     for (const [key, text] of Object.entries(read(bahasa)))
       assert.deepEqual(placesOf(text), placesOf(ID[key]), `${bahasa} ${key}`)
   assert.equal(fill('{bulan}: {wilayah}', { bulan: 'Mei', wilayah: 'Bogor' }), 'Mei: Bogor')
-  assert.throws(() => fill('{bulan}: {wilayah}', { bulan: 'Mei' }), RangeError)
+  assert.throws(() => fill('{bulan}: {wilayah}', { bulan: 'Mei' }), /wilayah/)
 })
 
 test('a text is found by its full name and by the parts of its name; numbered texts are a list', () => {
