@@ -1,8 +1,19 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { IntlMessageFormat } from 'intl-messageformat'
 import { formatAngka, formatTanggalOf, formatPeriode, formatRentang, formatTanggal } from './format.ts'
-import { addressOf, BAHASA, type Bahasa, bahasaOf, fill, wordsIn, textOf } from './words.ts'
+import {
+  addressOf,
+  BAHASA,
+  type Bahasa,
+  bahasaOf,
+  fill,
+  findText,
+  formatText,
+  wordsIn,
+  textOf,
+} from './words.ts'
 
 const MAX_WORDS = 15
 
@@ -11,14 +22,45 @@ const read = (bahasa: Bahasa): Readonly<Record<string, string>> =>
   JSON.parse(readFileSync(new URL(`${bahasa}.json`, import.meta.url), 'utf8'))
 
 const ID = read('id')
-const placesOf = (text = '') => [...text.matchAll(/\{(\w*)\}/g)].map(([, name]) => name).toSorted()
+const JV = read('jv')
+const PUBLIC = Object.entries(ID).filter(([key]) => key in JV)
+const firstPartOf = (key: string) => key.split('.')[0]
 
-test('each language has every text, no extra text, and no empty text', () => {
+type Elements = ReturnType<IntlMessageFormat['getAst']>
+
+/** The arguments of a message, also those inside a plural or select. Throws when it is not ICU. */
+function argumentsOf(message: string | Elements): Elements {
+  const elements = new IntlMessageFormat(message, 'en', undefined, { ignoreTag: true }).getAst()
+  return elements.flatMap((element) => {
+    // 0 is plain text, and 7 is the # of a plural
+    if ([0, 7].includes(element.type)) return []
+    const branches = 'options' in element ? Object.values(element.options) : []
+    return [element, ...branches.flatMap(({ value }) => argumentsOf(value))]
+  })
+}
+
+function namesOf(text = ''): string[] {
+  return [...new Set(argumentsOf(text).flatMap((one) => ('value' in one ? one.value : [])))].toSorted()
+}
+
+test('each language has only texts that Indonesian has, in the same order, and no empty text', () => {
   for (const bahasa of BAHASA) {
     const catalogue = read(bahasa)
-    assert.deepEqual(Object.keys(catalogue), Object.keys(ID), `${bahasa}: the same names in the same order`)
+    const expected = Object.keys(ID).filter((key) => key in catalogue)
+    assert.deepEqual(Object.keys(catalogue), expected, bahasa)
     for (const [key, text] of Object.entries(catalogue)) assert.ok(text.trim(), `${bahasa} ${key}`)
   }
+})
+
+test('a group of texts that the public reads is whole in every language, and English has all others too', () => {
+  const groups = new Set(Object.keys(JV).map(firstPartOf))
+  for (const bahasa of BAHASA) {
+    const catalogue = read(bahasa)
+    const isDue = (key: string) => bahasa === 'en' || groups.has(firstPartOf(key))
+    const missing = Object.keys(ID).filter((key) => isDue(key) && !(key in catalogue))
+    assert.deepEqual(missing, [], bahasa)
+  }
+  assert.deepEqual(Object.keys(read('su')), Object.keys(JV))
 })
 
 test('no name stands twice in a catalogue, where the later text would win unseen', () => {
@@ -32,16 +74,33 @@ test('no name stands twice in a catalogue, where the later text would win unseen
   }
 })
 
-test('each translation has the same placeholders as the Indonesian text', () => {
+test('each text is an ICU message with the same arguments as the Indonesian one', () => {
   for (const bahasa of BAHASA)
     for (const [key, text] of Object.entries(read(bahasa)))
-      assert.deepEqual(placesOf(text), placesOf(ID[key]), `${bahasa} ${key}`)
+      assert.deepEqual(namesOf(text), namesOf(ID[key]), `${bahasa} ${key}`)
   assert.equal(fill('{bulan}: {wilayah}', { bulan: 'Mei', wilayah: 'Bogor' }), 'Mei: Bogor')
   assert.throws(() => fill('{bulan}: {wilayah}', { bulan: 'Mei' }), /wilayah/)
 })
 
+test('every English plural has a form for one and for many', () => {
+  for (const [key, text] of Object.entries(read('en')))
+    for (const element of argumentsOf(text))
+      if ('pluralType' in element) assert.ok('one' in element.options && 'other' in element.options, key)
+})
+
+test('no apostrophe stands before a brace, where ICU would take it for a quotation and print the braces', () => {
+  for (const bahasa of BAHASA)
+    for (const [key, text] of Object.entries(read(bahasa)))
+      assert.doesNotMatch(text.replaceAll("''", ''), /'\{\w|\w'\}/, `${bahasa} ${key}`)
+})
+
+test('a name that no text has finds nothing, even one that every object has', () => {
+  for (const key of ['umum', 'constructor', '__proto__']) assert.equal(findText('jv', key), undefined)
+})
+
 test('a text is found by its full name and by the parts of its name; numbered texts are a list', () => {
   assert.equal(wordsIn('jv').umum.lewati, textOf('jv', 'umum.lewati'))
+  assert.equal(formatText('jv', 'umum.lewati'), textOf('jv', 'umum.lewati'))
   const { keberatanCara } = wordsIn('en').kasus
   assert.deepEqual(keberatanCara.slice(0, 2), [
     textOf('en', 'kasus.keberatanCara.0'),
@@ -50,8 +109,7 @@ test('a text is found by its full name and by the parts of its name; numbered te
 })
 
 test('Indonesian sentences have at most fifteen words', () => {
-  const long = Object.entries(ID)
-    .filter(([key]) => !/^(alasan|masalah)/.test(key)) // test/readability.test.ts checks the texts of rules
+  const long = PUBLIC.filter(([key]) => !/^(alasan|masalah)/.test(key)) // test/readability.test.ts checks the texts of rules
     .flatMap(([key, text]) =>
       text
         .split(/(?<=[.?!:]) /)
@@ -65,7 +123,7 @@ test('no text blames the reader or sounds final', () => {
   const harsh =
     /\b(salah Anda|kesalahan Anda|Anda salah|Anda gagal|gagal|ditolak sistem|tidak berhak|invalid|error)\b/i
   assert.deepEqual(
-    Object.entries(ID).filter(([, text]) => harsh.test(text)),
+    PUBLIC.filter(([, text]) => harsh.test(text)),
     [],
   )
 })

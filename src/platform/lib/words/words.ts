@@ -7,13 +7,16 @@ import SU from './su.json' with { type: 'json' }
 export const BAHASA = ['id', 'en', 'jv', 'su'] as const
 export type Bahasa = (typeof BAHASA)[number]
 
-/** The name of a text in the catalogues: `kasus.statusKata.diajukan.nama`. */
-export type WordKey = keyof typeof ID
+/** The name of any text. Indonesian has them all; those of officers and operators have no Javanese or Sundanese. */
+export type TextKey = keyof typeof ID
 
-/** One JSON file per language. When a text is missing in one of them, the code does not compile. */
-const CATALOGUES: Readonly<Record<Bahasa, Readonly<Record<WordKey, string>>>> = {
-  ...{ id: ID, en: EN, jv: JV, su: SU },
-}
+/** The name of a text that the public reads, which every language has: `kasus.statusKata.diajukan.nama`. */
+export type WordKey = keyof typeof JV
+
+type Catalogue = Readonly<Record<WordKey, string> & Record<string, string>>
+
+/** One JSON file per language. When a public text is missing in one of them, the code does not compile. */
+const CATALOGUES: Readonly<Record<Bahasa, Catalogue>> = { id: ID, en: EN, jv: JV, su: SU }
 
 type Head<K extends string> = K extends `${infer H}.${string}` ? H : K
 type Below<K extends string, H extends string> = K extends `${H}.${infer Rest}` ? Rest : never
@@ -22,23 +25,18 @@ type Node<K extends string> = [K] extends [never] ? string : Tree<K>
 type Tree<K extends string> =
   '0' extends Head<K> ? readonly Node<Below<K, Head<K>>>[] : { readonly [H in Head<K>]: Node<Below<K, H>> }
 
-/** All texts of one language: `kata.kasus.statusKata.diajukan.nama`. */
+/** The public texts of one language: `kata.kasus.statusKata.diajukan.nama`. */
 export type Words = Tree<WordKey>
 
-const WORDS: Readonly<Record<Bahasa, Words>> = {
-  id: growTree(ID),
-  en: growTree(EN),
-  jv: growTree(JV),
-  su: growTree(SU),
-}
+const trees: Partial<Record<Bahasa, Words>> = {}
 
 interface Branch {
   [part: string]: Branch | string
 }
 
-function growTree(catalogue: Readonly<Record<WordKey, string>>): Words {
+function growTree(bahasa: Bahasa): Words {
   const root: Branch = {}
-  for (const [key, text] of Object.entries(catalogue)) {
+  for (const key of listWordKeys()) {
     const parts = key.split('.')
     const last = parts.pop() ?? ''
     let at = root
@@ -47,7 +45,7 @@ function growTree(catalogue: Readonly<Record<WordKey, string>>): Words {
       if (typeof next === 'string') throw new Error(`${key}: ${part} is a text itself`)
       at = next
     }
-    at[last] = text
+    at[last] = textOf(bahasa, key)
   }
   return listNumbered(root) as Words
 }
@@ -61,34 +59,44 @@ function listNumbered(branch: Branch | string): unknown {
 }
 
 export function wordsIn(bahasa: Bahasa): Words {
-  return WORDS[bahasa]
+  return (trees[bahasa] ??= growTree(bahasa))
 }
 
 export function listWordKeys(): WordKey[] {
-  return Object.keys(ID) as WordKey[]
+  return Object.keys(JV) as WordKey[]
 }
 
-/** One text by its name. */
-export function textOf(bahasa: Bahasa, key: WordKey): string {
-  return CATALOGUES[bahasa][key]
+/** One text by its name, not yet formatted. Indonesian when the language lacks it. */
+export function textOf(bahasa: Bahasa, key: TextKey): string {
+  return findText(bahasa, key) ?? key
 }
 
-/** One text by name, or undefined when there is none. */
+/** The same for a name that is made at run time: undefined when there is no such text. */
 export function findText(bahasa: Bahasa, key: string): string | undefined {
-  const catalogue: Readonly<Record<string, string>> = CATALOGUES[bahasa]
-  return catalogue[key]
+  return hasText('id', key) ? (CATALOGUES[bahasa][key] ?? CATALOGUES.id[key]) : undefined
+}
+
+/** True when the language's own file has the text. */
+export function hasText(bahasa: Bahasa, key: string): key is TextKey {
+  return Object.hasOwn(CATALOGUES[bahasa], key)
+}
+
+/** One text by its name, with its values filled in. Throws when a value is missing. */
+export function formatText(bahasa: Bahasa, key: TextKey, values?: Values): string {
+  return formatMessage(hasText(bahasa, key) ? bahasa : 'id', textOf(bahasa, key), values)
 }
 
 /** The language of each text that counts or formats a number. The others read the same by any language's rules. */
 const COUNTING = new Map(
   BAHASA.toReversed().flatMap((bahasa) =>
-    Object.values(CATALOGUES[bahasa])
+    listWordKeys()
+      .map((key) => textOf(bahasa, key))
       .filter((text) => /\{\w+,/.test(text))
       .map((text) => [text, bahasa] as const),
   ),
 )
 
-/** Formats a text of a catalogue, which is an ICU message: `{nama}`, `{umur, plural, one {# year} other {# years}}`. */
+/** Formats a public text, which is an ICU message: `{nama}`, `{umur, plural, one {# year} other {# years}}`. */
 export function fill(text: string, values: Values): string {
   return formatMessage(COUNTING.get(text) ?? 'id', text, values)
 }
