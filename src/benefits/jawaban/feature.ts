@@ -7,13 +7,12 @@ import { recordJawaban, takeBackJawaban } from './record-jawaban.ts'
 import { closeTugasJawaban } from './tasks.ts'
 
 export const feature: Feature = {
-  acts: [{ rank: 290, list: [checkJawaban, typeJawaban, recordJawaban, takeBackJawaban, closeTugasJawaban] }],
+  acts: [checkJawaban, typeJawaban, recordJawaban, takeBackJawaban, closeTugasJawaban],
   nouns: { jawaban: lookJawaban },
   choices: { jawaban_id: chooseJawaban, program_jawaban: chooseProgramJawaban },
-  menu: [{ ...JAWABAN_SECTION, rank: 200 }],
+  menu: [JAWABAN_SECTION],
   jobs: (deps, sistem) => ({
     [JAWABAN_JOB]: {
-      rank: 10,
       cron: '*/10 * * * *',
       atStart: true,
       run: (isi) => continueJawaban(deps, sistem, isi),

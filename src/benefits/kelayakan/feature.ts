@@ -4,9 +4,9 @@ import { recordKunjungan } from './record-kunjungan.ts'
 import { reviewKejadianPeople } from './review-kejadian.ts'
 
 export const feature: Feature = {
-  acts: [{ rank: 40, list: [recordKunjungan] }],
+  acts: [recordKunjungan],
   jobs: (deps, sistem) => ({
     // six minutes after the start of the day: events that end in sixty days
-    [KEJADIAN_JOB]: { rank: 170, cron: '6 17 * * *', run: () => reviewKejadianPeople(deps, sistem) },
+    [KEJADIAN_JOB]: { cron: '6 17 * * *', run: () => reviewKejadianPeople(deps, sistem) },
   }),
 }

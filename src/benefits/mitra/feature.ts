@@ -12,7 +12,7 @@ import { chooseKolomMitra, chooseMitra, chooseProgramMitra, lookMitra } from './
 import { recordMitra, renewKunciMitra, stopMitra } from './record-mitra.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
-  acts: [{ rank: 320, list: [recordMitra, renewKunciMitra, stopMitra] }],
+  acts: [recordMitra, renewKunciMitra, stopMitra],
   nouns: { mitra: lookMitra },
   choices: { mitra_id: chooseMitra, program_mitra: chooseProgramMitra, kolom_mitra: chooseKolomMitra },
   jobs: (deps, sistem) => ({

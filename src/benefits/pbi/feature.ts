@@ -17,18 +17,13 @@ import { runBpjs } from './send-bpjs.ts'
 
 export const feature: Feature = {
   acts: [
-    {
-      rank: 150,
-      list: [
-        recordPerawatan,
-        recordBerkasBpjs,
-        deliverBerkasBpjs,
-        recordDaftarBpjs,
-        recordSuratBpjs,
-        recordPeserta,
-        proposePbi,
-      ],
-    },
+    recordPerawatan,
+    recordBerkasBpjs,
+    deliverBerkasBpjs,
+    recordDaftarBpjs,
+    recordSuratBpjs,
+    recordPeserta,
+    proposePbi,
   ],
   nouns: { peserta: lookPeserta },
   choices: {
@@ -39,7 +34,6 @@ export const feature: Feature = {
   },
   menu: [
     {
-      rank: 100,
       path: '/petugas/peserta#halaman',
       nama: 'Pasien yang Anda mintakan',
       keterangan: 'Jaminan kesehatannya diminta aktif lagi, dan belum diputuskan.',
@@ -49,10 +43,10 @@ export const feature: Feature = {
   ],
   jobs: (deps, sistem) => ({
     // eight minutes after the day begins: moves that waited for an open case
-    [PINDAH_JOB]: { rank: 110, cron: '8 17 * * *', run: (isi) => runPindah(deps, sistem, isi) },
+    [PINDAH_JOB]: { cron: '8 17 * * *', run: (isi) => runPindah(deps, sistem, isi) },
     // six minutes after the day begins: a decree that is valid from today
-    [PLACES_JOB]: { rank: 210, cron: '6 17 * * *', run: (isi) => runPlaces(deps, sistem, isi) },
-    [BPJS_JOB]: { rank: 220, cron: '*/10 * * * *', run: (isi) => runBpjs(deps, sistem, isi) },
+    [PLACES_JOB]: { cron: '6 17 * * *', run: (isi) => runPlaces(deps, sistem, isi) },
+    [BPJS_JOB]: { cron: '*/10 * * * *', run: (isi) => runBpjs(deps, sistem, isi) },
     [ANSWER_JOB]: { run: (isi) => runAnswers(deps, sistem, isi) },
     [KELAHIRAN_JOB]: { run: (isi) => runKelahiran(deps, sistem, isi) },
   }),

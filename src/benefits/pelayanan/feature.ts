@@ -37,15 +37,14 @@ const PELAYANAN = {
 }
 
 export const feature: Feature<unknown, { alamat: string }> = {
-  kinds: [{ ...withActs(pelayanan, PELAYANAN, lookPelayanan), rank: 105 }],
-  acts: [{ rank: 335, list: [addPenyedia, changePenyedia, endPenyedia] }],
+  kinds: [withActs(pelayanan, PELAYANAN, lookPelayanan)],
+  acts: [addPenyedia, changePenyedia, endPenyedia],
   nouns: { penyedia: lookPenyedia },
   choices: { penyedia_id: choosePenyedia, layanan_id: chooseEntry },
   lines: { pelayanan: linePelayanan },
   // for the search box: the office's page and each case lead here, so it has no place in the menu
   menu: [
     {
-      rank: 335,
       path: '/petugas/penyedia',
       nama: 'Daftar penyedia layanan',
       keterangan: 'Siapa di daerah ini memberi alat bantu, rumah aman, perawatan, pelatihan, atau modal.',
@@ -57,7 +56,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
   ],
   jobs: (deps, sistem) => ({
     // six in the morning in WIB, Monday to Friday
-    [PELAYANAN_JOB]: { rank: 187, cron: '0 23 * * 0-4', run: () => remindOwners(deps, sistem) },
+    [PELAYANAN_JOB]: { cron: '0 23 * * 0-4', run: () => remindOwners(deps, sistem) },
   }),
   routes: async () => {
     const { addAnswerRoutes } = await import('./penyedia-routes.tsx')

@@ -7,7 +7,7 @@ import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
-  acts: [{ rank: 300, list: [recordPembayaran, takePenerima, traceDaftar] }],
+  acts: [recordPembayaran, takePenerima, traceDaftar],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima },
   routes: async () => {
     const { addMitraListRoutes } = await import('./mitra-list-routes.ts')

@@ -20,24 +20,33 @@ import { REPEAT_JOB, repeatList, runRepeat } from './repeat-list.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   acts: [
-    { rank: 230, list: [proposeDaerah, previewDaerah, decideDaerah, recordDaerah, repeatDaerah] },
-    { rank: 250, list: [recordDesil, recordKuota, recordKuotaDecree] },
-    { rank: 270, list: [promiseBenih, openBenih, previewMonth, repeatList, determineMonth, correctMonth] },
+    proposeDaerah,
+    previewDaerah,
+    decideDaerah,
+    recordDaerah,
+    repeatDaerah,
+    recordDesil,
+    recordKuota,
+    recordKuotaDecree,
+    promiseBenih,
+    openBenih,
+    previewMonth,
+    repeatList,
+    determineMonth,
+    correctMonth,
   ],
   nouns: { kuota: lookKuota, benih: lookBenih, daerah: lookDaerah, penetapan: lookPenetapan },
   choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
   menu: [
     {
-      rank: 50,
       path: '/petugas/penetapan#halaman',
       nama: 'Penetapan bulan ini',
       keterangan: 'Sesudah masa pengesahan: buka benih undian, lalu usulkan penetapannya kepada Menteri.',
       peran: ['pusdatin'],
       count: countDueMonth,
     },
-    { ...DAERAH_SECTION, rank: 150 },
+    DAERAH_SECTION,
     {
-      rank: 260,
       path: '/petugas/mutu',
       nama: 'Hasil wawancara ulang',
       keterangan: 'Seberapa sering wawancara dan kunjungan petugas memberi jawaban yang sama.',
@@ -47,14 +56,12 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   ],
   jobs: (deps, sistem) => ({
     [SAMPLE_JOB]: {
-      rank: 50,
       cron: '*/10 * * * *',
       run: () => runSamples(deps, sistem, deps.sampel_per_10000),
     },
     // started by a decision; also every hour, for regencies that got their quota later, and when a worker starts
-    [LISTS_JOB]: { rank: 60, cron: '35 * * * *', atStart: true, run: (isi) => runLists(deps, sistem, isi) },
+    [LISTS_JOB]: { cron: '35 * * * *', atStart: true, run: (isi) => runLists(deps, sistem, isi) },
     [DAERAH_JOB]: {
-      rank: 70,
       cron: '*/10 * * * *',
       atStart: true,
       run: (isi) => runDaerah(deps, sistem, isi),

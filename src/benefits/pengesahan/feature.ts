@@ -18,17 +18,19 @@ import { recordPengesahan } from './record-pengesahan.ts'
 
 export const feature: Feature = {
   acts: [
-    { rank: 110, list: [extendWindow, recordWindowDecree] },
-    {
-      rank: 130,
-      list: [freezeBatch, dissolveBatch, printSurat, recordPengesahan, recordPenandatangan, endPenandatangan],
-    },
+    extendWindow,
+    recordWindowDecree,
+    freezeBatch,
+    dissolveBatch,
+    printSurat,
+    recordPengesahan,
+    recordPenandatangan,
+    endPenandatangan,
   ],
   nouns: { pengesahan: lookPengesahan, penandatangan: lookPenandatangan, perpanjangan: lookPerpanjangan },
   choices: { pengesahan_id: choosePengesahan, penandatangan_id: choosePenandatangan },
   menu: [
     {
-      rank: 160,
       path: '/petugas/pengesahan#halaman',
       nama: 'Surat untuk ditandatangani',
       keterangan: 'Yang menunggu tanda tangan, dan yang sedang disiapkan: apa isinya, dan suratnya.',
@@ -36,7 +38,6 @@ export const feature: Feature = {
       count: countLetters,
     },
     {
-      rank: 170,
       path: '/petugas/pengesahan#halaman',
       nama: 'Daftar yang perlu disahkan',
       keterangan: 'Bekukan daftarnya, cetak suratnya, dan mintakan tanda tangan sebelum masanya ditutup.',
@@ -44,7 +45,6 @@ export const feature: Feature = {
       count: countLetters,
     },
     {
-      rank: 180,
       path: '/petugas/pengesahan#halaman',
       nama: 'Surat yang ditunggu tanda tangannya',
       keterangan: 'Setelah ditandatangani, unggah di sini. Kepala dinas yang mengesahkannya.',
@@ -54,10 +54,10 @@ export const feature: Feature = {
   ],
   jobs: (deps, sistem) => ({
     // two minutes after the start of the day, so that the head of the office finds the list in the morning
-    [FREEZE_JOB]: { rank: 20, cron: '2 17 * * *', run: (isi) => runFreeze(deps, sistem, isi) },
+    [FREEZE_JOB]: { cron: '2 17 * * *', run: (isi) => runFreeze(deps, sistem, isi) },
     // five minutes after the start of the day: moves cases whose window closed at the end of the day before
-    [ROLL_OVER_JOB]: { rank: 30, cron: '5 17 * * *', run: (isi) => runRollOver(deps, sistem, isi) },
-    [SEND_JOB]: { rank: 40, cron: '*/10 * * * *', run: (isi) => runSend(deps, sistem, isi) },
+    [ROLL_OVER_JOB]: { cron: '5 17 * * *', run: (isi) => runRollOver(deps, sistem, isi) },
+    [SEND_JOB]: { cron: '*/10 * * * *', run: (isi) => runSend(deps, sistem, isi) },
   }),
   routes: async () => {
     const { pengesahanRoutes } = await import('./pengesahan-routes.ts')

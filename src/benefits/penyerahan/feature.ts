@@ -11,22 +11,16 @@ import { PENYERAHAN_SECTIONS } from './sections.ts'
 import { mapTemplat, uploadTemplat } from './templat.ts'
 
 export const feature: Feature = {
-  acts: [
-    {
-      rank: 140,
-      list: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
-    },
-  ],
+  acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },
   jobs: (deps, sistem) => ({
     // also started by each death, and by its undoing
     [DEATHS_JOB]: {
-      rank: 115,
       cron: '12 17 * * *',
       atStart: true,
       run: (isi) => followDeaths(deps, sistem, isi),
     },
   }),
-  menu: [...PENYERAHAN_SECTIONS.map((section) => ({ ...section, rank: 190 }))],
+  menu: PENYERAHAN_SECTIONS,
 }

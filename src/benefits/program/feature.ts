@@ -5,10 +5,7 @@ import { publishDaerah, recordAngkaDaerah } from './publish-daerah.ts'
 import { chooseKodeProgram, publishProgram } from './publish-program.ts'
 
 export const feature: Feature = {
-  acts: [
-    { rank: 240, list: [publishDaerah, recordAngkaDaerah] },
-    { rank: 260, list: [openRancangan, publishProgram] },
-  ],
+  acts: [publishDaerah, recordAngkaDaerah, openRancangan, publishProgram],
   choices: { kode_program: chooseKodeProgram },
-  menu: [...PROGRAM_SECTIONS.map((section) => ({ ...section, rank: 340 }))],
+  menu: PROGRAM_SECTIONS,
 }

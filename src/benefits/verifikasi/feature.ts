@@ -11,12 +11,7 @@ import { recordMusyawarah } from './record-musyawarah.ts'
 import { VISIT_OF } from './visit-people.ts'
 
 export const feature: Feature = {
-  acts: [
-    {
-      rank: 120,
-      list: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
-    },
-  ],
+  acts: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
   nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
   choices: {
     musyawarah_id: chooseMusyawarah,
@@ -26,7 +21,6 @@ export const feature: Feature = {
   lines: { usulan: lineUsulan, rujukan: lineRujukan },
   menu: [
     {
-      rank: 60,
       path: '/petugas/musyawarah#halaman',
       nama: 'Musyawarah tanpa kuorum',
       keterangan: 'Daftar desanya baru berjalan setelah Anda menulis alasannya.',
@@ -35,7 +29,6 @@ export const feature: Feature = {
       count: async (act) => (await chooseMusyawarah(act)).length,
     },
     {
-      rank: 70,
       path: '/petugas/musyawarah#halaman',
       nama: 'Musyawarah tanpa kuorum',
       keterangan: 'Daftar desanya baru berjalan setelah surat izin camat dicatat.',
@@ -44,7 +37,6 @@ export const feature: Feature = {
       count: async (act) => (await chooseMusyawarah(act)).length,
     },
     {
-      rank: 220,
       path: '/petugas/rute',
       nama: 'Kunjungan hari ini',
       keterangan: 'Siapa, di mana, dan apa yang ditanyakan, urut jalan. Bisa dicetak.',
@@ -54,7 +46,7 @@ export const feature: Feature = {
   ],
   jobs: (deps, sistem) => ({
     // started by a refusal; the schedule finds appeals, take-backs and people who changed their family
-    [HOLD_JOB]: { rank: 15, cron: '*/10 * * * *', run: (isi) => runHolds(deps, sistem, isi) },
+    [HOLD_JOB]: { cron: '*/10 * * * *', run: (isi) => runHolds(deps, sistem, isi) },
   }),
   routes: async () => {
     const { musyawarahRoutes } = await import('./musyawarah-routes.ts')

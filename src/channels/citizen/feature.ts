@@ -4,10 +4,9 @@ import { deleteDrafts, DRAFTS_DELETE } from './form/draft-jobs.ts'
 import { givePin } from './paper/give-pin.ts'
 
 export const feature: Feature<unknown, CitizenDeps> = {
-  acts: [{ rank: 200, list: [givePin] }],
+  acts: [givePin],
   menu: [
     {
-      rank: 370,
       path: '/petugas/formulir',
       nama: 'Masukkan formulir kertas',
       keterangan: 'Formulir yang diisi warga di kertas menjadi usulan seperti yang lain.',
@@ -15,7 +14,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       count: null,
     },
     {
-      rank: 370,
       path: '/petugas/formulir',
       begins: 'usulan',
       nama: 'Masukkan formulir kertas',
@@ -24,7 +22,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       count: null,
     },
     {
-      rank: 371,
       path: '/petugas/formulir/sanggahan',
       begins: 'sanggahan',
       nama: 'Masukkan sanggahan kertas',
@@ -33,7 +30,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       count: null,
     },
     {
-      rank: 372,
       path: '/petugas/formulir/keberatan',
       begins: 'keberatan',
       nama: 'Masukkan keberatan kertas',
@@ -43,7 +39,7 @@ export const feature: Feature<unknown, CitizenDeps> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    [DRAFTS_DELETE]: { rank: 140, cron: '30 17 * * *', run: () => deleteDrafts(deps, sistem) },
+    [DRAFTS_DELETE]: { cron: '30 17 * * *', run: () => deleteDrafts(deps, sistem) },
   }),
   routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
   officePages: async () => {

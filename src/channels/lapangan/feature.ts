@@ -7,11 +7,10 @@ import { SENDERS, SUPERVISORS } from './roles.ts'
 import { settleKiriman } from './settle-kiriman.ts'
 
 export const feature: Feature<unknown, { office: OfficeDeps }> = {
-  acts: [{ rank: 125, list: [settleKiriman] }],
+  acts: [settleKiriman],
   nouns: { kiriman: lookKiriman },
   menu: [
     {
-      rank: 100,
       path: INBOX,
       isDerived: true,
       isRare: true,

@@ -9,14 +9,10 @@ import { lookPenjangkauan, recordPenjangkauan } from './kajian/record-penjangkau
 import type { OpenDeps } from './open-routes.ts'
 
 export const feature: Feature<unknown, OpenDeps> = {
-  acts: [
-    { rank: 280, list: [decideDaftar] },
-    { rank: 340, list: [recordPenduduk, recordPenjangkauan] },
-  ],
+  acts: [decideDaftar, recordPenduduk, recordPenjangkauan],
   nouns: { daftar: lookDaftar, jumlah_penduduk: lookPenduduk, penjangkauan: lookPenjangkauan },
   menu: [
     {
-      rank: 350,
       path: '/petugas/daftar#halaman',
       nama: 'Daftar yang baru ditetapkan',
       keterangan: 'Penerima program Anda di tiap kabupaten dan kota, menurut penetapan terbaru.',
@@ -26,13 +22,12 @@ export const feature: Feature<unknown, OpenDeps> = {
   ],
   jobs: (deps, sistem) => ({
     [BULAN_JOB]: {
-      rank: 90,
       cron: '*/10 * * * *',
       atStart: true,
       run: () => runAct(deps, sistem, countBulan),
     },
     // at 00:20 in Jakarta, and when a worker starts: counts finished months
-    [ANGKA_JOB]: { rank: 100, cron: '20 17 * * *', atStart: true, run: () => runAngka(deps, sistem) },
+    [ANGKA_JOB]: { cron: '20 17 * * *', atStart: true, run: () => runAngka(deps, sistem) },
   }),
   routes: async () => (await import('./open-routes.ts')).openRoutes,
 }

@@ -5,10 +5,9 @@ import type { PendampingDeps } from './pendamping-routes.tsx'
 import { revokeConsent } from './revoke-persetujuan.ts'
 
 export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
-  acts: [{ rank: 160, list: [revokeConsent, recordPanggilan] }],
+  acts: [revokeConsent, recordPanggilan],
   menu: [
     {
-      rank: 270,
       path: '/petugas/panggilan',
       nama: 'Panggilan balik',
       keterangan: 'Warga yang mengusulkan lewat pendamping, untuk ditelepon atau dikunjungi.',
@@ -18,7 +17,7 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
   ],
   jobs: (deps, sistem) => ({
     // ten minutes after the start of the day: draws the call-backs for the day before
-    [CALLBACK_JOB]: { rank: 150, cron: '10 17 * * *', run: () => drawAllCallbacks(deps, sistem) },
+    [CALLBACK_JOB]: { cron: '10 17 * * *', run: () => drawAllCallbacks(deps, sistem) },
   }),
   routes: async () => {
     const { pendampingRoutes } = await import('./pendamping-routes.tsx')

@@ -12,29 +12,26 @@ import { deriveWithdrawParaf } from './withdraw-paraf.ts'
 
 /**
  * All that a folder adds to the program (docs/manual/adding-a-feature.md). `ForJobs` and `ForRoutes` name what its jobs
- * and routes need from src/main besides the usual.
+ * and routes need from src/main besides the usual. src/main/assembly/order.ts orders the entries of all features.
  */
 export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
-  kinds?: readonly Ranked<KindWithActs>[]
-  /** Acts that are not about a case. Their order is that of the buttons. */
-  acts?: readonly Ranked<{ list: readonly AnyAct[] }>[]
+  kinds?: readonly KindWithActs[]
+  /** Acts that are not about a case. */
+  acts?: readonly AnyAct[]
   /** The content of the page of a noun that is not a case. */
   nouns?: Readonly<Record<string, LookNoun>>
   /** The options of a field, by its name. A field without options here or in the case is typed. */
   choices?: Readonly<Record<string, FindChoices>>
   /** What the queue of a kind tells about each case; without it, the person. */
   lines?: Readonly<Record<string, LookLines>>
-  /** Officers' pages other than those of cases, in the order in which the home page lists their waiting work. */
-  menu?: readonly Ranked<OfficeSection>[]
+  /** Officers' pages other than those of cases. */
+  menu?: readonly OfficeSection[]
   /** By their name in the queue. `sistem` is the actor of jobs. */
   jobs?: (deps: ActDeps & ForJobs, sistem: Actor) => Readonly<Record<string, Job>>
   routes?: LoadRoutes<RouteDeps & ForRoutes>
   /** Routes that are shown in the officers' frame, and only to those who are signed in. */
   officePages?: LoadRoutes<RouteDeps & ForRoutes>
 }
-
-/** The place of an entry among those of all features: lower comes first, equal ranks keep the order of the folders. */
-export type Ranked<T> = T & { rank: number }
 
 /** A kind of case: its step table, an act for each of its steps, and the content of its page. */
 export interface KindWithActs {
@@ -54,8 +51,6 @@ export function withActs<K extends Kind>(kind: K, acts: ActsOf<K>, look: LookCas
 export interface Job {
   /** The schedule: minute, hour, day, month, weekday, in UTC (a day in WIB begins at 17:00). */
   cron?: string
-  /** Its turn when a moved clock makes up for scheduled jobs one after another; without it, last. The queue ignores it. */
-  rank?: number
   /** Also run when a worker starts, to continue interrupted work. */
   atStart?: true
   /** `isi` is the payload from the queue; `nomor` is the id of the job, which stays the same for retries. */

@@ -14,11 +14,10 @@ import { countAwaitedTarik } from './take-back/tarik-store.ts'
 import { takeBackImpor } from './take-back-impor.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
-  acts: [{ rank: 220, list: [approveImpor, takeBackImpor, takeBackRegister, handOverImpor] }],
+  acts: [approveImpor, takeBackImpor, takeBackRegister, handOverImpor],
   choices: { impor_id: chooseImpor },
   menu: [
     {
-      rank: 300,
       path: '/petugas/impor',
       nama: 'Impor usulan',
       keterangan: 'Daftar usulan dari berkas .xlsx atau CSV, dan hasilnya per baris.',
@@ -29,7 +28,6 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
         (await countAwaitedTarik(act)),
     },
     {
-      rank: 310,
       path: '/petugas/impor/register',
       nama: 'Register yang sudah ada',
       keterangan: 'Masukkan penduduk dari SIKS-NG, OpenSID, atau daftar DTKS lama, dan desil keluarga.',

@@ -8,14 +8,13 @@ import { kejadian } from './steps.ts'
 const KEJADIAN = { openKejadian, closePendataan, reopenPendataan, reviewKejadian, closeKejadian }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(kejadian, KEJADIAN, lookKejadian), rank: 110 }],
-  acts: [{ rank: 190, list: [addPeople] }],
+  kinds: [withActs(kejadian, KEJADIAN, lookKejadian)],
+  acts: [addPeople],
   nouns: { pendataan: lookPendataan },
   choices: { kejadian_id: chooseKejadian },
   lines: { kejadian: lineKejadian },
   menu: [
     {
-      rank: 320,
       path: '/petugas/pendataan',
       isDerived: true,
       nama: 'Data orang karena kejadian',

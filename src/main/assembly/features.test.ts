@@ -8,7 +8,8 @@ import { root } from '../../../test/support/cluster.ts'
 import type { Feature, Job } from '../../core/perkara/declare-feature.ts'
 import { feature as kejadian } from '../../intake/kejadian/feature.ts'
 import { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } from './features.ts'
-import { joinFeatures, joinJobs } from './join-features.ts'
+import { joinFeatures, joinJobs, nameOfSection } from './join-features.ts'
+import { ACT_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
 
 const LIST_LOADED = `
   import { registerHooks } from 'node:module'
@@ -61,7 +62,7 @@ test('a key that is declared twice stops the start, and is named', () => {
   )
 })
 
-test('ranks give the order, not the folders', () => {
+test('order.ts gives the order, not the folders; what it does not list comes last', () => {
   const reversed = joinFeatures(FEATURES.toReversed())
   assert.equal(KINDS[0]?.kind.jenis, 'usulan')
   assert.equal(OFFICE_SECTIONS[0]?.path, '/petugas/bulan')
@@ -78,6 +79,16 @@ test('ranks give the order, not the folders', () => {
     'correctIndividu',
   ])
   const run = async () => {}
-  const jobs = joinJobs([{ last: { run } }, { second: { rank: 20, run } }, { first: { rank: 10, run } }])
-  assert.deepEqual(Object.keys(jobs), ['first', 'second', 'last'])
+  const jobs = joinJobs([{ last: { run } }, { 'pbi.kirim': { run } }, { 'jawaban.lanjut': { run } }])
+  assert.deepEqual(Object.keys(jobs), ['jawaban.lanjut', 'pbi.kirim', 'last'])
+})
+
+test('order.ts lists only names that exist, each once', () => {
+  const { kinds, acts, menu } = joinFeatures(FEATURES)
+  const lists = [
+    [KIND_ORDER, kinds.map(({ kind }) => kind.jenis)],
+    [ACT_ORDER, acts.map(({ tindakan }) => tindakan)],
+    [MENU_ORDER, menu.map(nameOfSection)],
+  ] as const
+  for (const [order, names] of lists) assert.deepEqual(order, [...new Set(names)].slice(0, order.length))
 })

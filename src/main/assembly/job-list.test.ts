@@ -21,6 +21,7 @@ import { startDukcapil } from '../../demo/simulasi/dukcapil-server.ts'
 import { proposeIndividu, type UsulIndividu } from '../../intake/usulan/propose-individu.ts'
 import { readConfig } from '../settings/config.ts'
 import { createJobs } from './job-list.ts'
+import { JOB_ORDER } from './order.ts'
 import { createLog } from '../adapters/log.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
 import { startWorker, taskListOf } from '../worker/worker.ts'
@@ -61,6 +62,10 @@ test('each kind of job has a name that administrators understand', () => {
     kinds.filter((key) => findWords(key) === undefined),
     [],
   )
+})
+
+test('order.ts lists only jobs that exist, each once', () => {
+  assert.deepEqual(JOB_ORDER, Object.keys(jobs).slice(0, JOB_ORDER.length))
 })
 
 test('an endorsed batch is sent and matched; cases that missed the close move on, once, however often the job runs', async () => {

@@ -1,6 +1,7 @@
 import type { AnyAct } from '../../core/perkara/act.ts'
 import type { Feature, Job, KindWithActs } from '../../core/perkara/declare-feature.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
+import { ACT_ORDER, JOB_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
 
 type Declared = Omit<Feature, 'jobs' | 'routes' | 'officePages'>
 
@@ -11,12 +12,11 @@ interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines'>> 
   menu: readonly OfficeSection[]
 }
 
-/** The entries of all features, in the order of their ranks. Throws when a key is declared twice. */
+/** The entries of all features, sorted by order.ts. Throws when a key is declared twice. */
 export function joinFeatures(features: readonly Declared[]): Joined {
-  const kinds = features.flatMap((one) => one.kinds ?? []).toSorted(byRank)
-  const groups = features.flatMap((one) => one.acts ?? []).toSorted(byRank)
-  const acts = groups.flatMap(({ list }) => list)
-  const menu = features.flatMap((one) => one.menu ?? []).toSorted(byRank)
+  const kinds = features.flatMap((one) => one.kinds ?? []).sort(by(KIND_ORDER, ({ kind }) => kind.jenis))
+  const acts = features.flatMap((one) => one.acts ?? []).sort(by(ACT_ORDER, ({ tindakan }) => tindakan))
+  const menu = features.flatMap((one) => one.menu ?? []).sort(by(MENU_ORDER, nameOfSection))
   requireOnce(
     'kind',
     kinds.map(({ kind }) => kind.jenis),
@@ -46,10 +46,15 @@ export function joinFeatures(features: readonly Declared[]): Joined {
   }
 }
 
-/** All jobs, in the order of their ranks. Throws when a name is declared twice. */
+/** All jobs, sorted by order.ts. Throws when a name is declared twice. */
 export function joinJobs(lists: readonly Readonly<Record<string, Job>>[]): Record<string, Job> {
   const jobs = Object.entries(joinRecords('job', lists))
-  return Object.fromEntries(jobs.toSorted(([, a], [, b]) => byRank(a, b)))
+  return Object.fromEntries(jobs.sort(by(JOB_ORDER, ([nama]) => nama)))
+}
+
+/** The name of a menu entry in `MENU_ORDER`. */
+export function nameOfSection({ path }: OfficeSection): string {
+  return path.replace('/petugas/', '')
 }
 
 function joinRecords<T>(what: string, records: readonly Readonly<Record<string, T>>[]): Record<string, T> {
@@ -73,8 +78,8 @@ function requireOnce(what: string, keys: readonly string[]): void {
     throw new Error(`The ${what} "${twice}" is declared twice. Rename or remove one in its feature.ts.`)
 }
 
-const LAST = Number.MAX_SAFE_INTEGER
-
-function byRank(a: { rank?: number }, b: { rank?: number }): number {
-  return (a.rank ?? LAST) - (b.rank ?? LAST)
+/** Compares entries by the place of their names in `order`. Unlisted names come last. */
+function by<T>(order: readonly string[], nameOf: (entry: T) => string): (a: T, b: T) => number {
+  const placeOf = (entry: T) => (order.includes(nameOf(entry)) ? order.indexOf(nameOf(entry)) : order.length)
+  return (a, b) => placeOf(a) - placeOf(b)
 }

@@ -173,10 +173,10 @@ const PBI = {
 /** The kinds of case that take acts from folders after their own. */
 export const feature: Feature = {
   kinds: [
-    { ...withActs(usulan, USULAN, lookUsulanPage), rank: 10 },
-    { ...withActs(rujukan, RUJUKAN, lookRujukan), rank: 30 },
-    { ...withActs(perubahan, PERUBAHAN, lookPerubahanPage), rank: 40 },
-    { ...withActs(kelayakan, KELAYAKAN, lookKelayakan), rank: 50 },
-    { ...withActs(pbi, PBI, lookPbi), rank: 100 },
+    withActs(usulan, USULAN, lookUsulanPage),
+    withActs(rujukan, RUJUKAN, lookRujukan),
+    withActs(perubahan, PERUBAHAN, lookPerubahanPage),
+    withActs(kelayakan, KELAYAKAN, lookKelayakan),
+    withActs(pbi, PBI, lookPbi),
   ],
 }

@@ -5,7 +5,6 @@ export const feature: Feature = {
   jobs: (deps, sistem) => ({
     // at 00:25 in Jakarta, and when a worker starts
     'indikator.hitung': {
-      rank: 105,
       cron: '25 17 * * *',
       atStart: true,
       run: () => runIndikator(deps, sistem),

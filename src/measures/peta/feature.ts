@@ -3,11 +3,10 @@ import { LOADERS, loadBatas } from './load-batas.ts'
 import { lookBatas } from './look-batas.ts'
 
 export const feature: Feature = {
-  acts: [{ rank: 345, list: [loadBatas] }],
+  acts: [loadBatas],
   nouns: { batas_wilayah: lookBatas },
   menu: [
     {
-      rank: 395,
       path: '/petugas/batas_wilayah',
       isDerived: true,
       isRare: true,

@@ -7,16 +7,10 @@ import { recordRencana, recordSarana } from './record-rencana.ts'
 import { takeLaporan } from './take-laporan.ts'
 
 export const feature: Feature = {
-  acts: [
-    {
-      rank: 400,
-      list: [recordRencana, recordSarana, recordHambatan, reportKebijakan, announceKebijakan, takeLaporan],
-    },
-  ],
+  acts: [recordRencana, recordSarana, recordHambatan, reportKebijakan, announceKebijakan, takeLaporan],
   choices: { nomor_kebijakan: chooseKebijakan },
   menu: [
     {
-      rank: 364,
       path: '/petugas/papan',
       nama: 'Papan daerah',
       keterangan: 'Daerah yang melaporkan hambatan, laju pemutakhiran, dan pelaksanaan kebijakan.',
@@ -24,7 +18,6 @@ export const feature: Feature = {
       count: countBlocked,
     },
     {
-      rank: 365,
       path: '/petugas/papan#kebijakan',
       nama: 'Kebijakan yang belum dijawab',
       keterangan: 'Kemendagri atau provinsi bertanya: sudah dilaksanakan, atau apa yang menghambat?',
@@ -33,7 +26,6 @@ export const feature: Feature = {
       isRare: true,
     },
     {
-      rank: 366,
       path: '/petugas/rencana',
       nama: 'Rencana dan anggaran',
       keterangan:

@@ -14,22 +14,17 @@ import { chooseTawaran, countOffers, lookTawaran, recordTawaran } from './tawara
 
 export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
   acts: [
-    {
-      rank: 345,
-      list: [
-        announceSurvei,
-        recordKerangka,
-        drawBlok,
-        uploadCacah,
-        addCacah,
-        drawKeluarga,
-        uploadWawancara,
-        addWawancara,
-        reviewTautan,
-        publishSurvei,
-        recordTawaran,
-      ],
-    },
+    announceSurvei,
+    recordKerangka,
+    drawBlok,
+    uploadCacah,
+    addCacah,
+    drawKeluarga,
+    uploadWawancara,
+    addWawancara,
+    reviewTautan,
+    publishSurvei,
+    recordTawaran,
   ],
   nouns: { survei: lookSurvei, tawaran: lookTawaran },
   choices: {
@@ -40,7 +35,6 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
   },
   menu: [
     {
-      rank: 200,
       path: '/petugas/tawaran',
       isDerived: true,
       isRare: true,
@@ -50,7 +44,6 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
       count: countOffers,
     },
     {
-      rank: 355,
       path: '/petugas/survei',
       isDerived: true,
       nama: 'Survei',

@@ -21,5 +21,5 @@ const KEBERATAN = {
 }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(keberatan, KEBERATAN, lookKeberatan), rank: 80 }],
+  kinds: [withActs(keberatan, KEBERATAN, lookKeberatan)],
 }

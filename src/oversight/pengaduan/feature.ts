@@ -26,9 +26,9 @@ const PENGADUAN = {
 }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(pengaduan, PENGADUAN, lookPengaduan), rank: 90 }],
+  kinds: [withActs(pengaduan, PENGADUAN, lookPengaduan)],
   jobs: (deps, sistem) => ({
     // four minutes after the start of the day: time limits that ended the day before
-    [PENGADUAN_JOB]: { rank: 180, cron: '4 17 * * *', run: () => closeAnswered(deps, sistem) },
+    [PENGADUAN_JOB]: { cron: '4 17 * * *', run: () => closeAnswered(deps, sistem) },
   }),
 }

@@ -3,7 +3,7 @@ import { releaseSalinan, requestSalinan } from './acts.ts'
 import { chooseList, chooseSalinan, lookSalinan } from './look-salinan.ts'
 
 export const feature: Feature = {
-  acts: [{ rank: 344, list: [requestSalinan, releaseSalinan] }],
+  acts: [requestSalinan, releaseSalinan],
   nouns: { salinan: lookSalinan },
   choices: { daftar_salinan: chooseList, salinan_id: chooseSalinan },
   officePages: async () => {

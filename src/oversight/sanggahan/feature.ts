@@ -26,9 +26,9 @@ const SANGGAHAN = {
 }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(sanggahan, SANGGAHAN, lookSanggahan), rank: 70 }],
+  kinds: [withActs(sanggahan, SANGGAHAN, lookSanggahan)],
   jobs: (deps, sistem) => ({
     // three minutes after the start of the day: time limits for answers that ended the day before
-    [SANGGAHAN_JOB]: { rank: 160, cron: '3 17 * * *', run: () => continueSanggahan(deps, sistem) },
+    [SANGGAHAN_JOB]: { cron: '3 17 * * *', run: () => continueSanggahan(deps, sistem) },
   }),
 }

@@ -14,10 +14,9 @@ import { PERAN_TELAAH } from './telaah.ts'
 type WithModel = { openModel: () => OpenModel }
 
 export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> = {
-  acts: [{ rank: 100, list: [judgePasangan, unmergeIndividu, tellLintas] }],
+  acts: [judgePasangan, unmergeIndividu, tellLintas],
   menu: [
     {
-      rank: 280,
       path: '/petugas/telaah',
       nama: 'Catatan yang mungkin satu orang',
       keterangan: 'Dua catatan bisa jadi satu orang yang tercatat dua kali.',
@@ -25,7 +24,6 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
       count: countPasangan,
     },
     {
-      rank: 290,
       path: '/petugas/lintas',
       nama: 'Mungkin tercatat juga di daerah lain',
       keterangan: 'Orang yang bisa jadi pindah, atau NIK-nya juga dipakai di kabupaten atau kota lain.',
@@ -33,7 +31,6 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
       count: countTugasLintas,
     },
     {
-      rank: 330,
       path: '/petugas/cari',
       nama: 'Cari orang',
       keterangan: 'Menurut nama seperti didengar atau dibaca, di wilayah Anda.',
@@ -43,9 +40,9 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
   ],
   jobs: (deps, sistem) => ({
     // at 02:00 in Jakarta
-    [GANDA_JOB]: { rank: 190, cron: '0 19 * * *', run: (isi) => runGanda(deps, sistem, isi) },
+    [GANDA_JOB]: { cron: '0 19 * * *', run: (isi) => runGanda(deps, sistem, isi) },
     // at 03:00 in Jakarta on the second day of a month, after the search inside each regency
-    [PEMADANAN_LINTAS]: { rank: 200, cron: '0 20 1 * *', run: (isi) => cariLintas(deps, sistem, isi) },
+    [PEMADANAN_LINTAS]: { cron: '0 20 1 * *', run: (isi) => cariLintas(deps, sistem, isi) },
     [PEMADANAN_KLAIM]: { run: (isi) => cariKlaim(deps, sistem, isi) },
   }),
   officePages: async () => {

@@ -3,7 +3,7 @@ import { createKelompok, enterKelompok, leaveKelompok, listAnggota, proposeAnggo
 import { chooseKelompok, lookKelompok } from './look-kelompok.ts'
 
 export const feature: Feature = {
-  acts: [{ rank: 80, list: [createKelompok, enterKelompok, listAnggota, proposeAnggota, leaveKelompok] }],
+  acts: [createKelompok, enterKelompok, listAnggota, proposeAnggota, leaveKelompok],
   nouns: { kelompok: lookKelompok },
   choices: { kelompok_id: chooseKelompok },
 }

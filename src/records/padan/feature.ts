@@ -23,12 +23,8 @@ const PERBAIKAN = {
 }
 
 export const feature: Feature = {
-  kinds: [{ ...withActs(perbaikan, PERBAIKAN, lookPerbaikan), rank: 20 }],
-  acts: [
-    { rank: 60, list: [tellKematian] },
-    { rank: 85, list: [referDesa] },
-    { rank: 90, list: [takeDaftarPadan, recordBerkasPadan] },
-  ],
+  kinds: [withActs(perbaikan, PERBAIKAN, lookPerbaikan)],
+  acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan],
   nouns: { pemadanan: lookBerkasPadan },
   jobs: (deps, sistem) => ({ [IDLE_JOB]: { run: (isi) => runIdle(deps, sistem, isi) } }),
   routes: async () => {

@@ -36,10 +36,10 @@ export const PERUBAHAN = {
 }
 
 export const feature: Feature = {
-  acts: [{ rank: 20, list: [startPerubahan] }],
+  acts: [startPerubahan],
   nouns: { desil: lookUnranked },
   jobs: (deps, sistem) => ({
     // also started by each visit
-    [FOLLOW_JOB]: { rank: 185, cron: '*/10 * * * *', run: () => followWaiting(deps, sistem) },
+    [FOLLOW_JOB]: { cron: '*/10 * * * *', run: () => followWaiting(deps, sistem) },
   }),
 }

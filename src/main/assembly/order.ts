@@ -1,0 +1,77 @@
+// The order of what the features declare. A name that is not listed comes last, in the order of the folders.
+// The menu bar groups pages by task: see TASKS in src/channels/office/frame/menu.ts.
+
+/** Kinds of case, as the inbox, the home page and the API list them. */
+// biome-ignore format: a list to read
+export const KIND_ORDER: readonly string[] = [
+  'usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'sanggahan', 'keberatan', 'pengaduan',
+  'pbi', 'pelayanan', 'kejadian',
+]
+
+/** Menu entries, as the home page lists their waiting work. Each is named by its path after /petugas/. */
+// biome-ignore format: related pages share a line
+export const MENU_ORDER: readonly string[] = [
+  'bulan', 'kantor', 'pengakuan', 'permintaan', 'penetapan#halaman', 'musyawarah#halaman',
+  'luar', 'kabar',
+  'temuan_bukaan', 'kiriman', 'kematian', 'desil#halaman', 'perbaiki', 'bukaan#halaman',
+  'daerah', 'pengesahan#halaman', 'izin', 'penyerahan', 'peserta#halaman', 'jawaban',
+  'tawaran', 'desa', 'rute', 'giliran', 'giliran#halaman', 'individu#halaman', 'mutu', 'panggilan',
+  'telaah', 'lintas', 'impor', 'impor/register', 'pendataan',
+  'cari', 'penyedia', 'program', 'daftar#halaman',
+  'survei', 'kemajuan', 'papan', 'papan#kebijakan', 'rencana',
+  'formulir', 'formulir/sanggahan', 'formulir/keberatan', 'batas_wilayah',
+]
+
+/** Acts that are not about a case, as their buttons stand on a page. */
+// biome-ignore format: related acts share a line
+export const ACT_ORDER: readonly string[] = [
+  'startKeluarga', 'proposeKeluarga', 'proposePerson', 'startPerubahan',
+  'correctIndividu', 'recordKepesertaan', 'joinKeluarga', 'leaveKeluarga', 'moveIndividu', 'shareHunian',
+    'mendIndividu',
+  'reportKelahiran', 'recordPerkawinan', 'recordPerceraian', 'recordKepergian', 'recordKepulangan',
+    'recordSekolah', 'recordKehamilan', 'recordDisabilitas', 'undoPeristiwa', 'createSuratTerdaftar',
+  'sendPindah', 'askPindah', 'answerPindah', 'withdrawPindah', 'recordPindahKeluar', 'recordPindahMasuk',
+  'assignFamilies', 'recordKunjungan', 'recordMedan',
+  'tellKematian', 'sealIndividu', 'unsealIndividu', 'openDarurat',
+  'createKelompok', 'enterKelompok', 'listAnggota', 'proposeAnggota', 'leaveKelompok',
+  'referDesa', 'takeDaftarPadan', 'recordBerkasPadan',
+  'judgePasangan', 'unmergeIndividu', 'tellLintas',
+  'extendWindow', 'recordWindowDecree',
+  'recordMusyawarah', 'allowMusyawarah', 'recordIzinMusyawarah', 'assignVisits', 'recordBeritaAcara',
+    'settleKiriman',
+  'freezeBatch', 'dissolveBatch', 'printSurat', 'recordPengesahan', 'recordPenandatangan', 'endPenandatangan',
+  'recordIzin', 'preparePenyerahan', 'recordPenyerahan', 'assignPenyerahan', 'uploadTemplat', 'mapTemplat',
+  'recordPerawatan', 'recordBerkasBpjs', 'deliverBerkasBpjs', 'recordDaftarBpjs', 'recordSuratBpjs',
+    'recordPeserta', 'proposePbi',
+  'revokeConsent', 'recordPanggilan', 'answerLuar', 'startUsulan', 'addPeople', 'givePin',
+  'handKabar', 'handCetakan', 'undoHandKabar', 'recordKantorDesa',
+  'approveImpor', 'takeBackImpor', 'takeBackRegister', 'handOverImpor',
+  'proposeDaerah', 'previewDaerah', 'decideDaerah', 'recordDaerah', 'repeatDaerah', 'publishDaerah',
+    'recordAngkaDaerah',
+  'recordDesil', 'recordKuota', 'recordKuotaDecree', 'rankKeluarga', 'openRancangan', 'publishProgram',
+  'promiseBenih', 'openBenih', 'previewMonth', 'repeatList', 'determineMonth', 'correctMonth', 'decideDaftar',
+  'checkJawaban', 'typeJawaban', 'recordJawaban', 'takeBackJawaban', 'closeTugasJawaban',
+  'recordPembayaran', 'takePenerima', 'traceDaftar',
+  'extendBukaan', 'checkBukaan', 'findBukaan', 'recordTemuanBukaan', 'closeTemuanBukaan',
+  'appointAdmin', 'confirmPetugas', 'invitePenelaah', 'invitePetugas', 'invitePetugasBulk', 'renewUndangan',
+    'recoverPetugas', 'appointPetugas', 'endPenugasan', 'createToken', 'revokeToken', 'handOverWork',
+  'recordMitra', 'renewKunciMitra', 'stopMitra',
+  'recordKantor', 'askKuota', 'askPerpanjangan', 'refusePermintaan', 'retryKerja', 'discardKerja',
+  'addPenyedia', 'changePenyedia', 'endPenyedia',
+  'recordPenduduk', 'recordPenjangkauan', 'requestSalinan', 'releaseSalinan',
+  'announceSurvei', 'recordKerangka', 'drawBlok', 'uploadCacah', 'addCacah', 'drawKeluarga',
+    'uploadWawancara', 'addWawancara', 'reviewTautan', 'publishSurvei', 'recordTawaran',
+  'loadBatas', 'addHoliday', 'removeHoliday', 'testSambungan',
+  'recordRencana', 'recordSarana', 'recordHambatan', 'reportKebijakan', 'announceKebijakan', 'takeLaporan',
+]
+
+/** Scheduled jobs, as the demo's clock runs them after it has been moved. The queue ignores this order. */
+// biome-ignore format: a list to read
+export const JOB_ORDER: readonly string[] = [
+  'jawaban.lanjut', 'verifikasi.tahan', 'pengesahan.beku', 'pengesahan.bergeser', 'pengesahan.kirim',
+  'sampel.undi', 'penetapan.tulis', 'penetapan.daerah', 'kemajuan.hitung', 'bulan.hitung', 'angka.hitung',
+  'indikator.hitung', 'individu.pindah', 'kematian.perkara', 'usulan.foto_hapus', 'keluarga.menunggu_desil',
+  'bukaan.hapus', 'isian.buang', 'pendamping.undi', 'sanggahan.lanjut', 'kejadian.tinjau',
+  'pengaduan.tutup', 'perubahan.ikuti', 'pelayanan.ingat', 'pemadanan.ganda', 'pemadanan.lintas',
+  'pbi.tempat', 'pbi.kirim',
+]
