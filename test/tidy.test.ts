@@ -144,6 +144,25 @@ test('functions fit on a screen', () => {
   assertNone(tall, `functions over ${MAX_FUNCTION} lines`)
 })
 
+test('a day, a sum and the formats of dates and numbers are each defined once', () => {
+  const copies = [
+    [
+      'duration.ts',
+      /\b(86_?400_?000|3_?600_?000|24 \* (HOUR_MS|60|3_?600)|365 \* 86_?400|const (DAY|HOUR)_MS)\b/,
+    ],
+    ['sum.ts', /\.reduce\(\s*\((\w+), [^)]*\) => \1 \+ .*,\s+0,?\s*\)|function sum\(/],
+    ['words/format.ts', /Intl\.(Number|DateTime)Format|\.toLocale(Date|Time)?String\(|'Januari'/],
+  ] as const
+  // the field app runs in a browser, and format.ts needs Node
+  const own = program.filter(({ path }) => path !== 'src/channels/lapangan/app/days.ts')
+  const found = copies.flatMap(([home, pattern]) =>
+    own
+      .filter(({ path, text }) => path !== `src/platform/lib/${home}` && pattern.test(text))
+      .map(({ path }) => `${path}: use src/platform/lib/${home}`),
+  )
+  assertNone(found, 'copies')
+})
+
 test('no file is an attic', () => {
   const attic =
     /^(utils?|helpers?|common|services?|managers?|index)\.|(utils?|helpers?|services?|managers?)\.tsx?$/

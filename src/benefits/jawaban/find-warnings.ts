@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { judgeLeaving } from '../kelayakan/leaving.ts'
 import type { Differences } from './differences.ts'
@@ -43,10 +44,7 @@ export async function findWarnings(
 }
 
 function sumOf(counts: ReadonlyMap<string, number>, kode_wilayah: string): number {
-  return [...counts].reduce(
-    (sum, [kode_desa, count]) => sum + (kode_desa.startsWith(kode_wilayah) ? count : 0),
-    0,
-  )
+  return sumBy(counts, ([kode_desa, count]) => (kode_desa.startsWith(kode_wilayah) ? count : 0))
 }
 
 /** By village: who left by the answers of the six months before. */

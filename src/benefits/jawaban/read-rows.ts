@@ -20,6 +20,7 @@ import {
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { sum } from '../../platform/lib/sum.ts'
 import { isForFamily, type Jawaban, type Layout } from './jawaban.ts'
 import {
   type Columns,
@@ -84,7 +85,7 @@ export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): As
 }
 
 function countAll({ rows }: Account): number {
-  return Object.values(rows).reduce((sum, count) => sum + count, 0)
+  return sum(Object.values(rows))
 }
 
 async function* readSheet(

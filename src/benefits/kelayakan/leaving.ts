@@ -1,3 +1,5 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+
 /** How many people leave a programme at once, in a regency (four digits) or a village (ten). */
 export interface Leaving {
   /** The code of a programme; `PBI` is health insurance, whose cases are in src/benefits/pbi. */
@@ -65,7 +67,7 @@ export function sumLeaving(kode_kabkota: string, villages: readonly Leaving[]): 
 }
 
 export function sumVillages(villages: readonly Counts[]): Counts {
-  const sum = (pick: keyof Counts) => villages.reduce((all, row) => all + row[pick], 0)
+  const sum = (pick: keyof Counts) => sumBy(villages, (row) => row[pick])
   return {
     ...{ keluar: sum('keluar'), penerima: sum('penerima') },
     ...{ keluar_enam_bulan: sum('keluar_enam_bulan'), keluar_bulan_lalu: sum('keluar_bulan_lalu') },

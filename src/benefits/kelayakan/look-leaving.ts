@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
@@ -61,7 +62,7 @@ async function tellRows(act: Act, counts: readonly Leaving[]): Promise<Cell[][]>
     act.tx,
   )
   const nameOf = new Map(names.map(({ kode, nama }) => [kode, nama]))
-  const tell = (count: number) => count.toLocaleString('id')
+  const tell = (count: number) => formatAngka('id', count)
   return shown.map((row) => {
     const verdict = judgeLeaving(row)
     return [

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
@@ -102,7 +103,7 @@ export const renewKunciMitra = defineOfficeAct('mitra', 'renewKunciMitra', {
     await requireOwn(act, mitra_id)
     const days = kunci_lama === 'sekarang' ? 0 : 7
     const kunci_mitra = await createKunci(act, { mitra_id, from: peristiwa_id, first })
-    const end = new Date(act.now.getTime() + days * 86_400_000)
+    const end = new Date(act.now.getTime() + days * DAY_MS)
     await endKunci(act, mitra_id, { end, except: kunci_mitra })
     await recordMitraAudit(act, 'mitra.renew', { mitra_id, kunci_lama })
     return { kunci_mitra }

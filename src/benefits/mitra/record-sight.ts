@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
@@ -9,7 +10,7 @@ import type { Mitra } from './mitra.ts'
 /** What people read about it, with the partner's name and purpose. */
 const PURPOSE: Keperluan = 'mitra'
 /** For so long an answer is tried again. */
-const TRIED_MS = 30 * 86_400_000
+const TRIED_MS = 30 * DAY_MS
 
 /**
  * Notes on each person's record that a partner saw their data. The person reads who it was, and what for: once for each message

@@ -5,6 +5,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { linkCases } from '../../core/perkara/case-names.ts'
 import { kodeOf, uuidFrom } from '../../platform/lib/uuid.ts'
 import { phrase, bahasaShown } from '../../platform/lib/language.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
@@ -79,7 +80,7 @@ export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah:
     text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', {
       kode: kodeOf(file.berkas_id),
       hari: formatTanggal(dateOf(file.waktu)),
-      jumlah: file.jumlah.toLocaleString(bahasaShown()),
+      jumlah: formatAngka(bahasaShown(), file.jumlah),
     }),
   }
 }

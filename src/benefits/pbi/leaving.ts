@@ -1,3 +1,5 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+
 /** Fewer people than this are no wave, however small the place is. */
 const LEAST_PEOPLE = 5
 const KABKOTA_PERCENT = 5
@@ -33,7 +35,7 @@ export function findHeld(
   villages: readonly Omit<Village, 'berhenti_lalu'>[],
 ): ReadonlySet<string> {
   const alive = removals.filter(({ isDead }) => !isDead)
-  const insured = villages.reduce((sum, { dijamin }) => sum + dijamin, 0)
+  const insured = sumBy(villages, ({ dijamin }) => dijamin)
   if (alive.length > mostOf(insured, KABKOTA_PERCENT)) return new Set(alive.map(idOf))
   const known = new Map(villages.map((one) => [one.kode_desa, one]))
   const above = [...Map.groupBy(alive, ({ kode_desa }) => kode_desa)].flatMap(([kode_desa, own]) => {

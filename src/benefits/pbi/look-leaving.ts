@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { openRentan } from '../../core/penduduk/rentan.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -29,7 +30,7 @@ export async function lookLeaving(act: Act): Promise<Section[]> {
   return [
     {
       title: 'Yang akan berhenti dengan surat berikutnya',
-      rows: counts.map(([name, count]) => [name, count.toLocaleString('id')]),
+      rows: counts.map(([name, count]) => [name, formatAngka('id', count)]),
     },
   ]
 }

@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -90,7 +92,7 @@ async function lookLedger(act: Act): Promise<Section[]> {
     from pbi_tempat group by kode_kabkota order by kode_kabkota`.execute(act.tx)
   const tell = (kode: string, counts: readonly number[]) => [
     names.get(kode) ?? kode,
-    ...counts.map((count) => count.toLocaleString('id')),
+    ...counts.map((count) => formatAngka('id', count)),
   ]
   const people = {
     title: 'Peserta yang dijamin',
@@ -109,7 +111,7 @@ async function lookFiles(act: Act): Promise<Section[]> {
   const files = (await listBpjsFiles(act)).map(({ berkas_id, arah, waktu, jumlah, sidik }) => {
     const text = `${arah === 'kirim' ? 'Untuk' : 'Dari'} BPJS`
     const link = { text, href: `/petugas/peserta/${berkas_id}.csv` }
-    return { row: [link, dateOf(waktu), jumlah.toLocaleString('id')], hash: [text, dateOf(waktu), sidik] }
+    return { row: [link, dateOf(waktu), formatAngka('id', jumlah)], hash: [text, dateOf(waktu), sidik] }
   })
   const list = {
     title: 'Berkas BPJS',
@@ -130,7 +132,6 @@ async function lookFiles(act: Act): Promise<Section[]> {
 }
 
 const MOST = 50
-const HOUR_MS = 3_600_000
 
 interface Patient {
   perkara_id: string

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -19,7 +20,7 @@ export const recordPerawatan = defineOfficeAct('peserta', 'recordPerawatan', {
   oleh: ['petugas_faskes', 'operator_desa', 'verifikator'],
   fields: { individu_id: WHO.individu_id, nik: WHO.nik, dirawat_sampai: Tanggal },
   async run(act, { peristiwa_id: perawatan_id, dirawat_sampai: sampai, ...who }) {
-    const last = dateOf(new Date(act.now.getTime() + MOST_DAYS * 86_400_000))
+    const last = dateOf(new Date(act.now.getTime() + MOST_DAYS * DAY_MS))
     if (sampai < dateOf(act.now) || sampai > last)
       throw new Problem('masukan.tidak_sah', {}, undefined, { dirawat_sampai: 'galat.setahun' })
     const { individu_id, kode_desa } = await findSubject(act, who)

@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { bahasaShown, phrase } from '../../platform/lib/language.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { NEIGHBOURS } from '../../records/individu/case-team.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -26,7 +27,7 @@ export function formatPayments(found: readonly Payment[]): Section[] {
     .slice(0, MOST)
     .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal }) => [
       ...[nameOfProgram(program), kata_pengirim ?? tellKeadaan(keadaan), formatPeriode(periode)],
-      ...[jumlah === null ? '' : `Rp${jumlah.toLocaleString(bahasaShown())}`, lewat ?? '', tanggal],
+      ...[jumlah === null ? '' : `Rp${formatAngka(bahasaShown(), jumlah)}`, lewat ?? '', tanggal],
     ])
   return [
     {

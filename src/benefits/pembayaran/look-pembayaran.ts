@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { tellPlaces } from '../../core/perkara/tell-table.ts'
@@ -26,7 +27,7 @@ export async function lookPembayaran(act: Act): Promise<Look> {
     columns: ['Tanggal', 'Baris', 'Baru dicatat', 'Orangnya belum dikenal'],
     rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
       dateOf(waktu),
-      ...[jumlah, dicatat].map((count) => count.toLocaleString('id')),
+      ...[jumlah, dicatat].map((count) => formatAngka('id', count)),
       tanpa_orang.length > 0
         ? `baris ${tellPlaces(tanpa_orang.map((baris) => ({ baris, lembar: '' })))}`
         : 'tidak ada',

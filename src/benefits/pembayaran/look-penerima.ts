@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -55,6 +56,6 @@ function tellTaken(row: TakenRow): Cell[] {
     row.tempat ?? 'seluruhnya',
     `${nama ?? 'petugas'} (${kode})`,
     dateOf(row.waktu),
-    row.jumlah?.toLocaleString('id') ?? 'belum diunduh',
+    row.jumlah === null ? 'belum diunduh' : formatAngka('id', row.jumlah),
   ]
 }

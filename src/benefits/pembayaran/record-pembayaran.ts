@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
@@ -62,7 +63,7 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
         row.jumlah_bulan === null ? row.periode : `${row.periode}, ${row.jumlah_bulan} bulan`,
         row.kata_pengirim ?? tellKeadaan(row.keadaan),
         row.tanggal,
-        row.jumlah === null ? '' : `Rp${row.jumlah.toLocaleString('id')}`,
+        row.jumlah === null ? '' : `Rp${formatAngka('id', row.jumlah)}`,
         row.lewat ?? '',
         row.jatuh_tempo ?? '',
       ]),

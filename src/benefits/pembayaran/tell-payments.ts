@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
@@ -31,7 +32,7 @@ export interface News {
  * data are protected.
  */
 export async function tellPayments(act: Act, news: readonly News[]): Promise<void> {
-  const since = dateOf(new Date(act.now.getTime() - RECENT_DAYS * 86_400_000))
+  const since = dateOf(new Date(act.now.getTime() - RECENT_DAYS * DAY_MS))
   const recent = news
     .filter((one) => one.tanggal >= since && kodeOf(one) !== null)
     .toSorted((a, b) => (a.tanggal > b.tanggal ? -1 : 1))

@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { canonicalJson, type JsonObject } from '../../platform/lib/jcs.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { isCorrection } from '../../core/periode/periode.ts'
 import type { Program } from '../program/program.ts'
 import type { Scope } from './scope.ts'
@@ -121,7 +122,7 @@ async function countBeside(tx: Tx, scope: Scope, programs: readonly Listed[]): P
       (rule.file.wilayah ?? ['']).some((start) => kode.startsWith(start)) ? kuota : 0
     counts.set(
       rule.program,
-      rows.reduce((all, row) => all + Math.max(0, row.jumlah - placesIn(row.kode_desa)), 0),
+      sumBy(rows, (row) => Math.max(0, row.jumlah - placesIn(row.kode_desa))),
     )
   }
   return counts

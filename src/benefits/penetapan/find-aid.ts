@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { findReceives, listsSql, type Receives } from '../../core/kepesertaan/receives.ts'
 import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
@@ -265,10 +266,7 @@ function worthOf(
 ) {
   if (komponen.length === 0) return file.jumlah?.nilai ?? null
   if (!isOpen) return null
-  return places.reduce(
-    (sum, { nilai_enc, ...place }) => sum + (nilai_enc ? openAmount(act, place, nilai_enc) : 0),
-    0,
-  )
+  return sumBy(places, ({ nilai_enc, ...place }) => (nilai_enc ? openAmount(act, place, nilai_enc) : 0))
 }
 
 function gets(row: Row, { program }: Program): boolean {

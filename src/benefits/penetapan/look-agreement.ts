@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
@@ -76,7 +77,7 @@ function tellKappa(answers: readonly BlindAnswer[]): string {
   const chance = interview * visit + (1 - interview) * (1 - visit)
   if (chance === 1) return 'tidak terhitung: semua jawaban sama'
   const kappa = (shareOf(({ sama }) => sama === true) - chance) / (1 - chance)
-  return kappa.toLocaleString('id', {
+  return formatAngka('id', kappa, {
     minimumFractionDigits: 2,
     maximumFractionDigits: 2,
     signDisplay: 'negative',

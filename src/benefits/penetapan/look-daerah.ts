@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
@@ -88,7 +89,7 @@ async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
     rows: codes.map((program) => [
       { text: nameOfProgram(program), href: `${PROGRAM_PAGE}/${program}` },
       own.includes(program) ? 'Bupati atau wali kota' : 'Menteri, sampai daerah menetapkannya pertama kali',
-      (waiting.get(program) ?? 0).toLocaleString('id'),
+      formatAngka('id', waiting.get(program) ?? 0),
       stateOf(program),
     ]),
   }
@@ -145,7 +146,7 @@ function lookProposed(act: Act, list: Daerah, annexes: readonly Cell[][]): Secti
     columns: ['Perubahan', 'Semua', ...Object.values(GROUPS)],
     rows: Object.entries(CHANGES).map(([change, text]) => [
       text,
-      ...groups.map((group) => (pratinjau.perubahan[change]?.[group] ?? 0).toLocaleString('id')),
+      ...groups.map((group) => formatAngka('id', pratinjau.perubahan[change]?.[group] ?? 0)),
     ]),
   }
   return [
@@ -184,7 +185,7 @@ async function lookDecided(act: Act, kode_kabkota: string): Promise<Section[]> {
     const row = written.find((one) => one.program === program && one.periode === periode)
     const told = [titleOf(list), dasar ?? '']
     if (!row) return [...told, { text: '', tag: 'sedang ditulis', tone: 'info' }, '']
-    const text = row.penerima.toLocaleString('id')
+    const text = formatAngka('id', row.penerima)
     const href = `/petugas/penerima/takePenerima?program=${program}&periode=${periode}`
     return [...told, act.actor.peran === 'kepala_opd' ? { text, href } : text, tellRepeated(act, list, row)]
   })

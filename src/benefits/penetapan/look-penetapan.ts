@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { findAlasan } from '../program/alasan.ts'
@@ -39,7 +40,7 @@ export async function lookPenetapan(act: Act): Promise<Look> {
         rows: months.map(({ periode, dasar, kabkota }) => {
           const { jumlah = 0, baris = 0 } = written.find((row) => row.periode === periode) ?? {}
           return [
-            ...[formatPeriode(periode), dasar, progress(jumlah, kabkota.length), baris.toLocaleString('id')],
+            ...[formatPeriode(periode), dasar, progress(jumlah, kabkota.length), formatAngka('id', baris)],
             // the form itself offers only the months around today
             { text: 'Hitung ulang', href: `/petugas/penetapan/repeatList?periode=${periode}` },
           ]
@@ -106,7 +107,7 @@ async function lookCauses({ tx }: Act, periode = ''): Promise<Section[]> {
       columns: ['Program', 'Sebab, seperti dibaca orangnya', 'Berapa'],
       rows: rows.map(({ program, alasan, jumlah }) => [
         ...[nameOfProgram(program), findAlasan(alasan, program).kata],
-        jumlah < SMALLEST ? 'ditutup' : jumlah.toLocaleString('id'),
+        jumlah < SMALLEST ? 'ditutup' : formatAngka('id', jumlah),
       ]),
     },
   ]
@@ -180,16 +181,16 @@ export async function lookKuota({ tx }: Act): Promise<Look> {
           const own = SERVED.find((one) => one.program === program)?.file.kuota
           const missing =
             own?.tingkat === 'kabkota' && own.jumlah !== undefined
-              ? `menurut berkasnya: ${own.jumlah.toLocaleString('id')} tempat`
+              ? `menurut berkasnya: ${formatAngka('id', own.jumlah)} tempat`
               : none
-          return [nameOfProgram(program), jumlah === 0 ? missing : jumlah.toLocaleString('id')]
+          return [nameOfProgram(program), jumlah === 0 ? missing : formatAngka('id', jumlah)]
         }),
       },
       {
         title: 'Kuota terbaru',
         columns: ['Program', 'Kabupaten atau kota', 'Mulai', 'Jumlah', 'Dasar'],
         rows: rows.map(({ program, tempat, periode, jumlah, dasar }) => [
-          ...[nameOfProgram(program), tempat, formatPeriode(periode), jumlah.toLocaleString('id'), dasar],
+          ...[nameOfProgram(program), tempat, formatPeriode(periode), formatAngka('id', jumlah), dasar],
         ]),
       },
     ],

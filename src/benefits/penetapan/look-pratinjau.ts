@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { zoneOfReader } from '../../platform/lib/local-time.ts'
 import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { sum, sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka, formatMoment } from '../../platform/lib/words/format.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { nameOfProgram, PROGRAMS } from '../program/load-programs.ts'
@@ -53,11 +55,11 @@ export async function lookPratinjau(act: Act): Promise<Section[]> {
     .filter((program) => counted.has(program))
     .map((program) => ({ program, nama: nameOfProgram(program) }))
   const { timeZone, label } = zoneOfReader()
-  const minute = awal.toLocaleString('id', { timeZone, dateStyle: 'long', timeStyle: 'short' })
+  const minute = formatMoment('id', awal, { timeZone, dateStyle: 'long', timeStyle: 'short' })
   const when = `dihitung ${minute} ${label}, ${kabkota} kabupaten dan kota`
   const all = programs.map(({ program, nama }) => [
     nama,
-    ...keysOf(CHANGES).map((change) => tell(sum(rows, { program, perubahan: change }))),
+    ...keysOf(CHANGES).map((change) => tell(sumWhere(rows, { program, perubahan: change }))),
   ])
   return [
     {
@@ -82,7 +84,7 @@ function lookGroups(programs: Programs, rows: readonly Row[]): Section {
     rows: programs.flatMap(({ program, nama }) =>
       MOVES.map((perubahan) => [
         ...[nama, perubahan],
-        ...keysOf(GROUPS).map((group) => tell(sum(rows, { program, perubahan }, group))),
+        ...keysOf(GROUPS).map((group) => tell(sumWhere(rows, { program, perubahan }, group))),
       ]),
     ),
   }
@@ -100,12 +102,12 @@ async function lookRegions({ tx }: Act, programs: Programs, rows: readonly Row[]
   return programs.map(({ program, nama }) => {
     const columns = MOVES.map((perubahan) => {
       const counts = codes.map((kode) =>
-        sum(
+        sumWhere(
           rows.filter((row) => row.kode.startsWith(kode)),
           { program, perubahan },
         ),
       )
-      const list = [...counts, counts.reduce((all, one) => all + one, 0)]
+      const list = [...counts, sum(counts)]
       const hidden = hideSmall(list)
       return list.map((count, n) => tell(count, hidden[n]))
     })
@@ -140,18 +142,21 @@ async function lookVillages({ tx }: Act, periode: string): Promise<Section> {
   }
 }
 
-function sum(
+function sumWhere(
   rows: readonly Row[],
   { program, perubahan }: Partial<Pick<Row, 'program' | 'perubahan'>>,
   count: Group | 'jumlah' = 'jumlah',
 ): number {
-  return rows
-    .filter((row) => (!program || row.program === program) && (!perubahan || row.perubahan === perubahan))
-    .reduce((all, row) => all + row[count], 0)
+  return sumBy(
+    rows.filter(
+      (row) => (!program || row.program === program) && (!perubahan || row.perubahan === perubahan),
+    ),
+    (row) => row[count],
+  )
 }
 
 function tell(count: number, isHidden = count > 0 && count < SMALLEST): string {
-  return isHidden ? 'ditutup' : count.toLocaleString('id')
+  return isHidden ? 'ditutup' : formatAngka('id', count)
 }
 
 function keysOf<K extends string>(record: Readonly<Record<K, unknown>>): K[] {

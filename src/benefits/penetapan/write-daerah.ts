@@ -5,6 +5,7 @@ import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { lastMonthOf } from '../program/daerah.ts'
 import { insertAmounts } from './amounts.ts'
@@ -102,7 +103,7 @@ async function findReceiving({ tx }: Act, { kode_kabkota }: Scope, { rule }: Lis
 }
 
 function sumOf(rows: readonly Counts[]): Counts {
-  const sum = (name: keyof Counts) => rows.reduce((all, row) => all + row[name], 0)
+  const sum = (name: keyof Counts) => sumBy(rows, (row) => row[name])
   return {
     jumlah: sum('jumlah'),
     disabilitas: sum('disabilitas'),

@@ -1,4 +1,5 @@
 import { checkCharacter, crockford, readChecked } from '../../platform/lib/crockford.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { leafHash, merkleRoot } from '../../platform/lib/merkle.ts'
 import { closeOf, type Place, type WindowedKegiatan } from '../../core/periode/periode.ts'
@@ -94,7 +95,6 @@ export function isTanggalSurat(tanggal: string, dibekukan: Date, sampai: Date | 
  * sign the letter.
  */
 const LETTER_DAYS = 3
-const DAY_MS = 86_400_000
 
 /** Should the system freeze this month's list now? `jendela` is the window in which its letter is recorded. */
 export function isFreezeDue(jendela: WindowedKegiatan, periode: string, at: Date, tempat: Place): boolean {

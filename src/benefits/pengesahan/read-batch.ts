@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import {
   type CaseMember,
@@ -150,7 +151,7 @@ export async function noteLook(
   { pengesahan_id, kode_kabkota }: Pick<PengesahanRow, 'pengesahan_id' | 'kode_kabkota'>,
 ): Promise<Date | null> {
   // computed here: Citus refuses `- interval` in `do update`
-  const isNew = sql`l.pukul < ${new Date(act.now.getTime() - 3_600_000)}`
+  const isNew = sql`l.pukul < ${new Date(act.now.getTime() - HOUR_MS)}`
   const { rows } = await sql<{ sebelumnya: Date | null }>`
     insert into pengesahan_dilihat as l (pengesahan_id, petugas_id, pukul, kode_kabkota)
     values (${pengesahan_id}, ${act.actor.petugas_id}, ${act.now}, ${kode_kabkota})

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import qrcode from 'qrcode'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
-import { dateOf, readPeriode, startOfDate } from '../../core/periode/wib.ts'
+import { formatPeriode, formatPukul, formatTanggal } from '../../platform/lib/words/format.ts'
+import { startOfDate } from '../../core/periode/wib.ts'
 import { KEGIATAN, type KegiatanPengesahan, type Penandatangan, qrOf } from './pengesahan.ts'
 
 /** All data on a letter. The only person's name is the signatory's. */
@@ -63,14 +64,14 @@ function wordsOf(surat: Surat) {
   return {
     daerah: surat.nama_kabkota,
     nomor: surat.nomor_surat,
-    tanggal: writeTanggal(surat.tanggal_surat),
+    tanggal: formatTanggal('id', surat.tanggal_surat),
     wilayah: `${surat.nama_kabkota} (kode ${surat.kode_kabkota})`,
-    periode: writePeriode(surat.periode),
+    periode: formatPeriode('id', surat.periode),
     kegiatan: KEGIATAN[surat.kegiatan].nama,
     satuan: KEGIATAN[surat.kegiatan].satuan,
     jumlah: surat.keluarga,
     halaman: surat.halaman,
-    dibekukan: `${writeTanggal(dateOf(surat.created_at))} pukul ${writeHour(surat.created_at)} WIB`,
+    dibekukan: formatPukul('id', surat.created_at),
     akar: akar.toString('hex').match(/.{8}/g) ?? [],
     // two groups of four and the check character: easier to read aloud and to type
     kode_cek: `${kode_cek.slice(0, 4)}-${kode_cek.slice(4, 8)}-${kode_cek.slice(8)}`,
@@ -93,20 +94,4 @@ function officeLines({ nama_kabkota, penandatangan }: Surat): string[] {
     case 'sekda_an':
       return [`a.n. ${kepala}`, 'Sekretaris Daerah']
   }
-}
-
-// biome-ignore format: twelve words
-const BULAN = ['Januari', 'Februari', 'Maret', 'April', 'Mei', 'Juni', 'Juli', 'Agustus', 'September', 'Oktober', 'November', 'Desember']
-
-function writePeriode(periode: string): string {
-  const { tahun, bulan } = readPeriode(periode)
-  return `${BULAN[bulan - 1]} ${tahun}`
-}
-
-function writeTanggal(tanggal: string): string {
-  return `${Number(tanggal.slice(8))} ${writePeriode(tanggal.slice(0, 7))}`
-}
-
-function writeHour(at: Date): string {
-  return new Date(at.getTime() + 7 * 3_600_000).toISOString().slice(11, 16).replace(':', '.')
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
 import { phrase, bahasaShown } from '../../platform/lib/language.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
 import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -68,7 +69,7 @@ export function formatPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): stri
 
 /** "41 keluarga (123 orang), 2 laporan" */
 export function formatSize({ jumlah, keluarga, orang, mutasi }: Penyerahan): string {
-  const count = (n: number) => n.toLocaleString(bahasaShown())
+  const count = (n: number) => formatAngka(bahasaShown(), n)
   const cases = jumlah > 0 || mutasi === 0 ? [formatFamilies(count(keluarga), count(orang))] : []
   return [...cases, ...(mutasi > 0 ? [phrase('{jumlah} laporan', { jumlah: count(mutasi) })] : [])].join(', ')
 }
@@ -77,7 +78,7 @@ async function lookMutasi(act: Act, kode_kabkota: string, mayTake: boolean): Pro
   const { length } = await findDueMutasi(act, kode_kabkota)
   if (length === 0) return []
   const prepare = { text: 'Siapkan sekarang', href: `${PENYERAHAN}/preparePenyerahan?kegiatan=kelayakan` }
-  const row = [MUTASI, length.toLocaleString('id'), mayTake ? prepare : 'Menunggu disiapkan']
+  const row = [MUTASI, formatAngka('id', length), mayTake ? prepare : 'Menunggu disiapkan']
   return [{ title: 'Ikut penyerahan berikutnya', columns: ['Daftar', 'Orang', 'Langkah'], rows: [row] }]
 }
 

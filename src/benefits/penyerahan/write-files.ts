@@ -8,6 +8,7 @@ import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { writeZip } from '../../platform/lib/formats/zip-write.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { KEGIATAN } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
@@ -128,7 +129,7 @@ async function printAnnex(
   const groups = [...Map.groupBy(rows, ({ cells }) => cells.nomor_surat ?? '')].map(([nomor, own]) => {
     const letter = letters.find(({ nomor_surat }) => nomor_surat === nomor)
     const families = [...Map.groupBy(own, ({ nomor_keluarga }) => nomor_keluarga).values()]
-    const people = families.reduce((sum, family) => sum + groupPeople(family).length, 0)
+    const people = sumBy(families, (family) => groupPeople(family).length)
     return {
       surat: letter
         ? printable(`Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`)

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { kabkotaOf } from './daerah.ts'
@@ -143,7 +144,7 @@ function lookOrder({ urutan }: Program): Section {
 }
 
 export function rupiah(jumlah: number): string {
-  return `Rp${jumlah.toLocaleString('id')}`
+  return `Rp${formatAngka('id', jumlah)}`
 }
 
 /** A phrase as a sentence. */
@@ -165,7 +166,7 @@ function tellTime({ berlaku: { dari, sampai } }: Program, periode: string): Cell
 }
 
 function tellKuota({ kuota: { tingkat, jumlah, dibagi } }: ProgramFile): string {
-  const count = jumlah === undefined ? '' : `${jumlah.toLocaleString('id')} tempat, `
+  const count = jumlah === undefined ? '' : `${formatAngka('id', jumlah)} tempat, `
   return `${count}${PLACES[tingkat]}${dibagi ? ', dibagi menurut kabupaten dan kota' : ''}`
 }
 
@@ -197,7 +198,7 @@ export function lookPublished(program: Program, published: readonly Published[])
       columns: ['Mulai', 'Yang diubah', 'Menjadi', 'Dasar'],
       rows: published.map(({ mulai, nama, nilai, dasar, isRepair }) => [
         `${formatPeriode(mulai.slice(0, 7))}${isRepair ? ', perbaikan' : ''}`,
-        ...[artiOf.get(nama) ?? nama, nilai.toLocaleString('id'), dasar],
+        ...[artiOf.get(nama) ?? nama, formatAngka('id', nilai), dasar],
       ]),
     },
   ]

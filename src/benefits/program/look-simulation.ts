@@ -1,4 +1,6 @@
 import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { sum, sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { rupiah } from './look-program.ts'
 import type { Program } from './program.ts'
@@ -26,14 +28,14 @@ export function lookSimulation(
   { rows, weight }: Simulation,
   namaOf: (kode: string) => string,
 ): Section[] {
-  const tell = (count: number) => Math.round(count * weight).toLocaleString('id')
+  const tell = (count: number) => formatAngka('id', Math.round(count * weight))
   const digits = new Set(rows.map(({ kode_kabkota }) => kode_kabkota.slice(0, 2))).size > 1 ? 2 : 4
   const regions = [...new Set(rows.map(({ kode_kabkota }) => kode_kabkota.slice(0, digits)))].toSorted()
   const moves = [gains, loses].map((test) => {
     const counts = regions.map(
       (kode) => rows.filter((row) => row.kode_kabkota.startsWith(kode) && test(row)).length,
     )
-    const list = [...counts, counts.reduce((sum, count) => sum + count, 0)]
+    const list = [...counts, sum(counts)]
     const hidden = hideSmall(list)
     return {
       isOpen: hidden.at(-1) === false,
@@ -44,7 +46,7 @@ export function lookSimulation(
     const count = rows.filter((row) => answerOf(row) === 'ya').length
     return count > 0 && count < SMALLEST
   }
-  const asked = rows.length.toLocaleString('id')
+  const asked = formatAngka('id', rows.length)
   return [
     {
       title:
@@ -84,8 +86,7 @@ function lookTotals(
   tell: (count: number) => string,
 ): [name: string, before: string, after: string][] {
   const times = PER_YEAR[file.jumlah?.per ?? 'tahun'] * weight
-  const cost = (of: (row: Simulated) => number) =>
-    Math.round(rows.reduce((sum, row) => sum + of(row), 0) * times)
+  const cost = (of: (row: Simulated) => number) => Math.round(sumBy(rows, (row) => of(row)) * times)
   const [before, after] = [cost((row) => row.lamaRupiah), cost((row) => row.baruRupiah)]
   const [was, is] = [rows.filter(({ lama }) => lama === 'ya'), rows.filter(({ baru }) => baru === 'ya')]
   return [

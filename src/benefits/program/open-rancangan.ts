@@ -5,6 +5,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal } from '../../core/perkara/fields.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -56,7 +57,7 @@ function sayChange({ file }: Program, numbers: Numbers): string {
       const next = numbers[nama] ?? nilai
       return next === nilai
         ? []
-        : [`${arti}: dari ${nilai.toLocaleString('id')} menjadi ${next.toLocaleString('id')}`]
+        : [`${arti}: dari ${formatAngka('id', nilai)} menjadi ${formatAngka('id', next)}`]
     })
     .join('\n')
 }

@@ -2,6 +2,7 @@ import { type Static, type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Document, isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml'
 import { type LimitName, LimitProblem } from '../../platform/lib/limits.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { findYamlLimit } from './yaml-limits.ts'
 
 const Kata = Type.String({ minLength: 1 })
@@ -214,9 +215,9 @@ function saySchema(error: SchemaError): { key?: string; kata: string }[] {
     case 'anyOf':
       return []
     case 'minimum':
-      return [{ kata: `paling sedikit ${error.params.limit.toLocaleString('id')}` }]
+      return [{ kata: `paling sedikit ${formatAngka('id', error.params.limit)}` }]
     case 'maximum':
-      return [{ kata: `paling banyak ${error.params.limit.toLocaleString('id')}` }]
+      return [{ kata: `paling banyak ${formatAngka('id', error.params.limit)}` }]
     case 'type':
       return [{ kata: SHAPES[String(error.params.type)] ?? UNEXPECTED }]
     default:

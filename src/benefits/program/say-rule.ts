@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { type Fact, WAITING, type Whole } from './facts.ts'
 import type { Reason } from './judge.ts'
 import type { Comparison, Constant, OrderKey, Tree } from './tree.ts'
@@ -114,7 +115,7 @@ function sayComparison(fact: Fact, op: Comparison, value: Constant): string {
 }
 
 function sayNumber({ ya, least }: Whole, op: Comparison, value: number): string {
-  const number = value.toLocaleString('id')
+  const number = formatAngka('id', value)
   switch (op) {
     case '==':
       return ya.replace('{n}', number)
@@ -127,7 +128,7 @@ function sayNumber({ ya, least }: Whole, op: Comparison, value: number): string 
     case '>=':
       return `${ya.replace('{n}', number)} atau lebih`
     case '<=':
-      return ya.replace('{n}', value === least ? number : `${least.toLocaleString('id')} sampai ${number}`)
+      return ya.replace('{n}', value === least ? number : `${formatAngka('id', least)} sampai ${number}`)
   }
 }
 

@@ -4,6 +4,7 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { bahasaShown, phrase } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { familyOfCaseSql, formatFamilies } from '../../core/perkara/bundle.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 
@@ -92,7 +93,7 @@ export function sortFamilies<M extends Member>(families: readonly Family<M>[]): 
 
 /** "41 keluarga (123 orang)". Somebody with two cases counts once. */
 export function countFamilies(members: readonly Pick<Member, 'family' | 'individu_id'>[]): string {
-  const count = (ids: readonly string[]) => new Set(ids).size.toLocaleString(bahasaShown())
+  const count = (ids: readonly string[]) => formatAngka(bahasaShown(), new Set(ids).size)
   return formatFamilies(count(members.map((one) => one.family)), count(members.map((one) => one.individu_id)))
 }
 

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
@@ -24,7 +25,6 @@ const STATUS: Readonly<Record<StatusKiriman, readonly [string, Tone]>> = {
 const MOST = 100
 /** A phone that has work and was not heard from for so many days is marked. */
 const SILENT_DAYS = 3
-const DAY_MS = 86_400_000
 const RECENT = sql`jam() - ${KEPT_DAYS} * interval '1 day'`
 
 /** The inbox: for a supervisor held work, phones and odd visits; for who sends, their own work. `find`: a slip's code. */

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { findPlaced, findTitikBulk } from '../../benefits/verifikasi/temuan-store.ts'
 import { isTitik } from './check-answers.ts'
@@ -31,7 +32,7 @@ export async function markVisit(act: Act, { jawaban, lama_detik }: Kiriman, abou
 
 export function tellTanda({ jenis, nilai }: Tanda): string {
   const distance =
-    nilai < 1000 ? `${nilai} m` : `${(nilai / 1000).toLocaleString('id', { maximumFractionDigits: 1 })} km`
+    nilai < 1000 ? `${nilai} m` : `${formatAngka('id', nilai / 1000, { maximumFractionDigits: 1 })} km`
   switch (jenis) {
     case 'singkat':
       return `Hanya ${nilai} detik.`

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
 import { InsetText } from '../../platform/web/components/inset-text/inset-text.tsx'
@@ -17,8 +18,6 @@ interface Props {
   now: Date
   namaDesa: (kode: string) => string
 }
-
-const DAY_MS = 86_400_000
 
 /** People to call back or visit. The list has no names, so that nobody's personal data is opened just by reading it. */
 export function PanggilanDaftarPage(

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
@@ -42,7 +43,6 @@ const ALL_PURPOSES: readonly Purpose[] = ['mengusulkan', 'melengkapi', 'menerima
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/
 const MAX_NAME_CHARACTERS = 100
 const MAX_TEXT_CHARACTERS = 500
-const DAY_MS = 86_400_000
 
 /**
  * Parses the form: returns the case, or the fields with errors. `today` is YYYY-MM-DD in WIB; `desa` says whether the

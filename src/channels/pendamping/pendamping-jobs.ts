@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -6,7 +7,6 @@ import { commitPanggilan, drawPanggilan, isPromised, type Draw } from './draw-ca
 
 export const CALLBACK_JOB = 'pendamping.undi'
 
-const DAY_MS = 86_400_000
 /** How many missed days the job catches up on after an outage. */
 const DAYS_BACK = 7
 

@@ -1,3 +1,4 @@
+import { addDays } from '../../platform/lib/date.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
@@ -243,5 +244,5 @@ function statusOf(bahasa: Bahasa, { status }: Pick<ClientCase, 'status'>) {
 
 /** Shows the last day of the consent; the stored date is the day after it. */
 function lastDayOf(sampai: string): string {
-  return new Date(Date.parse(sampai) - 86_400_000).toISOString().slice(0, 10)
+  return addDays(sampai, -1)
 }

@@ -1,6 +1,7 @@
 import type { ActDeps } from '../../platform/audit/act.ts'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { readCookie, setCookie } from '../../platform/http/cookie.ts'
 import { type RateLimit, takeOrRefuse } from '../../platform/http/rate-limit.ts'
@@ -45,7 +46,7 @@ export function pendampingRoutes(deps: PendampingDeps): (app: FastifyInstance) =
       })
       const batas = deps.sharedCounts.createLimit('pendamping.masuk', {
         most: TRIES_AN_HOUR,
-        window_ms: 3_600_000,
+        window_ms: HOUR_MS,
       })
       for (const bahasa of BAHASA) {
         addPages(scope, deps, bahasa)

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
@@ -56,7 +57,7 @@ export async function createPendamping(act: Act, input: NewPendamping): Promise<
 /** Creates a one-time code with which the companion can create a passkey, valid for `hari` days. It is shown once. */
 export async function createKode(act: Act, input: { pendamping_id: string; hari: number }): Promise<string> {
   const kode = newKode()
-  const kedaluwarsa = new Date(act.now.getTime() + input.hari * 86_400_000)
+  const kedaluwarsa = new Date(act.now.getTime() + input.hari * DAY_MS)
   await sql`insert into pendamping_daftar (kode_hash, pendamping_id, kedaluwarsa)
     values (${hashKode(kode)}, ${input.pendamping_id}, ${kedaluwarsa})`.execute(act.tx)
   const isi = { kedaluwarsa: kedaluwarsa.toISOString() }

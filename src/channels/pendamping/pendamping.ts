@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 
 /** Forms of consent; each leaves evidence that can be shown later. */
@@ -51,7 +52,7 @@ export const CALLED_PER_10000 = 1_000
 export const GAP_MINUTES = 5
 
 const IDLE_MS = 30 * 60_000
-const ABSOLUTE_MS = 12 * 3_600_000
+const ABSOLUTE_MS = 12 * HOUR_MS
 
 /** Is a session valid? It ends after half an hour without a request, and after twelve hours in any case. */
 export function isSessionAlive(sesi: { mulai: Date; terakhir: Date }, now: Date): boolean {
@@ -67,7 +68,7 @@ const LONGEST_DAYS = 366
  * YYYY-MM-DD.
  */
 export function isUntilFit(sampai: string, today: string): boolean {
-  const days = (Date.parse(sampai) - Date.parse(today)) / 86_400_000
+  const days = (Date.parse(sampai) - Date.parse(today)) / DAY_MS
   return days > 0 && days <= LONGEST_DAYS
 }
 

@@ -1,3 +1,4 @@
+import { addDays } from '../../platform/lib/date.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
 import {
@@ -24,7 +25,7 @@ export function ReceiptPage(props: {
 }) {
   const { context, receipt, pendamping, persetujuan } = props
   const { pendamping: kata, kasus, umum } = wordsIn(context.bahasa)
-  const last = new Date(Date.parse(persetujuan.sampai) - 86_400_000).toISOString().slice(0, 10)
+  const last = addDays(persetujuan.sampai, -1)
   const isAll = persetujuan.keperluan.length > 1
   return (
     <Page

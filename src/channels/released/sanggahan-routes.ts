@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { sql } from 'kysely'
 import { type Static, Type } from 'typebox'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -114,7 +115,6 @@ export interface AnswerReceipt {
 
 /** A visit could be recorded without words; today each one has some. */
 const NO_WORDS = 'Kunjungan dicatat tanpa keterangan.'
-const DAY_MS = 86_400_000
 
 /** Takes a step on an objection. Only the first `askAnswer` hands something over. */
 export async function stepSanggahan(

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { SMS_ONLY } from './kabar.ts'
@@ -40,7 +41,7 @@ export async function sendLetters(setara: ActDeps, sistem: Actor, carriers: Carr
 
 /** Letters that nobody will print leave the indexes of waiting letters: news of earlier versions, and old overtaken ones. */
 async function retireLetters({ tx, now }: Act): Promise<number> {
-  const old = new Date(now.getTime() - OVERTAKEN_DAYS * 86_400_000)
+  const old = new Date(now.getTime() - OVERTAKEN_DAYS * DAY_MS)
   const { rows } = await sql<{ kabar_id: string }>`
     select p.kabar_id from kabar p where p.kanal = 'surat' and p.status = 'antre'
       and (p.kode = any (${NEWS}::text[]) or p.created_at <= ${old} and ${isOvertakenSql('p')})
@@ -52,7 +53,7 @@ async function retireLetters({ tx, now }: Act): Promise<number> {
 }
 
 async function turnUnreported(act: Act): Promise<number> {
-  const tooOld = new Date(act.now.getTime() - REPORT_HOURS * 3_600_000)
+  const tooOld = new Date(act.now.getTime() - REPORT_HOURS * HOUR_MS)
   const { rows } = await sql<KabarKey>`select kabar_id, kode_kabkota from sms_kirim
     where lewat is not null and hasil is null and waktu <= ${tooOld} limit ${AT_ONCE}`.execute(act.tx)
   for (const [kode_kabkota, list] of Map.groupBy(rows, (row) => row.kode_kabkota))
@@ -66,7 +67,7 @@ async function turnUnreported(act: Act): Promise<number> {
 }
 
 async function turnSome({ tx, now }: Act, { hasSms, hasWhatsapp }: Carriers): Promise<number> {
-  const tooOld = new Date(now.getTime() - SMS_HOURS * 3_600_000)
+  const tooOld = new Date(now.getTime() - SMS_HOURS * HOUR_MS)
   const answered = new Date(now.getTime() - ANSWER_MINUTES * 60_000)
   const { rows } = await sql<{ kabar_id: string }>`
     select p.kabar_id from kabar p

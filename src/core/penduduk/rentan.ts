@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { BLOCK, openBlocks, sealBlock } from '../../platform/keys/block.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { uuidBytes } from '../../platform/lib/uuid.ts'
@@ -29,7 +30,6 @@ export interface Told {
 export type RuleFacts = Told & { individu_id: string }
 
 const PURPOSE = 'rentan'
-const DAY_MS = 86_400_000
 const DISABILITY = { none: 1, some: 2, severe: 3, notSevere: 4 } as const
 /** School years are counted from here. */
 const FIRST_YEAR = 1900

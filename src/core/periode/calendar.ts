@@ -1,12 +1,9 @@
-import { phrase, noteEnglish } from '../../platform/lib/language.ts'
+import { isDate } from '../../platform/lib/date.ts'
+import { bahasaShown, noteEnglish, phrase } from '../../platform/lib/language.ts'
+import { formatPeriode as formatMonth } from '../../platform/lib/words/format.ts'
 import { type Jendela, jendelaOf, type WindowedKegiatan, type Perpanjangan, type Place } from './periode.ts'
 import { NAMA_KEGIATAN } from './rezim.ts'
-import { dateOf, isCorrection, lastOf } from './wib.ts'
-
-const BULAN = [
-  ...['Januari', 'Februari', 'Maret', 'April', 'Mei', 'Juni'],
-  ...['Juli', 'Agustus', 'September', 'Oktober', 'November', 'Desember'],
-]
+import { dateOf, isCorrection, lastOf, monthOf } from './wib.ts'
 
 /** One line of the calendar of a month: first and last day as dates, whether it is open now, and its extensions. */
 export interface CalendarRow {
@@ -53,7 +50,7 @@ function stateOf(jendela: Jendela, at: Date, perpanjangan: readonly Perpanjangan
 
 /** Formats `2026-11` as `November 2026`, and the correction `2026-11.1` as `November 2026, perbaikan 1`. */
 export function formatPeriode(periode: string): string {
-  const bulan = `${phrase(BULAN[Number(periode.slice(5, 7)) - 1] ?? periode)} ${periode.slice(0, 4)}`
+  const bulan = isDate(`${monthOf(periode)}-01`) ? formatMonth(bahasaShown(), periode) : periode
   return isCorrection(periode)
     ? phrase('{bulan}, perbaikan {nomor}', { bulan, nomor: periode.slice(8) })
     : noteEnglish(bulan)

@@ -1,6 +1,6 @@
 // All windows use one clock for the whole nation: WIB, UTC+7 without summer time, whatever time zone the machine has.
-const WIB_MS = 7 * 3_600_000
-const DAY_MS = 86_400_000
+
+import { DAY_MS, WIB_MS } from '../../platform/lib/duration.ts'
 
 /** The month of a time, in WIB: `2026-11`. */
 export function periodeOf(at: Date): string {

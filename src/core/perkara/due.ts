@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { jendelaFor, type WindowedKegiatan } from '../periode/periode.ts'
 import { addWorkingDays, dateOf, endOfDate, nextPeriode, startOfDate } from '../periode/wib.ts'
 
@@ -7,8 +8,6 @@ import { addWorkingDays, dateOf, endOfDate, nextPeriode, startOfDate } from '../
  * effect.
  */
 export type DueRule = number | `${number}w` | `${number}h` | 'close' | 'month'
-
-const DAY_MS = 86_400_000
 
 /**
  * The time until which the step is not late. `periode` is the month that the case belongs to, and `jendela` the window
@@ -28,7 +27,7 @@ export function dueOf(
     return tutup?.sampai ?? startOfDate(`${nextPeriode(periode)}-01`)
   }
   const count = Number.parseInt(tempo, 10)
-  if (tempo.endsWith('h')) return new Date(now.getTime() + count * 3_600_000)
+  if (tempo.endsWith('h')) return new Date(now.getTime() + count * HOUR_MS)
   // until the end of that day
   return endOfDate(addWorkingDays(dateOf(now), count, daysOff))
 }

@@ -8,6 +8,7 @@ import {
   readNumberCell,
 } from '../../platform/lib/formats/cell-values.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
+import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { readCell } from '../penduduk/cell.ts'
 import { addFault, type FoundRow } from './table-gather.ts'
 
@@ -75,7 +76,5 @@ function judgeOrder(dates: ReadonlySet<string>, { notes }: Account): DateOrder {
 }
 
 function sayDay(day: string | null): string {
-  return day === null
-    ? 'tidak ada'
-    : new Date(day).toLocaleDateString('id', { dateStyle: 'long', timeZone: 'UTC' })
+  return day === null ? 'tidak ada' : formatTanggal('id', day)
 }

@@ -1,5 +1,6 @@
 import { Type } from 'typebox'
 import { type Account, tellAccount } from '../../platform/lib/formats/table-account.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from './look.ts'
 import type { RowPlace } from './table-gather.ts'
 
@@ -51,5 +52,5 @@ export function tellPlaces(rows: readonly RowPlace[]): string {
 export function tellSkipped(rows: readonly RowPlace[], why: string): string[] {
   return rows.length === 0
     ? []
-    : [`${rows.length.toLocaleString('id')} baris dilewati, karena ${why}: baris ${tellPlaces(rows)}.`]
+    : [`${formatAngka('id', rows.length)} baris dilewati, karena ${why}: baris ${tellPlaces(rows)}.`]
 }

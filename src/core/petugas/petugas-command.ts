@@ -1,3 +1,4 @@
+import { WIB_MS } from '../../platform/lib/duration.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
@@ -46,7 +47,7 @@ export async function addPetugas(setara: Setara, input: AddPetugas): Promise<str
       petugas_id,
       peran: input.peran,
       kode_wilayah: input.wilayah,
-      mulai: input.mulai ?? new Date(act.now.getTime() + 7 * 3_600_000).toISOString().slice(0, 10),
+      mulai: input.mulai ?? new Date(act.now.getTime() + WIB_MS).toISOString().slice(0, 10),
       sampai: input.sampai ?? null,
       dasar: input.dasar,
       program: input.program ?? null,

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -30,7 +31,7 @@ export async function createToken(act: Act, input: NewToken): Promise<string> {
     throw new Problem('petugas.sudah_berkunci')
   const token =
     token_id === undefined ? newToken() : derivedToken(keystore, `${token_id}/${actor.petugas_id}`)
-  const kedaluwarsa = new Date(act.now.getTime() + hari * 86_400_000)
+  const kedaluwarsa = new Date(act.now.getTime() + hari * DAY_MS)
   const row = {
     ...{ token_hash: hashToken(token), petugas_id, nama, peran },
     ...{ kode_wilayah: reachOf(act), kedaluwarsa },

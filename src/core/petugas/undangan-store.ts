@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
@@ -19,7 +20,6 @@ export interface Undangan {
 
 /** How long an invitation is valid. */
 export const UNDANGAN_HARI = 7
-const HOUR_MS = 3_600_000
 
 /** The address of an invitation. */
 export function undanganPath(kode: string): string {
@@ -44,7 +44,7 @@ export async function inviteOfficer(
     throw new Problem('petugas.undang_admin')
   if (await isAbsent(act, petugas_id)) throw new Problem('petugas.pihak_luar')
   const kode = undangan_id === undefined ? newKode() : derivedKode(keystore, `${undangan_id}/${petugas_id}`)
-  const kedaluwarsa = new Date(now.getTime() + UNDANGAN_HARI * 24 * HOUR_MS)
+  const kedaluwarsa = new Date(now.getTime() + UNDANGAN_HARI * DAY_MS)
   const row = {
     ...{ kode_hash: hashKode(kode), petugas_id, kode_wilayah: reachOf(act), kedaluwarsa, saksi_petugas_id },
     ...{ jenis, oleh_petugas_id: actor.petugas_id },

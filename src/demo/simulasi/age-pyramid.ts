@@ -1,3 +1,5 @@
+import { sum } from '../../platform/lib/sum.ts'
+
 /**
  * Indonesia's population by five-year age group and sex, thousands, mid-2022. Source: BPS, Long Form Sensus Penduduk
  * 2020, sensus.bps.go.id tables sp2022/193 and sp2022/197 (ages 5 to 59, as published). Ages 0-4 and 60 and over are
@@ -40,7 +42,7 @@ export function shareUnmarried(jenis_kelamin: JenisKelamin, umur: number): numbe
   return list[Math.min(list.length - 1, Math.floor(umur / 5) - 3)] ?? 0.017
 }
 
-const TOTAL = [...MALE, ...FEMALE].reduce((sum, thousands) => sum + thousands, 0)
+const TOTAL = sum([...MALE, ...FEMALE])
 
 /** Counts the generated people, and says which ages and sexes are over- or under-represented so far. */
 export class Pyramid {
@@ -61,15 +63,15 @@ export class Pyramid {
 
   /** Sum of (observed - expected)² / expected over the 32 groups: Pearson's chi-square against the source. */
   chiSquare(): number {
-    let sum = 0
+    let total = 0
     for (const jenis_kelamin of ['L', 'P'] as const) {
       for (let kelompok = 0; kelompok < AGE_GROUPS; kelompok += 1) {
         const expected = shareOfAge(jenis_kelamin, kelompok) * this.#total
         const seen = this.#jumlah[slot(jenis_kelamin, kelompok * 5)] ?? 0
-        sum += ((seen - expected) * (seen - expected)) / expected
+        total += ((seen - expected) * (seen - expected)) / expected
       }
     }
-    return sum
+    return total
   }
 
   get total(): number {
@@ -79,7 +81,7 @@ export class Pyramid {
   /** The population of one sex. */
   count(jenis_kelamin: JenisKelamin): number {
     const from = jenis_kelamin === 'L' ? 0 : AGE_GROUPS
-    return this.#jumlah.subarray(from, from + AGE_GROUPS).reduce((sum, n) => sum + n, 0)
+    return sum(this.#jumlah.subarray(from, from + AGE_GROUPS))
   }
 }
 

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
@@ -35,7 +36,7 @@ export async function loadPopulation(
     const taken = await runAct(setara, ministry, (act) => loadKeluarga(act, batch))
     for (const [individu_id, first] of taken) hasil.nik_ganda.set(individu_id, first)
     hasil.keluarga += batch.length
-    hasil.individu += batch.reduce((sum, { anggota }) => sum + anggota.length, 0)
+    hasil.individu += sumBy(batch, ({ anggota }) => anggota.length)
   }
   return hasil
 }
@@ -65,7 +66,7 @@ async function loadKeluarga(
   )
   await setRegistered(act, anggota)
   for (const [kode_kabkota, part] of Map.groupBy(families, (keluarga) => keluarga.kode_kabkota)) {
-    const isi = { keluarga: part.length, individu: part.reduce((sum, each) => sum + each.anggota.length, 0) }
+    const isi = { keluarga: part.length, individu: sumBy(part, (each) => each.anggota.length) }
     await recordAudit(act, { jenis: 'populasi.load', kode_kabkota, subject_id: null, isi })
   }
   return taken

@@ -1,3 +1,4 @@
+import { sumBy } from '../../platform/lib/sum.ts'
 import { loadWilayah, type WilayahList } from '../../core/wilayah/wilayah.ts'
 import { readRiwayatRows } from '../../core/wilayah/wilayah-source.ts'
 import { Random } from './random.ts'
@@ -42,7 +43,7 @@ export function createPlaces(kode_kabkota: string, seed: string | number): Place
     kode_kabkota,
     nama: shortName(kabkota.nama),
     desa,
-    weights: desa.map((_, at) => desa.slice(0, at + 1).reduce((sum, { weight }) => sum + weight, 0)),
+    weights: desa.map((_, at) => sumBy(desa.slice(0, at + 1), ({ weight }) => weight)),
     kecamatan,
     kecamatan_provinsi: codes(list, provinsi).flatMap((kode) => codes(list, kode)),
     kecamatan_negeri: codes(list, null).flatMap((kode) =>

@@ -1,3 +1,4 @@
+import { sumBy } from '../../platform/lib/sum.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import type { Random } from './random.ts'
 import { shareUnmarried, shareOfAge, type JenisKelamin, AGE_GROUPS, type Pyramid } from './age-pyramid.ts'
@@ -42,7 +43,7 @@ export function createSkeleton(random: Random, pyramid: Pyramid): Skeleton {
 }
 
 function cost(skeleton: Skeleton, pyramid: Pyramid): number {
-  return skeleton.reduce((sum, { jenis_kelamin, umur }) => sum + pyramid.excess(jenis_kelamin, umur), 0)
+  return sumBy(skeleton, ({ jenis_kelamin, umur }) => pyramid.excess(jenis_kelamin, umur))
 }
 
 /** Family types, per thousand; close to the shares of Susenas (about one female head in seven). */

@@ -2,6 +2,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { runAct } from '../../platform/audit/act.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { checkLimit } from '../../platform/lib/limits.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { readBatas, recordBatas, tellBatas } from '../../measures/peta/load-batas.ts'
 import { sistemOf } from '../assembly/job-list.ts'
 import { openSetara } from '../assembly/setara.ts'
@@ -28,7 +29,7 @@ export async function run({
   const setara = await openSetara(config)
   try {
     await runAct(setara, sistemOf(config), (act) => recordBatas(act, read, { sumber, buatan: false }))
-    console.log(`${read.list.length.toLocaleString('id')} wilayah dimuat.`)
+    console.log(`${formatAngka('id', read.list.length)} wilayah dimuat.`)
   } finally {
     await setara.close()
   }

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { createRecoveryKey } from '../../platform/cadangan/recovery-key.ts'
 import { hasRecipient, runCadangan, writeRecipient } from '../../platform/cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
@@ -21,7 +22,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     const urls = await prepareEmpty({ ...server, keyDir: keyDir(config) })
     console.log('Mencadangkan; situs boleh tetap melayani ...')
     const made = await runCadangan(planCadangan(config, urls.setara_migrasi))
-    const size = `${Math.ceil(made.ukuran / 1e6).toLocaleString('id')} MB`
+    const size = `${formatAngka('id', Math.ceil(made.ukuran / 1e6))} MB`
     console.log(
       `Selesai, dan sudah dibaca ulang sampai akhir (${size}):\n  ${made.data.path}\n  ${made.kunci.path}`,
     )

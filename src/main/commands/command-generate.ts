@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
@@ -24,8 +25,8 @@ export async function run(input: CommandInput): Promise<void> {
     ? storeInRegister(input, populasi)
     : writeFolder(resolve(input.options['ke']), populasi))
   const seconds = (performance.now() - began) / 1000
-  const rate = Math.round(orang / seconds).toLocaleString('id')
-  console.log(`${orang.toLocaleString('id')} orang buatan dalam ${seconds.toFixed(1)} s (${rate} orang/s).`)
+  const rate = formatAngka('id', Math.round(orang / seconds))
+  console.log(`${formatAngka('id', orang)} orang buatan dalam ${seconds.toFixed(1)} s (${rate} orang/s).`)
 }
 
 async function writeFolder(dir: string, populasi: PopulationOptions): Promise<number> {
@@ -39,7 +40,7 @@ async function writeFolder(dir: string, populasi: PopulationOptions): Promise<nu
     })
     await writeFile(join(dir, 'usulan.csv'), usulan)
     for (const [nama, jumlah] of Object.entries(others))
-      console.log(`  ${nama.padEnd(20)} ${jumlah.toLocaleString('id')}`)
+      console.log(`  ${nama.padEnd(20)} ${formatAngka('id', jumlah)}`)
     return individu
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error

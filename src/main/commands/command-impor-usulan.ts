@@ -1,6 +1,7 @@
 import { access, constants, lstat, stat } from 'node:fs/promises'
 import { userInfo } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import {
   checkUsulan,
@@ -116,7 +117,7 @@ let shown = false
 function showProgress(kursor: number, jumlah: number): void {
   if (!process.stderr.isTTY) return
   shown = true
-  process.stderr.write(`\r${kursor.toLocaleString('id')} dari ${jumlah.toLocaleString('id')} baris`)
+  process.stderr.write(`\r${formatAngka('id', kursor)} dari ${formatAngka('id', jumlah)} baris`)
 }
 
 export function endProgress(): void {

@@ -1,4 +1,5 @@
 import pg from 'pg'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import { runTx } from '../../platform/db/transaction.ts'
 import { addKey, dropOldKeks, readKeyFiles } from '../../platform/keys/key-file.ts'
@@ -37,10 +38,10 @@ async function rewrapAll({ db, keystore, config }: Setara): Promise<void> {
   let step = await next(null)
   for (; ; step = await next(step.last)) {
     total += step.jumlah
-    if (step.jumlah > 0) console.error(`${total.toLocaleString('id')} kunci sudah disandikan ulang`)
+    if (step.jumlah > 0) console.error(`${formatAngka('id', total)} kunci sudah disandikan ulang`)
     if (step.last === null) break
   }
-  console.log(`Selesai: ${total.toLocaleString('id')} kunci disandikan ulang.`)
+  console.log(`Selesai: ${formatAngka('id', total)} kunci disandikan ulang.`)
 }
 
 async function throwAway({ config, urls }: Setara): Promise<void> {

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { addKey } from '../../platform/keys/key-file.ts'
 import { type Reindexed, reindexFamilies, reindexPeople } from '../../core/penduduk/reindex.ts'
@@ -27,7 +28,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     for (let last: string | null = null; ; ) {
       const step: Reindexed = await runAct(setara, sistem, (act) => move(act, last))
       total += step.jumlah
-      if (step.jumlah > 0) console.error(`${total.toLocaleString('id')} ${apa} sudah pindah`)
+      if (step.jumlah > 0) console.error(`${formatAngka('id', total)} ${apa} sudah pindah`)
       last = step.last
       if (last === null) return total
     }
@@ -36,7 +37,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     const orang = await moveAll('orang', reindexPeople)
     const keluarga = await moveAll('keluarga', reindexFamilies)
     console.log(
-      `Selesai: ${orang.toLocaleString('id')} orang dan ${keluarga.toLocaleString('id')} keluarga pindah ke kunci yang baru.`,
+      `Selesai: ${formatAngka('id', orang)} orang dan ${formatAngka('id', keluarga)} keluarga pindah ke kunci yang baru.`,
     )
   } finally {
     await setara.close()

@@ -1,6 +1,8 @@
+import { sum } from '../../platform/lib/sum.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { groupPadan, KELOMPOK_PADAN } from '../../records/padan/report.ts'
 import type { Putaran } from '../../records/padan/round-store.ts'
 import { type RoundEnd, runPutaran } from '../../records/padan/run-round.ts'
@@ -53,11 +55,11 @@ export async function run({ config, options, switches }: CommandInput): Promise<
 }
 
 function showProgress({ kursor_desa, hitungan }: Putaran): void {
-  console.error(`${countOf(hitungan).toLocaleString('id')} orang ditanyakan, sampai desa ${kursor_desa}`)
+  console.error(`${formatAngka('id', countOf(hitungan))} orang ditanyakan, sampai desa ${kursor_desa}`)
 }
 
 function countOf(hitungan: Putaran['hitungan']): number {
-  return Object.values(hitungan).reduce((sum, jumlah) => sum + jumlah, 0)
+  return sum(Object.values(hitungan))
 }
 
 function formatPutaran({ putaran: { putaran_id, hitungan }, postponed, isCut }: RoundEnd): string[] {
@@ -66,8 +68,8 @@ function formatPutaran({ putaran: { putaran_id, hitungan }, postponed, isCut }: 
     : 'Selesai. Yang berselisih menjadi tugas petugas; tidak ada yang dikeluarkan.'
   const groups = groupPadan(hitungan)
   return [
-    `Putaran ${putaran_id}: ${countOf(hitungan).toLocaleString('id')} orang ditanyakan.`,
-    ...KELOMPOK_PADAN.map((nama) => `${groups[nama].toLocaleString('id').padStart(12)}  ${nama}`),
+    `Putaran ${putaran_id}: ${formatAngka('id', countOf(hitungan))} orang ditanyakan.`,
+    ...KELOMPOK_PADAN.map((nama) => `${formatAngka('id', groups[nama]).padStart(12)}  ${nama}`),
     postponed
       ? 'Layanan Dukcapil sedang terganggu. Tidak dihitung melawan siapa pun. Ulangi perintah ini untuk meneruskan.'
       : done,

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { readModel, writeModel } from '../../records/linkage/model.ts'
 import { padankan } from '../../records/linkage/link.ts'
@@ -63,7 +64,7 @@ function print(measured: Measured): string {
     .map(([key, label]) => {
       const value = measured[key as keyof Measured]
       const text =
-        Number.isInteger(value) || value > 100 ? Math.round(value).toLocaleString('id') : value.toFixed(4)
+        Number.isInteger(value) || value > 100 ? formatAngka('id', Math.round(value)) : value.toFixed(4)
       return `${label.padEnd(42)}${text.padStart(12)}`
     })
     .join('\n')

@@ -1,4 +1,5 @@
 import { statfs } from 'node:fs/promises'
+import { formatMoment } from '../../platform/lib/words/format.ts'
 import { hasRecipient } from '../../platform/cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
@@ -90,12 +91,8 @@ async function checkMachine(home: string, { ask }: Terminal): Promise<void> {
   const room = bavail * bsize
   if (room < ROOM_BYTES)
     console.log(`Sisa ruang hanya ${Math.floor(room / 1e9)} GB; untuk satu kabupaten siapkan 20 GB.`)
-  const now = new Intl.DateTimeFormat('id', {
-    dateStyle: 'full',
-    timeStyle: 'short',
-    timeZone: 'Asia/Jakarta',
-  })
-  await ask(`Menurut mesin ini sekarang ${now.format(new Date())} WIB. Benar? [ya]`, (typed) => {
+  const now = formatMoment('id', new Date(), { dateStyle: 'full', timeStyle: 'short' })
+  await ask(`Menurut mesin ini sekarang ${now} WIB. Benar? [ya]`, (typed) => {
     if (!/^(y|ya)?$/i.test(typed))
       throw new LaunchProblem(
         'Semua tenggat dihitung dengan jam ini.',

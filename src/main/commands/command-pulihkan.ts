@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto'
+import { formatAngka, formatPukul } from '../../platform/lib/words/format.ts'
 import { publicHalf, readRecoveryKey } from '../../platform/cadangan/recovery-key.ts'
 import { openPair, restoreCadangan } from '../../platform/cadangan/restore-cadangan.ts'
 import { SETTINGS_FILE } from '../../platform/cadangan/keterangan.ts'
@@ -15,19 +16,13 @@ import { adoptSettings } from '../settings/settings-file.ts'
 import { openTerminal } from '../adapters/terminal.ts'
 import { writeCommand } from './write-command.ts'
 
-const MOMENT = new Intl.DateTimeFormat('id', {
-  dateStyle: 'long',
-  timeStyle: 'short',
-  timeZone: 'Asia/Jakarta',
-})
-
 /** Fills an empty installation from the two files of a backup, in any order. */
 export async function run({ config, options, arguments: files }: CommandInput): Promise<void> {
   const [one = '', other = ''] = files
   const identity = await readIdentity(options['kunci'])
   const pair = await openPair([one, other], identity)
   const { per, jumlah, basis_data } = pair.data.about
-  const moment = `${MOMENT.format(new Date(per))} WIB`
+  const moment = formatPukul('id', new Date(per))
   console.log(`Memulihkan keadaan ${moment} ...`)
   const server = await openServer(config)
   try {
@@ -51,7 +46,7 @@ export async function run({ config, options, arguments: files }: CommandInput): 
     await server.close()
   }
   const alamat = adoptSettings(config.data, config.database_url, await readText(pair.kunci, SETTINGS_FILE))
-  const count = (table: string) => (jumlah[table] ?? 0).toLocaleString('id')
+  const count = (table: string) => formatAngka('id', jumlah[table] ?? 0)
   console.log(
     [
       `Pulih: ${count('individu')} orang, ${count('perkara')} kasus, ${count('petugas')} petugas. Semua tabel sama jumlahnya dengan cadangan.`,

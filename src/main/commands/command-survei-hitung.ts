@@ -1,3 +1,4 @@
+import { sum } from '../../platform/lib/sum.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import {
   type Block,
@@ -18,7 +19,7 @@ export async function run({ options, switches, arguments: [path = ''] }: Command
   const groups = Map.groupBy(menurut === null ? [] : rows, (row) => row.kelompok)
   const result = {
     strata: design.size,
-    psu: sizes.reduce((total, size) => total + size, 0),
+    psu: sum(sizes),
     strata_tunggal: sizes.filter((size) => size === 1).length,
     menurut,
     semua: estimateBlock(design, rows),

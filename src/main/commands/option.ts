@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { rezimOf } from '../../core/periode/periode.ts'
 import { readKode } from '../../core/wilayah/code.ts'
@@ -13,7 +14,7 @@ export function readNumber(options: Options, name: string, min: number, max: num
   const text = options[name] ?? ''
   const value = Number(text)
   if (/^\d{1,15}$/.test(text) && value >= min && value <= max) return value
-  throw wrong(name, `bilangan bulat ${min.toLocaleString('id')} sampai ${max.toLocaleString('id')}`)
+  throw wrong(name, `bilangan bulat ${formatAngka('id', min)} sampai ${formatAngka('id', max)}`)
 }
 
 /** The option as a date; undefined when it was not given. */

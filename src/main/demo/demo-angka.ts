@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { addPeriode } from '../../core/periode/periode.ts'
 import { findNilai, type Nilai } from '../../measures/indikator/find-indikator.ts'
 import { findIndikator, monthsOf, STAGE_CODES, triwulanOf } from '../../measures/indikator/indikator.ts'
@@ -52,7 +53,7 @@ export async function writeOldAngka(act: Act, regencies: readonly Regency[], fir
 }
 
 function registeredIn({ program }: MonthCounts): number {
-  return program.reduce((sum, { hal, jumlah }) => sum + (hal === 'terdaftar' ? jumlah : 0), 0)
+  return sumBy(program, ({ hal, jumlah }) => (hal === 'terdaftar' ? jumlah : 0))
 }
 
 function inventMonths(habits: Habits, counted: MonthCounts, first: string): Map<string, MonthCounts> {
@@ -159,7 +160,7 @@ const WHO: Readonly<Record<string, readonly [share: number, passes: readonly num
 function inventFunnel({ kode_kabkota: kode_wilayah, habits, months }: Past, periode: string): Stored[] {
   const cohort = monthsOf(cohortOf(periode)).flatMap((one) => months.get(one)?.jumlah ?? [])
   if (cohort.length < 3) return []
-  const proposed = cohort.reduce((sum, { masuk }) => sum + floorTens(masuk), 0)
+  const proposed = sumBy(cohort, ({ masuk }) => floorTens(masuk))
   const steps = [98 - habits.unvisited, 93 - habits.refused, 40 + habits.kuota / 3, habits.reported]
   const rows = Object.entries(WHO).flatMap(([kelompok, [share, passes]]) => {
     const dari = percent(proposed, share)

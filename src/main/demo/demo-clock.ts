@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { setClock } from '../../platform/db/clock.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import type { Clock } from '../../demo/simulasi/month/month.ts'
@@ -75,7 +76,7 @@ async function runAll(jobs: readonly Job[], when: RegExp): Promise<void> {
 /** The days after `from` up to and including `to`; none when `from` is empty, before the first day of the demo. */
 function* daysBetween(from: string, to: string): Generator<string> {
   if (from === '') return
-  for (let at = Date.parse(from) + 86_400_000; at <= Date.parse(to); at += 86_400_000)
+  for (let at = Date.parse(from) + DAY_MS; at <= Date.parse(to); at += DAY_MS)
     yield new Date(at).toISOString().slice(0, 10)
 }
 

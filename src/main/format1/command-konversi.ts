@@ -1,5 +1,6 @@
 import { rmdirSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { openSetara } from '../assembly/setara.ts'
 import type { CommandInput } from '../commands/command.ts'
@@ -69,7 +70,7 @@ function tellReport({ sama, berubah, tertinggal }: Report): string[] {
   const section = (title: string, counts: Report['sama']) =>
     counts.length === 0
       ? []
-      : [title, ...counts.map(([text, count]) => `${count.toLocaleString('id').padStart(11)}  ${text}`), '']
+      : [title, ...counts.map(([text, count]) => `${formatAngka('id', count).padStart(11)}  ${text}`), '']
   return [
     ...section('Sama jumlahnya di register lama dan baru:', sama),
     ...section('Ikut, tetapi berubah:', berubah),

@@ -1,5 +1,6 @@
 import { lookup } from 'node:dns/promises'
 import { connect } from 'node:tls'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 
 const LIMIT_MS = 5_000
@@ -58,7 +59,7 @@ function readCertificate(host: string, port: number): Promise<Certificate | null
   })
 }
 
-const KEEP_MS = 3_600_000
+const KEEP_MS = HOUR_MS
 
 /**
  * Looks once an hour how long the site's certificate is still valid, without letting anybody wait. Returns the seconds:

@@ -4,6 +4,7 @@ import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'g
 import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import type { Job } from '../../core/perkara/declare-feature.ts'
 import { createBackupJob, createJobs } from '../assembly/job-list.ts'
@@ -26,7 +27,7 @@ const AGAIN_MS = 500
  * Scheduled runs that were missed without a worker are made up for up to one day back, with one or two jobs of each
  * kind.
  */
-const MISSED = { backfillPeriod: 86_400_000, jobKeyMode: 'replace' } as const
+const MISSED = { backfillPeriod: DAY_MS, jobKeyMode: 'replace' } as const
 
 /**
  * While the machine's clock was ahead, jobs were noted for days that have not come: none of their kind would run until

@@ -1,5 +1,6 @@
 import { floorTree } from '../../platform/lib/disclosure/floor-tree.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
+import { sum } from '../../platform/lib/sum.ts'
 import { FIGURES, type Indikator, JALUR, KANAL, KELOMPOK, type Key, STAGE_CODES, TAHAP } from './indikator.ts'
 
 // The rule behind all of this file: what is published is exactly true of another population, whose every count is a whole ten. So no sum,
@@ -180,8 +181,4 @@ export function addUp(rows: readonly Stored[]): Stored[] {
         all.set(key, { ...row, kode_wilayah, program, bagian: bagian + row.bagian, dari: dari + row.dari })
       }
   return [...all.values()]
-}
-
-function sum(counts: readonly number[]): number {
-  return counts.reduce((all, one) => all + one, 0)
 }

@@ -1,4 +1,5 @@
 import simplify from 'simplify-js'
+import { sumBy } from '../../platform/lib/sum.ts'
 
 /** Longitude, then latitude, in degrees. */
 export type Point = readonly [bujur: number, lintang: number]
@@ -46,7 +47,7 @@ function thinRing(ring: Ring, tolerance: number, isOutline: boolean): Ring {
   const points = [...ring, ...ring.slice(0, 1)].map(([x, y]) => ({ x, y }))
   const round = (degrees: number) => Number(degrees.toFixed(DECIMALS))
   const kept = simplify(points, tolerance).map(({ x, y }): Point => [round(x), round(y)])
-  const area = sidesOf(kept).reduce((sum, [a, b]) => sum + (a[0] - b[0]) * (a[1] + b[1]), 0)
+  const area = sumBy(sidesOf(kept), ([a, b]) => (a[0] - b[0]) * (a[1] + b[1]))
   if (kept.length < SMALLEST_RING || area === 0) return []
   return area > 0 === isOutline ? kept : kept.toReversed()
 }

@@ -2,6 +2,7 @@ import { Type } from 'typebox'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, SHAPE_TYPE } from '../../core/perkara/fields.ts'
@@ -100,7 +101,7 @@ export async function recordBatas(
 
 /** What would be loaded, and by name what would not. */
 export function tellBatas({ list, columns, elsewhere, skipped, renamed }: ReadBatas): Section[] {
-  const count = (jumlah: number) => jumlah.toLocaleString('id')
+  const count = (jumlah: number) => formatAngka('id', jumlah)
   const levels = [...Map.groupBy(list, ({ kode }) => kode.length)].toSorted(([a], [b]) => a - b)
   const rows = [
     ...levels.map(([digits, own]) => [LEVEL_WORDS[digits] ?? '', count(own.length)]),

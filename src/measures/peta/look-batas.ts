@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look } from '../../core/perkara/look.ts'
@@ -19,12 +20,12 @@ export async function lookBatas({ tx, actor }: Act): Promise<Look> {
     where ${own} and b.waktu is null and (tingkat <= 2) = ${isNation} order by kode`.execute(tx)
   const loaded = rows.map(({ digits, jumlah, sumber, buatan, waktu }): Cell[] => [
     LEVEL_WORDS[digits] ?? '',
-    jumlah.toLocaleString('id'),
+    formatAngka('id', jumlah),
     buatan ? { text: sumber, tag: 'buatan', tone: 'warn' } : sumber,
     dateOf(waktu),
   ])
   const lacking = {
-    title: `Belum punya bentuk: ${missing.length.toLocaleString('id')}`,
+    title: `Belum punya bentuk: ${formatAngka('id', missing.length)}`,
     columns: ['Kode', 'Wilayah'],
     rows: missing.slice(0, MOST_LISTED).map(({ kode, nama }) => [kode, nama]),
   }

@@ -3,6 +3,7 @@ import { feature as expandTopology } from 'topojson-client'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { checkLimit } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { BatasProblem, textOf } from './batas-problem.ts'
 import type { Bentuk } from './bentuk.ts'
 
@@ -51,7 +52,7 @@ function readTopology(json: Readonly<Record<string, unknown>>): Layer[] {
   const arcs = used.flatMap((one) => listOf(fieldsOf(one)['arcs']).flat(2)).map(Number)
   checkLimit(
     'shapePoints',
-    arcs.reduce((sum, arc) => sum + (lengths[arc < 0 ? ~arc : arc] ?? 0), 0),
+    sumBy(arcs, (arc) => lengths[arc < 0 ? ~arc : arc] ?? 0),
   )
   // what does not fit these types throws, or gives coordinates that `layerOf` refuses
   const expand = expandTopology as (topology: unknown, object: unknown) => unknown
@@ -116,7 +117,7 @@ function layerOf(json: unknown): Layer {
   const rings = layer.flatMap(({ bentuk }) => bentuk?.flat() ?? [])
   checkLimit(
     'shapePoints',
-    rings.reduce((sum, ring) => sum + ring.length, 0),
+    sumBy(rings, (ring) => ring.length),
   )
   return layer
 }

@@ -1,3 +1,5 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Medan } from '../../records/individu/medan.ts'
 import { INPUT_NAMES, INPUTS, type InputName, type RencanaInput, SCHOOLING } from './inputs.ts'
 import type { Sarana } from './laporan.ts'
@@ -47,7 +49,7 @@ const ASSUMED_PERCENT = { usulan: 3, sanggahan: 1, khusus: 0.1 } as const
 
 /** Every number that the plan starts from. Null when neither the register nor the office knows how many families there are. */
 export function findBasis(counts: RegisterCounts, said: RencanaInput, sarana: Sarana | null): Basis | null {
-  const registered = counts.medan.reduce((sum, { keluarga }) => sum + keluarga, 0)
+  const registered = sumBy(counts.medan, ({ keluarga }) => keluarga)
   const keluarga = said.keluarga_rencana ?? registered
   if (keluarga === 0) return null
   const schooling = SCHOOLING[said.pendidikan_minimal ?? 'sma']
@@ -93,7 +95,7 @@ function findCases(counts: RegisterCounts, name: keyof typeof ASSUMED_PERCENT, k
       origin: 'register',
       note: `Belum genap setahun, jadi bisa lebih banyak${rounded}`,
     }
-  const note = `${percent.toLocaleString('id')}% dari keluarga, karena register belum genap setahun`
+  const note = `${formatAngka('id', percent)}% dari keluarga, karena register belum genap setahun`
   return { value: assumed, origin: 'assumed', note }
 }
 
@@ -102,7 +104,7 @@ function giveInput(name: InputName, typed: number | undefined, found: Found | un
   const { label, unit, usual, source } = input
   const own = found ?? { value: usual ?? 0, origin: source ? 'source' : 'assumed', note: source ?? '' }
   if (typed === undefined) return { label, unit, ...own }
-  const note = `Bila dikosongkan: ${own.value.toLocaleString('id')} (${ORIGINS[own.origin]})`
+  const note = `Bila dikosongkan: ${formatAngka('id', own.value)} (${ORIGINS[own.origin]})`
   return { label, unit, value: typed, origin: 'office', note }
 }
 

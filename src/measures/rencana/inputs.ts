@@ -1,4 +1,5 @@
 import { type Static, type TInteger, type TOptional, Type } from 'typebox'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { MEDAN } from '../../records/individu/medan.ts'
 
 /** One number that the office may change. */
@@ -85,7 +86,7 @@ export const INPUT_NAMES = Object.keys(INPUTS) as InputName[]
 export const INPUT_WORDS: Readonly<Record<string, string>> = Object.fromEntries(
   INPUT_NAMES.flatMap((name) => {
     const { label, unit, usual } = INPUTS[name]
-    const hint = usual === null ? 'dihitung sendiri' : usual.toLocaleString('id')
+    const hint = usual === null ? 'dihitung sendiri' : formatAngka('id', usual)
     return [
       [name, `${label}, dalam ${unit === 'Rp' ? 'rupiah' : unit}`],
       [`${name}.petunjuk`, `Bila kosong: ${hint}.`],

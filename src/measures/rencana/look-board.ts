@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -87,13 +88,13 @@ function tellFigures({ angka, isFromFile }: BoardRow): Cell[] {
 
 function tellShare(share: BoardFigures['diperbarui']): string {
   if (!share) return UNKNOWN
-  const tens = (count: number) => (count === 0 ? 'kurang dari 10' : count.toLocaleString('id'))
+  const tens = (count: number) => (count === 0 ? 'kurang dari 10' : formatAngka('id', count))
   if (share.whole === 0) return 'terlalu sedikit untuk dihitung'
   const counts = `${tens(share.part)} dari ${tens(share.whole)}`
   // the public pages' rounding, which is the same for every indicator, month and place
   const key = { kode: 'diperbarui', periode: '', kode_wilayah: '', program: '', kelompok: '' } as const
   const { keadaan, persen } = nilaiOf({ ...key, bagian: share.part, dari: share.whole })
-  return keadaan === 'ada' ? `${persen?.toLocaleString('id')}% (${counts})` : counts
+  return keadaan === 'ada' ? `${formatAngka('id', persen ?? 0)}% (${counts})` : counts
 }
 
 function tellObstacles({ laporan }: BoardRow): Cell {

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { type Basis, ORIGINS } from './basis.ts'
 import { computeRencana, findReach, type Reach, type Rencana } from './compute-rencana.ts'
@@ -10,7 +11,7 @@ const UNRECORDED = 'belum dicatat'
 /** "Rp3.200.000", "50%", "31 orang". */
 export function formatAmount(value: number | undefined, unit: string): string {
   if (value === undefined) return UNRECORDED
-  const digits = value.toLocaleString('id', { maximumFractionDigits: 1 })
+  const digits = formatAngka('id', value, { maximumFractionDigits: 1 })
   if (unit === 'Rp') return `Rp${digits}`
   return unit === '%' ? `${digits}%` : `${digits} ${unit}`
 }

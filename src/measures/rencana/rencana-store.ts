@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { usualMedan } from '../../records/individu/medan.ts'
@@ -58,7 +59,7 @@ async function countByMedan({ tx }: Act, kode_kabkota: string): Promise<Register
   const all = new Set([...villages.rows.map(({ kode }) => kode), ...familiesOf.keys()])
   return [...Map.groupBy(all, (kode) => medanOf.get(kode) ?? usualMedan(kode))].map(([medan, list]) => ({
     medan,
-    keluarga: list.reduce((sum, kode) => sum + (familiesOf.get(kode) ?? 0), 0),
+    keluarga: sumBy(list, (kode) => familiesOf.get(kode) ?? 0),
     desa: list.length,
     dicatat: list.filter((kode) => medanOf.has(kode)).length,
   }))

@@ -1,4 +1,5 @@
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -13,7 +14,7 @@ import { hasLaporan, insertLaporan, listKebijakan, listLaporan } from './laporan
 import { refuseNik } from './record-laporan.ts'
 
 /** How far the clocks of two installations may differ. */
-const AHEAD_MS = 3_600_000
+const AHEAD_MS = HOUR_MS
 
 /**
  * Takes the file of a regency on its own onto the board, whole or not at all. The first file of a regency is believed;

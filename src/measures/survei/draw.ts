@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { sum } from './estimate.ts'
+import { sum } from '../../platform/lib/sum.ts'
 
 /** An area that can be drawn. `jatah`: how many areas its stratum gets; null: its share by size. */
 export interface FrameRow {

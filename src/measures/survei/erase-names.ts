@@ -1,9 +1,9 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { listSurvei } from './published-store.ts'
 import { auditSurvei } from './survei-store.ts'
 
-const DAY_MS = 86_400_000
 /** Time for the office to visit those who were missed. The interview sheet promises both. */
 const AFTER_PUBLICATION_DAYS = 180
 const UNPUBLISHED_DAYS = 730

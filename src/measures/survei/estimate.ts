@@ -1,4 +1,5 @@
 import cephes from 'cephes'
+import { sum } from '../../platform/lib/sum.ts'
 
 await cephes.compiled
 
@@ -142,8 +143,4 @@ function intervalOf(of: Record<'n' | 'ya' | 'db' | 'nilai' | 'se' | 'effective',
 function judge({ n, db, rse, bawah, atas }: Omit<Estimate, 'mutu'>): Mutu {
   if (bawah === null || atas === null || n < 30 || db < 8 || (rse ?? 0) > 50) return 'tidak_andal'
   return rse === null || rse > 25 || atas - bawah > 0.2 ? 'hati_hati' : 'andal'
-}
-
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0)
 }

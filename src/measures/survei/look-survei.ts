@@ -1,3 +1,5 @@
+import { sum } from '../../platform/lib/sum.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -6,7 +8,6 @@ import { isUuidText } from '../../core/perkara/read-input.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { nameOfProgram } from '../../benefits/program/load-programs.ts'
 import type { FrameRow } from './draw.ts'
-import { sum } from './estimate.ts'
 import type { Survei } from './published-store.ts'
 import { LEAST_N } from './results.ts'
 import { needsReview, waitsFor } from './review-tautan.ts'
@@ -86,7 +87,7 @@ function fileLink({ survei_id }: Survei, nama: string, text: string): Cell {
 }
 
 const NOT_YET = 'Menunggu langkah di atas.'
-const tell = (count: number) => count.toLocaleString('id')
+const tell = (count: number) => formatAngka('id', count)
 
 /** Rows of one cell: a step is a list of sentences and links. */
 function stepOf(title: string, cells: readonly (Cell | false)[]): Section {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sum } from '../../platform/lib/sum.ts'
 import { drawAreas, drawFamilies, type FrameRow } from './draw.ts'
-import { designOf, estimate, PROPORTIONS, sum } from './estimate.ts'
+import { designOf, estimate, PROPORTIONS } from './estimate.ts'
 import { type Outcome, publishResults, type Visited, weigh } from './results.ts'
 
 /** Park and Miller's generator. */

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { readOpenLeaf, writeOpenLeaf } from './leaves.ts'
@@ -20,7 +21,7 @@ import { readEntries, type RemoteLog } from './remote-log.ts'
 import { openTree } from './tree.ts'
 
 /** So long the old key signs too, so that everybody can learn the new one from the log. */
-const OVERLAP_MS = 90 * 86_400_000
+const OVERLAP_MS = 90 * DAY_MS
 
 /**
  * Begins a log under a name and a key that never signed anything. After a restore (`before`) it keeps the entries that the backup

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { sql } from 'kysely'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -28,7 +29,7 @@ export const GROWTH_STEP = 64
 /** Numbers of audit entries that one transaction looks at. */
 const BATCH = 4_000
 /** A number that is missing for so long was rolled back: no transaction of the program lasts so long. */
-const GAP_MS = 6 * 3_600_000
+const GAP_MS = 6 * HOUR_MS
 
 /**
  * Job log.susun: adds the new audit entries to the log, signs it, and asks the witnesses. Each batch is one transaction with its

@@ -1,4 +1,5 @@
 import { leafHash, merkleRoot } from '../../platform/lib/merkle.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 
 /** Hashes or entries in a full tile (c2sp.org/tlog-tiles). */
 export const WIDTH = 256
@@ -56,7 +57,7 @@ export function readBundle(bytes: Buffer): Buffer[] {
 /** The beginning of a tile; null when it is narrower than that. */
 export function cutTile(bytes: Buffer, { level, width }: TilePlace): Buffer | null {
   const entries = level === ENTRIES ? readBundle(bytes).slice(0, width) : null
-  const length = entries ? entries.reduce((sum, entry) => sum + 2 + entry.length, 0) : width * HASH_BYTES
+  const length = entries ? sumBy(entries, (entry) => 2 + entry.length) : width * HASH_BYTES
   return length > bytes.length || (entries && entries.length < width) ? null : bytes.subarray(0, length)
 }
 

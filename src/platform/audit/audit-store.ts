@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { WIB_MS } from '../lib/duration.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { openedSubjectKey, openSubjectKeys } from '../keys/keys-store.ts'
 import { takeRandom } from '../keys/random.ts'
@@ -49,7 +50,7 @@ function rowOf(act: Act, entry: AuditEntry, source: AuditSource) {
   const { petugas_id, peran } = act.actor
   const payload = auditPayload(entry, source)
   const waktu = act.now
-  const periode = new Date(waktu.getTime() + 7 * 3_600_000).toISOString().slice(0, 7)
+  const periode = new Date(waktu.getTime() + WIB_MS).toISOString().slice(0, 7)
   const row = { audit_id, jenis, subject_id, perkara_id, kode_kabkota, petugas_id, peran, waktu, periode }
   if (subject_id === null) return { ...row, komitmen: commit(NO_SALT, payload), isi: payload, isi_enc: null }
   const salt = takeRandom(SALT_BYTES)

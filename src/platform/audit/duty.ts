@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS, WIB_MS } from '../lib/duration.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx } from '../db/transaction.ts'
 
@@ -17,7 +18,7 @@ function dutyOf(db: Database): Set<string> {
 }
 
 export function dutyKey({ petugas_id, peran }: Actor, kode_kabkota: string, now: Date): string {
-  return `${petugas_id} ${peran} ${kode_kabkota} ${Math.floor((now.getTime() + 7 * 3_600_000) / 86_400_000)}`
+  return `${petugas_id} ${peran} ${kode_kabkota} ${Math.floor((now.getTime() + WIB_MS) / DAY_MS)}`
 }
 
 /**

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { HOUR_MS } from '../lib/duration.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { Problem } from '../lib/problem.ts'
 import { uuidFrom } from '../lib/uuid.ts'
@@ -25,7 +26,7 @@ export function budgetOf(peran: string): number {
 /** The officer's hour: its row and its first moment. */
 export function hourOf({ actor, now }: Pick<Act, 'actor' | 'now'>) {
   const { petugas_id, peran, kabkota } = actor
-  const pukul = new Date(Math.floor(now.getTime() / 3_600_000) * 3_600_000)
+  const pukul = new Date(Math.floor(now.getTime() / HOUR_MS) * HOUR_MS)
   const bukaan_id = uuidFrom('bukaan', petugas_id ?? '', peran, pukul.toISOString())
   return {
     bukaan_id,

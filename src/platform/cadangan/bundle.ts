@@ -1,3 +1,5 @@
+import { sum } from '../lib/sum.ts'
+
 /** One file in a bundle. Large content is stored in parts, since its size must be known first. */
 export interface Entry {
   nama: string
@@ -50,8 +52,7 @@ function headerOf(nama: string, size: number): Buffer {
   head.write('        0', 148) // the checksum counts as spaces
   head.write('ustar', 257)
   head.write('00', 263)
-  const sum = head.reduce((total, byte) => total + byte, 0)
-  head.write(`${octal(sum, 6)}\0 `, 148)
+  head.write(`${octal(sum(head), 6)}\0 `, 148)
   return head
 }
 

@@ -1,4 +1,4 @@
-const DAY_MS = 86_400_000
+import { DAY_MS } from '../lib/duration.ts'
 
 /** How many of the newest days, weeks and months keep one backup each. */
 export interface Plan {

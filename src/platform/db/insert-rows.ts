@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { sumBy } from '../lib/sum.ts'
 import { isCitus } from './citus.ts'
 import { type ColumnType, COLUMNS } from './columns.ts'
 import type { Tx } from './transaction.ts'
@@ -138,7 +139,7 @@ export function arrayOf(type: ColumnType, values: readonly Value[]): RawBuilder<
 
 /** The ids that begin every `step` bytes in these buffers, as a parameter: without an object for each of millions. */
 export function uuidsIn(buffers: readonly Buffer[], step: number): RawBuilder<unknown> {
-  const count = buffers.reduce((sum, { length }) => sum + length / step, 0)
+  const count = sumBy(buffers, ({ length }) => length / step)
   const result = Buffer.allocUnsafe(HEADER + count * (4 + UUID))
   let to = writeHeader(result, UUID_OID, 0, count)
   for (const bytes of buffers)

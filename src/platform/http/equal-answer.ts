@@ -1,4 +1,5 @@
 import { constants, crc32, deflateRawSync } from 'node:zlib'
+import { sumBy } from '../lib/sum.ts'
 import type { Answer } from './answer.ts'
 import { VARY } from './headers.ts'
 
@@ -103,5 +104,5 @@ function packGzip(parts: readonly Squeezed[]): Pack {
 }
 
 function lengthOf(parts: readonly Buffer[]): number {
-  return parts.reduce((sum, part) => sum + part.length, 0)
+  return sumBy(parts, (part) => part.length)
 }

@@ -1,5 +1,6 @@
 import { gzip } from 'node:zlib'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { YEAR_S } from '../lib/duration.ts'
 import { OFFICE_SCRIPT, PASSKEY_SCRIPT, SURAT_SCRIPT } from '../web/client/offline.ts'
 import { FIGURES_STYLE, STYLE, OFFICE_STYLE } from '../web/css/stylesheet.ts'
 import { PETA_FILES } from '../web/client/peta.ts'
@@ -34,7 +35,6 @@ export const HEADERS = {
 /** The request headers that a response depends on, for caches. */
 export const VARY = 'Accept-Encoding, Cookie, Sec-Fetch-Site'
 
-const YEAR_S = 365 * 24 * 3600
 const SMALLEST_GZIP_BYTES = 1024
 
 /**

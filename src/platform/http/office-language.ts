@@ -1,11 +1,11 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { YEAR_S } from '../lib/duration.ts'
 import { type OfficeBahasa, showIn } from '../lib/language.ts'
 import { BAHASA, type Bahasa } from '../lib/words/words.ts'
 import { redirectAnswer, sendAnswer } from './answer.ts'
 import { readCookie, setCookie } from './cookie.ts'
 
 const OFFICE_PATH = /^\/petugas(?:[/?]|$)/
-const YEAR_S = 365 * 86_400
 
 /**
  * As on the public pages, the address chooses the language: /en/petugas/... English, /id/petugas/... and the others

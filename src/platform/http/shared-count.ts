@@ -1,4 +1,5 @@
 import { hash as digest } from 'node:crypto'
+import { DAY_MS } from '../lib/duration.ts'
 import { type Count, MAX_KEYS, RateLimit, type RateLimitOptions } from './rate-limit.ts'
 
 /** What one process has counted for a key since the last exchange. */
@@ -45,7 +46,7 @@ const EVERY_MS = 1_000
 const MOST_AT_ONCE = 1_000
 /** Rows that others wrote may become visible a little later than their timestamp. */
 const OVERLAP_MS = 5_000
-const EVER_MS = 2 * 24 * 3_600_000
+const EVER_MS = 2 * DAY_MS
 const MAX_LIMIT = 1_000_000_000
 
 /**

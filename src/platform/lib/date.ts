@@ -4,6 +4,8 @@
  * clock or a time zone. A year without a day is its four digits, 1987.
  */
 
+import { DAY_MS } from './duration.ts'
+
 export const NO_DATE = 0
 export const NOT_A_DATE = -1
 
@@ -12,7 +14,6 @@ const TIME =
 const YEAR_FIRST = new RegExp(`^(\\d{4})[-/.](\\d{1,2})[-/.](\\d{1,2})${TIME}$`, 'i')
 const DAY_FIRST = new RegExp(`^(\\d{1,2})[-/.](\\d{1,2})[-/.](\\d{4})${TIME}$`, 'i')
 const DIGITS = /^\d{4,5}$/
-const DAY_MS = 86_400_000
 const SPREADSHEET_ZERO = Date.UTC(1899, 11, 30)
 
 /**

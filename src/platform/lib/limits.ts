@@ -1,4 +1,5 @@
 import { Problem } from './problem.ts'
+import { formatAngka } from './words/format.ts'
 
 /** How much of one thing is taken from outside. docs/reference/limits.md has the same table. */
 export const LIMITS = {
@@ -130,7 +131,7 @@ export class LimitProblem extends Problem {
 }
 
 function sayAmount(most: number, unit: string): string {
-  return unit === 'bita' ? sayBytes(most) : `${most.toLocaleString('id')} ${unit}`
+  return unit === 'bita' ? sayBytes(most) : `${formatAngka('id', most)} ${unit}`
 }
 
 /** Rounded down: "16 kB", "500 MB". */

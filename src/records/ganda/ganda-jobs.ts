@@ -1,5 +1,6 @@
 import { Value } from 'typebox/value'
 import { Type } from 'typebox'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
@@ -22,7 +23,7 @@ export async function runGanda(deps: GandaDeps, sistem: Actor, isi: unknown): Pr
   if (!Value.Check(JobInput, isi)) return spread(deps, sistem)
   const { kode_kabkota, malam } = isi
   const isFirst = malam.endsWith('-01')
-  const sejak = isFirst ? null : new Date(Date.parse(`${malam}T00:00:00+07:00`) - SEJAK_HARI * 86_400_000)
+  const sejak = isFirst ? null : new Date(Date.parse(`${malam}T00:00:00+07:00`) - SEJAK_HARI * DAY_MS)
   await findDuplicates(deps, sistem, { kode_kabkota, sejak, benih: `${kode_kabkota}/${malam}` })
 }
 

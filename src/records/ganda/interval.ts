@@ -1,3 +1,5 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+
 /** An estimate with its 95 % confidence interval. Shares from 0 to 1. */
 export interface Selang {
   nilai: number
@@ -61,7 +63,7 @@ function total(layers: readonly Lapis[]): Selang | null {
     sum.sampai += (jumlah * rest * (found.sampai - found.nilai)) ** 2
   }
   const { nilai } = sum
-  const seen = groups.reduce((all, { sama }) => all + sama, 0)
+  const seen = sumBy(groups, ({ sama }) => sama)
   return { nilai, dari: Math.max(seen, nilai - Math.sqrt(sum.dari)), sampai: nilai + Math.sqrt(sum.sampai) }
 }
 

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { setLocal } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -82,7 +83,7 @@ const SAME_LEVELS = ['sama', 'urutan', 'bagian', 'satu_huruf', 'bunyi']
 
 /** Creates a task for both regencies of each pair. If both already have one, nothing changes. */
 export async function insertTugasLintas(act: Act, list: readonly NewPasangan[]): Promise<void> {
-  const batas = dateOf(new Date(act.now.getTime() + LIMIT_DAYS * 86_400_000))
+  const batas = dateOf(new Date(act.now.getTime() + LIMIT_DAYS * DAY_MS))
   const rows = list.flatMap((pair) => {
     const {
       pasangan_id,

@@ -1,3 +1,4 @@
+import { sum, sumBy } from '../../platform/lib/sum.ts'
 import { type Lapis, recallOf, type Selang, twoProportionZ, wilson } from './interval.ts'
 
 /**
@@ -110,10 +111,10 @@ export function measure(
 }
 
 function sumOf(rows: readonly Counts[]): Counts {
-  const sum = { pita: 0, contoh: false, jumlah: 0, sama: 0, beda: 0, ragu: 0, harapan: 0 }
+  const total = { pita: 0, contoh: false, jumlah: 0, sama: 0, beda: 0, ragu: 0, harapan: 0 }
   for (const row of rows)
-    for (const key of ['jumlah', 'sama', 'beda', 'ragu', 'harapan'] as const) sum[key] += row[key]
-  return sum
+    for (const key of ['jumlah', 'sama', 'beda', 'ragu', 'harapan'] as const) total[key] += row[key]
+  return total
 }
 
 function lapisOf({ jumlah, sama, beda }: Counts): Lapis {
@@ -148,8 +149,8 @@ function geserTaraf(tarafList: readonly LevelCounts[], model: TarafModel): Geser
       tarafList.filter((row) => row.bidang === bidang).map((row) => [row.taraf, row.jumlah]),
     )
     const known = [...shares.keys()]
-    const n = known.reduce((sum, taraf) => sum + (own.get(taraf) ?? 0), 0)
-    const all = [...shares.values()].reduce((sum, share) => sum + share, 0)
+    const n = sumBy(known, (taraf) => own.get(taraf) ?? 0)
+    const all = sum(shares.values())
     if (n < FEW || all === 0) continue
     for (const taraf of known) {
       const jumlah = own.get(taraf) ?? 0

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import { PageNav, FilterNav } from '../../platform/web/queue-nav.tsx'
 import { Table } from '../../platform/web/components/table/table.tsx'
 import { WarningText } from '../../platform/web/components/warning-text/warning-text.tsx'
@@ -30,8 +31,6 @@ interface DaftarProps {
   namaDesa: (kode: string) => string
   now: Date
 }
-
-const DAY_MS = 86_400_000
 
 export function DaftarPage({ context, ...list }: DaftarProps & { context: PageContext }) {
   return (

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { PasanganRow } from './pasangan-store.ts'
 import type { Putusan, StatusPasangan } from './telaah.ts'
 import type { Geser } from './quality.ts'
@@ -120,7 +121,7 @@ export function sayTimes(bits: number): string {
   const times = 2 ** Math.abs(bits)
   if (times < 1.5) return 'sama seringnya pada satu orang dan pada dua orang'
   const rounded = Number(times.toPrecision(2))
-  const text = times > MOST ? 'lebih dari sejuta kali' : `${rounded.toLocaleString('id')} kali`
+  const text = times > MOST ? 'lebih dari sejuta kali' : `${formatAngka('id', rounded)} kali`
   return `${text} lebih sering pada ${bits > 0 ? 'satu orang' : 'dua orang'}`
 }
 

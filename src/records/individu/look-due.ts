@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
@@ -17,8 +18,8 @@ const MOST = 40
 /** A village: how many visits reach which coverage, and the families in the order in which a visit would change most. */
 export async function lookDue(act: Act, kode_desa: string): Promise<Section[]> {
   const families = await findFamilies(act, kode_desa)
-  const people = families.reduce((sum, one) => sum + one.people, 0)
-  const fresh = families.reduce((sum, one) => sum + one.people - one.stale, 0)
+  const people = sumBy(families, (one) => one.people)
+  const fresh = sumBy(families, (one) => one.people - one.stale)
   if (people === 0) return [{ title: 'Di desa ini belum ada keluarga yang tercatat', rows: [] }]
   const due = rankFamilies(families)
   const medan = await findMedan(act, kode_desa)

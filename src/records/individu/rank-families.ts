@@ -1,3 +1,5 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+
 /** What is known about a family without a visit. People who have died or moved away don't count. */
 export interface FamilyState {
   keluarga_id: string
@@ -53,8 +55,8 @@ export const COVERAGES = [50, 75, 90, 100] as const
 
 /** How many visits, in this order, it takes until so many percent of the people have fresh data. 0: they have it already. */
 export function visitsFor(families: readonly FamilyState[], percent: number): number {
-  const people = families.reduce((sum, one) => sum + one.people, 0)
-  let fresh = families.reduce((sum, one) => sum + one.people - one.stale, 0)
+  const people = sumBy(families, (one) => one.people)
+  let fresh = sumBy(families, (one) => one.people - one.stale)
   let visits = 0
   for (const { stale } of rankFamilies(families)) {
     if (fresh * 100 >= percent * people) break

@@ -1,3 +1,4 @@
+import { sumBy } from '../../platform/lib/sum.ts'
 import type { Aturan, Ciri } from './features.ts'
 import { isShared } from './features.ts'
 import { createRandom, type DataPadan } from './records.ts'
@@ -185,7 +186,7 @@ function pickGreedily(
   return {
     aturan: chosen.map(({ ciri }) => ciri.flatMap((at) => ciriList[at] ?? [])),
     pairs: chosen.map(({ pairs }) => Math.round(pairs)),
-    coverage: times.reduce((sum, count) => sum + (count > 0 ? 1 : 0), 0) / SIMULATIONS,
+    coverage: sumBy(times, (count) => (count > 0 ? 1 : 0)) / SIMULATIONS,
   }
 }
 

@@ -1,4 +1,6 @@
 import { availableParallelism } from 'node:os'
+import { sum, sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { type Bukti, chooseAmbang, findPrior, type Prior, scoreAll } from './threshold.ts'
 import { countAllPairs, type DataPadan } from './records.ts'
 import { kelompokOf, type NumberColumn } from './encode.ts'
@@ -48,7 +50,7 @@ export async function padankan(set: SetPadan, pilihan: LinkOptions = {}): Promis
   try {
     const tell = pilihan.tell ?? (() => {})
     const { data, kolom, kebenaran } = await read(set, kerja, pilihan)
-    tell(`${data.n.toLocaleString('id')} baris dibaca`)
+    tell(`${formatAngka('id', data.n)} baris dibaca`)
     const model = pilihan.model ?? (await trainModel(set.nama, data, kolom, kerja, tell))
     const siapan = preparedOf(
       data,
@@ -106,7 +108,7 @@ async function read(
   )
   const kolom = done.flatMap((part) => part.kolom).toSorted((a, b) => a.at - b.at)
   const jumlah = done[0]?.jumlah ?? []
-  const n = jumlah.reduce((sum, count) => sum + count, 0)
+  const n = sum(jumlah)
   const rows = new Int32Array(new SharedArrayBuffer(n * kolom.length * 4))
   for (const { at, ids } of kolom) for (let r = 0; r < n; r += 1) rows[r * kolom.length + at] = ids[r] ?? 0
   const data: DataPadan = {
@@ -139,8 +141,8 @@ async function compare(
   const parts = await kerja.runAll<'nilai'>(
     ranges.map((from) => ({ kerja: 'nilai', from, to: Math.min(data.n, from + CHUNK), floor })),
   )
-  const jumlah = parts.reduce((sum, part) => sum + part.jumlah, 0)
-  tell(`${jumlah.toLocaleString('id')} pasangan dibandingkan`)
+  const jumlah = sumBy(parts, (part) => part.jumlah)
+  tell(`${formatAngka('id', jumlah)} pasangan dibandingkan`)
   const floats = (key: keyof Bukti) =>
     concat(
       parts.map((part) => part[key]),

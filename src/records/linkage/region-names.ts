@@ -1,3 +1,4 @@
+import { sumBy } from '../../platform/lib/sum.ts'
 import { createRandom, type DataPadan, isAllowed, dictionaryOf } from './records.ts'
 import type { TrainingPairs } from './sample.ts'
 
@@ -37,7 +38,7 @@ export function findDaerah(data: DataPadan): Daerah | null {
     order[next[before] ?? 0] = record
     next[before] = (next[before] ?? 0) + 1
   }
-  const same = sizes.subarray(1).reduce((sum, size) => sum + size * size, 0)
+  const same = sumBy(sizes.subarray(1), (size) => size * size)
   return { order, start, bagian: same / order.length ** 2 }
 }
 

@@ -1,3 +1,4 @@
+import { sumBy } from '../../platform/lib/sum.ts'
 import { createBlok } from './blocking.ts'
 import { type Aturan, type Ciri, createCiriList } from './features.ts'
 import { countAllPairs, createRandom, type DataPadan, isAllowed } from './records.ts'
@@ -34,7 +35,7 @@ export function drawTrainingPairs(
   const lists = rules.map((rule) =>
     drawPairs(rule.map((at) => whole[at]).filter(Boolean) as Ciri[], data, share),
   )
-  const total = lists.reduce((sum, list) => sum + list.length / 2, 0)
+  const total = sumBy(lists, (list) => list.length / 2)
   const out = {
     a: new Int32Array(total),
     b: new Int32Array(total),

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { probability, scoreOf } from './threshold.ts'
 import { type Frequencies, readWords, readFacets } from './frequency.ts'
 import { FACETS } from './field-kinds.ts'
@@ -92,7 +93,7 @@ export class OpenModel {
       }
     })
     const sum = (key: 'bits' | 'bits_serumah' | 'bits_sedaerah') =>
-      Math.fround(fields.reduce((bits, field) => bits + field[key], 0))
+      Math.fround(sumBy(fields, (field) => field[key]))
     const bukti = { m: sum('bits'), h: sum('bits_serumah'), d: sum('bits_sedaerah') }
     const bits = Math.fround(scoreOf(bukti, this.model.prior))
     return { bits, posterior: probability(bits), padan: bits >= this.model.ambang, fields }

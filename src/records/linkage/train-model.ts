@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import { aturanName, createCiriList } from './features.ts'
 import { countSameOf, type Daerah, drawPairsOf, findDaerah } from './region-names.ts'
 import type { DataPadan } from './records.ts'
@@ -44,7 +46,7 @@ export async function trainModel(
     ? await learnFrom(preparedOf(data, kolom, pasangan, sebutan), contoh, kerja, before)
     : before
   tell(
-    `dilatih pada ${training.a.length.toLocaleString('id')} pasangan, ${learned.flat().length} sebutan dipelajari`,
+    `dilatih pada ${formatAngka('id', training.a.length)} pasangan, ${learned.flat().length} sebutan dipelajari`,
   )
   const rules = chooseAturan(
     data,
@@ -55,7 +57,7 @@ export async function trainModel(
     mostAturan(data.n),
   )
   for (const [i, aturan] of rules.aturan.entries()) {
-    tell(`  ${(rules.pairs[i] ?? 0).toLocaleString('id').padStart(12)} pasangan: ${aturanName(aturan)}`)
+    tell(`  ${formatAngka('id', rules.pairs[i] ?? 0).padStart(12)} pasangan: ${aturanName(aturan)}`)
   }
   return {
     versi: VERSI_MODEL,
@@ -153,7 +155,7 @@ export function concat<A extends Int32Array | Float32Array | Uint16Array>(
   parts: readonly A[],
   create: (length: number) => A,
 ): A {
-  const out = create(parts.reduce((sum, { length }) => sum + length, 0))
+  const out = create(sumBy(parts, ({ length }) => length))
   let at = 0
   for (const part of parts) {
     out.set(part, at)

@@ -1,5 +1,6 @@
 import type { Agent } from 'node:https'
 import { setTimeout as delay } from 'node:timers/promises'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Breaker, type BreakerOptions, createBreaker } from './breaker.ts'
 import type { DailyCalls, Urgency } from './daily-calls.ts'
 import { type FlatContract, type OfficeFault, readFlatAnswer, writeFlatCall } from './dukcapil-flat.ts'
@@ -52,7 +53,7 @@ const PATH = { data: '/biodata', cocok: '/cocok' } as const
 const READ = { data: readAnswers, cocok: readMatches } as const
 
 /** A wrong password is not tried again soon, since that may lock the account. */
-const REFUSED_MS = 3_600_000
+const REFUSED_MS = HOUR_MS
 
 interface Line
   extends Required<Omit<DukcapilOptions, 'breaker' | 'agent' | 'calls' | 'onFault'>>,

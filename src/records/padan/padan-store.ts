@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -38,8 +39,6 @@ export async function insertPemadanan(act: Act, list: readonly PadanResult[]): P
   )
   await insertRows(act.tx, 'pemadanan', rows)
 }
-
-const DAY_MS = 86_400_000
 
 /** Stores the current results, each with the history row that gave it first. */
 export async function setPadan(act: Act, list: readonly PadanResult[]): Promise<void> {

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFakta, findFaktaBulk, findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
@@ -132,7 +133,7 @@ async function readPayment(act: Act, person: Person, since: Date): Promise<strin
       and (individu_id = any (${person.records}::uuid[]) or keluarga_id = ${keluarga_id}::uuid)
     order by periode, program, jumlah`.execute(act.tx)
   return rows.map(({ program, periode, jumlah }) => {
-    const amount = jumlah === null ? '' : ` Rp${jumlah.toLocaleString('id')}`
+    const amount = jumlah === null ? '' : ` Rp${formatAngka('id', jumlah)}`
     return `${program} ${formatPeriode(periode)}: menurut programnya dibayar${amount}`
   })
 }

@@ -1,4 +1,5 @@
 import { Value } from 'typebox/value'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { checkJsonLimits } from '../../../platform/lib/json-limits.ts'
 import type { Mitra } from '../mitra.ts'
 import { type Action, Encrypted, type Header, type Message, MESSAGES } from './message.ts'
@@ -15,7 +16,7 @@ export class MessageFault extends Error {
   }
 }
 
-const PAST_MS = 86_400_000
+const PAST_MS = DAY_MS
 const AHEAD_MS = 5 * 60_000
 
 /**

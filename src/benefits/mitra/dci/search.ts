@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Mitra } from '../mitra.ts'
 import { compileFilter, compileSort, narrow } from './attributes.ts'
@@ -142,7 +143,7 @@ async function findPage(
   const skip = (page.number - 1) * page.size
   const question = JSON.stringify([mitra.mitra_id, entity, filter, wanted.wilayah, wanted.program])
   const known = memory.find(question) ?? memory.keep(question, await countAll(act, wanted))
-  const total = known.counts.reduce((sum, { jumlah }) => sum + jumlah, 0)
+  const total = sumBy(known.counts, ({ jumlah }) => jumlah)
   if (skip >= total) return { found: [], total }
   const found =
     keys.length > 0
@@ -153,7 +154,7 @@ async function findPage(
 
 async function countAll(act: Act, wanted: Wanted): Promise<Counted[]> {
   const regencies = await findRegencies(act, wanted)
-  const lines = regencies.reduce((sum, { baris }) => sum + baris, 0)
+  const lines = sumBy(regencies, ({ baris }) => baris)
   if (regencies.length > 1 && lines > MOST_LINES)
     throw new Refused(
       'rjct.search.too_many_records_found',

@@ -6,7 +6,7 @@ import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { criterionOf } from '../../../benefits/program/criterion.ts'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { AidPart } from './own-case.ts'
 import { CONTEST, CORRECT, PaymentPart } from './payment-part.tsx'
@@ -104,7 +104,7 @@ function AidCard(props: { bahasa: Bahasa; aid: AidPart['list'][number]; canConte
 function sayAmount(bahasa: Bahasa, { program: { file, komponen }, jumlah }: Aid) {
   const { bantuan: kata } = wordsIn(bahasa).kasus
   const { penyaluran } = file
-  const rupiah = `Rp${(jumlah ?? 0).toLocaleString('id')}`
+  const rupiah = `Rp${formatAngka('id', jumlah ?? 0)}`
   return (
     <>
       {jumlah !== null && jumlah > 0 && (

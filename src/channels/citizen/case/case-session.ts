@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 
 /** A ticket and PIN that opened a case. The forms of its page send them along. */
@@ -7,7 +8,7 @@ export interface TicketPin {
 }
 
 /** Long enough to write an answer without hurry (WCAG 2.2.1 names twenty hours). */
-const LASTS_MS = 20 * 3_600_000
+const LASTS_MS = 20 * HOUR_MS
 const CELL = { table: 'kasus', column: 'sesi', id: '' }
 
 /**

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { formatTanggalOf, formatTanggal } from '../../../platform/lib/words/format.ts'
@@ -6,7 +7,6 @@ import type { PageContext } from '../../../platform/web/page.tsx'
 import type { PendampingOfCase } from './own-case.ts'
 
 const LONGEST = 100
-const DAY_MS = 86_400_000
 
 /**
  * Shows who assists, with which consent, and the button to withdraw it. Collapsed like the acts of the page: somebody

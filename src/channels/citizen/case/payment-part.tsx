@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { anchorOfForm } from './action-pages.tsx'
 import { REPORT } from './report-section.tsx'
@@ -69,7 +69,7 @@ function sayPayment(bahasa: Bahasa, { jumlah, periode, lewat, tanggal }: Payment
   const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
   const values = {
     ...{ bulan: formatPeriode(bahasa, periode), tanggal: formatTanggal(bahasa, tanggal) },
-    jumlah: `Rp${(jumlah ?? 0).toLocaleString('id')}`,
+    jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
   }
   const way = lewat && fill(kata.lewat, { lewat: bantuan.lewat[lewat] })
   const said = jumlah === null ? [kata.bulan, way, kata.kabar] : [kata.untuk, way, '{tanggal}']

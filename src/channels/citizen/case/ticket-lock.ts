@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -9,9 +10,6 @@ export interface TicketLimits {
   /** Wrong attempts of one network (or one telephone) per hour, for all tickets together: a village shares one network. */
   triesPerNetwork: number
 }
-
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 
 export const TICKET_LIMITS: TicketLimits = { wrongPerTicket: 5, triesPerNetwork: 60 }
 

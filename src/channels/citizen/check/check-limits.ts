@@ -1,10 +1,8 @@
+import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
 import type { CheckQuestion } from './check.ts'
-
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 
 /** Rate limits of the public check, for all processes together. */
 export interface CheckLimitOptions {

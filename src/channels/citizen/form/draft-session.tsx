@@ -4,6 +4,7 @@ import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/a
 import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { readCode } from '../../../platform/lib/crockford.ts'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { addressOf, bahasaOf } from '../../../platform/lib/words/words.ts'
@@ -40,8 +41,6 @@ import { readOut } from './read-out.ts'
 import { sayAnswer } from './say-answer.ts'
 import { PlaceQuestion } from './place-question.tsx'
 import { ReceiptPage } from './receipt-pages.tsx'
-
-const HOUR_MS = 3_600_000
 
 /** What each URL of a form does, in all languages. */
 export class FormPages {

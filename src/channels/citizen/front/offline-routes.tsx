@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify'
+import { YEAR_S } from '../../../platform/lib/duration.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
 import { OFFLINE } from '../../../platform/web/client/offline.ts'
 
-const YEAR_S = 365 * 24 * 3600
 const HOUR_S = 3600
 
 /** What makes the pages installable and readable offline. The pages work without it. */

@@ -1,3 +1,4 @@
+import { addDays } from '../../../platform/lib/date.ts'
 import type { CalendarRow } from '../../../core/periode/calendar.ts'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
@@ -41,8 +42,6 @@ export function ScheduleSection({
 
 /** The last open day, including extensions by decree: an extension's `sampai` is the day after its last day. */
 function lastDay(baris: CalendarRow): string {
-  const ends = baris.perpanjangan.map(({ sampai }) =>
-    new Date(Date.parse(`${sampai}T00:00:00Z`) - 86_400_000).toISOString().slice(0, 10),
-  )
+  const ends = baris.perpanjangan.map(({ sampai }) => addDays(sampai, -1))
   return [baris.hari_terakhir, ...ends].reduce((a, b) => (a > b ? a : b))
 }

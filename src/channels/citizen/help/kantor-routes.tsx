@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { YEAR_S } from '../../../platform/lib/duration.ts'
 import { htmlAnswer, imageAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -26,7 +27,7 @@ const KEEP_S = 60
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
 
 /** A new logo has another name. */
-const KEEP_LOGO_S = 365 * 86_400
+const KEEP_LOGO_S = YEAR_S
 
 /** GET /logo/:logo_id: the logo of the office that runs the service. */
 function addLogoRoute(app: FastifyInstance, { findLogo }: KantorDeps): void {

@@ -1,6 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-
-const DAY_S = 86_400
+import { DAY_S } from '../../../platform/lib/duration.ts'
 
 /** Sends a recording, or the part that a player asks for: without parts, some can't play it and none knows its length. */
 export function sendAudio(request: FastifyRequest, reply: FastifyReply, opus: Buffer): FastifyReply {

@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
@@ -21,7 +22,7 @@ const FORMS_PER_HOUR = 60
 
 /** GET /formulir.pdf in each language: an empty proposal, objection or appeal with its own new number on each download. */
 export function addFormulirRoutes(app: FastifyInstance, desa: CariDesa, sharedCounts: SharedCounts): void {
-  const batas = sharedCounts.createLimit('formulir', { most: FORMS_PER_HOUR, window_ms: 3_600_000 })
+  const batas = sharedCounts.createLimit('formulir', { most: FORMS_PER_HOUR, window_ms: HOUR_MS })
   for (const bahasa of BAHASA)
     app
       .withTypeProvider<TypeBoxTypeProvider>()

@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { type Static, Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { AskForm } from '../../../benefits/pelayanan/ask-form.tsx'
 import { type Asked, requestPelayanan } from '../../../benefits/pelayanan/ask-pelayanan.ts'
 import { listOffered } from '../../../benefits/pelayanan/penyedia-store.ts'
@@ -45,7 +46,6 @@ const OWN = '/kasus/pelayanan'
 const WAYS = ['sendiri', 'wali'] as const
 const MAX_LINE = 200
 const AN_HOUR = 60
-const HOUR_MS = 3_600_000
 
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
 const Typed = Type.Optional(Type.String({ maxLength: 2_000 }))

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import { UNSTAFFED_SQL } from '../../../platform/db/layanan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
@@ -62,7 +63,6 @@ export interface IncomingSms {
 const USUL_PER_DAY = 3
 const LOST_PER_DAY = 3
 const MESSAGES_PER_HOUR = 60
-const DAY_MS = 24 * 3_600_000
 /** An operator without message ids repeats a message within this time. */
 const AGAIN_MS = 10 * 60_000
 const KEPT = 5
@@ -95,7 +95,7 @@ export class SmsDesk {
     this.#lost = deps.sharedCounts.createLimit('sms.lupa', { most: LOST_PER_DAY, window_ms: DAY_MS })
     this.#pesan = deps.sharedCounts.createLimit('sms.pesan', {
       most: MESSAGES_PER_HOUR,
-      window_ms: 3_600_000,
+      window_ms: HOUR_MS,
     })
   }
 

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { IncomingSms } from './answer-sms.ts'
@@ -10,7 +11,6 @@ interface Deps extends ActDeps {
   reply(nomor: string, text: string): Promise<void>
 }
 
-const DAY_MS = 24 * 3_600_000
 /** WhatsApp repeats a call for up to seven days. */
 const REMEMBERED_MS = 8 * DAY_MS
 

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { SmsDialog } from './sms.ts'
 
@@ -14,8 +15,6 @@ export interface SmsRecord {
 }
 
 export const SMS_CLEAN = 'sms.bersih'
-
-const DAY_MS = 24 * 3_600_000
 
 interface Row {
   urutan: number

@@ -5,6 +5,7 @@ import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/a
 import { pageContext } from '../../../platform/http/page-context.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { createCode, readCode } from '../../../platform/lib/crockford.ts'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { setFormCookie } from '../form/cookie.ts'
@@ -33,7 +34,6 @@ const Body = Type.Object({
 })
 const EMPTY: TypedVisit = { nama_lengkap: '', desa: '', alamat: '', telepon: '', cerita: '' }
 const AN_HOUR = 120
-const HOUR_MS = 3_600_000
 
 /** GET and POST /kunjungi in each language: the shortest proposal, four questions on one page. */
 export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {

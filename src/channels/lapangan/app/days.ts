@@ -1,4 +1,4 @@
-const DAY_MS = 86_400_000
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 
 /** What the phone keeps of a list's days. `taken`: the phone's own day at the download, as `dayOf` counts it. */
 export interface ListDays {

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { WIB_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { budgetOf, hourOf } from '../../../platform/audit/opening-budget.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
@@ -108,7 +109,7 @@ function tellAlarm(alarm: Alarm, by: string): Cell[] {
 }
 
 function tellHour(pukul: Date): string {
-  const hour = new Date(pukul.getTime() + 7 * 3_600_000).getUTCHours()
+  const hour = new Date(pukul.getTime() + WIB_MS).getUTCHours()
   return `${formatTanggal(dateOf(pukul))}, ${String(hour).padStart(2, '0')}.00`
 }
 

@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
@@ -22,7 +23,7 @@ import { findAsked, findBukaan } from './find-bukaan.ts'
 import { type Opener, readOpeners } from './read-openers.ts'
 
 /** For so long the answer to a look-up can be read. Then one asks again, which is on record again. */
-const ANSWER_MS = 3_600_000
+const ANSWER_MS = HOUR_MS
 
 /** GET /petugas/bukaan/orang/:lihat_id: who opened one person, for the data protection officer who has just asked. */
 export function addOpenersPage(scope: FastifyInstance, deps: OfficeDeps): void {

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type AuditRow, findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
@@ -110,7 +111,7 @@ async function findTakenRecorded(
   const found: Taken[] = []
   for (const list of rows) {
     // as it was while it could be downloaded, with those whose aid ended in its month
-    const before = new Date(list.waktu.getTime() + 86_400_000)
+    const before = new Date(list.waktu.getTime() + DAY_MS)
     const asked = { individuIds: records, keluargaIds: [keluarga_id], before }
     const last = { ...list, periode: previousPeriode(list.periode) }
     const { rows: places } = await sql`

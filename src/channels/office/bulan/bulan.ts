@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { countFamilies, type Member } from '../../../benefits/verifikasi/families.ts'
 import { say } from '../frame/words.ts'
@@ -71,7 +72,7 @@ export function sumOpen(
 ): { jumlah: number; people: People; tenggat: Date | null } {
   const own = open.filter(isWanted)
   return {
-    jumlah: own.reduce((sum, { jumlah }) => sum + jumlah, 0),
+    jumlah: sumBy(own, ({ jumlah }) => jumlah),
     people: own.flatMap(({ people }) => people),
     tenggat: findEarliest(own.map(({ tenggat }) => tenggat)),
   }

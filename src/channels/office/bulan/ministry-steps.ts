@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findJawabanMonth } from '../../../benefits/jawaban/jawaban-store.ts'
 import { countTasks } from '../../../benefits/jawaban/tasks.ts'
@@ -51,7 +52,7 @@ export async function tellMinistrySteps(act: Act, month: Month, taken: Taken): P
 async function countReports(act: Act, { kode_kabkota }: Month): Promise<number> {
   const due = await findDueMutasi(act, kode_kabkota)
   const prepared = (await findPrepared(act)).filter((one) => one.kode_kabkota === kode_kabkota)
-  return prepared.reduce((sum, { mutasi }) => sum + mutasi, due.length)
+  return due.length + sumBy(prepared, ({ mutasi }) => mutasi)
 }
 
 function tellHandOver(month: Month, taken: Taken, waiting: People, reports: number): MonthStep {

@@ -1,7 +1,9 @@
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { isOpen, type Place, closeOf } from '../../../core/periode/periode.ts'
 import { dateOf, nextPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { zoneOfReader } from '../../../platform/lib/local-time.ts'
 import { bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { formatMoment } from '../../../platform/lib/words/format.ts'
 import { say } from './words.ts'
 
 /** From this number of days on, the deadline is highlighted. */
@@ -26,22 +28,19 @@ export function tellClock(now: Date, tempat: Place): { text: string; isSoon: boo
 
 /** Number of calendar days from now until then; negative for the past. */
 export function daysUntil(now: Date, then: Date): number {
-  return (Date.parse(dateOf(then)) - Date.parse(dateOf(now))) / 86_400_000
+  return (Date.parse(dateOf(then)) - Date.parse(dateOf(now))) / DAY_MS
 }
 
-const WIB = { timeZone: 'Asia/Jakarta' } as const
-const LOCALES = { id: 'id', en: 'en-GB' } as const
-const DAY = { ...WIB, day: 'numeric', month: 'short' } as const
-const DAYS = { id: new Intl.DateTimeFormat(LOCALES.id, DAY), en: new Intl.DateTimeFormat(LOCALES.en, DAY) }
-const MINUTE = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const
+const DAY = { day: 'numeric', month: 'short' } as const
+const MINUTE = { ...DAY, hour: '2-digit', minute: '2-digit' } as const
 
 /** "17 Des" */
 export function formatDay(at: Date): string {
-  return noteEnglish(DAYS[bahasaShown()].format(at))
+  return noteEnglish(formatMoment(bahasaShown(), at, DAY))
 }
 
 /** "17 Des, 23.59 WIB", or for an officer in Papua "18 Des, 01.59 WIT". */
 export function formatMinute(at: Date): string {
   const { timeZone, label } = zoneOfReader()
-  return noteEnglish(`${at.toLocaleString(LOCALES[bahasaShown()], { ...MINUTE, timeZone })} ${label}`)
+  return noteEnglish(`${formatMoment(bahasaShown(), at, { ...MINUTE, timeZone })} ${label}`)
 }

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { INBOX } from '../queue/queue-address.ts'
@@ -61,7 +62,7 @@ async function readParts(
 
 function withCount(page: MenuLink, counts: readonly Omit<MenuLink, 'text'>[]): MenuLink {
   const own = counts.filter(({ href }) => href === page.href)
-  const jumlah = own.reduce((sum, one) => sum + (one.jumlah ?? 0), 0)
+  const jumlah = sumBy(own, (one) => one.jumlah ?? 0)
   return { ...page, jumlah, isMore: own.some(({ isMore }) => isMore) }
 }
 

@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { MenuEntry, MenuLink } from './frame.tsx'
 import { say } from './words.ts'
 
@@ -44,7 +45,7 @@ function placeOf({ href }: MenuLink): { task: Task; order: number } {
 function entryOf(task: Task, pages: readonly MenuLink[]): MenuEntry[] {
   const [first] = pages
   if (!first) return []
-  const jumlah = pages.reduce((sum, page) => sum + (page.jumlah ?? 0), 0)
+  const jumlah = sumBy(pages, (page) => page.jumlah ?? 0)
   return [
     pages.length > 1 ? { href: first.href, text: say(`menu.${task}`), jumlah, pages } : { ...first, pages },
   ]

@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isHourly } from '../../../core/perkara/due.ts'
 import { countSections } from '../../../core/petugas/home.ts'
@@ -59,8 +60,6 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
   )
   return { title: say('menunggu_anda'), body }
 }
-
-const DAY_MS = 86_400_000
 
 /** Is a case of a status that can be due within hours due today? Somebody waits for a doctor, however late other work is. */
 function isEmergency(

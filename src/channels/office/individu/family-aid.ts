@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
@@ -100,7 +101,7 @@ function formatLastPayment(payments: readonly Payment[]): string {
   const paid = payments.find(({ keadaan }) => keadaan === 'dibayar')
   const lines: string[] = []
   if (paid) {
-    const amount = paid.jumlah === null ? '' : `, Rp${paid.jumlah.toLocaleString(bahasaShown())}`
+    const amount = paid.jumlah === null ? '' : `, Rp${formatAngka(bahasaShown(), paid.jumlah)}`
     lines.push(`${formatTanggal(paid.tanggal)}${amount}`)
   }
   if (newest && newest !== paid)

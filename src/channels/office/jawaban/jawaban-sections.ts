@@ -1,3 +1,4 @@
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { EFEK, type Efek, isEfek } from '../../../benefits/jawaban/efek.ts'
 import { countStops, type Jawaban, pageOfJawaban, type Summary } from '../../../benefits/jawaban/jawaban.ts'
@@ -12,7 +13,7 @@ const FIRST_ROWS = 10
 const PAGE_ROWS = 50
 const ALWAYS: readonly Efek[] = ['masuk', 'berhenti', 'hilang', 'desil', 'perkara']
 
-const tellCount = (count = 0) => count.toLocaleString('id')
+const tellCount = (count = 0) => formatAngka('id', count)
 
 /** What the officers must know first: warnings, the counts, who leaves by group, and how the file was read. */
 export function lookSummary(jawaban: Jawaban, wilayah: WilayahList): Section[] {

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { langOf } from '../../../platform/lib/language.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay, formatMinute } from '../frame/clock.ts'
@@ -139,7 +140,7 @@ function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'has
 
 function formatDue({ notices }: Letter, now: Date): Cell {
   const oldest = Math.min(...notices.map(({ created_at }) => created_at.getTime()))
-  const due = new Date(oldest + LETTER_DAYS * 86_400_000)
+  const due = new Date(oldest + LETTER_DAYS * DAY_MS)
   const left = daysUntil(now, due)
   if (left >= 0) return formatDay(due)
   return { text: `${formatDay(due)} `, tag: say('terlambat', { hari: -left }), tone: 'warn' }

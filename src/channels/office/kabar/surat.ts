@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
@@ -167,7 +168,7 @@ export async function countUndelivered(
     sql`select k.created_at from kabar k where ${waits} order by k.created_at limit 1`,
   )
   if (!oldest) return { jumlah: 0, tenggat: null }
-  const tenggat = new Date(oldest.created_at.getTime() + LETTER_DAYS * 86_400_000)
+  const tenggat = new Date(oldest.created_at.getTime() + LETTER_DAYS * DAY_MS)
   return { jumlah: await countLetters(act, waits), tenggat }
 }
 

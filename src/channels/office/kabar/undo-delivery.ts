@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import { Type } from 'typebox'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -69,7 +70,7 @@ export const undoHandKabar = defineOfficeAct('kabar', 'undoHandKabar', {
 
 /** An officer recorded the delivery of notice `k` to person `i`, and this one may take that back. */
 export function isUndoable(act: Act): RawBuilder<unknown> {
-  const since = new Date(act.now.getTime() - UNDO_DAYS * 86_400_000)
+  const since = new Date(act.now.getTime() - UNDO_DAYS * DAY_MS)
   return sql`k.diserahkan_id is not null and k.sampai_pada >= ${since} and ${isCarriedBy(act)}`
 }
 

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { codesWhere, NEWS } from '../../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
@@ -71,7 +72,7 @@ export function isCarriedBy(act: Act): RawBuilder<unknown> {
   const { tugas, peran, kabkota } = act.actor
   const regency = sql`k.kode_kabkota in (${sql.join(kabkota.split(','))})`
   if (isVillage(act)) return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN}`
-  const late = new Date(act.now.getTime() - LETTER_DAYS * 86_400_000)
+  const late = new Date(act.now.getTime() - LETTER_DAYS * DAY_MS)
   return peran === 'kepala_opd'
     ? sql`${regency} and (k.created_at <= ${late} or k.pembawa = 'tim' and ${caresFor(act)})`
     : sql`${regency} and k.pembawa = 'tim' and ${caresFor(act)}`

@@ -9,12 +9,12 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { formatMoment } from '../../../platform/lib/words/format.ts'
 import { say } from '../frame/words.ts'
 
 const ROLES = ['admin_kabkota', 'pusdatin'] as const
 const Words = Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' })
 const MOST_DAYS = 14
-const DAY = new Intl.DateTimeFormat('id', { dateStyle: 'full', timeZone: 'UTC' })
 
 /** Adds days off, such as the collective leave around Idul Fitri: for the officer's regency, or by Pusdatin for all. */
 export const addHoliday = defineOfficeAct('hari_libur', 'addHoliday', {
@@ -94,7 +94,7 @@ function tellYear(days: readonly Holiday[], year: number): Section {
     rows: days
       .filter(({ tanggal }) => tanggal.startsWith(String(year)))
       .map(({ tanggal, nama, dasar }) => [
-        DAY.format(new Date(tanggal)),
+        formatMoment('id', new Date(tanggal), { dateStyle: 'full' }),
         nama,
         dasar ?? say('libur.dihitung'),
         { text: say('removeHoliday'), href: `/petugas/hari_libur/removeHoliday?tanggal=${tanggal}` },

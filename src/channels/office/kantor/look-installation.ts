@@ -1,9 +1,11 @@
 import { sql } from 'kysely'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Jenis } from '../../../platform/cadangan/record-outcome.ts'
 import { WHOLE_NATION } from '../../../platform/db/layanan.ts'
 import { PIHAK } from '../../../platform/db/pihak.ts'
 import { VERSI } from '../../../platform/lib/version.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { say } from '../frame/words.ts'
@@ -19,7 +21,7 @@ interface Row {
 
 const SHOWN = 5
 /** One missed night is no reason to worry. */
-const LATE_MS = 50 * 3_600_000
+const LATE_MS = 50 * HOUR_MS
 
 /** What this installation is for, and whom to tell when the machine has a problem. */
 export async function lookInstallation(act: Act): Promise<Section> {
@@ -72,7 +74,7 @@ export async function isBackupLate({ tx, now }: Act): Promise<boolean> {
 }
 
 function tellSize({ waktu, ukuran }: Row): Cell[] {
-  const size = ukuran === null ? '' : `${Math.ceil(Number(ukuran) / 1e6).toLocaleString('id')} MB`
+  const size = ukuran === null ? '' : `${formatAngka('id', Math.ceil(Number(ukuran) / 1e6))} MB`
   return [formatMinute(waktu), size]
 }
 

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { addDays } from '../../../platform/lib/date.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Look, Section } from '../../../core/perkara/look.ts'
 import { calendarOf, formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
@@ -160,7 +161,7 @@ function tellAsked({ jenis, periode, isi }: Permintaan): string {
 }
 
 function tellValue(value: string | number): string {
-  if (typeof value === 'number') return value.toLocaleString('id')
+  if (typeof value === 'number') return formatAngka('id', value)
   return /^\d{4}-\d\d-\d\d$/.test(value) ? formatTanggal(value) : (findWords(`jendela.${value}`) ?? value)
 }
 

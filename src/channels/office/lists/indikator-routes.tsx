@@ -9,7 +9,7 @@ import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { bahasaShown, noteEnglish, phrase } from '../../../platform/lib/language.ts'
 import { runPage } from '../frame/run-page.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
-import { formatPeriode } from '../../../platform/lib/words/format.ts'
+import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
@@ -122,9 +122,9 @@ function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
 function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
   const bahasa = bahasaShown()
   if (keadaan === 'tidak_diketahui') return noteEnglish(sayLabel(bahasa, keadaan))
-  const part = bagian ? bagian.toLocaleString(bahasa) : sayLabel(bahasa, 'di_bawah')
-  const counts = phrase('{jumlah} dari {semua}', { jumlah: part, semua: dari.toLocaleString(bahasa) })
-  return `${counts}${keadaan === 'ada' ? ` (${persen?.toLocaleString(bahasa)}%)` : ''}`
+  const part = bagian ? formatAngka(bahasa, bagian) : sayLabel(bahasa, 'di_bawah')
+  const counts = phrase('{jumlah} dari {semua}', { jumlah: part, semua: formatAngka(bahasa, dari) })
+  return `${counts}${keadaan === 'ada' ? ` (${formatAngka(bahasa, persen ?? 0)}%)` : ''}`
 }
 
 async function lookInside(

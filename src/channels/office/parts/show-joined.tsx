@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { countSections } from '../../../core/petugas/home.ts'
 import type { Shown } from '../frame/add-page.tsx'
@@ -40,7 +41,7 @@ export async function showJoined(
 
 async function countWaiting(act: Act, deps: OfficeDeps, name: string, view: PartView): Promise<number> {
   const own = sectionsOf(act, deps).filter(({ path }) => path.split('#')[0] === hrefOfPart(name))
-  const counted = (await countSections(act, own)).reduce((sum, { jumlah }) => sum + (jumlah ?? 0), 0)
+  const counted = sumBy(await countSections(act, own), ({ jumlah }) => jumlah ?? 0)
   // some counts include the acts that wait for a second officer
   return Math.max(counted, countOwn(view))
 }

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { COLUMN_NAMES, COLUMNS } from '../../../benefits/penyerahan/columns.ts'
 import { formatPenyerahan, formatSize, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
@@ -28,7 +29,7 @@ export function PenyerahanPage(props: PenyerahanProps) {
     title: say('penyerahan.isi'),
     rows: [
       ...(jumlah > 0 || mutasi === 0 ? [[say('jumlah'), formatSize({ ...penyerahan, mutasi: 0 })]] : []),
-      ...(mutasi > 0 ? [[say('penyerahan.mutasi'), mutasi.toLocaleString('id')]] : []),
+      ...(mutasi > 0 ? [[say('penyerahan.mutasi'), formatAngka('id', mutasi)]] : []),
       ...letters.map(({ pengesahan_id, nomor_surat }) => [
         say('batch.surat'),
         { text: nomor_surat, href: `/petugas/pengesahan/${pengesahan_id}` },

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
@@ -74,7 +75,7 @@ export function DraftPage(props: DraftPageProps) {
           <div class="field">
             <label for={nama}>{arti.charAt(0).toUpperCase() + arti.slice(1)}</label>
             <span class="hint" id={`${nama}-petunjuk`}>
-              {say('program.batas', { dari: dari.toLocaleString('id'), sampai: sampai.toLocaleString('id') })}
+              {say('program.batas', { dari: formatAngka('id', dari), sampai: formatAngka('id', sampai) })}
             </span>
             <input
               {...{ id: nama, name: nama, type: 'text', inputMode: 'numeric' }}

@@ -1,5 +1,7 @@
 import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
 import { bahasaShown } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
@@ -122,7 +124,7 @@ function Help({ progress, now, namaOf, ownerOf }: ProgressPageProps) {
 
 /** No single work in a single place has ten late cases, but a row of the tables adds up several and may. */
 function keyOfFew(total: readonly Station[]): string {
-  const late = total.reduce((sum, { terlambat }) => sum + terlambat, 0)
+  const late = sumBy(total, ({ terlambat }) => terlambat)
   return late < SMALLEST ? 'kemajuan.sedikit_terlambat' : 'kemajuan.tersebar'
 }
 
@@ -180,8 +182,6 @@ function Table({ title, first, rows, nameOf }: TableProps) {
   )
 }
 
-const NUMBER = { id: new Intl.NumberFormat('id'), en: new Intl.NumberFormat('en') }
-
 function tellCount(count: number | null): string {
-  return count === null ? say('kemajuan.sedikit') : NUMBER[bahasaShown()].format(count)
+  return count === null ? say('kemajuan.sedikit') : formatAngka(bahasaShown(), count)
 }

@@ -1,4 +1,6 @@
 import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 
 /** The open cases of one kind in one status, in one place. */
 export interface Station {
@@ -18,7 +20,7 @@ export function addUp(list: readonly Station[], keyOf: (one: Station) => string)
   return [...Map.groupBy(list, keyOf).values()].flatMap((same) => {
     const [first] = same
     if (!first) return []
-    const sum = (name: 'jumlah' | 'terlambat') => same.reduce((all, one) => all + one[name], 0)
+    const sum = (name: 'jumlah' | 'terlambat') => sumBy(same, (one) => one[name])
     const sejak = new Date(Math.min(...same.map((one) => new Date(one.sejak).getTime())))
     return [{ ...first, jumlah: sum('jumlah'), terlambat: sum('terlambat'), sejak }]
   })
@@ -31,8 +33,6 @@ export interface Shown extends Pick<Station, 'kode' | 'jenis' | 'status'> {
   /** Days since the longest waiting case came here. */
   hari: number | null
 }
-
-const DAY_MS = 86_400_000
 
 /**
  * What may be shown. An office that has the cases sees them exactly. For provinces and the nation, counts are rounded

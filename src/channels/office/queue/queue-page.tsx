@@ -1,4 +1,5 @@
 import { langOf } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
@@ -101,7 +102,7 @@ function Kinds({ jenis, kinds, query: { wilayah, urut }, frame: { waiting } }: Q
 }
 
 function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang' | 'isMore'> {
-  const sum = (key: 'jumlah' | 'orang') => waiting.reduce((all, one) => all + (one[key] ?? 0), 0)
+  const sum = (key: 'jumlah' | 'orang') => sumBy(waiting, (one) => one[key] ?? 0)
   return { jumlah: sum('jumlah'), orang: sum('orang') || null, isMore: waiting.some(({ isMore }) => isMore) }
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { addDays } from '../../../platform/lib/date.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { type Kind, stepsOn } from '../../../core/perkara/steps.ts'
@@ -70,7 +71,7 @@ async function remind(
 ): Promise<void> {
   const turns = findTurns(act, acts).filter(({ kind }) => windowOf(kind, act) === kegiatan)
   const waiting = await countWaiting(act, turns)
-  const jumlah = waiting.reduce((sum, one) => sum + one.jumlah, 0)
+  const jumlah = sumBy(waiting, (one) => one.jumlah)
   if (jumlah === 0) return
   const said = {
     kegiatan: NAMA_KEGIATAN[kegiatan],

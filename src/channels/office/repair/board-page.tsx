@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { UnreferredDesa } from '../../../records/padan/refer-desa.ts'
 import { daysUntil } from '../frame/clock.ts'
 import { tellCount } from '../frame/frame.tsx'
@@ -34,7 +35,7 @@ interface BoardPageProps {
 export function BoardPage(props: BoardPageProps) {
   const { query, counts, rows, unreferred, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
-  const sum = (name: 'jumlah' | 'terlambat') => counts.reduce((all, one) => all + one[name], 0)
+  const sum = (name: 'jumlah' | 'terlambat') => sumBy(counts, (one) => one[name])
   return (
     <>
       <div class="row">
@@ -73,7 +74,7 @@ function Filters({ query, counts }: BoardPageProps) {
     const fits = counts.filter(
       (one) => (!macam || one.macam === macam) && (!pemilik || one.pemilik === pemilik),
     )
-    return fits.reduce((sum, one) => sum + (umur ? one.terlambat : one.jumlah), 0)
+    return sumBy(fits, (one) => (umur ? one.terlambat : one.jumlah))
   }
   const rows = {
     macam: [undefined, ...REPAIR_KINDS],

@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { UnreferredDesa } from '../../../records/padan/refer-desa.ts'
 import { say } from '../frame/words.ts'
 
@@ -15,7 +16,7 @@ interface UnreferredProps {
 export function UnreferredVillages({ villages, allHref, villageOf }: UnreferredProps) {
   if (villages.length === 0) return null
   const shown = allHref === null ? villages : villages.slice(0, FIRST_VILLAGES)
-  const jumlah = villages.reduce((sum, one) => sum + one.jumlah, 0)
+  const jumlah = sumBy(villages, (one) => one.jumlah)
   return (
     <section class="card">
       <h2>{say('perbaiki.tanpa_rujukan', { jumlah })}</h2>

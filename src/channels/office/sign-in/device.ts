@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { YEAR_S } from '../../../platform/lib/duration.ts'
 import { readCookie, setCookie } from '../../../platform/http/cookie.ts'
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { nameBrowser } from '../../../core/petugas/session.ts'
@@ -7,7 +8,6 @@ import { hashToken } from '../../../core/petugas/token.ts'
 
 const ID_BYTES = 32
 const ID_SHAPE = /^[\w-]{43}$/
-const YEAR_S = 365 * 24 * 3600
 
 /** The reader's browser. It gets a cookie of its own, so that officers hear when a new one signs in to their account. */
 export function readDevice(request: FastifyRequest, reply: FastifyReply): Device {

@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import type { Database } from '../../../platform/db/pool.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
@@ -36,7 +37,6 @@ export const PasswordBody = Type.Object({ nama_masuk: Field, sandi: Field, angka
  */
 const TRIES_AN_HOUR = 10
 const TRIES_EVERYWHERE = 100
-const HOUR_MS = 3_600_000
 const HOME = '/petugas'
 
 /**

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { phrase } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { findInvited, type Invited } from '../../../core/petugas/penelaah-store.ts'
@@ -40,7 +41,7 @@ export async function lookStuck(
       invited.find(({ perkara_id }) => perkara_id === one.perkara_id),
     ),
   ])
-  const jumlah = stuck.reduce((sum, one) => sum + one.jumlah, 0)
+  const jumlah = sumBy(stuck, (one) => one.jumlah)
   const columns = ['buntu.kasus', 'buntu.desa', 'buntu.kurang', 'buntu.jalan'].map((key) => say(key))
   return [{ title: say('buntu.judul', { jumlah }), columns, rows }]
 }

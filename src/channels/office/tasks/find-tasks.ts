@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
 import { osaDistance } from '../../../platform/lib/text/similar-text.ts'
@@ -24,10 +25,7 @@ export function findTasks(act: Act, deps: OfficeDeps, typed: string): FoundTask[
   const scored = listTasks(act, deps).map((task) => {
     const scores = new Map(words.map((word) => [word, scoreWord(word, task)]))
     const met = needed.filter((word) => scores.get(word)).length
-    const sum = [...scores].reduce(
-      (all, [word, one]) => all + one * (isGeneral(word) ? GENERAL_WEIGHT : 1),
-      0,
-    )
+    const sum = sumBy(scores, ([word, one]) => one * (isGeneral(word) ? GENERAL_WEIGHT : 1))
     // of two titles with the same words, the shorter is meant
     return { task, met, score: sum - splitWords(task.text).length / 100 }
   })

@@ -1,5 +1,6 @@
 import { type CountTree, floorTree } from '../../../platform/lib/disclosure/floor-tree.ts'
 import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { sum, sumBy } from '../../../platform/lib/sum.ts'
 
 /** What is counted in a month, by regency. */
 export const PER_KABKOTA = [
@@ -124,7 +125,7 @@ function publishMedian(months: readonly MonthCounts[], rows: ReadonlyMap<string,
     const decided = ['ditetapkan', 'tidak'].map(
       (hal) => rows.get(keyOf({ hal, kode_wilayah: kode_kabkota }))?.jumlah ?? 0,
     )
-    const weight = decided.reduce((all, one) => all + one, 0)
+    const weight = sum(decided)
     return median_hari === null || weight === 0
       ? []
       : [{ kode_kabkota, hari: Math.round(median_hari), weight }]
@@ -136,7 +137,7 @@ function publishMedian(months: readonly MonthCounts[], rows: ReadonlyMap<string,
     const inside = known
       .filter(({ kode_kabkota }) => kode_kabkota.startsWith(kode_wilayah))
       .toSorted((a, b) => a.hari - b.hari)
-    let left = inside.reduce((all, { weight }) => all + weight, 0) / 2
+    let left = sumBy(inside, ({ weight }) => weight) / 2
     const middle = inside.find(({ weight }) => (left -= weight) <= 0)
     return { hal: 'median_hari', kode_wilayah, jumlah: middle?.hari ?? 0 }
   })
@@ -165,7 +166,7 @@ export function pendudukOf(
   const inside = counted.filter((one) => one.startsWith(kode)).map((one) => known.get(one))
   const [first] = inside
   if (!first || inside.includes(undefined)) return null
-  return { ...first, jumlah: inside.reduce((sum, one) => sum + (one?.jumlah ?? 0), 0) }
+  return { ...first, jumlah: sumBy(inside, (one) => one?.jumlah ?? 0) }
 }
 
 /** Shares of fewer than a hundred would be too rough, because both numbers are rounded. */

@@ -5,6 +5,7 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
@@ -40,7 +41,7 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
       firstRowsSection(['Kode', 'Wilayah', 'Penduduk'], table.rows, ({ kode_wilayah, jumlah }) => [
         kode_wilayah,
         wilayah.find(kode_wilayah)?.nama ?? 'tidak dikenal',
-        Number(jumlah).toLocaleString('id'),
+        formatAngka('id', Number(jumlah)),
       ]),
     ]
   },
@@ -111,9 +112,9 @@ export async function lookPenduduk({ tx }: Act): Promise<Look> {
         rows: rows.map((one) => [
           one.nama,
           String(one.tahun),
-          one.jumlah.toLocaleString('id'),
+          formatAngka('id', one.jumlah),
           one.sumber,
-          one.dalam.toLocaleString('id'),
+          formatAngka('id', one.dalam),
         ]),
       },
     ],

@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -37,11 +38,12 @@ export function BulanPage({ context, bulan }: BulanProps) {
 function StatusSection({ context, bulan }: BulanProps) {
   const { bulan: kata } = wordsIn(context.bahasa)
   const write = (value: number) => formatAngka(context.bahasa, value)
-  const ditetapkan = bulan.per_status
-    .filter(({ status }) => ['ditetapkan', 'ditetapkan_daerah'].includes(status))
-    .reduce((sum, { jumlah }) => sum + jumlah, 0)
+  const ditetapkan = sumBy(
+    bulan.per_status.filter(({ status }) => ['ditetapkan', 'ditetapkan_daerah'].includes(status)),
+    ({ jumlah }) => jumlah,
+  )
   // sum only the shown rows: a total of all cases would reveal the hidden ones
-  const total = bulan.per_status.reduce((sum, { jumlah }) => sum + jumlah, 0)
+  const total = sumBy(bulan.per_status, ({ jumlah }) => jumlah)
   const temuan = [
     fill(kata.temuan, { jumlah: write(total) }),
     ...(ditetapkan > 0 ? [fill(kata.temuanDitetapkan, { jumlah: write(ditetapkan) })] : []),

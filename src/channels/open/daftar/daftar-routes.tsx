@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
@@ -26,7 +27,6 @@ export interface DaftarDeps {
 
 /** Rate limit for opening lists, per network and hour: enough to read one's own list. */
 export const LISTS_AN_HOUR = 30
-const HOUR_MS = 3_600_000
 const MAX_PAGES = 1_000
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
 const Query = Type.Object({ wilayah: Short, di: Short, halaman: Short })

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { takePenerima } from '../../../benefits/pembayaran/take-penerima.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -41,7 +42,7 @@ export async function lookDaftar(act: Act, find: string): Promise<Look> {
       newest.includes(list)
         ? formatPeriode(periode)
         : { text: `${formatPeriode(periode)} `, tag: 'sudah diperbaiki', tone: 'warn' },
-      ...[nama, penerima.toLocaleString('id')],
+      ...[nama, formatAngka('id', penerima)],
       dasar === undefined ? 'tertutup' : { text: `${dasar} `, tag: 'terbuka', tone: 'info' },
       ...(mayTake ? [{ text: 'Ambil daftarnya', href }] : []),
     ]

@@ -1,4 +1,5 @@
 import { Problem } from '../../../platform/lib/problem.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { findNilai, findPenolakan, type Nilai } from '../../../measures/indikator/find-indikator.ts'
@@ -61,5 +62,5 @@ function newestOf(list: readonly Terbitan[]): Terbitan[] {
 
 /** A count over the study's months. Each month was rounded down, so the truth is at least this. */
 export function sumOf({ months }: Kajian, hal: string): number {
-  return [...months.values()].reduce((sum, figures) => sum + (figures[hal] ?? 0), 0)
+  return sumBy(months.values(), (figures) => figures[hal] ?? 0)
 }

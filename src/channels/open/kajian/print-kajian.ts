@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import { corongOf, limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
@@ -188,7 +189,7 @@ function tellOutreach(study: Study): Block[] {
   const found = fill(kajian.jangkauKata, {
     kegiatan: formatAngka(
       bahasa,
-      events.reduce((sum, { jumlah }) => sum + jumlah, 0),
+      sumBy(events, ({ jumlah }) => jumlah),
     ),
     menyusul: saySum(bahasa, sumOf(study, 'menyusul')),
     masuk: saySum(bahasa, sumOf(study, 'masuk')),

@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import type pg from 'pg'
 import { Type } from 'typebox'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
@@ -30,7 +31,6 @@ const Body = Type.Object({
 /** Anybody: somebody without a name here. */
 const ANYBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: NASIONAL, desa: '' } as const
 const AN_HOUR = 20
-const HOUR_MS = 3_600_000
 
 /** GET and POST /rancangan in each language: changes of aid rules that are open to comments. */
 export function addRancanganRoutes(

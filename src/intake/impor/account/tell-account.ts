@@ -1,4 +1,6 @@
 import { type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { columnWords } from '../read/column-names.ts'
 import type { Susunan } from '../read/susunan.ts'
@@ -15,7 +17,7 @@ const OUTCOMES: readonly (readonly [Outcome, string])[] = [
 const MOST_WORDS = 30
 const MOST_VILLAGES = 5
 
-const n = (count: number) => count.toLocaleString('id')
+const n = (count: number) => formatAngka('id', count)
 
 interface Told {
   susunan: Susunan | null
@@ -56,7 +58,7 @@ function tellLeftOut(account: Account): string[] {
   const { rows, examples } = account
   const tell = (what: string, fates: readonly RowFate[], least: number) => {
     const first = fates.flatMap((fate) => examples[fate] ?? []).sort((a, b) => a - b)
-    const more = first.length < fates.reduce((sum, fate) => sum + (rows[fate] ?? 0), 0) ? ', dan lainnya' : ''
+    const more = first.length < sumBy(fates, (fate) => rows[fate] ?? 0) ? ', dan lainnya' : ''
     return first.length < least
       ? []
       : [`${what}: baris ${first.map((baris) => tellRow(account, baris)).join(', ')}${more}.`]

@@ -1,3 +1,4 @@
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Impor } from '../store/impor-store.ts'
 
 const COUNTS: Readonly<Record<Impor['tujuan'], readonly [string, string]>> = {
@@ -28,5 +29,5 @@ export function countsOf(impor: Impor) {
     ...(tahap === 'ditinjau' ? [] : stored),
     ['Belum bisa disimpan', impor.jumlah_ditolak],
   ]
-  return rows.map(([key, value]) => ({ key, value: value.toLocaleString('id') }))
+  return rows.map(([key, value]) => ({ key, value: formatAngka('id', value) }))
 }

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
@@ -11,7 +12,7 @@ import { idsOf } from '../store/row-ids.ts'
 export const ANOMALI_JOB = 'impor.anomali'
 
 /** A finding holds nobody up, and a register brings many at once. */
-const DUE_MS = 60 * 24 * 3_600_000
+const DUE_MS = 60 * DAY_MS
 const ROWS_AT_ONCE = 5_000
 
 interface Place {

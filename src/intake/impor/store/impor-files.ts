@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { seal, unseal } from '../../../platform/keys/cipher.ts'
 import type { SubjectKey } from '../../../platform/keys/keys.ts'
 import { type FileDb, readPieces, writePiece } from '../../../platform/keys/piece-store.ts'
@@ -9,7 +10,6 @@ const PIECE = 256 * 1024
 const HEAD = Buffer.alloc(0)
 /** What their names in the table `berkas` begin with. Only these files may be deleted. */
 const START = 'impor/'
-const DAY_MS = 86_400_000
 
 /**
  * The original files of imports, so that an upload can be resumed and its result can show the original rows. They are

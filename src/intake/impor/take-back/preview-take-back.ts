@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { joinByHash } from '../register/by-hash.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -44,7 +45,7 @@ const SECOND_OFFICER: Row = [
 ]
 const AFTERWARDS: Row = ['Sesudahnya', 'Berkas yang benar boleh dikirim, juga berkas ini lagi.']
 
-const count = (jumlah: number): string => jumlah.toLocaleString('id')
+const count = (jumlah: number): string => formatAngka('id', jumlah)
 
 function desilRows({ jumlah_tersimpan }: Impor): Row[] {
   return [

@@ -1,3 +1,5 @@
+import { sum } from '../sum.ts'
+
 /** Counts from 1 to 9 are not shown. */
 export const SMALLEST = 10
 
@@ -25,7 +27,7 @@ export function hideSmall(counts: readonly number[], before: readonly boolean[] 
   for (;;) {
     const own = counts.filter((_count, at) => hidden[at]).length
     if (own === 0) return hidden
-    const parts = counts.slice(0, -1).reduce((sum, count, at) => sum + (hidden[at] ? count : 0), 0)
+    const parts = sum(counts.slice(0, -1).filter((_, at) => hidden[at]))
     const isSumShown = hidden.at(-1) === false
     if (own >= 2 && !(isSumShown && parts < SMALLEST)) return hidden
     const next = smallestShown(counts, hidden)

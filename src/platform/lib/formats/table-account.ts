@@ -1,3 +1,5 @@
+import { sum } from '../sum.ts'
+import { formatAngka } from '../words/format.ts'
 import type { FileRecord } from './csv-file.ts'
 import type { TableFile } from './table-file.ts'
 import type { RowKind } from './table-rows.ts'
@@ -42,7 +44,7 @@ const WORDS_TOLD = 30
 /** The account in sentences for officers. `noun`: what a row of data is. */
 export function tellAccount(account: Account, noun = 'baris data'): string[] {
   const { rows, hidden, sheets, columns, words, notes } = account
-  const total = Object.values(rows).reduce((sum, count) => sum + count, 0)
+  const total = sum(Object.values(rows))
   const others = FATES.flatMap(([fate, text]) => (rows[fate] ? [`${say(rows[fate])} ${text}`] : []))
   const told = [`${say(total)} baris: ${[`${say(rows.isi ?? 0)} ${noun}`, ...others].join(', ')}.`]
   if (hidden > 0)
@@ -69,5 +71,5 @@ export function tellAccount(account: Account, noun = 'baris data'): string[] {
 }
 
 function say(count: number): string {
-  return count.toLocaleString('id')
+  return formatAngka('id', count)
 }

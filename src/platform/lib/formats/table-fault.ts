@@ -1,4 +1,5 @@
 import { LIMITS, type LimitName, LimitProblem } from '../limits.ts'
+import { formatAngka } from '../words/format.ts'
 import { CsvFault } from './csv-splitter.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 
@@ -41,7 +42,7 @@ const CSV: Readonly<Record<CsvFault['fault'], TableRefusal>> = {
   },
   record_too_long: {
     kode: 'kutip_tidak_ditutup',
-    pesan: `Ada tanda kutip (") yang dibuka tetapi tidak ditutup, sehingga isi satu sel melewati batas ${LIMITS.cellCharacters.toLocaleString('id')} huruf.`,
+    pesan: `Ada tanda kutip (") yang dibuka tetapi tidak ditutup, sehingga isi satu sel melewati batas ${formatAngka('id', LIMITS.cellCharacters)} huruf.`,
     langkah: MEND_QUOTE,
   },
   cut: {

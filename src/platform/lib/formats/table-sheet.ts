@@ -1,4 +1,5 @@
 import { checkLimit, LIMITS } from '../limits.ts'
+import { sumBy } from '../sum.ts'
 import type { FileRecord } from './csv-file.ts'
 
 /** One sheet of a table file. */
@@ -75,7 +76,7 @@ export class SheetCollector {
   add(record: FileRecord): void {
     const { baris, cells } = record
     if (cells.length === 0) return
-    const characters = cells.reduce((sum, cell) => sum + cell.length, 0)
+    const characters = sumBy(cells, (cell) => cell.length)
     this.#cells += cells.length
     this.#characters += characters
     checkLimit('sheetRows', baris)

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { crc32, createDeflateRaw } from 'node:zlib'
+import { sumBy } from '../sum.ts'
 
 /** One file of an archive, as its text or bytes in pieces. */
 export interface ZipEntry {
@@ -84,7 +85,7 @@ function nameOf(name: string): Buffer {
 
 /** Unsigned numbers of so many bytes, lowest byte first. */
 function numbers(...list: readonly (readonly [value: number, bytes: 2 | 4])[]): Buffer {
-  const buffer = Buffer.alloc(list.reduce((sum, [, bytes]) => sum + bytes, 0))
+  const buffer = Buffer.alloc(sumBy(list, ([, bytes]) => bytes))
   let at = 0
   for (const [value, bytes] of list) at = buffer.writeUIntLE(value, at, bytes)
   return buffer

@@ -3,6 +3,8 @@
  * forms are equal. Never phonetic, never fuzzy: that is the job of linkage, not of the import.
  */
 
+import { sumBy } from '../sum.ts'
+
 const TITLES = new Set(
   'H HJ HAJI HAJAH HAJJAH DR DRG DRS DRA IR PROF KH KYAI UST USTAD USTADZ TGK ALM ALMH'.split(' '),
 )
@@ -41,7 +43,7 @@ export function countLetters(raw: string): number {
   const words = nameWords(raw)
   let first = 0
   while (first < words.length && TITLES.has(words[first]?.text ?? '')) first += 1
-  return words.slice(first).reduce((sum, word) => sum + word.letters, 0)
+  return sumBy(words.slice(first), (word) => word.letters)
 }
 
 /** True for a front title in upper case letters: HJ, DRS, ALMH. */
@@ -120,7 +122,7 @@ function joinInitials(words: Word[]): Word[] {
     const last = part.at(-1)
     if (!head || !last) break
     const text = part.map((word) => word.text).join('')
-    const letters = part.reduce((sum, word) => sum + word.letters, 0)
+    const letters = sumBy(part, (word) => word.letters)
     out.push({ text, letters, commas: head.commas, dot_follows: last.dot_follows })
     i += run
   }

@@ -1,47 +1,67 @@
 import { zoneOf } from '../local-time.ts'
 import type { Bahasa } from './words.ts'
 
-/** WIB: all legal time limits use this time zone. */
-const ZONE = 'Asia/Jakarta'
+/** Formatters by language and options, because creating one is slow. */
+const numberFormats = new Map<string, Intl.NumberFormat>()
+const dateFormats = new Map<string, Intl.DateTimeFormat>()
+
+const DAY = { dateStyle: 'long', timeZone: 'UTC' } as const
 
 /** "1.234", or "1,234" in English. */
-export function formatAngka(bahasa: Bahasa, value: number): string {
-  return new Intl.NumberFormat(bahasa).format(value)
+export function formatAngka(
+  bahasa: Bahasa,
+  value: number | bigint,
+  options?: Intl.NumberFormatOptions,
+): string {
+  const key = options ? bahasa + JSON.stringify(options) : bahasa
+  const format = numberFormats.get(key) ?? new Intl.NumberFormat(bahasa, options)
+  numberFormats.set(key, format)
+  return format.format(value)
+}
+
+/** A moment in any style; in WIB, the zone of all legal time limits, unless `options` names another. */
+export function formatMoment(bahasa: Bahasa, waktu: Date, options: Intl.DateTimeFormatOptions): string {
+  return getDateFormat(bahasa, options).format(waktu)
 }
 
 /** Calendar days as text, from 'YYYY-MM-DD' to 'YYYY-MM-DD': "1–17 November 2026". */
 export function formatRentang(bahasa: Bahasa, dari: string, sampai: string): string {
-  const format = new Intl.DateTimeFormat(locale(bahasa), { dateStyle: 'long', timeZone: 'UTC' })
-  return format.formatRange(new Date(`${dari}T00:00:00Z`), new Date(`${sampai}T00:00:00Z`))
+  return getDateFormat(bahasa, DAY).formatRange(
+    new Date(`${dari}T00:00:00Z`),
+    new Date(`${sampai}T00:00:00Z`),
+  )
 }
 
 /** A calendar day, "21 November 2026", from 'YYYY-MM-DD'. */
 export function formatTanggal(bahasa: Bahasa, tanggal: string): string {
-  return new Intl.DateTimeFormat(locale(bahasa), { dateStyle: 'long', timeZone: 'UTC' }).format(
-    new Date(`${tanggal}T00:00:00Z`),
-  )
+  return formatMoment(bahasa, new Date(`${tanggal}T00:00:00Z`), DAY)
 }
 
 /** The day (in WIB) of a moment. */
 export function formatTanggalOf(bahasa: Bahasa, waktu: Date): string {
-  return new Intl.DateTimeFormat(locale(bahasa), { dateStyle: 'long', timeZone: ZONE }).format(waktu)
+  return formatMoment(bahasa, waktu, { dateStyle: 'long' })
 }
 
 /** The hour of a moment in a region: "21 November 2026 pukul 09.00 WIB". */
 export function formatPukul(bahasa: Bahasa, waktu: Date, kode_wilayah = ''): string {
   const { timeZone, label } = zoneOf(kode_wilayah)
-  const format = { dateStyle: 'long', timeStyle: 'short', timeZone } as const
-  return `${new Intl.DateTimeFormat(locale(bahasa), format).format(waktu)} ${label}`
+  return `${formatMoment(bahasa, waktu, { dateStyle: 'long', timeStyle: 'short', timeZone })} ${label}`
 }
 
 /** A month as text, "November 2026", from 'YYYY-MM' or the name of a decided list. */
 export function formatPeriode(bahasa: Bahasa, periode: string): string {
-  return new Intl.DateTimeFormat(locale(bahasa), { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(
-    new Date(`${periode.slice(0, 7)}-01T00:00:00Z`),
-  )
+  return formatMoment(bahasa, new Date(`${periode.slice(0, 7)}-01T00:00:00Z`), {
+    month: 'long',
+    year: 'numeric',
+  })
 }
 
-/** English dates start with the day, as on Indonesian documents. */
-function locale(bahasa: Bahasa): string {
-  return bahasa === 'en' ? 'en-GB' : bahasa
+function getDateFormat(bahasa: Bahasa, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = bahasa + JSON.stringify(options)
+  // English dates start with the day, as on Indonesian documents
+  const locale = bahasa === 'en' ? 'en-GB' : bahasa
+  const format =
+    dateFormats.get(key) ?? new Intl.DateTimeFormat(locale, { timeZone: 'Asia/Jakarta', ...options })
+  dateFormats.set(key, format)
+  return format
 }
