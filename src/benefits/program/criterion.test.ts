@@ -24,6 +24,17 @@ test('a refusal names the condition with the numbers of its programme', () => {
   assert.match(said('BLT_DESA', 'sudah_menerima', 'jv') ?? '', /sanès ingkang kulawarganipun nampi PKH/)
 })
 
+test('the last number of a condition decides the English plural', () => {
+  const fact = FACTS.keluarga['jumlah_anggota']
+  assert.ok(fact)
+  const ref = { subject: 'keluarga', name: 'jumlah_anggota', fact } as const
+  const say = (op: '==' | '>=' | '<=', value: number) =>
+    sayCriterion({ trees: [{ kind: 'compare', ref, op, value }] }, (key) => findText('en', key))
+  assert.match(say('==', 1), /has 1 member\.$/)
+  assert.match(say('>=', 1), /has at least 1 member\.$/)
+  assert.match(say('<=', 3), /to 3 members\.$/)
+})
+
 test('who waits, or found no place in the quota, has missed no criterion', () => {
   for (const alasan of ['di_luar_kuota', 'menunggu_desil', 'masuk_kuota'])
     assert.equal(said('BPNT', alasan), null)

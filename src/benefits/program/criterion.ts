@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import type { Values } from '../../platform/lib/words/message.ts'
+import { fill } from '../../platform/lib/words/words.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Program } from './program.ts'
 import { readDecided } from './published-store.ts'
@@ -84,7 +86,8 @@ function sayTree(tree: Tree, phrases: Phrases): string {
       return sayFact(tree.ref, tree.value.replaceAll('_', ' '), phrases)
     case 'in': {
       const or = ` ${say(phrases, 'atau')} `
-      if (tree.ref.fact.type === 'int') return sayFact(tree.ref, tree.said ?? tree.values.join(or), phrases)
+      if (tree.ref.fact.type === 'int')
+        return sayFact(tree.ref, tree.said ?? tree.values.join(or), phrases, Number(tree.values.at(-1)))
       return tree.values.map((value) => sayFact(tree.ref, value, phrases)).join(or)
     }
     case 'compare':
@@ -103,14 +106,15 @@ function sayComparison({ ref, op, value }: Extract<Tree, { kind: 'compare' }>, p
     return (op === '==') === (value !== false) ? apa : say(phrases, 'bukan', { apa })
   }
   const n = Number(value) + (op === '>' ? 1 : 0) - (op === '<' ? 1 : 0)
-  if (op.startsWith('>')) return sayFact(ref, say(phrases, 'lebih', { n }), phrases)
+  if (op.startsWith('>')) return sayFact(ref, say(phrases, 'lebih', { n }), phrases, n)
   const dari = ref.fact.type === 'int' ? ref.fact.least : 0
-  return sayFact(ref, n === dari ? n : say(phrases, 'sampai', { dari, n }), phrases)
+  return sayFact(ref, n === dari ? n : say(phrases, 'sampai', { dari, n }), phrases, n)
 }
 
-function sayFact({ subject, name, fact }: FactRef, n: Constant, phrases: Phrases): string {
+/** `akhir` is the last number that `n` names, which decides the plural: "1 to 3 members", "at least 1 member". */
+function sayFact({ subject, name, fact }: FactRef, n: Constant, phrases: Phrases, akhir = Number(n)): string {
   if (subject === 'hunian') return sayPoverty(name, phrases)
-  return say(phrases, `${subject}.${name}${fact.type === 'text' ? `.${n}` : ''}`, { n })
+  return say(phrases, `${subject}.${name}${fact.type === 'text' ? `.${n}` : ''}`, { n: String(n), akhir })
 }
 
 function sayPoverty(kode: string, phrases: Phrases): string {
@@ -118,8 +122,8 @@ function sayPoverty(kode: string, phrases: Phrases): string {
   return text.charAt(0).toLowerCase() + text.slice(1)
 }
 
-function say(phrases: Phrases, key: string, values: Readonly<Record<string, Constant>> = {}): string {
+function say(phrases: Phrases, key: string, values: Values = {}): string {
   const text = phrases(`syarat.${key}`)
   if (text === undefined) throw new RangeError(`no words for syarat.${key}`)
-  return text.replace(/\{(\w+)\}/g, (_, name: string) => String(values[name]))
+  return fill(text, values)
 }

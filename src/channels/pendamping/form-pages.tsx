@@ -44,9 +44,7 @@ export function IsianPage(props: IsianProps) {
         </NotificationBanner>
       )}
       <h1 class="govuk-heading-l">{kata.baru.judul}</h1>
-      <p class="govuk-body">
-        {fill(kata.baru.batas, { sehari: String(MOST_A_DAY), terbuka: String(MOST_OPEN) })}
-      </p>
+      <p class="govuk-body">{fill(kata.baru.batas, { sehari: MOST_A_DAY, terbuka: MOST_OPEN })}</p>
       <form
         method="post"
         action={addressOf(context.bahasa, '/pendamping/usulan')}

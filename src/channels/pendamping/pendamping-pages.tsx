@@ -23,9 +23,7 @@ export function FrontPage({ context, pendamping }: { context: PageContext; penda
     <Page context={context} judul={kata.judul}>
       <h1 class="govuk-heading-l">{kata.judul}</h1>
       <p class="govuk-body">{fill(kata.oleh, { nama: pendamping.nama, lembaga: pendamping.lembaga })}</p>
-      <p class="govuk-body">
-        {fill(kata.baru.batas, { sehari: String(MOST_A_DAY), terbuka: String(MOST_OPEN) })}
-      </p>
+      <p class="govuk-body">{fill(kata.baru.batas, { sehari: MOST_A_DAY, terbuka: MOST_OPEN })}</p>
       <Button href={to('/pendamping/usulan')}>{kata.baru.tautan}</Button>
       <p class="govuk-body">
         <a class="govuk-link" href={to('/pendamping/kasus')}>

@@ -1,5 +1,5 @@
 import { Page, type PageContext } from '../../platform/web/page.tsx'
-import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/lib/words/format.ts'
+import { formatPeriode, formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { nameOfProgram } from '../../benefits/program/load-programs.ts'
@@ -37,7 +37,7 @@ export function SurveiPage({ context, survei }: { context: PageContext; survei: 
       <h1 class="govuk-heading-l">{kata.judul}</h1>
       <p class="govuk-body-l">{nameOf(bahasa, survei)}</p>
       <p class="govuk-body">
-        {put(kata.diumumkan, { pelaksana, tanggal })} {tellState(bahasa, survei)} {kata.tidakMengubah}
+        {fill(kata.diumumkan, { pelaksana, tanggal })} {tellState(bahasa, survei)} {kata.tidakMengubah}
       </p>
       {publication && <Findings bahasa={bahasa} publication={publication} />}
       <h2 class="govuk-heading-m">{kata.definisi}</h2>
@@ -73,7 +73,7 @@ function Findings({
           <h2 class="govuk-heading-m">{kata.ukuran[ukuran]}</h2>
           <Figure bahasa={bahasa} angka={semua[ukuran]} />
           {ukuran === 'eksklusi' && kuota !== null && (
-            <p class="govuk-body">{put(kata.kuota, { jumlah: formatAngka(bahasa, kuota) })}</p>
+            <p class="govuk-body">{fill(kata.kuota, { jumlah: kuota })}</p>
           )}
         </section>
       ))}
@@ -104,16 +104,16 @@ function Figure({ bahasa, angka }: { bahasa: Bahasa; angka: Angka | null }) {
   return (
     <>
       <p class="govuk-body-l">
-        <strong>{persen}%</strong> ({put(kata.selang, { bawah, atas })})
+        <strong>{persen}%</strong> ({fill(kata.selang, { bawah, atas })})
       </p>
       <ul class="govuk-list govuk-list--bullet">
-        <li>{put(kata.dasar, { jumlah: formatAngka(bahasa, n) })}</li>
+        <li>{fill(kata.dasar, { jumlah: n })}</li>
         {mutu === 'hati_hati' && <li>{kata.hatiHati}</li>}
         {angka.ragu_bawah < angka.ragu_atas && (
-          <li>{put(kata.ragu, { bawah: angka.ragu_bawah, atas: angka.ragu_atas })}</li>
+          <li>{fill(kata.ragu, { bawah: angka.ragu_bawah, atas: angka.ragu_atas })}</li>
         )}
         {angka.batas_bawah < angka.batas_atas && (
-          <li>{put(kata.batas, { bawah: angka.batas_bawah, atas: angka.batas_atas })}</li>
+          <li>{fill(kata.batas, { bawah: angka.batas_bawah, atas: angka.batas_atas })}</li>
         )}
       </ul>
     </>
@@ -124,24 +124,20 @@ function tellShort(bahasa: Bahasa, angka: Angka | null): string {
   const kata = wordsIn(bahasa).survei
   if (!angka) return kata.tanpaAngka
   const { persen, bawah, atas, mutu } = angka
-  return `${persen}% (${put(kata.selang, { bawah, atas })}). ${mutu === 'hati_hati' ? kata.hatiHati : ''}`
+  return `${persen}% (${fill(kata.selang, { bawah, atas })}). ${mutu === 'hati_hati' ? kata.hatiHati : ''}`
 }
 
 function tellResponse(bahasa: Bahasa, { terpilih, respons_persen: persen }: Results): string {
   const kata = wordsIn(bahasa).survei
-  return terpilih === 0 ? kata.sedikit : put(kata.respons, { persen, jumlah: formatAngka(bahasa, terpilih) })
+  return terpilih === 0 ? kata.sedikit : fill(kata.respons, { persen, jumlah: terpilih })
 }
 
 function tellState(bahasa: Bahasa, { terbit_pada }: Survei): string {
   const kata = wordsIn(bahasa).survei
-  return terbit_pada ? put(kata.terbit, { tanggal: formatTanggalOf(bahasa, terbit_pada) }) : kata.belumTerbit
+  return terbit_pada ? fill(kata.terbit, { tanggal: formatTanggalOf(bahasa, terbit_pada) }) : kata.belumTerbit
 }
 
 function nameOf(bahasa: Bahasa, { program, periode, kode_kabkota }: Survei): string {
   const nama = findText(bahasa, `program.${program}`) ?? nameOfProgram(program)
   return `${nama}, ${formatPeriode(bahasa, periode)}, ${loadWilayah().nama(kode_kabkota)}`
-}
-
-function put(text: string, values: Readonly<Record<string, string | number>>): string {
-  return fill(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])))
 }

@@ -1,5 +1,6 @@
 import { formatTanggalOf } from '../lib/words/format.ts'
 import { type Bahasa, wordsIn } from '../lib/words/words.ts'
+import { Sentence } from './sentence.tsx'
 
 /** By when the next step is due. Once that day is over, only that the step is late, and whom to ask. */
 export function Deadline(props: {
@@ -12,9 +13,10 @@ export function Deadline(props: {
   const { bahasa, of, label = perkara.tenggat, late = perkara.terlambat } = props
   if (of.isLate) return <p class="govuk-body">{late}</p>
   if (of.due === null) return null
+  const tanggal = <strong>{formatTanggalOf(bahasa, of.due)}</strong>
   return (
     <p class="govuk-body">
-      {label}: <strong>{formatTanggalOf(bahasa, of.due)}</strong>.
+      <Sentence bahasa={bahasa} text={label} values={{ tanggal }} />
     </p>
   )
 }

@@ -242,9 +242,16 @@ function FotoBanner({ context, foto }: { context: PageContext; foto: FotoGalat |
 function History({ context, own }: { context: PageContext; own: OwnCase }) {
   const { kasus: kata, bulan } = wordsIn(context.bahasa)
   const said: Readonly<Record<string, string>> = kata.tindakan.catatan
+  const dated = (waktu: Date) => <small>{formatTanggalOf(context.bahasa, waktu)}</small>
   const rows = [
-    ...own.steps.map((step) => ({ waktu: step.waktu, text: tellStep(context.bahasa, step) })),
-    ...own.notes.map(({ jenis, waktu }) => ({ waktu, text: said[jenis] ?? bulan.langkahKata.lain })),
+    ...own.steps.map((step) => ({
+      waktu: step.waktu,
+      text: tellStep(context.bahasa, step, dated(step.waktu)),
+    })),
+    ...own.notes.map(({ jenis, waktu }) => ({
+      waktu,
+      text: [said[jenis] ?? bulan.langkahKata.lain, ' ', dated(waktu)],
+    })),
   ]
   const ahead = stepsAhead(own)
   return (
@@ -253,17 +260,15 @@ function History({ context, own }: { context: PageContext; own: OwnCase }) {
       <ol class="jejak">
         {rows
           .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
-          .map(({ waktu, text }) => (
-            <li>
-              {text} <small>{formatTanggalOf(context.bahasa, waktu)}</small>
-            </li>
+          .map(({ text }) => (
+            <li>{text}</li>
           ))}
         {isWaiting(own) && !own.sanggahan && (
           <li class="jejak__kini">
             <strong>{wordsOfStatus(context.bahasa, own).nama}</strong>{' '}
             {own.due && (
               <small>
-                {kata.perkara.tenggat} {formatTanggalOf(context.bahasa, own.due)}
+                {fill(kata.perkara.tenggatSingkat, { tanggal: formatTanggalOf(context.bahasa, own.due) })}
               </small>
             )}
           </li>
@@ -272,9 +277,7 @@ function History({ context, own }: { context: PageContext; own: OwnCase }) {
           <li class="jejak__nanti">
             {bulan.langkahKata[tindakan]}{' '}
             {until && (
-              <small>
-                {kata.perkara.rencana} {formatTanggalOf(context.bahasa, until)}
-              </small>
+              <small>{fill(kata.perkara.rencana, { tanggal: formatTanggalOf(context.bahasa, until) })}</small>
             )}
           </li>
         ))}

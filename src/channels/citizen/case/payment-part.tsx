@@ -67,12 +67,11 @@ function sayStatus(bahasa: Bahasa, { keadaan, kata_pengirim }: Payment): string 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
 function sayPayment(bahasa: Bahasa, { jumlah, periode, lewat, tanggal }: Payment): string {
   const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
-  const values = {
-    ...{ bulan: formatPeriode(bahasa, periode), tanggal: formatTanggal(bahasa, tanggal) },
+  return fill(jumlah === null ? kata.kabar : kata.untuk, {
     jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
-  }
-  const way = lewat && fill(kata.lewat, { lewat: bantuan.lewat[lewat] })
-  const said = jumlah === null ? [kata.bulan, way, kata.kabar] : [kata.untuk, way, '{tanggal}']
-  const text = fill(said.filter(Boolean).join(', '), values)
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+    bulan: formatPeriode(bahasa, periode),
+    cara: lewat ?? 'tanpa',
+    lewat: lewat ? bantuan.lewat[lewat] : '',
+    tanggal: formatTanggal(bahasa, tanggal),
+  })
 }

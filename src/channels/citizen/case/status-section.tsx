@@ -7,6 +7,7 @@ import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts
 import { isFakta } from '../../../records/perubahan/kolom.ts'
 import { splitPrograms } from '../../../intake/usulan/family-program.ts'
 import { Deadline } from '../../../platform/web/deadline.tsx'
+import { Sentence } from '../../../platform/web/sentence.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
 import { sayProgram } from './program-name.ts'
 import { BEFORE_LETTER, type CorrectionPart, type OwnCase, type Related } from './own-case.ts'
@@ -57,11 +58,7 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
         of={own}
         label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
       />
-      {own.end && (
-        <p class="govuk-body">
-          {kata.perkara.selesai}: <strong>{formatTanggalOf(bahasa, own.end)}</strong>.
-        </p>
-      )}
+      <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
       {isUninsured(own) && <InsetText>{kata.perkara.kelayakanBerobat}</InsetText>}
       {own.kelayakan && <AnswerTime context={context} own={own} />}
       {own.status === 'perlu_dilengkapi' && own.words !== null && (
@@ -122,7 +119,11 @@ function AnswerTime({ context, own }: { context: PageContext; own: OwnCase }) {
       <p class="govuk-body-l">{perkara.kelayakanJalan}</p>
       {until !== null && (
         <p class="govuk-body">
-          {perkara.kelayakanJawab} <strong>{formatTanggal(context.bahasa, until)}</strong>.{' '}
+          <Sentence
+            bahasa={context.bahasa}
+            text={perkara.kelayakanJawab}
+            values={{ tanggal: <strong>{formatTanggal(context.bahasa, until)}</strong> }}
+          />{' '}
           {perkara.kelayakanCara}
         </p>
       )}

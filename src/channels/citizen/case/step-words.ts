@@ -1,19 +1,27 @@
+import type { ComponentChildren, VNode } from 'preact'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
-import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
+import { type Bahasa, findText, wordsIn } from '../../../platform/lib/words/words.ts'
+import { parseMessage } from '../../../platform/lib/words/message.ts'
 import type { OwnCase } from './own-case.ts'
 
 /** In these steps an outside party only receives something: the office did them. */
 const DELIVERIES: readonly string[] = ['recordPenyerahan', 'deliverBpjs', 'forwardKeberatan']
 
-/** A step in the history of a case. The step of an outside party names the party and its document. */
-export function tellStep(bahasa: Bahasa, { tindakan, dokumen }: OwnCase['steps'][number]): string {
+/** A step in the history of a case, with its day. The step of an outside party names the party and its document. */
+export function tellStep(
+  bahasa: Bahasa,
+  { tindakan, dokumen }: OwnCase['steps'][number],
+  dicatat: VNode,
+): ComponentChildren {
   const { bulan, kasus } = wordsIn(bahasa)
   const langkah = findText(bahasa, `bulan.langkahKata.${tindakan}`) ?? bulan.langkahKata.lain
-  if (!dokumen) return langkah
-  return fill(DELIVERIES.includes(tindakan) ? kasus.dokumen.diserahkan : kasus.dokumen.kata, {
+  if (!dokumen) return [langkah, ' ', dicatat]
+  const text = DELIVERIES.includes(tindakan) ? kasus.dokumen.diserahkan : kasus.dokumen.kata
+  return parseMessage(bahasa, text).format<VNode>({
     langkah,
     pihak: kasus.dokumen.pihak[dokumen.pihak],
     nomor: dokumen.nomor,
     tanggal: formatTanggal(bahasa, dokumen.tanggal),
+    dicatat,
   })
 }

@@ -1,6 +1,7 @@
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggalOf, formatTanggal } from '../../../platform/lib/words/format.ts'
-import { wordsIn } from '../../../platform/lib/words/words.ts'
+import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { Sentence } from '../../../platform/web/sentence.tsx'
 import type { OwnCase } from './own-case.ts'
 import { sayAlasanSanggahan } from './reason-words.ts'
 
@@ -21,13 +22,16 @@ export function SubjectSection({ context, own }: { context: PageContext; own: Ow
       <p class="govuk-body">{sayAlasanSanggahan(context.bahasa, alasan_sanggahan)}</p>
       {isOpen && jawab_sampai !== null && (
         <p class="govuk-body">
-          {kata.jawabSampai} <strong>{formatTanggal(context.bahasa, jawab_sampai)}</strong>. {kata.jawabCara}
+          <Sentence
+            bahasa={context.bahasa}
+            text={kata.jawabSampai}
+            values={{ tanggal: <strong>{formatTanggal(context.bahasa, jawab_sampai)}</strong> }}
+          />{' '}
+          {kata.jawabCara}
         </p>
       )}
       {answers.map(({ waktu }) => (
-        <p class="govuk-body">
-          {kata.sudahJawab} {formatTanggalOf(context.bahasa, waktu)}.
-        </p>
+        <p class="govuk-body">{fill(kata.sudahJawab, { tanggal: formatTanggalOf(context.bahasa, waktu) })}</p>
       ))}
       {!isOpen && !isOver && <p class="govuk-body">{kata.sedangDiperiksa}</p>}
       {isOver && (

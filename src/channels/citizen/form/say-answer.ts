@@ -52,8 +52,8 @@ function sayNumber(bahasa: Bahasa, isian: string, value: string): string {
   if (value === '') return ''
   const [umur = '', unit = ''] = value.split(' ')
   const finer: Readonly<Record<string, string>> = kira
-  if (isian === 'umur') return fill(finer[unit] ?? kiraUmur, { umur })
-  return isian === 'hamil_bulan' ? fill(hamilBulan, { bulan: value }) : value
+  if (isian === 'umur') return fill(finer[unit] ?? kiraUmur, { umur: Number(umur) })
+  return isian === 'hamil_bulan' ? fill(hamilBulan, { bulan: Number(value) }) : value
 }
 
 function sayTanggal(bahasa: Bahasa, { hari = '', bulan = '', tahun = '' }: GivenAnswer): string {

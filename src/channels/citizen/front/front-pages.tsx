@@ -3,6 +3,7 @@ import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { DIAL } from '../../../platform/web/dial.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { Sentence } from '../../../platform/web/sentence.tsx'
 
 /** What people do here, with the drawing beside it: lines on a field of 40 by 40. */
 const CHOICES = [
@@ -117,10 +118,17 @@ export function SmsWay({ context }: { context: PageContext }) {
     <>
       {ways.map(({ text, nomor, link }) => (
         <p class="govuk-body">
-          {text}{' '}
-          <a class="govuk-link" href={link(nomor)}>
-            {nomor}
-          </a>
+          <Sentence
+            bahasa={context.bahasa}
+            text={text}
+            values={{
+              nomor: (
+                <a class="govuk-link" href={link(nomor)}>
+                  {nomor}
+                </a>
+              ),
+            }}
+          />
         </p>
       ))}
     </>

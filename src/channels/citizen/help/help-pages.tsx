@@ -141,17 +141,16 @@ export function SchedulePage({
 /** The accessibility statement, made from the test results, including the failures. */
 export function AccessibilityPage({ context, hasil }: { context: PageContext; hasil: Accessibility }) {
   const { aksesibilitas: kata } = wordsIn(context.bahasa).bantuan
-  const angka = (value: number) => formatAngka(context.bahasa, value)
   return (
     <Page context={context} judul={kata.judul} kembali={addressOf(context.bahasa, '/bantuan')}>
       <h1 class="govuk-heading-l">{kata.judul}</h1>
       <h2 class="govuk-heading-m">{kata.teruji}</h2>
       <p class="govuk-body">
-        {fill(kata.terujiKata, { halaman: angka(hasil.halaman.length), aturan: angka(hasil.aturan) })}
+        {fill(kata.terujiKata, { halaman: hasil.halaman.length, aturan: hasil.aturan })}
       </p>
       <SummaryList
         rows={[
-          { key: kata.temuan, value: angka(hasil.temuan) },
+          { key: kata.temuan, value: formatAngka(context.bahasa, hasil.temuan) },
           { key: kata.tanggal, value: formatTanggal(context.bahasa, hasil.tanggal) },
           { key: 'axe-core', value: hasil.axe },
         ]}

@@ -11,7 +11,7 @@ import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
+import { addressOf, BAHASA, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { programsToContest } from '../../../oversight/keberatan/submit-keberatan.ts'
@@ -197,7 +197,7 @@ async function takeKeberatan(
         <p class="govuk-body">
           {kasus.perkara.keberatanDikirim}: {formatTanggalOf(context.bahasa, made.created_at)}.{' '}
           {made.tenggat &&
-            `${kasus.perkara.tenggat}: ${formatTanggalOf(context.bahasa, lastOf(made.tenggat))}.`}
+            fill(kasus.perkara.tenggat, { tanggal: formatTanggalOf(context.bahasa, lastOf(made.tenggat)) })}
         </p>
         <p class="govuk-body">{formulir.entri.terimaKata}</p>
       </KeberatanReceipt>,

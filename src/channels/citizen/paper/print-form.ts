@@ -36,7 +36,7 @@ export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
     kesulitanKata: Object.values(optionsOf(bahasa, 'kesulitan', RANAH)),
     keliruKata: Object.values(optionsOf(bahasa, 'keliru', KOLOM_PERUBAHAN)),
   }
-  const sms = nomorSms === '' ? '' : `${depan.sms} ${nomorSms}`
+  const sms = nomorSms === '' ? '' : fill(depan.sms, { nomor: nomorSms })
   const isi = { bahasa, besar, desa, lembar, sms, kata: { ...wordsOf(kata), ...shared } }
   return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) })
 }

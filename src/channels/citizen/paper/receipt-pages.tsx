@@ -27,9 +27,7 @@ export function ReceiptPage({ context, tiket, pin, sms, logged }: ReceiptProps) 
         <dt>{formulir.pin}</dt>
         <dd>{`${pin.slice(0, 3)} ${pin.slice(3)}`}</dd>
       </dl>
-      <p class="govuk-body">
-        {fill(entri.caraKata, { sms: sms === '' ? '' : fill(entri.caraSms, { nomor: sms }) })}
-      </p>
+      <p class="govuk-body">{fill(entri.caraKata, { nomor: sms || 'tanpa' })}</p>
       <WarningText prefix={umum.penting}>{entri.pinKata}</WarningText>
       <LogReceiptSection context={context} {...logged} />
       <p class="govuk-body">

@@ -100,7 +100,7 @@ function answerVillage(talk: Talk, draft: SanggahanDraft, text: string): Reply {
   const found = readDesa(place, talk)
   if (isTalk(place) && (typeof found !== 'string' || !/\S\s+\S/.test(place)))
     return { jawab: sms.jelasDesa, draft }
-  if (typeof found !== 'string') return { jawab: sms[found.galat].replace('{desa}', found.desa ?? ''), draft }
+  if (typeof found !== 'string') return { jawab: fill(sms[found.galat], { desa: found.desa ?? '' }), draft }
   if (!takesCases(talk, found)) return { jawab: sms.desaLuar, draft: null }
   return { jawab: sms.tanyaNama, draft: { ...draft, kode_desa: found } }
 }

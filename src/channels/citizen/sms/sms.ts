@@ -271,7 +271,7 @@ type Saying = {
 }[keyof ReturnType<typeof wordsIn>['sms']]
 
 function say(dialog: SmsDialog, ucapan: Saying, desa = ''): SmsStep {
-  return { dialog, jawab: wordsIn(dialog.bahasa).sms[ucapan].replace('{desa}', desa) }
+  return { dialog, jawab: fill(wordsIn(dialog.bahasa).sms[ucapan], { desa }) }
 }
 
 /** One of the four answers of the public check; there are no others. `lahir` (YYYY-MM-DD) is shown before it. */
@@ -306,8 +306,10 @@ export function sayStatus(
   const short: Readonly<Record<string, string>> = own.jenis === 'usulan' ? sms.status : {}
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
   const text = short[own.status] ?? toGsm7(`${nama}. ${berikutnya}`)
-  const { tenggat, terlambat } = wordsIn(bahasa).kasus.perkara
-  const due = own.isLate ? terlambat : own.due && `${tenggat} ${formatTanggalOf(bahasa, own.due)}.`
+  const { tenggatSingkat, terlambat } = wordsIn(bahasa).kasus.perkara
+  const due = own.isLate
+    ? terlambat
+    : own.due && `${fill(tenggatSingkat, { tanggal: formatTanggalOf(bahasa, own.due) })}.`
   if (!due) return text
   const whole = toGsm7(`${text} ${due}`)
   return (countSeptets(whole) ?? Infinity) > SMS_SEPTETS ? text : whole

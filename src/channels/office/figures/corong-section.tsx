@@ -63,9 +63,10 @@ export function CorongSection(props: Omit<FiguresProps, 'hrefOf'> & Partial<Pick
 /** Which group is furthest behind; empty when none is known to be. */
 export function sayBehind(bahasa: Bahasa, semua: Baris, groups: readonly Baris[]): string {
   const behind = findBehind(semua, groups)
-  if (!behind || shareAt(semua, 'dibayar') === null) return ''
+  const paid = shareAt(semua, 'dibayar')
+  if (!behind || paid === null) return ''
   return fill(wordsIn(bahasa).angka.corong.temuan, {
-    semua: String(shareAt(semua, 'dibayar')),
+    semua: paid,
     kelompok: sayLabel(bahasa, behind.kelompok),
     nilai: String(shareAt(behind, 'dibayar')),
   })

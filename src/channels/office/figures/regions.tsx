@@ -1,5 +1,4 @@
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import { type KodeIndikator, LIMA_T } from '../../../measures/indikator/indikator.ts'
@@ -26,8 +25,7 @@ export function nameCounted(
   const [first, ...more] = counted.filter((one) => one.startsWith(kode))
   if (first === undefined || more.length + 1 >= semua) return nama
   if (more.length === 0) return fill(angka.hanya, { satu: wilayah.nama(first), wilayah: nama })
-  const jumlah = formatAngka(bahasa, more.length + 1)
-  return fill(angka.sebagian, { jumlah, semua: formatAngka(bahasa, semua), wilayah: nama })
+  return fill(angka.sebagian, { jumlah: more.length + 1, semua, wilayah: nama })
 }
 
 /** What is read of the places inside: the five T, and a figure that every regency with registered people has. */

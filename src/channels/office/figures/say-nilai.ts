@@ -65,7 +65,7 @@ export function sayChange(bahasa: Bahasa, tren: readonly Nilai[]): Change | null
   if (Math.abs(points) < blur) return { text: fill(t.tetap, { bulan }), isBetter: null }
   const baik = findIndikator(last.kode)?.baik ?? null
   return {
-    text: fill(points > 0 ? t.naik : t.turun, { poin: String(Math.abs(points)), bulan }),
+    text: fill(points > 0 ? t.naik : t.turun, { poin: Math.abs(points), bulan }),
     isBetter: baik === null ? null : points > 0 === (baik === 'tinggi'),
   }
 }

@@ -148,5 +148,5 @@ export function sayHal(bahasa: Bahasa, figures: Figures, hal: string): string {
   }
   if (hal !== 'median_hari') return sayCount(bahasa, figures[hal])
   const hari = figures[hal]
-  return hari === undefined ? angka.tertutup : fill(angka.hari, { nilai: formatAngka(bahasa, hari) })
+  return hari === undefined ? angka.tertutup : fill(angka.hari, { nilai: hari })
 }

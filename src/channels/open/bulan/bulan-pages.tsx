@@ -45,8 +45,8 @@ function StatusSection({ context, bulan }: BulanProps) {
   // sum only the shown rows: a total of all cases would reveal the hidden ones
   const total = sumBy(bulan.per_status, ({ jumlah }) => jumlah)
   const temuan = [
-    fill(kata.temuan, { jumlah: write(total) }),
-    ...(ditetapkan > 0 ? [fill(kata.temuanDitetapkan, { jumlah: write(ditetapkan) })] : []),
+    fill(kata.temuan, { jumlah: total }),
+    ...(ditetapkan > 0 ? [fill(kata.temuanDitetapkan, { jumlah: ditetapkan })] : []),
   ].join(' ')
   const rows = bulan.per_status.map((row) => ({
     nama: wordsOfStatus(context.bahasa, { jenis: 'usulan', status: row.status }).nama,

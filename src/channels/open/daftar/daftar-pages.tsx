@@ -1,7 +1,6 @@
 import { PageNav } from '../../../platform/web/queue-nav.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
@@ -49,7 +48,7 @@ export function DaftarPage(props: DaftarProps) {
         <p class="govuk-body">{daftar.kosong}</p>
       ) : (
         <Table
-          caption={fill(daftar.jumlah, { jumlah: formatAngka(context.bahasa, semua) })}
+          caption={fill(daftar.jumlah, { jumlah: semua })}
           captionClasses="govuk-table__caption--m"
           head={[{ text: daftar.nama }, { text: daftar.program }]}
           firstCellIsHeader

@@ -5,7 +5,7 @@ import { type Bahasa, fill, wordsIn } from './words.ts'
 /** A birth date in words, no more exact than it was given: "17 Agustus 1960", "1950", "kira-kira 8 bulan". */
 export function sayBirth(bahasa: Bahasa, { tanggal_lahir, presisi_tanggal, age }: Birth): string {
   const { kiraUmur, kira } = wordsIn(bahasa).usul
-  if (age) return fill(age.unit === 'tahun' ? kiraUmur : kira[age.unit], { umur: String(age.count) })
+  if (age) return fill(age.unit === 'tahun' ? kiraUmur : kira[age.unit], { umur: age.count })
   if (presisi_tanggal === 'hari') return formatTanggal(bahasa, tanggal_lahir)
   return presisi_tanggal === 'bulan' ? formatPeriode(bahasa, tanggal_lahir) : tanggal_lahir.slice(0, 4)
 }

@@ -112,6 +112,7 @@ test('Indonesian sentences have at most fifteen words', () => {
   const long = PUBLIC.filter(([key]) => !/^(alasan|masalah)/.test(key)) // test/readability.test.ts checks the texts of rules
     .flatMap(([key, text]) =>
       text
+        .replaceAll(/\{\w+, select, tanpa \{\} other \{(.*?\})\}\}/g, (_, part) => `. ${part}.`) // an optional part counts alone
         .split(/(?<=[.?!:]) /)
         .filter((sentence) => sentence.split(/\s+/).length > MAX_WORDS)
         .map((sentence) => `${key}: ${sentence}`),
