@@ -18,7 +18,7 @@ import { type Row, readRows } from './read-rows.ts'
  */
 export async function compareFile(act: Act, jawaban: Jawaban): Promise<void> {
   const bytes = await getFileStore(act).get(jawaban.berkas ?? '')
-  if (!bytes) throw wrongFile('jawaban_tanpa_berkas')
+  if (!bytes) throw wrongFile('galat.jawaban_tanpa_berkas')
   const { selesai } = await findUrutan(act, jawaban.kode_kabkota)
   const merged = await findMerged(act, jawaban.kode_kabkota)
   const stored = await findStored(act, jawaban, merged, null)
@@ -40,11 +40,13 @@ export async function compareFile(act: Act, jawaban: Jawaban): Promise<void> {
 
 /** Refuses a file that is mostly about other people than those of its region. */
 function requireOwn({ counts: { rows, matched, foreign, outside, rounded } }: Gathering): void {
-  if (rows === 0) throw wrongFile('jawaban_kosong')
-  if (foreign * 2 > rows) throw wrongFile('jawaban_kabkota_lain', foreign, rows)
-  if (outside * 2 > rows) throw wrongFile('jawaban_wilayah_lain', outside, rows)
-  if (rounded > 1 && rounded * 2 > rows) throw wrongFile('jawaban_dibulatkan')
-  if (matched === 0) throw wrongFile('jawaban_tak_dikenal')
+  if (rows === 0) throw wrongFile('galat.jawaban_kosong')
+  if (foreign * 2 > rows)
+    throw wrongFile({ key: 'galat.jawaban_kabkota_lain', tertulis: foreign, maksud: rows })
+  if (outside * 2 > rows)
+    throw wrongFile({ key: 'galat.jawaban_wilayah_lain', tertulis: outside, maksud: rows })
+  if (rounded > 1 && rounded * 2 > rows) throw wrongFile('galat.jawaban_dibulatkan')
+  if (matched === 0) throw wrongFile('galat.jawaban_tak_dikenal')
 }
 
 /** The same for what an officer typed about one person, from the page of the person or of one of their cases. */

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
+import { serializeFault } from '../../platform/lib/field-fault.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -75,7 +76,7 @@ async function compare(run: Run, jawaban: Jawaban): Promise<void> {
     const galat = error instanceof Problem ? error.fields['berkas_jawaban'] : undefined
     if (galat === undefined) throw error
     await run(({ tx }) =>
-      sql`update jawaban_kementerian set tahap = 'gagal', galat = ${galat}
+      sql`update jawaban_kementerian set tahap = 'gagal', galat = ${serializeFault(galat)}
         where jawaban_id = ${jawaban_id} and kode_kabkota = ${kode_kabkota} and tahap = 'dibandingkan'`.execute(
         tx,
       ),

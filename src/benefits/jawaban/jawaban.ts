@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { kabkotaOf } from '../program/daerah.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
@@ -74,4 +75,11 @@ export function countStops({ ringkasan }: Pick<Jawaban, 'ringkasan'>): number {
 
 export function pageOfJawaban({ jawaban_id }: Pick<Jawaban, 'jawaban_id'>): string {
   return `${JAWABAN_PAGE}/${jawaban_id}`
+}
+
+/** Reads the column `galat`. Only two counts are two values, so a heading from the file may contain `=`. */
+export function readStoredFault(galat: string): FieldFault {
+  const parts = /^([^=]*)=(\d+)=(\d+)$/.exec(galat) ?? /^([^=]*)=(.*)$/s.exec(galat)
+  const [, key = galat, tertulis = '', maksud = ''] = parts ?? []
+  return { key, tertulis, maksud }
 }

@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { readCell } from '../../core/penduduk/cell.ts'
 import { findKolom, type Kolom } from '../../intake/impor/read/column-names.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
@@ -26,9 +27,8 @@ const PLAIN = [
 const STATUS = /^(status|hasil|keputusan|jawaban|kepesertaan)/
 const REASON = /^(alasan|keterangan|ket$|catatan|sebab)/
 
-/** Problem masukan.tidak_sah for a file that can't be an answer. `galat.jawaban_<kode>` in the officers' words says why. */
-export function wrongFile(kode: string, ...values: readonly (string | number)[]): Problem {
-  const galat = [`galat.${kode}`, ...values.map((value) => String(value).replaceAll('=', ' '))].join('=')
+/** Problem masukan.tidak_sah for a file that can't be an answer. */
+export function wrongFile(galat: FieldFault): Problem {
   return new Problem('masukan.tidak_sah', {}, undefined, { berkas_jawaban: galat })
 }
 
@@ -55,9 +55,10 @@ export function readColumns(
     names.flatMap((name, at) => (is(name, at) ? at : []))
   for (const kolom of ['nik', 'no_kk', 'desil'] as const)
     if (known.indexOf(kolom) !== known.lastIndexOf(kolom))
-      throw wrongFile('jawaban_kolom_ganda', head[known.lastIndexOf(kolom)] ?? '')
+      throw wrongFile({ key: 'galat.jawaban_kolom_ganda', tertulis: head[known.lastIndexOf(kolom)] ?? '' })
   const [own = -1, second] = where((_, at) => about[at] === program)
-  if (second !== undefined) throw wrongFile('jawaban_kolom_ganda', head[second] ?? '')
+  if (second !== undefined)
+    throw wrongFile({ key: 'galat.jawaban_kolom_ganda', tertulis: head[second] ?? '' })
   const columns: Columns = {
     nik: known.indexOf('nik'),
     no_kk: known.indexOf('no_kk'),
@@ -76,9 +77,9 @@ export function readColumns(
   }
   const other = about.find((one) => one !== null && one !== DTKS)
   if (own < 0 && other && program !== DTKS && columns.program_usulan < 0)
-    throw wrongFile('jawaban_program_lain', other)
+    throw wrongFile({ key: 'galat.jawaban_program_lain', tertulis: other })
   if (cakupan !== 'lengkap' && own < 0 && columns.status.length === 0 && columns.desil < 0)
-    throw wrongFile('jawaban_tanpa_status')
+    throw wrongFile('galat.jawaban_tanpa_status')
   return columns
 }
 

@@ -75,12 +75,12 @@ export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): As
       else if ((await skipSheet(sheet, account)) || head !== null) layout.lembar.push(sheet.nama)
       account.sheets.push({ ...entry, rows: countAll(account) - before })
     }
-    if (account.sheets.every(({ isRead }) => !isRead)) throw wrongFile('jawaban_tanpa_judul')
+    if (account.sheets.every(({ isRead }) => !isRead)) throw wrongFile('galat.jawaban_tanpa_judul')
     layout.rincian = tellAccount(account)
   } catch (error) {
-    if (error instanceof CsvFault) throw wrongFile('jawaban_terpotong', error.baris)
-    const [kode, ...values] = galatOfFile(error)?.replace('galat.', '').split('=') ?? []
-    throw kode ? wrongFile(kode, ...values) : error
+    if (error instanceof CsvFault) throw wrongFile({ key: 'galat.jawaban_terpotong', tertulis: error.baris })
+    const galat = galatOfFile(error)
+    throw galat ? wrongFile(galat) : error
   }
 }
 
@@ -138,11 +138,12 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
     const { baris, cells, isCut } = record
     const [nik, no_kk] = [readNumber(cells[columns.nik], baris), readNumber(cells[columns.no_kk], baris)]
     if (record.numbers && (hasLostDigits(record, columns.nik) || hasLostDigits(record, columns.no_kk)))
-      throw wrongFile('jawaban_dibulatkan')
+      throw wrongFile('galat.jawaban_dibulatkan')
     const hasNumber = LONG_NUMBER.test(nik) || LONG_NUMBER.test(no_kk)
     const nama_lengkap = readOptionalCell(cells[columns.nama_lengkap])
     const isNumbered = hasNumber || /^\d{3,}$/.test(nik || no_kk)
-    if (isCut && (isNumbered || /^\d+$/.test(cells[0] ?? ''))) throw wrongFile('jawaban_terpotong', baris)
+    if (isCut && (isNumbered || /^\d+$/.test(cells[0] ?? '')))
+      throw wrongFile({ key: 'galat.jawaban_terpotong', tertulis: baris })
     if (!isNumbered && (!/\p{L}/u.test(nama_lengkap) || isHead(cells))) return null
     if (!isWellFormed(nik) && !isWellFormed(no_kk) && cells.some((cell) => TOTAL.test(cell))) return null
     const said = markOf(cells)
@@ -166,7 +167,7 @@ function readerOf(head: readonly string[], scope: Scope, layout: Layout): (recor
 
 function readNumber(cell: string | undefined, baris: number): string {
   const text = readOptionalCell(cell)
-  if (SCIENTIFIC.test(text)) throw wrongFile('jawaban_ilmiah', baris)
+  if (SCIENTIFIC.test(text)) throw wrongFile({ key: 'galat.jawaban_ilmiah', tertulis: baris })
   return readCodeCell(text)
 }
 

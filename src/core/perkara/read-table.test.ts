@@ -119,7 +119,11 @@ test('a NIK in a number cell, a number split by a comma, and two columns that di
     },
   )
   assert.deepEqual(await faultsOf(`nik,jumlah\n${NIK},8,450`), { 'tabel.1.jumlah': 'galat.angka_terbelah' })
-  assert.deepEqual(await faultsOf(`No KTP,NIK KPM,jumlah\n${NIK},${NIK},1\n${NIK},1,1`), {
-    'tabel.2.nik': 'galat.kolom_ganda=No KTP (kolom ke-1)=NIK KPM (kolom ke-2)',
+  assert.deepEqual(await faultsOf(`No KTP,NIK = KPM,jumlah\n${NIK},${NIK},1\n${NIK},1,1`), {
+    'tabel.2.nik': {
+      key: 'galat.kolom_ganda',
+      tertulis: 'No KTP (kolom ke-1)',
+      maksud: 'NIK = KPM (kolom ke-2)',
+    },
   })
 })

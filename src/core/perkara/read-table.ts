@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
@@ -13,8 +14,8 @@ const MOST_FAULTS = 50
 export type TableRow<C extends string> = Readonly<Record<C, string>>
 /** `at`: the row in error messages, `<field>.<row>`; with several sheets `<field>.@<sheet>.<row>`. */
 export type ReadRow<C extends string> = TableRow<C> & RowPlace & { at: string }
-/** Says what is wrong with a cell: a key of the officers' words. */
-export type Fault<C extends string> = (column: C, galat: string) => void
+/** Says what is wrong with a cell. */
+export type Fault<C extends string> = (column: C, galat: FieldFault) => void
 
 interface Wanted<C extends string> extends Columns<C> {
   /** The form's field with the table. */
@@ -46,7 +47,7 @@ export async function readTable<C extends string>(
   const readSheets = account.sheets.filter(({ isRead }) => isRead).length
   if (readSheets === 0) throw wrongTable(field, [[field, missing]])
   const readCells = cellReader(found, kinds, account)
-  const faults = new Map<string, string>()
+  const faults = new Map<string, FieldFault>()
   const rows: ReadRow<C>[] = []
   for (const one of found) {
     const { baris } = one
@@ -74,16 +75,16 @@ export async function openSentTable(act: Act, field: string, sent: string): Prom
 }
 
 /** Why a file can't be read, as the error of its field; null for an error that is a bug. */
-export function galatOfFile(error: unknown): string | null {
+export function galatOfFile(error: unknown): FieldFault | null {
   if (error instanceof XlsxFault) return `galat.xlsx_${error.fault}`
   const refusal = explainFault(error)
   if (!refusal) return null
   const place = error instanceof CsvFault ? `Baris ${error.baris}: ` : ''
-  return `galat.berkas_ditolak=${place}${refusal.pesan} ${refusal.langkah}`
+  return { key: 'galat.berkas_ditolak', tertulis: `${place}${refusal.pesan} ${refusal.langkah}` }
 }
 
 /** The errors of an uploaded table. Nothing was stored. */
-export function wrongTable(field: string, faults: readonly (readonly [string, string])[]): Problem {
+export function wrongTable(field: string, faults: readonly (readonly [string, FieldFault])[]): Problem {
   return new Problem('masukan.tidak_sah', {}, undefined, {
     [field]: 'galat.tabel',
     ...Object.fromEntries(faults),

@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { type Account, countRow, createAccount } from '../../platform/lib/formats/table-account.ts'
 import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
@@ -34,7 +35,7 @@ export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
   /** The columns whose cell has the type number. */
   numbers?: C[]
-  faults?: [column: C, galat: string][]
+  faults?: [column: C, galat: FieldFault][]
 }
 
 /** How offices head the columns that many tables have. */
@@ -126,7 +127,11 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
       if (record.numbers?.includes(first)) row.numbers = [...(row.numbers ?? []), column]
       const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== text)
       if (rival !== undefined)
-        addFault(row, column, `galat.kolom_ganda=${tellHeading(head, first)}=${tellHeading(head, rival)}`)
+        addFault(row, column, {
+          key: 'galat.kolom_ganda',
+          tertulis: tellHeading(head, first),
+          maksud: tellHeading(head, rival),
+        })
       if (account.format === 'csv' && isSplitNumber(cells, first, head))
         addFault(row, column, 'galat.angka_terbelah')
     }
@@ -152,9 +157,9 @@ function isSplitNumber(cells: readonly string[], at: number, { headings }: Head)
 }
 
 function tellHeading({ headings }: Head, n: number): string {
-  return `${(headings[n] ?? '').replaceAll('=', ' ')} (kolom ke-${n + 1})`
+  return `${headings[n] ?? ''} (kolom ke-${n + 1})`
 }
 
-export function addFault<C extends string>(row: FoundRow<C>, column: C, galat: string): void {
+export function addFault<C extends string>(row: FoundRow<C>, column: C, galat: FieldFault): void {
   row.faults = [...(row.faults ?? []), [column, galat]]
 }

@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify'
+import { serializeFault } from '../lib/field-fault.ts'
 import type { Problem } from '../lib/problem.ts'
 import { wordsIn } from '../lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../web/page.tsx'
@@ -24,6 +25,7 @@ export function problemAnswer(problem: Problem, request: FastifyRequest): Answer
 
 /** A problem as JSON: a code that never changes, and the reason for each invalid field. */
 export function problemBody(problem: Problem) {
+  const faults = Object.entries(problem.fields).map(([name, fault]) => [name, serializeFault(fault)] as const)
   return {
     type: `urn:setara:masalah:${problem.code}`,
     title: problem.pesan,
@@ -31,7 +33,7 @@ export function problemBody(problem: Problem) {
     detail: problem.langkah,
     code: problem.code,
     data: problem.data,
-    ...(Object.keys(problem.fields).length > 0 && { isian: problem.fields }),
+    ...(faults.length > 0 && { isian: Object.fromEntries(faults) }),
   }
 }
 

@@ -1,3 +1,4 @@
+import type { FieldFaults } from './field-fault.ts'
 import { impor } from './problems/impor.ts'
 import { pbi } from './problems/pbi.ts'
 import { kabar } from './problems/kabar.ts'
@@ -68,15 +69,14 @@ export class Problem extends Error {
   readonly status: number
   readonly langkah: string
   readonly data: Readonly<Record<string, string | number>>
-  /** Form field name → key of the message shown beside it. */
-  readonly fields: Readonly<Record<string, string>>
+  readonly fields: FieldFaults
 
   /** `data.isian` names the form field that the problem's message belongs to. */
   constructor(
     code: ProblemCode,
     data: Readonly<Record<string, string | number>> = {},
     cause?: unknown,
-    fields: Readonly<Record<string, string>> = {},
+    fields: FieldFaults = {},
   ) {
     super(PROBLEMS[code].pesan, { cause })
     this.name = 'Problem'

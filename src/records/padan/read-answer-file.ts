@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
@@ -48,7 +49,7 @@ export async function readAnswerFile(bytes: Buffer): Promise<AnswerSheet[]> {
   }
 }
 
-export function wrongFile(galat: string): Problem {
+export function wrongFile(galat: FieldFault): Problem {
   return wrongTable(ANSWER_FIELD, [[ANSWER_FIELD, galat]])
 }
 

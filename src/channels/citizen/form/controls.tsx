@@ -1,3 +1,4 @@
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { Checkboxes } from '../../../platform/web/components/checkboxes/checkboxes.tsx'
 import { DateInput } from '../../../platform/web/components/date-input/date-input.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
@@ -14,7 +15,7 @@ export interface ControlProps {
   tanya: QuestionWords
   kendali: FieldControl
   typed: GivenAnswer
-  galat: Readonly<Record<string, string>>
+  galat: FieldFaults
   /** The question has no other field, so the label of this one is its title. */
   isAlone: boolean
   /** This title is the heading of the page. */

@@ -5,6 +5,7 @@ import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { readCode } from '../../../platform/lib/crockford.ts'
 import { HOUR_MS } from '../../../platform/lib/duration.ts'
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { addressOf, bahasaOf } from '../../../platform/lib/words/words.ts'
@@ -249,7 +250,7 @@ export class FormPages {
       pertanyaan: Question
       draft: Draft
       typed: GivenAnswer
-      galat?: Readonly<Record<string, string>>
+      galat?: FieldFaults
     },
   ) {
     const { draft, typed, galat } = props

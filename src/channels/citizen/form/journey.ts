@@ -1,3 +1,4 @@
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** The answers to one question, by field, in parsed form. */
@@ -13,11 +14,8 @@ export type FieldControl =
   | { kendali: 'panjang'; isian: string; explain?: (text: string, bahasa: Bahasa, today: string) => string }
   | { kendali: 'tanggal'; isian: 'hari' | 'bulan' | 'tahun'; bagian: readonly ['hari', 'bulan', 'tahun'] }
 
-/**
- * The result of parsing typed fields: the answer, or for each wrong field the key of its error text.
- * A second line after the key is the part of the field that the error is about.
- */
-export type Reading = { jawaban: GivenAnswer } | { galat: Readonly<Record<string, string>> }
+/** The result of parsing typed fields: the answer, or what is wrong with each field. */
+export type Reading = { jawaban: GivenAnswer } | { galat: FieldFaults }
 
 /** One question of a form: what it asks, when it is asked, and how its answer is parsed. */
 export interface Question {
@@ -103,7 +101,7 @@ export function readPage(
   page: readonly Question[],
   typed: GivenAnswer,
   today: string,
-): { jawaban: Answers } | { galat: Readonly<Record<string, string>> } {
+): { jawaban: Answers } | { galat: FieldFaults } {
   const readings = page.map(({ nama, read }) => [nama, read(typed, today)] as const)
   const galat = Object.assign({}, ...readings.map(([, one]) => ('galat' in one ? one.galat : {})))
   if (Object.keys(galat).length > 0) return { galat }

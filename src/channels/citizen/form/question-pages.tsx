@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
@@ -88,7 +89,7 @@ export interface QuestionProps extends FormContext {
   typed: GivenAnswer
   /** Where the reader is on the way to the end, as far as it is known. */
   step: { ke: number; semua: number }
-  galat?: Readonly<Record<string, string>>
+  galat?: FieldFaults
   kembali: string
   read: ReadOut
   /** Shown before the fields, inside the form. */
@@ -150,7 +151,7 @@ export function QuestionPage(props: QuestionProps) {
 /** A question that is not the heading of its page. */
 function Fields(
   props: Pick<QuestionProps, 'context' | 'kata' | 'pertanyaan' | 'typed'> & {
-    galat: Readonly<Record<string, string>>
+    galat: FieldFaults
   },
 ) {
   const { context, kata, pertanyaan, typed, galat } = props

@@ -1,3 +1,5 @@
+import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+
 /** The texts of one question: its page, its fields and its options. */
 export interface QuestionWords {
   judul: string
@@ -26,10 +28,9 @@ export interface FormWords {
 }
 
 /** The text of an error, after the part of the field that it is about. */
-export function sayFault(kata: Pick<FormWords, 'galat'>, fault: string): string {
-  const [key = '', part] = fault.split('\n')
-  const text = kata.galat[key] ?? key
-  return part === undefined ? text : `"${part}": ${text}`
+export function sayFault(kata: Pick<FormWords, 'galat'>, fault: FieldFault): string {
+  if (typeof fault === 'string') return kata.galat[fault] ?? fault
+  return `"${fault.tertulis}": ${sayFault(kata, fault.key)}`
 }
 
 /** The texts of a question. Throws when the catalogue has none; a test finds this first. */

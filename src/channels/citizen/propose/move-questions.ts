@@ -78,7 +78,7 @@ function readVillage(typed: GivenAnswer, isOptional: boolean): Reading {
   if (only && !other && hasil !== 'mirip') return { jawaban: { desa_lain, kode_desa: only.kode } }
   if (desa_lain.split(',').filter((part) => part.trim() !== '').length > 2) return { jawaban: { desa_lain } }
   const named = desa.slice(0, MOST_NAMED).map(({ nama, tempat }) => `${nama}, ${tempat}`)
-  return { galat: { desa_lain: only ? `desaMana\n${named.join('; ')}` : 'desaLain' } }
+  return { galat: { desa_lain: only ? { key: 'desaMana', tertulis: named.join('; ') } : 'desaLain' } }
 }
 
 function join(one: Reading, other: Reading): Reading {

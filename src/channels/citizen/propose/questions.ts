@@ -274,7 +274,7 @@ function readFamily(typed: GivenAnswer, today: string): Reading {
   const read = readTyped(typed, 'anggota', MAX_STORY)
   if ('galat' in read) return read
   const unclear = readAnggotaLines(read.jawaban['anggota'] ?? '', today).find((line) => line.jenis === 'ragu')
-  return unclear ? { galat: { anggota: `${unclear.doubt}\n${unclear.typed}` } } : read
+  return unclear ? { galat: { anggota: { key: unclear.doubt, tertulis: unclear.typed } } } : read
 }
 
 function readWays(typed: GivenAnswer): Reading {

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
+import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { phrase } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
@@ -76,7 +77,7 @@ function tellChosen([one]: readonly CaseRow[], { body }: FormState): string {
   return named ? tellStep(named) : say('tombol.dipilih')
 }
 
-function NothingChosen({ id, fault }: { id: string; fault: string | undefined }) {
+function NothingChosen({ id, fault }: { id: string; fault: FieldFault | undefined }) {
   if (fault === undefined) return null
   return (
     <strong class="galat" id={id}>

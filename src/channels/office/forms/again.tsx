@@ -79,7 +79,7 @@ function anchorOf(name: string, body: Sent['body']): string {
 }
 
 /** The error texts by field name in the form. `once`: fields that apply to all cases. */
-export function errorsOf(verdicts: readonly Verdict[], once: object = {}): Record<string, string> {
+export function errorsOf(verdicts: readonly Verdict[], once: object = {}): FormState['errors'] {
   const errors = verdicts.flatMap(({ perkara_id, masalah }) =>
     Object.entries(masalah?.fields ?? {}).map(([name, key]) => {
       const [field = ''] = name.split('.')

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { langOf } from '../../../platform/lib/language.ts'
@@ -12,7 +13,7 @@ import { findWords, say, sayFault } from '../frame/words.ts'
 export interface FormState {
   body: Readonly<Record<string, string | readonly string[]>>
   /** Field name → key of its error text. */
-  errors: Readonly<Record<string, string>>
+  errors: FieldFaults
   choices: Readonly<Record<string, readonly Choice[]>>
   /** The name of what was chosen on the previous page, by field name. */
   names?: Readonly<Record<string, string>>

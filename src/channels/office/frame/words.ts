@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import {
   addPhrases,
   bahasaShown,
@@ -63,12 +64,9 @@ export function sayValue(name: string, value: string): string {
 
 const said: Readonly<Record<string, { pesan: string }>> = PROBLEMS
 
-/**
- * The error text of a field: `galat.<keyword of its schema>`, or `masalah.<code>` when a rule refused it. `=` stands
- * before what was typed and what may be meant: `galat.desa_mirip=Sukamju=Sukamaju`.
- */
-export function sayFault(fault: string): string {
-  const [key = '', tertulis = '', maksud = ''] = fault.split('=')
+/** The error text of a field: `galat.<keyword of its schema>`, or `masalah.<code>` when a rule refused it. */
+export function sayFault(fault: FieldFault): string {
+  const { key, tertulis, maksud = '' } = typeof fault === 'string' ? { key: fault, tertulis: '' } : fault
   const problem = said[key.replace(/^masalah\./, '')]
   return problem ? phrase(problem.pesan) : say(key, { tertulis, maksud })
 }

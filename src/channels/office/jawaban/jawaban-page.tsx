@@ -1,4 +1,9 @@
-import { JAWABAN_PAGE, type Jawaban, pageOfJawaban } from '../../../benefits/jawaban/jawaban.ts'
+import {
+  type Jawaban,
+  JAWABAN_PAGE,
+  pageOfJawaban,
+  readStoredFault,
+} from '../../../benefits/jawaban/jawaban.ts'
 import { TAHAP, tellJawaban } from '../../../benefits/jawaban/look-jawaban.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { UsulCard, type UsulView } from '../forms/act-page.tsx'
@@ -34,7 +39,7 @@ export function JawabanPage({ frame, jawaban, sections, usulList, isStale, mayPr
         {say(`jawaban.tahap.${tahap}`)}{' '}
         {UNDER_WAY.includes(tahap) && <a href={pageOfJawaban(jawaban)}>{say('jawaban.muat_ulang')}</a>}
       </p>
-      {galat !== null && <p class="note warn">{sayFault(galat)}</p>}
+      {galat !== null && <p class="note warn">{sayFault(readStoredFault(galat))}</p>}
       {isStale && <p class="note warn">{say('jawaban.usang')}</p>}
       <p class="row">
         {mayPrepare && tahap === 'siap' && !isStale && (

@@ -1,4 +1,5 @@
 import { Value } from 'typebox/value'
+import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import type { Account } from '../../../platform/lib/formats/table-account.ts'
 import { readTable, wrongTable } from '../../../core/perkara/read-table.ts'
@@ -70,7 +71,7 @@ export async function readPetugasList(
       const place = placeOf(row, peran === OPERATOR)
       if (nama === '') fault('nama', 'galat.required')
       if (nama.length > LONGEST_NAME) fault('nama', 'galat.maxLength')
-      if (peran === undefined) fault('peran', `galat.peran=${row.peran}`)
+      if (peran === undefined) fault('peran', { key: 'galat.peran', tertulis: row.peran })
       if ('galat' in place) fault('desa', place.galat)
       if (surel !== '' && !Value.Check(SurelField, surel)) fault('surel', 'galat.surel')
       // whoever reads one mailbox would open the invitations of all
@@ -102,7 +103,7 @@ async function peranFinder(act: Act): Promise<(typed: string) => PeranPetugas | 
   return (typed) => (typed === '' ? OPERATOR : known.get(fold(typed)))
 }
 
-type Place = { kode: string } | { galat: string }
+type Place = { kode: string } | { galat: FieldFault }
 
 /** A region inside the officer's own: a village, a district, or without both the officer's own region. */
 function placeFinder({ actor: { tugas } }: Act) {
@@ -124,10 +125,12 @@ function placeFinder({ actor: { tugas } }: Act) {
     return kecamatan === '' ? villages : villages.filter((one) => around.includes(one.slice(0, 6)))
   }
   /** What is spelled like it, for somebody who mistyped. */
-  const explain = (typed: string): string => {
+  const explain = (typed: string): FieldFault => {
     const { hasil, desa } = search.find(typed, tugas[0])
     const alike = hasil === 'mirip' ? desa.find(({ kode }) => isOwn(kode)) : undefined
-    return alike ? `galat.desa_mirip=${typed}=${tell(alike)}` : `galat.desa_tidak_ada=${typed}`
+    return alike
+      ? { key: 'galat.desa_mirip', tertulis: typed, maksud: tell(alike) }
+      : { key: 'galat.desa_tidak_ada', tertulis: typed }
   }
   return (row: { desa: string; kecamatan: string }, isOperator: boolean): Place => {
     // as our own pages write it: "Pondok Rajeg, Cibinong"
@@ -136,8 +139,8 @@ function placeFinder({ actor: { tugas } }: Act) {
     const found = find(desa, row.kecamatan || beside)
     const [kode, ...more] = found
     if (kode === undefined) return { galat: explain(typed) }
-    if (more.length > 0)
-      return { galat: `galat.desa_ganda=${typed}=${found.map((one) => tell({ kode: one })).join('; ')}` }
+    const maksud = found.map((one) => tell({ kode: one })).join('; ')
+    if (more.length > 0) return { galat: { key: 'galat.desa_ganda', tertulis: typed, maksud } }
     if (isOperator && kode.length !== DESA_DIGITS) return { galat: 'galat.perlu_desa' }
     return { kode }
   }

@@ -1,3 +1,4 @@
+import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { Again, errorsOf } from '../forms/again.tsx'
 import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Due } from '../queue/queue-rows.tsx'
@@ -97,7 +98,7 @@ const EDITABLE: ReadonlySet<string> = new Set([
   ...['nik', 'nama_lengkap', 'tanggal_lahir', 'jenis_kelamin', 'nama_ibu_kandung'],
 ])
 
-function Input({ name, value, error }: { name: string; value: string; error: string | undefined }) {
+function Input({ name, value, error }: { name: string; value: string; error: FieldFault | undefined }) {
   const shared = {
     ...{ id: name, name },
     ...(error && { 'aria-invalid': true as const, 'aria-describedby': `${name}-galat` }),
