@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { kelayakan } from '../../src/benefits/kelayakan/steps.ts'
 import { keberatan } from '../../src/oversight/keberatan/steps.ts'
 import { KEBERATAN_WORKDAYS } from '../../src/oversight/keberatan/contest-aid.ts'
 import { pengaduan } from '../../src/oversight/pengaduan/steps.ts'
@@ -12,24 +11,10 @@ import {
   ANSWER_DAYS,
   SANGGAHAN_PER_PEMBUAT,
 } from '../../src/oversight/sanggahan/limits.ts'
-import { perubahan } from '../../src/records/perubahan/steps.ts'
 import { sanggahan } from '../../src/oversight/sanggahan/steps.ts'
 import { root } from '../support/cluster.ts'
-import { renderKind } from './step-table.ts'
 
 const read = (name: string) => readFileSync(join(root, 'docs', 'panduan', name), 'utf8')
-
-test('the documents about these kinds of case contain the step tables that the acts and the database use', () => {
-  for (const kind of [sanggahan, keberatan, pengaduan, perubahan, kelayakan]) {
-    const name = `${kind.jenis}.md`
-    const table = read(name)
-      .split('\n')
-      .filter((line) => line.startsWith('|'))
-      .join('\n')
-    const wanted = renderKind(kind)
-    assert.equal(table, wanted, `put this into docs/panduan/${name}:\n${wanted}`)
-  }
-})
 
 test('the numbers in the documents are those of the program', () => {
   const text = read('sanggahan.md').replaceAll(/\s+/g, ' ')

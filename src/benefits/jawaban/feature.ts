@@ -13,6 +13,7 @@ export const feature: Feature = {
   menu: [JAWABAN_SECTION],
   jobs: (deps, sistem) => ({
     [JAWABAN_JOB]: {
+      about: 'Applies the ministry’s recorded answers, and compares large answer files.',
       cron: '*/10 * * * *',
       atStart: true,
       run: (isi) => continueJawaban(deps, sistem, isi),

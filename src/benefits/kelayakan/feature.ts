@@ -6,7 +6,10 @@ import { reviewKejadianPeople } from './review-kejadian.ts'
 export const feature: Feature = {
   acts: [recordKunjungan],
   jobs: (deps, sistem) => ({
-    // six minutes after the start of the day: events that end in sixty days
-    [KEJADIAN_JOB]: { cron: '6 17 * * *', run: () => reviewKejadianPeople(deps, sistem) },
+    [KEJADIAN_JOB]: {
+      about: 'Opens a review of those who are listed only for an event that is about to end.',
+      cron: '6 17 * * *',
+      run: () => reviewKejadianPeople(deps, sistem),
+    },
   }),
 }

@@ -16,9 +16,20 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   nouns: { mitra: lookMitra },
   choices: { mitra_id: chooseMitra, program_mitra: chooseProgramMitra, kolom_mitra: chooseKolomMitra },
   jobs: (deps, sistem) => ({
-    [MITRA_ANSWER]: { run: (isi) => runAnswer(deps, sistem, isi) },
-    [NOTIFY_JOB]: { cron: '*/10 * * * *', run: (isi) => runNotify(deps, sistem, isi) },
-    [FORGET_JOB]: { cron: '50 17 * * *', run: () => forgetMessages(deps, sistem) },
+    [MITRA_ANSWER]: {
+      about: 'Sends a partner the answer to its asynchronous search.',
+      run: (isi) => runAnswer(deps, sistem, isi),
+    },
+    [NOTIFY_JOB]: {
+      about: 'Sends partners the changes that they subscribed to.',
+      cron: '*/10 * * * *',
+      run: (isi) => runNotify(deps, sistem, isi),
+    },
+    [FORGET_JOB]: {
+      about: 'Deletes partners’ old messages.',
+      cron: '50 17 * * *',
+      run: () => forgetMessages(deps, sistem),
+    },
   }),
   routes: async () => {
     const { addMitraRoutes } = await import('./mitra-routes.ts')

@@ -42,12 +42,28 @@ export const feature: Feature = {
     },
   ],
   jobs: (deps, sistem) => ({
-    // eight minutes after the day begins: moves that waited for an open case
-    [PINDAH_JOB]: { cron: '8 17 * * *', run: (isi) => runPindah(deps, sistem, isi) },
-    // six minutes after the day begins: a decree that is valid from today
-    [PLACES_JOB]: { cron: '6 17 * * *', run: (isi) => runPlaces(deps, sistem, isi) },
-    [BPJS_JOB]: { cron: '*/10 * * * *', run: (isi) => runBpjs(deps, sistem, isi) },
-    [ANSWER_JOB]: { run: (isi) => runAnswers(deps, sistem, isi) },
-    [KELAHIRAN_JOB]: { run: (isi) => runKelahiran(deps, sistem, isi) },
+    [PINDAH_JOB]: {
+      about: 'Carries out agreed moves between regencies, also those that waited for an open case.',
+      cron: '8 17 * * *',
+      run: (isi) => runPindah(deps, sistem, isi),
+    },
+    [PLACES_JOB]: {
+      about: 'Fits each regency’s PBI places to its newest decree.',
+      cron: '6 17 * * *',
+      run: (isi) => runPlaces(deps, sistem, isi),
+    },
+    [BPJS_JOB]: {
+      about: 'Writes each regency’s next file for BPJS.',
+      cron: '*/10 * * * *',
+      run: (isi) => runBpjs(deps, sistem, isi),
+    },
+    [ANSWER_JOB]: {
+      about: 'Records the answers in a file from BPJS.',
+      run: (isi) => runAnswers(deps, sistem, isi),
+    },
+    [KELAHIRAN_JOB]: {
+      about: 'Insures the newborn of an insured mother, or undoes that.',
+      run: (isi) => runKelahiran(deps, sistem, isi),
+    },
   }),
 }

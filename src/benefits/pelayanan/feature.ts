@@ -55,8 +55,11 @@ export const feature: Feature<unknown, { alamat: string }> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    // six in the morning in WIB, Monday to Friday
-    [PELAYANAN_JOB]: { cron: '0 23 * * 0-4', run: () => remindOwners(deps, sistem) },
+    [PELAYANAN_JOB]: {
+      about: 'E-mails officers the number of their referrals that are due, late or answered.',
+      cron: '0 23 * * 0-4',
+      run: () => remindOwners(deps, sistem),
+    },
   }),
   routes: async () => {
     const { addAnswerRoutes } = await import('./penyedia-routes.tsx')

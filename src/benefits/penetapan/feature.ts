@@ -56,20 +56,38 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   ],
   jobs: (deps, sistem) => ({
     [SAMPLE_JOB]: {
+      about: 'Advances matched proposals, and draws the university’s sample.',
       cron: '*/10 * * * *',
       run: () => runSamples(deps, sistem, deps.sampel_per_10000),
     },
-    // started by a decision; also every hour, for regencies that got their quota later, and when a worker starts
-    [LISTS_JOB]: { cron: '35 * * * *', atStart: true, run: (isi) => runLists(deps, sistem, isi) },
+    // also started by a decision
+    [LISTS_JOB]: {
+      about: 'Writes the missing lists of decided months, also where a quota came later.',
+      cron: '35 * * * *',
+      atStart: true,
+      run: (isi) => runLists(deps, sistem, isi),
+    },
     [DAERAH_JOB]: {
+      about: 'Advances proposals for a regency’s own programmes, and writes their lists.',
       cron: '*/10 * * * *',
       atStart: true,
       run: (isi) => runDaerah(deps, sistem, isi),
     },
-    // started by each list of a month
-    [REVIEW_JOB]: { run: (isi) => referReviewed(deps, sistem, isi) },
-    [ALIVE_JOB]: { run: (isi) => oweAlive(deps, sistem, isi) },
-    [PREVIEW_JOB]: { run: (isi) => runPreview(deps, sistem, isi) },
-    [REPEAT_JOB]: { run: (isi) => runRepeat(deps, sistem, isi) },
+    [REVIEW_JOB]: {
+      about: 'After each list, opens a review of recipients whom the rule would refuse.',
+      run: (isi) => referReviewed(deps, sistem, isi),
+    },
+    [ALIVE_JOB]: {
+      about: 'Restores the aid of people who were wrongly recorded as dead.',
+      run: (isi) => oweAlive(deps, sistem, isi),
+    },
+    [PREVIEW_JOB]: {
+      about: 'Counts what the month’s decision would give each regency.',
+      run: (isi) => runPreview(deps, sistem, isi),
+    },
+    [REPEAT_JOB]: {
+      about: 'Computes a decided list again, and compares it with the stored one.',
+      run: (isi) => runRepeat(deps, sistem, isi),
+    },
   }),
 }

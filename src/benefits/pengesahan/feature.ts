@@ -53,11 +53,22 @@ export const feature: Feature = {
     },
   ],
   jobs: (deps, sistem) => ({
-    // two minutes after the start of the day, so that the head of the office finds the list in the morning
-    [FREEZE_JOB]: { cron: '2 17 * * *', run: (isi) => runFreeze(deps, sistem, isi) },
-    // five minutes after the start of the day: moves cases whose window closed at the end of the day before
-    [ROLL_OVER_JOB]: { cron: '5 17 * * *', run: (isi) => runRollOver(deps, sistem, isi) },
-    [SEND_JOB]: { cron: '*/10 * * * *', run: (isi) => runSend(deps, sistem, isi) },
+    // at night, so that the head of the office finds the list in the morning
+    [FREEZE_JOB]: {
+      about: 'Freezes the list shortly before its window closes, if the head has not.',
+      cron: '2 17 * * *',
+      run: (isi) => runFreeze(deps, sistem, isi),
+    },
+    [ROLL_OVER_JOB]: {
+      about: 'Moves cases that missed their window to the next month.',
+      cron: '5 17 * * *',
+      run: (isi) => runRollOver(deps, sistem, isi),
+    },
+    [SEND_JOB]: {
+      about: 'Sends endorsed batches to the ministry.',
+      cron: '*/10 * * * *',
+      run: (isi) => runSend(deps, sistem, isi),
+    },
   }),
   routes: async () => {
     const { pengesahanRoutes } = await import('./pengesahan-routes.ts')

@@ -17,6 +17,7 @@ export const feature: Feature = {
   jobs: (deps, sistem) => ({
     // also started by each death, and by its undoing
     [DEATHS_JOB]: {
+      about: 'Closes the open requests of people who died, and reopens them if they live.',
       cron: '12 17 * * *',
       atStart: true,
       run: (isi) => followDeaths(deps, sistem, isi),

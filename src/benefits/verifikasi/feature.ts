@@ -46,7 +46,11 @@ export const feature: Feature = {
   ],
   jobs: (deps, sistem) => ({
     // started by a refusal; the schedule finds appeals, take-backs and people who changed their family
-    [HOLD_JOB]: { cron: '*/10 * * * *', run: (isi) => runHolds(deps, sistem, isi) },
+    [HOLD_JOB]: {
+      about: 'Holds and releases the proposals of a family in which one was refused.',
+      cron: '*/10 * * * *',
+      run: (isi) => runHolds(deps, sistem, isi),
+    },
   }),
   routes: async () => {
     const { musyawarahRoutes } = await import('./musyawarah-routes.ts')

@@ -39,7 +39,11 @@ export const feature: Feature<unknown, CitizenDeps> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    [DRAFTS_DELETE]: { cron: '30 17 * * *', run: () => deleteDrafts(deps, sistem) },
+    [DRAFTS_DELETE]: {
+      about: 'Deletes unsent forms that nobody has changed for 180 days.',
+      cron: '30 17 * * *',
+      run: () => deleteDrafts(deps, sistem),
+    },
   }),
   routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
   officePages: async () => {

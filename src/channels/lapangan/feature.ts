@@ -21,7 +21,11 @@ export const feature: Feature<unknown, { office: OfficeDeps }> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    'kiriman.hapus': { cron: '50 17 * * *', run: () => runAct(deps, sistem, eraseOldKiriman) },
+    'kiriman.hapus': {
+      about: 'Erases old tickets, remarks and photos of the field app’s uploads.',
+      cron: '50 17 * * *',
+      run: () => runAct(deps, sistem, eraseOldKiriman),
+    },
   }),
   routes: async () => {
     const { apiRoutes } = await import('./api-routes.ts')

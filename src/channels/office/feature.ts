@@ -203,8 +203,17 @@ export const feature: Feature<unknown, OfficeDoors> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    [PROGRESS_JOB]: { cron: '*/10 * * * *', atStart: true, run: () => countProgress(deps, sistem) },
-    [BUKAAN_JOB]: { cron: '45 17 * * *', run: () => runAct(deps, sistem, deleteOldHours) },
+    [PROGRESS_JOB]: {
+      about: 'Counts open cases by village, kind and status.',
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: () => countProgress(deps, sistem),
+    },
+    [BUKAAN_JOB]: {
+      about: 'Deletes old hourly counts of opened records that raised no alarm.',
+      cron: '45 17 * * *',
+      run: () => runAct(deps, sistem, deleteOldHours),
+    },
   }),
   routes: async () => (await import('./office-doors.ts')).officeDoors,
 }

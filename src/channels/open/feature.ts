@@ -22,12 +22,17 @@ export const feature: Feature<unknown, OpenDeps> = {
   ],
   jobs: (deps, sistem) => ({
     [BULAN_JOB]: {
+      about: 'Counts the public figures of the previous, current and next month.',
       cron: '*/10 * * * *',
       atStart: true,
       run: () => runAct(deps, sistem, countBulan),
     },
-    // at 00:20 in Jakarta, and when a worker starts: counts finished months
-    [ANGKA_JOB]: { cron: '20 17 * * *', atStart: true, run: () => runAngka(deps, sistem) },
+    [ANGKA_JOB]: {
+      about: 'Counts the public figures of finished months.',
+      cron: '20 17 * * *',
+      atStart: true,
+      run: () => runAngka(deps, sistem),
+    },
   }),
   routes: async () => (await import('./open-routes.ts')).openRoutes,
 }

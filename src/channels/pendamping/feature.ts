@@ -16,8 +16,11 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
     },
   ],
   jobs: (deps, sistem) => ({
-    // ten minutes after the start of the day: draws the call-backs for the day before
-    [CALLBACK_JOB]: { cron: '10 17 * * *', run: () => drawAllCallbacks(deps, sistem) },
+    [CALLBACK_JOB]: {
+      about: 'Draws which of the companions’ clients of past days are called back.',
+      cron: '10 17 * * *',
+      run: () => drawAllCallbacks(deps, sistem),
+    },
   }),
   routes: async () => {
     const { pendampingRoutes } = await import('./pendamping-routes.tsx')

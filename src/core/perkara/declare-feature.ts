@@ -49,6 +49,8 @@ export function withActs<K extends Kind>(kind: K, acts: ActsOf<K>, look: LookCas
 
 /** One kind of job. Jobs are idempotent: they may be retried at any point, and skip finished work. */
 export interface Job {
+  /** What it does, in one English line for docs/reference/jobs.md. */
+  about: string
   /** The schedule: minute, hour, day, month, weekday, in UTC (a day in WIB begins at 17:00). */
   cron?: string
   /** Also run when a worker starts, to continue interrupted work. */

@@ -6,8 +6,17 @@ import { RETRACT_JOB, runRetraction } from './retract-notices.ts'
 /** The jobs of `kabar`, which stands before this folder and so cannot declare them. */
 export const feature: Feature = {
   jobs: (deps, sistem) => ({
-    [PHONE_JOB]: { run: (isi) => followPhone(deps, sistem, isi) },
-    [OFFER_JOB]: { run: (isi) => takePhone(deps, sistem, isi) },
-    [RETRACT_JOB]: { run: (isi) => runRetraction(deps, sistem, isi) },
+    [PHONE_JOB]: {
+      about: 'Redirects a person’s notices after their phone number has changed.',
+      run: (isi) => followPhone(deps, sistem, isi),
+    },
+    [OFFER_JOB]: {
+      about: 'Directs a person’s notices to the number given in a proposal.',
+      run: (isi) => takePhone(deps, sistem, isi),
+    },
+    [RETRACT_JOB]: {
+      about: 'Retracts the notices of a step that was taken back.',
+      run: (isi) => runRetraction(deps, sistem, isi),
+    },
   }),
 }

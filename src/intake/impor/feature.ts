@@ -36,10 +36,26 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    [IMPOR_JOB]: { atStart: true, run: (isi) => continueImpor(deps.impor, sistem, isi) },
-    [RECIPIENTS_JOB]: { run: (isi) => listRecipients(deps, sistem, isi) },
-    [TAKE_BACK_JOB]: { atStart: true, run: (isi) => runTakeBack(deps, sistem, isi) },
-    [ANOMALI_JOB]: { atStart: true, cron: '37 18 * * *', run: () => runRegisterAnomali(deps, sistem) },
+    [IMPOR_JOB]: {
+      about: 'Runs an import, or resumes interrupted ones.',
+      atStart: true,
+      run: (isi) => continueImpor(deps.impor, sistem, isi),
+    },
+    [RECIPIENTS_JOB]: {
+      about: 'Puts the recipients of an imported register on the ministry’s list.',
+      run: (isi) => listRecipients(deps, sistem, isi),
+    },
+    [TAKE_BACK_JOB]: {
+      about: 'Takes an imported register back.',
+      atStart: true,
+      run: (isi) => runTakeBack(deps, sistem, isi),
+    },
+    [ANOMALI_JOB]: {
+      about: 'Opens and closes the anomalies of imported registers.',
+      atStart: true,
+      cron: '37 18 * * *',
+      run: () => runRegisterAnomali(deps, sistem),
+    },
   }),
   officePages: async () => {
     const { imporRoutes } = await import('./pages/impor-routes.tsx')

@@ -11,6 +11,8 @@ import { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } from './features.ts'
 import { joinFeatures, joinJobs, nameOfSection } from './join-features.ts'
 import { ACT_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
 
+const job: Job = { about: 'Does nothing.', run: async () => {} }
+
 const LIST_LOADED = `
   import { registerHooks } from 'node:module'
   registerHooks({
@@ -55,7 +57,6 @@ test('a key that is declared twice stops the start, and is named', () => {
     ],
   ]
   for (const [feature, message] of again) assert.throws(() => joinFeatures([...FEATURES, feature]), message)
-  const job: Job = { run: async () => {} }
   assert.throws(
     () => joinJobs([{ 'foto.hapus': job }, { 'foto.hapus': job }]),
     /job "foto.hapus" is declared twice/,
@@ -78,8 +79,7 @@ test('order.ts gives the order, not the folders; what it does not list comes las
     'startPerubahan',
     'correctIndividu',
   ])
-  const run = async () => {}
-  const jobs = joinJobs([{ last: { run } }, { 'pbi.kirim': { run } }, { 'jawaban.lanjut': { run } }])
+  const jobs = joinJobs([{ last: job }, { 'pbi.kirim': job }, { 'jawaban.lanjut': job }])
   assert.deepEqual(Object.keys(jobs), ['jawaban.lanjut', 'pbi.kirim', 'last'])
 })
 

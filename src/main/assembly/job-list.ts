@@ -53,12 +53,10 @@ export function createJobs(
   ])
 }
 
-/**
- * The nightly backup, at 03:30 in Jakarta; once a month it is restored as a trial. It needs the owner's connection,
- * which no other job gets. Without a recovery key there is none, and the administrators' page says so.
- */
+/** It needs the owner's connection, which no other job gets. */
 export function createBackupJob({ config, urls }: Pick<Setara, 'config' | 'urls'>): Job {
   return {
+    about: 'With a recovery key: makes a backup, and once a month restores it as a trial.',
     cron: '30 20 * * *',
     run: async () => {
       if (!hasRecipient(config.data)) return
@@ -86,38 +84,39 @@ function createPadanJobs(
 ): Readonly<Record<string, Job>> {
   const { config } = setara
   const deps = createPadanDeps(setara)
-  const rest: Job = { run: async () => {} }
-  const byFile: Job = { run: (isi) => runBerkasPadan(setara, sistem, isi, validityOf(config)) }
-  if (!deps)
-    return {
-      [FILE_JOB]: byFile,
-      [UNMATCHED_JOB]: {
-        cron: '*/10 * * * *',
-        run: () => runUnmatched(setara, sistem, config.sampel_per_10000),
-      },
-      [MATCH_JOB]: rest,
-      [CHECK_JOB]: rest,
-      [PEMADANAN_PUTARAN]: rest,
-    }
+  const rest = { run: async () => {} }
   return {
-    [FILE_JOB]: byFile,
-    [UNMATCHED_JOB]: rest,
-    [MATCH_JOB]: {
-      cron: '10 * * * *',
-      run: (isi, nomor) => runMatch(deps, sistem, isi, nomor),
+    [FILE_JOB]: {
+      about: 'Applies a file of answers from the civil registry.',
+      run: (isi) => runBerkasPadan(setara, sistem, isi, validityOf(config)),
     },
-    [CHECK_JOB]: { run: (isi, nomor) => runCheck(deps, sistem, isi, nomor) },
-    // at 01:00 in Jakarta
-    [PEMADANAN_PUTARAN]: { cron: '0 18 * * *', run: (isi) => runRounds(deps, sistem, isi) },
+    [UNMATCHED_JOB]: {
+      about: 'Without the civil registry’s web service: advances sent proposals unmatched.',
+      ...(deps
+        ? rest
+        : { cron: '*/10 * * * *', run: () => runUnmatched(setara, sistem, config.sampel_per_10000) }),
+    },
+    [MATCH_JOB]: {
+      about: 'With the civil registry’s web service: matches the people of sent cases.',
+      ...(deps ? { cron: '10 * * * *', run: (isi, nomor) => runMatch(deps, sistem, isi, nomor) } : rest),
+    },
+    [CHECK_JOB]: {
+      about: 'With the civil registry’s web service: matches one person.',
+      ...(deps ? { run: (isi, nomor) => runCheck(deps, sistem, isi, nomor) } : rest),
+    },
+    [PEMADANAN_PUTARAN]: {
+      about: 'With the civil registry’s web service: matches registered people whose check is due.',
+      ...(deps ? { cron: '0 18 * * *', run: (isi) => runRounds(deps, sistem, isi) } : rest),
+    },
   }
 }
 
-/** Expired conversations are deleted every hour. Notices are sent every minute, by SMS or else as letters. */
 function createSmsJobs(
   setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
   sistem: Actor,
 ): Readonly<Record<string, Job>> {
   const bersih: Job = {
+    about: 'Deletes expired SMS and WhatsApp conversations.',
     cron: '20 * * * *',
     run: async () => {
       await runAct(setara, sistem, deleteOldDialogs)
@@ -126,6 +125,7 @@ function createSmsJobs(
   }
   const deps = createSendDeps(setara)
   const surat: Job = {
+    about: 'Turns notices that can’t go by SMS into letters.',
     cron: '* * * * *',
     atStart: true,
     run: () =>
@@ -136,6 +136,7 @@ function createSmsJobs(
   }
   if (!deps) return { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat }
   const kirim: Job = {
+    about: 'With an SMS or WhatsApp carrier: sends waiting notices.',
     cron: '* * * * *',
     run: async () => {
       await sendKabar(deps, sistem)

@@ -23,6 +23,7 @@ export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<st
   const { config, db, keystore } = setara
   const link = config.surel === '' ? null : openSurel({ alamat: config.surel, dari: config.surel_dari })
   const kirim: Job = {
+    about: 'Sends one e-mail to an officer.',
     run: async (isi) => {
       if (!link) return
       const job = readSealed(isi)
@@ -33,18 +34,20 @@ export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<st
   const asal = readOrigin(config)
   const acts = kindsOf(ACTS).flatMap((one) => one.acts)
   const ingat: Job = {
-    // at 08:00 in Jakarta
+    about: 'E-mails officers how much work waits when a window is about to close.',
     cron: '0 1 * * *',
     run: async () => {
       if (link) await remindOfficers({ ...setara, asal }, sistem, acts)
     },
   }
   const darurat: Job = {
+    about: 'E-mails officers about a case that is due within hours.',
     run: async (isi) => {
       if (link) await tellUrgent({ ...setara, asal }, sistem, acts, String(Object(isi).perkara_id))
     },
   }
   const uji: Job = {
+    about: 'Tests the connection to an outside service, at an administrator’s request.',
     run: async (isi) => {
       const job = readSealed(isi)
       const { sambungan, tujuan_uji } = Value.Parse(TestInput, openJob(keystore, job))

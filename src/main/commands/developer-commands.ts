@@ -37,7 +37,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
   {
     nama: 'tabel',
     ringkas:
-      'Tulis src/platform/db/tables.ts, src/platform/db/columns.ts, dan docs/reference/schema.sql dari skema basis data uji.',
+      'Tulis tables.ts dan columns.ts di src/platform/db, serta schema.sql, steps.md, dan jobs.md di docs/reference.',
     load: () => import('./command-tabel.ts'),
   },
   {

@@ -3,8 +3,8 @@ import { runIndikator } from './indikator-jobs.ts'
 
 export const feature: Feature = {
   jobs: (deps, sistem) => ({
-    // at 00:25 in Jakarta, and when a worker starts
     'indikator.hitung': {
+      about: 'Computes the indicators of finished months.',
       cron: '25 17 * * *',
       atStart: true,
       run: () => runIndikator(deps, sistem),

@@ -53,7 +53,11 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    'survei.hapus': { cron: '50 17 * * *', run: () => runAct(deps, sistem, eraseNames) },
+    'survei.hapus': {
+      about: 'Erases the names of families in finished and abandoned surveys.',
+      cron: '50 17 * * *',
+      run: () => runAct(deps, sistem, eraseNames),
+    },
   }),
   routes: async () => {
     const { addPublicRoutes } = await import('./public-routes.tsx')

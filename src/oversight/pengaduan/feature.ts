@@ -28,7 +28,10 @@ const PENGADUAN = {
 export const feature: Feature = {
   kinds: [withActs(pengaduan, PENGADUAN, lookPengaduan)],
   jobs: (deps, sistem) => ({
-    // four minutes after the start of the day: time limits that ended the day before
-    [PENGADUAN_JOB]: { cron: '4 17 * * *', run: () => closeAnswered(deps, sistem) },
+    [PENGADUAN_JOB]: {
+      about: 'Closes answered complaints whose time for a reply has ended.',
+      cron: '4 17 * * *',
+      run: () => closeAnswered(deps, sistem),
+    },
   }),
 }

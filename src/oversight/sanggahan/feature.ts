@@ -28,7 +28,10 @@ const SANGGAHAN = {
 export const feature: Feature = {
   kinds: [withActs(sanggahan, SANGGAHAN, lookSanggahan)],
   jobs: (deps, sistem) => ({
-    // three minutes after the start of the day: time limits for answers that ended the day before
-    [SANGGAHAN_JOB]: { cron: '3 17 * * *', run: () => continueSanggahan(deps, sistem) },
+    [SANGGAHAN_JOB]: {
+      about: 'Advances objections that follow another, or whose time to answer has ended.',
+      cron: '3 17 * * *',
+      run: () => continueSanggahan(deps, sistem),
+    },
   }),
 }

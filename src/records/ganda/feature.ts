@@ -39,11 +39,21 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
     },
   ],
   jobs: (deps, sistem) => ({
-    // at 02:00 in Jakarta
-    [GANDA_JOB]: { cron: '0 19 * * *', run: (isi) => runGanda(deps, sistem, isi) },
-    // at 03:00 in Jakarta on the second day of a month, after the search inside each regency
-    [PEMADANAN_LINTAS]: { cron: '0 20 1 * *', run: (isi) => cariLintas(deps, sistem, isi) },
-    [PEMADANAN_KLAIM]: { run: (isi) => cariKlaim(deps, sistem, isi) },
+    [GANDA_JOB]: {
+      about: 'Finds people who are registered twice in a regency.',
+      cron: '0 19 * * *',
+      run: (isi) => runGanda(deps, sistem, isi),
+    },
+    // after the search inside each regency
+    [PEMADANAN_LINTAS]: {
+      about: 'Finds people who may be registered in two regencies.',
+      cron: '0 20 1 * *',
+      run: (isi) => cariLintas(deps, sistem, isi),
+    },
+    [PEMADANAN_KLAIM]: {
+      about: 'Tells both regencies when a NIK of one is claimed in the other.',
+      run: (isi) => cariKlaim(deps, sistem, isi),
+    },
   }),
   officePages: async () => {
     const { cariRoutes } = await import('./search/search-routes.tsx')

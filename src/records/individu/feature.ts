@@ -116,15 +116,22 @@ export const feature: Feature<unknown, { alamat: string }> = {
     },
   ],
   jobs: (deps, sistem) => ({
-    // started by each family that came out of another one
-    [DESIL_JOB]: { run: (isi) => runDesil(deps, sistem, isi) },
+    [DESIL_JOB]: {
+      about: 'Gives a family the decile of the family that it split from.',
+      run: (isi) => runDesil(deps, sistem, isi),
+    },
     // also started by each act that lists people
     [UNRANKED_JOB]: {
+      about: 'Finds the families that are listed without a decile.',
       cron: '50 17 * * *',
       atStart: true,
       run: (isi) => runUnranked(deps, sistem, isi),
     },
-    [FOTO_JOB]: { cron: '40 17 * * *', run: () => deletePhotos(deps, sistem) },
+    [FOTO_JOB]: {
+      about: 'Deletes old photos of proposals and dwellings.',
+      cron: '40 17 * * *',
+      run: () => deletePhotos(deps, sistem),
+    },
   }),
   routes: async () => {
     const { suratRoutes } = await import('./surat-routes.ts')

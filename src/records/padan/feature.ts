@@ -26,7 +26,12 @@ export const feature: Feature = {
   kinds: [withActs(perbaikan, PERBAIKAN, lookPerbaikan)],
   acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan],
   nouns: { pemadanan: lookBerkasPadan },
-  jobs: (deps, sistem) => ({ [IDLE_JOB]: { run: (isi) => runIdle(deps, sistem, isi) } }),
+  jobs: (deps, sistem) => ({
+    [IDLE_JOB]: {
+      about: 'Closes the repair tasks of people who are not matched any more.',
+      run: (isi) => runIdle(deps, sistem, isi),
+    },
+  }),
   routes: async () => {
     const { dukcapilRoutes } = await import('./dukcapil-routes.ts')
     return ({ db, keystore }) => [dukcapilRoutes({ db, keystore })]

@@ -40,6 +40,10 @@ export const feature: Feature = {
   nouns: { desil: lookUnranked },
   jobs: (deps, sistem) => ({
     // also started by each visit
-    [FOLLOW_JOB]: { cron: '*/10 * * * *', run: () => followWaiting(deps, sistem) },
+    [FOLLOW_JOB]: {
+      about: 'Advances corrections whose visit, decile or answer has arrived.',
+      cron: '*/10 * * * *',
+      run: () => followWaiting(deps, sistem),
+    },
   }),
 }
