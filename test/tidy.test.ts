@@ -20,7 +20,7 @@ import {
 
 // A group imports only groups above it, and a folder only those to its left (docs/manual/architecture.md).
 const GROUPS: Readonly<Record<string, string>> = {
-  platform: 'lib db web http keys audit cadangan',
+  platform: 'lib db web keys audit http cadangan',
   core: 'wilayah penduduk kepesertaan petugas periode kabar perkara',
   intake: 'rujukan usulan impor kejadian',
   records: 'linkage padan ganda individu kelompok perubahan',
@@ -96,6 +96,21 @@ test('layers: pages and routes are nobody’s to import, and only they speak HTT
       .map((path) => `${file.path} imports ${path}`)
   })
   assertNone(broken, 'layers')
+})
+
+test('only the page helpers read and render the officers’ frame', () => {
+  const owners = ['forms/bench.tsx', 'frame/add-page.tsx', 'frame/frame-store.ts', 'frame/frame.tsx']
+  const isUser = (file: SourceFile) =>
+    /\bOfficePage\b/.test(file.code) ||
+    (/\breadFrame\b/.test(file.code) && /\/frame-store\.ts/.test(file.path + file.text))
+  assert.deepEqual(
+    program
+      .filter(isUser)
+      .map(({ path }) => path)
+      .toSorted(),
+    owners.map((path) => `src/channels/office/${path}`),
+    'use addPage, sendPage or addFeaturePage',
+  )
 })
 
 test('the simulation takes no act itself: it comes through the doors, like everybody', () => {

@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../platform/audit/act.ts'
 import { jsonAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { requireActor } from '../../platform/http/session.ts'
+import { requireActor, requireRole } from '../../platform/http/session.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -35,12 +35,6 @@ export function apiRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addKirimanRoutes(scope, deps)
     })
   }
-}
-
-export function requireRole(request: FastifyRequest, roles: readonly string[]) {
-  const actor = requireActor(request)
-  if (!roles.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-  return actor
 }
 
 export function senderOf(request: FastifyRequest, deps: OfficeDeps): Sender {

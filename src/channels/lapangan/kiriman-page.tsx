@@ -1,5 +1,6 @@
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import { type Frame, OfficePage } from '../office/frame/frame.tsx'
+import type { Shown } from '../office/frame/add-page.tsx'
+import type { Frame } from '../office/frame/frame.tsx'
 import { Sections } from '../office/frame/sections.tsx'
 import { say } from '../office/frame/words.ts'
 import { FOTO_SOAL } from './kiriman-foto.ts'
@@ -15,11 +16,11 @@ interface KirimanPageProps {
   peristiwa_id: string
 }
 
-export function KirimanPage({ frame, view, foto, peristiwa_id }: KirimanPageProps) {
+export function showKiriman({ frame, view, foto, peristiwa_id }: KirimanPageProps): Shown {
   const { row, sections, putusan, mayAddFoto } = view
   const title = `${row.tujuan ? TUJUAN_WORDS[row.tujuan] : 'Kiriman'} ${kodeOf(row.kiriman_id)}`
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         {WALKERS.includes(frame.officer.peran) && <a href="/petugas/rute">{`‹ ${say('rute')}`}</a>}
         <a href={INBOX}>‹ Kiriman dari lapangan</a>
@@ -36,8 +37,9 @@ export function KirimanPage({ frame, view, foto, peristiwa_id }: KirimanPageProp
           {putusan.length > 0 && <SettleForm view={view} peristiwa_id={peristiwa_id} />}
         </div>
       </div>
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }
 
 function FotoForm({ terima_id, result }: { terima_id: string; result: string | undefined }) {

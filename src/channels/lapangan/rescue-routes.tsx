@@ -1,16 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { runAct } from '../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireRole } from '../../platform/http/session.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { renderPage } from '../../platform/web/page.tsx'
-import { atOf } from '../office/forms/form-page.tsx'
 import type { SentBody } from '../office/forms/take-form.ts'
-import { type Frame, OfficePage } from '../office/frame/frame.tsx'
-import { readFrame } from '../office/frame/frame-store.ts'
+import { addPage, sendPage, type Shown } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { Sections } from '../office/frame/sections.tsx'
-import { requireRole } from './api-routes.ts'
 import { INBOX } from './look-kiriman.ts'
 import { receiveRescue, type Rescued } from './read-rescue.ts'
 import { RESCUERS } from './roles.ts'
@@ -19,12 +14,12 @@ const TITLE = 'Unggah berkas penyelamat'
 
 /** /petugas/kiriman/berkas: takes the unsent work of a colleague's phone. */
 export function addRescuePage(scope: FastifyInstance, deps: OfficeDeps): void {
-  const show = (request: FastifyRequest, result?: Rescued | Problem) =>
-    runAct(deps, requireRole(request, RESCUERS), async (act) => {
-      const page = <RescuePage frame={await readFrame(act, deps, atOf(request))} result={result} />
-      return htmlAnswer(renderPage(page), result instanceof Problem ? result.status : 200)
-    })
-  scope.get(`${INBOX}/berkas`, async (request, reply) => sendAnswer(reply, await show(request)))
+  addPage(scope, deps, {
+    path: `${INBOX}/berkas`,
+    peran: RESCUERS,
+    isIndonesian: true,
+    show: () => showRescue(),
+  })
   // the role is asked for before so large a body is read
   const onRequest = async (request: FastifyRequest) => void requireRole(request, RESCUERS)
   const upload = { bodyLimit: LIMITS.rescueBytes, onRequest }
@@ -36,13 +31,13 @@ export function addRescuePage(scope: FastifyInstance, deps: OfficeDeps): void {
       if (error instanceof Problem) return error
       throw error
     })
-    return sendAnswer(reply, await show(request, result))
+    return sendPage(reply, deps, { isIndonesian: true, show: () => showRescue(result) })
   })
 }
 
-function RescuePage({ frame, result }: { frame: Frame; result: Rescued | Problem | undefined }) {
-  return (
-    <OfficePage frame={frame} title={TITLE}>
+function showRescue(result?: Rescued | Problem): Shown {
+  const body = (
+    <>
       <a href={INBOX}>‹ Kiriman dari lapangan</a>
       <h1>{TITLE}</h1>
       <p class="dim">
@@ -62,8 +57,9 @@ function RescuePage({ frame, result }: { frame: Frame; result: Rescued | Problem
         </div>
         <button class="send">Unggah</button>
       </form>
-    </OfficePage>
+    </>
   )
+  return { title: TITLE, body, status: result instanceof Problem ? result.status : 200 }
 }
 
 function Result({ rescued: { nama, baru, sudah_ada, foto, failed } }: { rescued: Rescued }) {

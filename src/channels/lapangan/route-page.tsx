@@ -1,14 +1,13 @@
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import type { VisitVillage } from '../../benefits/verifikasi/visit-villages.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
-import { type Frame, OfficePage } from '../office/frame/frame.tsx'
+import type { Shown } from '../office/frame/add-page.tsx'
 import { say } from '../office/frame/words.ts'
 import type { NewTugas } from './describe-families.ts'
 import { INBOX } from './look-kiriman.ts'
 import { Sheet } from './sheet.tsx'
 
 interface RoutePageProps {
-  frame: Frame
   /** A university asks again, and gets no villages. */
   isInterview: boolean
   tasks: readonly NewTugas[]
@@ -26,8 +25,7 @@ interface RoutePageProps {
 }
 
 /** An officer's work, for a telephone: who, where, what to ask, and a number to call. Also as a sheet to print. */
-export function RoutePage({
-  frame,
+export function showRoute({
   isInterview,
   tasks,
   sealed,
@@ -36,11 +34,11 @@ export function RoutePage({
   isSheet,
   saved,
   previous,
-}: RoutePageProps) {
+}: RoutePageProps): Shown {
   const order = isInterview ? 'rute.wawancara' : own.length > 0 ? 'rute.urut' : 'rute.belum_dibagi'
   const sheet = new URLSearchParams({ ...(desa !== undefined && { desa }), lembar: 'ya' })
-  return (
-    <OfficePage frame={frame} title={say('rute')}>
+  const body = (
+    <>
       <div class="row">
         <h1>{say('rute')}</h1>
         {!isSheet && tasks.length > 0 && <a href={`/petugas/rute?${sheet}`}>{say('rute.lembar')}</a>}
@@ -81,8 +79,9 @@ export function RoutePage({
           </a>
         </section>
       ))}
-    </OfficePage>
+    </>
   )
+  return { title: say('rute'), body }
 }
 
 /** The visit before this page was stored and applied. Its own page takes photos. */

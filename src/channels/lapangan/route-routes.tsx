@@ -1,19 +1,13 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { runAct } from '../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { renderPage } from '../../platform/web/page.tsx'
 import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
-import { atOf } from '../office/forms/form-page.tsx'
-import { readFrame } from '../office/frame/frame-store.ts'
+import { addPage } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
-import { requireRole } from './api-routes.ts'
 import { describeFamilies } from './describe-families.ts'
 import { findFamilies } from './find-families.ts'
 import { auditTugas, findLists, findOwnVillages } from './find-tugas.ts'
 import { isResearcher, WALKERS } from './roles.ts'
-import { RoutePage } from './route-page.tsx'
+import { showRoute } from './route-page.tsx'
 
 /** More families than one officer can visit in a few days; the others appear when these are done. */
 const MOST = 30
@@ -31,10 +25,12 @@ const RouteQuery = Type.Object({
 
 /** GET /petugas/rute: an officer's families in the order of a route, then the open events or survey areas. */
 export function addRoutePage(scope: FastifyInstance, deps: OfficeDeps): void {
-  const schema = { querystring: RouteQuery }
-  scope.withTypeProvider<TypeBoxTypeProvider>().get('/petugas/rute', { schema }, async (request, reply) => {
-    const { desa, lembar, baru: saved, sesudah: previous } = request.query
-    const html = await runAct(deps, requireRole(request, WALKERS), async (act) => {
+  addPage(scope, deps, {
+    path: '/petugas/rute',
+    peran: WALKERS,
+    query: RouteQuery,
+    isIndonesian: true,
+    async show(act, { query: { desa, lembar, baru: saved, sesudah: previous } }) {
       const isInterview = isResearcher(act)
       const own = await findOwnVillages(act)
       const villages = desa ? [desa] : own.map(({ kode_desa }) => kode_desa)
@@ -43,10 +39,16 @@ export function addRoutePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const visits = await describeFamilies(act, deps.wilayah, here)
       await auditTugas(act, visits)
       const tasks = [...visits, ...(await findLists(act, deps.wilayah))]
-      const frame = await readFrame(act, deps, atOf(request))
-      const shown = { frame, isInterview, tasks, sealed, own, desa, saved, previous }
-      return renderPage(<RoutePage {...shown} isSheet={lembar !== undefined} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      return showRoute({
+        isInterview,
+        tasks,
+        sealed,
+        own,
+        desa,
+        saved,
+        previous,
+        isSheet: lembar !== undefined,
+      })
+    },
   })
 }

@@ -1,5 +1,5 @@
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import { type Frame, OfficePage } from '../office/frame/frame.tsx'
+import type { Shown } from '../office/frame/add-page.tsx'
 import { say } from '../office/frame/words.ts'
 import { type Fault, isAsked, tellAnswer } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
@@ -9,7 +9,6 @@ import { Saved, Whereabouts } from './route-page.tsx'
 import { YES_NO } from './sheet.tsx'
 
 export interface VisitPageProps {
-  frame: Frame
   /** Undefined when the form comes back and its task waits no longer. */
   tugas: NewTugas | undefined
   blocks: readonly Blok[]
@@ -26,12 +25,12 @@ type Form = Pick<VisitPageProps, 'tugas' | 'typed' | 'faults'>
 /** Blocks that nobody has to answer are folded, so that the page stays short on a telephone. */
 const FOLDED = ['rumah', 'aset', 'letak']
 
-export function VisitPage({ frame, blocks, previous, names, ...form }: VisitPageProps) {
+export function showVisit({ blocks, previous, names, ...form }: VisitPageProps): Shown {
   const { tugas, typed, faults } = form
   const isVisit = tugas?.sasaran.tujuan === 'kunjungan'
   const title = tugas?.judul ?? say('rute.catat')
-  return (
-    <OfficePage frame={frame} title={faults.length > 0 ? `Belum tersimpan: ${title}` : title}>
+  const body = (
+    <>
       <div class="visit">
         {isVisit && <a href="/petugas/rute">{`‹ ${say('rute')}`}</a>}
         {previous !== undefined && <Saved terima_id={previous} />}
@@ -66,8 +65,9 @@ export function VisitPage({ frame, blocks, previous, names, ...form }: VisitPage
           ))}
         </p>
       </div>
-    </OfficePage>
+    </>
   )
+  return { title: faults.length > 0 ? `Belum tersimpan: ${title}` : title, body }
 }
 
 function Faults({ blocks, faults }: Pick<VisitPageProps, 'blocks' | 'faults'>) {

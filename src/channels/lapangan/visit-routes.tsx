@@ -1,22 +1,21 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../platform/audit/act.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { requireRole } from '../../platform/http/session.ts'
 import { isDate } from '../../platform/lib/date.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { renderPage } from '../../platform/web/page.tsx'
 import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { readMembers } from '../../benefits/verifikasi/families.ts'
-import { atOf } from '../office/forms/form-page.tsx'
-import { readFrame } from '../office/frame/frame-store.ts'
+import { addPage, sendPage, type Shown } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { sayFault } from '../office/frame/words.ts'
-import { requireRole, senderOf } from './api-routes.ts'
+import { senderOf } from './api-routes.ts'
 import { blocksFor, type Fault, findFaults, type Isian, keepAsked } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
 import { openTugas } from './find-tugas.ts'
@@ -29,7 +28,7 @@ import { readForm, type Typed, typedTexts } from './read-form.ts'
 import { hideExact, readJson, SasaranSchema } from './read-kiriman.ts'
 import { receiveKiriman } from './receive-kiriman.ts'
 import { SENDERS } from './roles.ts'
-import { VisitPage, type VisitPageProps } from './visit-page.tsx'
+import { type VisitPageProps, showVisit } from './visit-page.tsx'
 
 const PATH = '/petugas/rute/:tugas_id'
 const schema = { params: Type.Object({ tugas_id: Uuid }) }
@@ -37,44 +36,37 @@ const After = Type.Object({ sesudah: Type.Optional(Uuid) })
 
 /** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
 export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
-  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  const render = async (
-    act: Act,
-    request: FastifyRequest,
-    props: Omit<VisitPageProps, 'frame' | 'names'>,
-  ) => {
-    const ids = props.tugas?.sasaran.perkara?.map(({ perkara_id }) => perkara_id) ?? []
-    const names = new Map((await readMembers(act, ids)).map(({ perkara_id, nama }) => [perkara_id, nama]))
-    return renderPage(
-      <VisitPage {...props} names={names} frame={await readFrame(act, deps, atOf(request))} />,
-    )
-  }
-  typed.get(PATH, { schema: { ...schema, querystring: After } }, async (request, reply) => {
-    const html = await runAct(deps, requireRole(request, SENDERS), async (act) => {
-      const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
+  addPage(scope, deps, {
+    path: PATH,
+    peran: SENDERS,
+    params: schema.params,
+    query: After,
+    isIndonesian: true,
+    async show(act, { params, query }) {
+      const tugas = await openTugas(act, deps.wilayah, params.tugas_id)
       if (!tugas) throw new Problem('kunjungan.tidak_ada')
       const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
-      return render(act, request, {
-        tugas,
-        blocks,
-        typed: startForm(act, tugas),
-        faults: [],
-        previous: request.query.sesudah,
-      })
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      const typed = startForm(act, tugas)
+      return showWithNames(act, { tugas, blocks, typed, faults: [], previous: query.sesudah })
+    },
   })
-  typed.post(PATH, { schema, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
+  const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
+  routes.post(PATH, { schema, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
     const actor = requireRole(request, SENDERS)
     const body: Typed = Object(request.body)
     const { kiriman, blocks, faults } = readVisit(body)
-    const again = await runAct(deps, actor, async (act) => {
-      const all = [...findDayFaults(act, kiriman.tanggal), ...faults]
-      if (all.length === 0) return null
-      const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
-      return render(act, request, { tugas, blocks, typed: body, faults: all })
-    })
-    if (again !== null) return sendAnswer(reply, htmlAnswer(again, 422))
+    const all = [
+      ...(await runAct(deps, actor, async (act) => findDayFaults(act, kiriman.tanggal))),
+      ...faults,
+    ]
+    if (all.length > 0)
+      return sendPage(reply, deps, {
+        isIndonesian: true,
+        async show(act) {
+          const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
+          return { ...(await showWithNames(act, { tugas, blocks, typed: body, faults: all })), status: 422 }
+        },
+      })
     const sent = {
       kiriman_id: kiriman.kiriman_id,
       bytes: Buffer.from(JSON.stringify(kiriman)),
@@ -85,6 +77,12 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
     const next = 'lanjut' in body ? await runAct(deps, actor, (act) => findOnward(act, deps, done)) : null
     return sendAnswer(reply, redirectAnswer(next ?? `${INBOX}/lihat/${terima_id}`))
   })
+}
+
+async function showWithNames(act: Act, props: Omit<VisitPageProps, 'names'>): Promise<Shown> {
+  const ids = props.tugas?.sasaran.perkara?.map(({ perkara_id }) => perkara_id) ?? []
+  const names = new Map((await readMembers(act, ids)).map(({ perkara_id, nama }) => [perkara_id, nama]))
+  return showVisit({ ...props, names })
 }
 
 /** The next family's form, or the route when none is left. Null when a part of the visit is held: the officer must read that. */

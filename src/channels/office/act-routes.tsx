@@ -1,5 +1,4 @@
 import type { FastifyInstance } from 'fastify'
-import type { VNode } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
@@ -15,7 +14,7 @@ import type { Verdict } from '../../core/perkara/take.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { pageOfThing } from './forms/read-usul.ts'
-import { ActPage, tellUsul } from './forms/act-page.tsx'
+import { tellUsul, showAct } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { chooseOnly, readChoices } from './forms/choices.ts'
 import { addFormPage, type FormPage } from './forms/form-page.tsx'
@@ -75,7 +74,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
   return {
     path,
     acts: [declared],
-    async show(act, { request, frame, again }) {
+    async show(act, { request, again }) {
       requirePart(act, declared)
       const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
       const today = todayOf(act)
@@ -89,7 +88,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined
       const asked = { ...declared, fields }
       const sections = declared.tindakan === 'freezeBatch' ? await lookHeld(act) : []
-      return page(act, { frame, again, form, sections, act: asked, isProposed, cases: [], isEmpty: false })
+      const peristiwa_id = uuid7(act.now)
+      return showAct({ again, form, sections, act: asked, isProposed, peristiwa_id })
     },
     async take(act, body, { query }) {
       const taken = await takeAlone(act, declared, body)
@@ -142,10 +142,6 @@ function askWho(fields: TProperties, isKnown: boolean): TProperties {
   const { individu_id, nik, ...others } = fields
   if (!individu_id || !nik || !Type.IsOptional(individu_id)) return fields
   return { ...Type.Required(Type.Object(isKnown ? { individu_id } : { nik })).properties, ...others }
-}
-
-function page(act: Act, props: Omit<Parameters<typeof ActPage>[0], 'peristiwa_id'>): VNode {
-  return <ActPage {...props} peristiwa_id={uuid7(act.now)} />
 }
 
 /** A person's page asks for a purpose, which the form had already, and says that the act was saved. */

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
+import type { Shown } from '../../channels/office/frame/add-page.tsx'
 import { formatDay } from '../../channels/office/frame/clock.ts'
-import { type Frame, OfficePage } from '../../channels/office/frame/frame.tsx'
+import type { Frame } from '../../channels/office/frame/frame.tsx'
 import { say } from '../../channels/office/frame/words.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { type Exercise, exercisesOf } from './exercises.ts'
@@ -39,16 +40,16 @@ export function PracticeDoor(): VNode {
 }
 
 /** The officer's exercises; for the administrator also who has finished which. */
-export function LatihanPage(props: {
+export function showLatihan(props: {
   frame: Frame
   own: readonly Attempt[]
   all: readonly Attempt[] | null
-}) {
+}): Shown {
   const { frame, own, all } = props
   const list = exercisesOf(frame.officer.peran)
   const title = say('latihan.daftar')
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         <h1>{title}</h1>
         <span class="tag info">
@@ -60,8 +61,9 @@ export function LatihanPage(props: {
         <ExerciseCard exercise={one} attempts={own.filter(({ kode }) => kode === one.kode)} />
       ))}
       {all && <Finished all={all} />}
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }
 
 function ExerciseCard({ exercise, attempts }: { exercise: Exercise; attempts: readonly Attempt[] }) {

@@ -1,17 +1,15 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { runAct } from '../../platform/audit/act.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { requireActor, setSessionCookie } from '../../platform/http/session.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { atOf } from '../../channels/office/forms/form-page.tsx'
-import { readFrame } from '../../channels/office/frame/frame-store.ts'
+import { addPage } from '../../channels/office/frame/add-page.tsx'
 import type { OfficeDeps } from '../../channels/office/frame/office.ts'
+import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { startSession } from '../../core/petugas/session-store.ts'
-import { renderPage } from '../../platform/web/page.tsx'
 import { exercisesOf } from './exercises.ts'
-import { LATIHAN, LatihanPage, OPEN_ROLES } from './latihan-pages.tsx'
+import { LATIHAN, OPEN_ROLES, showLatihan } from './latihan-pages.tsx'
 import type { Practice } from './practice.ts'
 
 const Entry = Type.Object({
@@ -34,12 +32,17 @@ export function latihanRoutes(practice: Practice, deps: OfficeDeps): (app: Fasti
       setSessionCookie(request, reply, begun.session)
       return sendAnswer(reply, redirectAnswer(LATIHAN))
     })
-    routes.get(LATIHAN, async (request, reply) => {
-      const actor = requireActor(request)
-      const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
-      const own = await practice.attempts(actor.petugas_id)
-      const all = actor.peran === 'admin_kabkota' ? await practice.attempts(null) : null
-      return sendAnswer(reply, htmlAnswer(renderPage(<LatihanPage {...{ frame, own, all }} />)))
+    addPage(app, deps, {
+      path: LATIHAN,
+      peran: PERAN_PETUGAS,
+      isIndonesian: true,
+      async prepare({ request }) {
+        const actor = requireActor(request)
+        const own = await practice.attempts(actor.petugas_id)
+        const all = actor.peran === 'admin_kabkota' ? await practice.attempts(null) : null
+        return { own, all }
+      },
+      show: (_, { frame, prepared }) => showLatihan({ frame, ...prepared }),
     })
     routes.post(`${LATIHAN}/:kode/baca`, { schema: { params: Kode } }, async (request, reply) => {
       await practice.noteRead(requireActor(request), request.params.kode)

@@ -122,3 +122,10 @@ export function requireActor(request: FastifyRequest): SignedIn {
   if (request.actor === null) throw new Problem('sesi.tidak_ada')
   return request.actor
 }
+
+/** The officer of this request, who has one of these roles. Throws sesi.tidak_ada or sesi.peran_salah. */
+export function requireRole(request: FastifyRequest, roles: readonly string[]): SignedIn {
+  const actor = requireActor(request)
+  if (!roles.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+  return actor
+}

@@ -1,22 +1,15 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { HOUR_MS } from '../../../platform/lib/duration.ts'
-import { runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
-import { atOf } from '../forms/form-page.tsx'
+import { addPage } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { OfficePage } from '../frame/frame.tsx'
-import { readFrame } from '../frame/frame-store.ts'
-import { type OfficeDeps, requirePart } from '../frame/office.ts'
+import { type OfficeDeps, requirePart, rolesOf } from '../frame/office.ts'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import { findAsked, findBukaan } from './find-bukaan.ts'
@@ -27,36 +20,34 @@ const ANSWER_MS = HOUR_MS
 
 /** GET /petugas/bukaan/orang/:lihat_id: who opened one person, for the data protection officer who has just asked. */
 export function addOpenersPage(scope: FastifyInstance, deps: OfficeDeps): void {
-  const schema = { params: Type.Object({ lihat_id: Uuid }) }
-  scope
-    .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/bukaan/orang/:lihat_id', { schema }, async (request, reply) => {
-      const { lihat_id } = request.params
-      const html = await runAct(deps, requireActor(request), async (act) => {
-        requirePart(act, findBukaan)
-        const own = act.actor.petugas_id
-        const [asked] = await findAsked(act, [lihat_id])
-        if (asked?.petugas_id !== own || act.now.getTime() - asked.waktu.getTime() > ANSWER_MS)
-          throw new Problem('bukaan.cari_lagi')
-        const { nama, openers, isCut } = await readOpeners(act, asked.individu_id)
-        const title = say('bukaan.siapa_membuka', { siapa: nama ?? say('bukaan.dilindungi') })
-        const columns = ['bukaan.kapan', 'tentang_id', 'peran', 'bukaan.untuk', 'kolom.langkah'].map((key) =>
-          say(key),
-        )
-        const rows = openers.map((one) => tellOpener(one, lihat_id, own))
-        return renderPage(
-          <OfficePage frame={await readFrame(act, deps, atOf(request))} title={title}>
-            <h1>{title}</h1>
-            <p class="dim">{say('bukaan.tercatat')}</p>
-            <Sections
-              sections={[{ title: say(isCut ? 'bukaan.terbaru' : 'bukaan.daftar'), columns, rows }]}
-            />
-            <a href="/petugas/bukaan/findBukaan">{say('bukaan.orang_lain')}</a>
-          </OfficePage>,
-        )
-      })
-      return sendAnswer(reply, htmlAnswer(html))
-    })
+  addPage(scope, deps, {
+    path: '/petugas/bukaan/orang/:lihat_id',
+    peran: rolesOf(findBukaan),
+    params: Type.Object({ lihat_id: Uuid }),
+    isIndonesian: true,
+    async show(act, { params: { lihat_id } }) {
+      requirePart(act, findBukaan)
+      const own = act.actor.petugas_id
+      const [asked] = await findAsked(act, [lihat_id])
+      if (asked?.petugas_id !== own || act.now.getTime() - asked.waktu.getTime() > ANSWER_MS)
+        throw new Problem('bukaan.cari_lagi')
+      const { nama, openers, isCut } = await readOpeners(act, asked.individu_id)
+      const title = say('bukaan.siapa_membuka', { siapa: nama ?? say('bukaan.dilindungi') })
+      const columns = ['bukaan.kapan', 'tentang_id', 'peran', 'bukaan.untuk', 'kolom.langkah'].map((key) =>
+        say(key),
+      )
+      const rows = openers.map((one) => tellOpener(one, lihat_id, own))
+      const body = (
+        <>
+          <h1>{title}</h1>
+          <p class="dim">{say('bukaan.tercatat')}</p>
+          <Sections sections={[{ title: say(isCut ? 'bukaan.terbaru' : 'bukaan.daftar'), columns, rows }]} />
+          <a href="/petugas/bukaan/findBukaan">{say('bukaan.orang_lain')}</a>
+        </>
+      )
+      return { title, body }
+    },
+  })
 }
 
 function tellOpener(opener: Opener, lihat_id: string, own: string | null): Cell[] {

@@ -1,4 +1,5 @@
 import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
+import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../frame/in-language.tsx'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
@@ -10,7 +11,7 @@ import type { CaseView } from './case-store.ts'
 import { formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import { FotoForm, FotoPart } from './foto-form.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import { Again, type Sent } from '../forms/again.tsx'
 import { documentHref, PreparedCard } from '../forms/prepared-card.tsx'
 import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
@@ -51,7 +52,7 @@ export interface Around {
 const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
 
 /** One case on one screen: the known data, and beside it the possible steps. */
-export function CasePage(props: CasePageProps) {
+export function showCase(props: CasePageProps): Shown {
   const { frame, view, family, village, again, saved, queue, foto, form } = props
   const { perkara, title, look, steps, others } = view
   const { status, tenggat, created_at } = perkara
@@ -59,8 +60,8 @@ export function CasePage(props: CasePageProps) {
   const maySearch = PERAN_CARI.includes(frame.officer.peran) && !frame.officer.ditelaah
   const wish = last && ASKS.includes(last.tindakan) ? last.kata : null
   const seen = Number(again?.body[`${perkara.perkara_id}.urutan`])
-  return (
-    <OfficePage frame={frame} title={title}>
+  const content = (
+    <>
       <QueueRow queue={queue} saved={saved} />
       <div class="row">
         <h1 lang={langOf(title)}>{title}</h1>
@@ -105,8 +106,9 @@ export function CasePage(props: CasePageProps) {
           <History perkara_id={perkara.perkara_id} steps={view.history} />
         </div>
       </div>
-    </OfficePage>
+    </>
   )
+  return { title, body: content }
 }
 
 /** Above the case: the way back to its queue, and to the cases around it. */

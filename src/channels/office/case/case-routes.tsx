@@ -12,7 +12,7 @@ import { TAKE_BACK } from '../../../core/perkara/standing.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { errorsOf } from '../forms/again.tsx'
-import { type Around, CasePage, type CaseQueue } from './case-page.tsx'
+import { type Around, type CaseQueue, showCase } from './case-page.tsx'
 import { type CaseView, openCase, readCase } from './case-store.ts'
 import { readChoices } from '../forms/choices.ts'
 import type { FormState } from '../forms/fields.tsx'
@@ -71,7 +71,7 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'
       const foto = mayAdd && perkara.tenggat !== null ? (again?.foto ?? result) : null
       const shown = { frame, view, family, village, again, form, saved, foto, queue }
-      return <CasePage {...shown} peristiwa_id={uuid7(act.now)} />
+      return showCase({ ...shown, peristiwa_id: uuid7(act.now) })
     },
     async take(act, body, request) {
       const { perkara_id } = request.params

@@ -1,5 +1,6 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { showIn } from '../../../platform/lib/language.ts'
+import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
@@ -10,63 +11,32 @@ import { ActForm, type ActFormProps } from './act-form.tsx'
 import { Again, type Sent } from './again.tsx'
 import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { findWords, say, sayValue } from '../frame/words.ts'
 
-/** The page of one act: for the cases that wait for it, for a new case, or for something that is not a case. */
-export function ActPage(props: {
-  frame: Frame
+/** The page of one act: for a new case, or for something that is not a case. */
+export function showAct(props: {
   act: AnyAct
-  cases: ActFormProps['cases']
   form: ActFormProps['form']
   peristiwa_id: string
   again: Sent | undefined
-  isProposed?: boolean
+  isProposed: boolean
   /** What the officer must know before taking the act. */
-  sections?: readonly Section[]
-  /** No case waits for this act. */
-  isEmpty: boolean
-  /** The URL that opens this page with all cases selected. */
-  markAll?: string
-  /** How many cases were saved just before. */
-  saved?: number
-}) {
-  const {
-    frame,
-    act,
-    again,
-    isEmpty,
-    form,
-    cases,
-    peristiwa_id,
-    markAll,
-    saved = 0,
-    isProposed = false,
-  } = props
+  sections: readonly Section[]
+}): Shown {
+  const { act, again, form, peristiwa_id, isProposed, sections } = props
   const title = say(act.tindakan)
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         <h1>{title}</h1>
-        {markAll && !isEmpty && <a href={markAll}>{say('tandai_semua')}</a>}
       </div>
-      {saved > 0 && (
-        <p role="status">
-          <span class="tag good">{say('tersimpan', { jumlah: saved })}</span>{' '}
-          <a href="/petugas">{say('menunggu_anda')}</a>
-        </p>
-      )}
-      {markAll && !isEmpty && <p class="dim">{say('satu_satu')}</p>}
-      <Sections sections={props.sections ?? []} />
+      <Sections sections={sections} />
       {again && <Again sent={again} errors={form.errors} />}
-      {isEmpty ? (
-        <p>{say('antrean_kosong')}</p>
-      ) : (
-        <ActForm cases={cases} once={act} isProposed={isProposed} form={form} peristiwa_id={peristiwa_id} />
-      )}
-    </OfficePage>
+      <ActForm cases={[]} once={act} isProposed={isProposed} form={form} peristiwa_id={peristiwa_id} />
+    </>
   )
+  return { title, body }
 }
 
 export interface UsulView
@@ -154,16 +124,15 @@ export function handedOver(verdicts: readonly Verdict[]): [name: string, value: 
  * The result of an act for a person, to print or copy. It is shown once. `list`: the act on a list that has a result for each row, which
  * is also a file.
  */
-export function DonePage(props: {
-  frame: Frame
+export function showDone(props: {
   verdicts: readonly Verdict[]
   next: string
   list: string | undefined
-}) {
-  const { frame, verdicts, next, list } = props
+}): Shown {
+  const { verdicts, next, list } = props
   const handed = handedOver(verdicts)
-  return (
-    <OfficePage frame={frame} title={say('selesai')}>
+  const body = (
+    <>
       <h1>{say('selesai')}</h1>
       {list && (
         <p>
@@ -192,8 +161,9 @@ export function DonePage(props: {
       <a class="button" href={next}>
         {say('lanjut')}
       </a>
-    </OfficePage>
+    </>
   )
+  return { title: say('selesai'), body }
 }
 
 /** The results as a file inside the page, so that its secrets are fetched by nobody later. */

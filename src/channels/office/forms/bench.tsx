@@ -5,7 +5,6 @@ import { bahasaShown } from '../../../platform/lib/language.ts'
 import type { PageProps } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { addGate } from './expired.tsx'
-import { atOf } from './form-page.tsx'
 import { OfficePage } from '../frame/frame.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -33,7 +32,7 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
 async function prepareBench(request: FastifyRequest, deps: OfficeDeps): Promise<void> {
   const { actor, headers } = request
   if (actor === null || !headers.accept?.includes('text/html')) return
-  const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
+  const frame = await runAct(deps, actor, (act) => readFrame(act, deps, request))
   request.bench = ({ judul, hasError, kembali, children }: PageProps) => {
     const { umum } = wordsIn(bahasaShown())
     return (

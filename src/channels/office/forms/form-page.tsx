@@ -1,27 +1,24 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { VNode } from 'preact'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { problemOfDatabase } from '../../../platform/db/constraint.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer, type Answer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { showIn } from '../../../platform/lib/language.ts'
-import { showAsChosen, chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { findUsul } from '../../../core/perkara/usul-store.ts'
 import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { DonePage, handedOver, tellBody } from './act-page.tsx'
+import { handedOver, tellBody, showDone } from './act-page.tsx'
 import type { Sent } from './again.tsx'
 import { readChoices } from './choices.ts'
-import { type OfficeFrame, readFrame } from '../frame/frame-store.ts'
+import { answerPage, sendPage, type Shown } from '../frame/add-page.tsx'
+import type { OfficeFrame } from '../frame/frame-store.ts'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
-import { findFamilyReceipt, ReceiptPage } from '../individu/receipt-page.tsx'
-import { runPage } from '../frame/run-page.ts'
+import { findFamilyReceipt, showReceipt } from '../individu/receipt-page.tsx'
 import type { Beside } from './sides.ts'
-import { PreviewPage, SignPage, type Told } from './sign-page.tsx'
+import { type Told, showPreview, showSign } from './sign-page.tsx'
 import { HalfDecided } from './take-bundles.ts'
 import {
   aloneFields,
@@ -60,7 +57,7 @@ export interface FormPage {
       again: Sent | undefined
       asked: Beside | null
     },
-  ): Promise<VNode>
+  ): Promise<Shown>
   /** Performs the acts of a sent form, and returns where to go next. */
   take(
     act: Act,
@@ -89,51 +86,48 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
       await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
     const list = page.acts.find(({ preview }) => preview)
     if (list && dilihat === undefined && !(list.isSigned && (await runAct(deps, actor, mustSign)))) {
-      const shown = await previewList(deps, request, body, list).catch(refusalOf)
-      if (typeof shown !== 'string') return show(request, reply, { body, ...shown })
-      return sendAnswer(reply, htmlAnswer(shown))
+      const preview = await previewList(deps, request, body, list).catch(refusalOf)
+      if ('verdicts' in preview) return show(request, reply, { body, ...preview })
+      return sendAnswer(reply, preview)
     }
     const taken = await runAct(deps, actor, (act) => page.take(act, body, request)).catch(refusalOf)
     const { verdicts } = taken
     const unsigned = verdicts.find(({ masalah }) => masalah?.code === 'petugas.perlu_tanda')
-    if (unsigned) return sendAnswer(reply, htmlAnswer(await askToSign(deps, request, page, body, unsigned)))
+    if (unsigned) return askToSign(reply, deps, page, body, unsigned)
     if (verdicts.some(({ masalah }) => masalah)) return show(request, reply, againOf(body, verdicts, foto))
     const next = await runAct(deps, actor, (act) => taken.next(act))
     if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
-    const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
     const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
     const tickets = findFamilyReceipt(verdicts)
-    const done = tickets ? (
-      <ReceiptPage frame={frame} tickets={tickets} />
-    ) : (
-      <DonePage {...{ frame, verdicts, next, list: slips }} />
-    )
-    return sendAnswer(reply, htmlAnswer(showAsChosen(request, () => renderPage(done))))
+    return sendPage(reply, deps, {
+      show: (_, { frame }) =>
+        tickets ? showReceipt(frame, tickets) : showDone({ verdicts, next, list: slips }),
+    })
   })
 
   async function show(request: FormRequest, reply: FastifyReply, again?: Sent): Promise<FastifyReply> {
     const asked = (await page.ask?.(request)) ?? null
-    const html = await runPage(deps, request, async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      return renderPage(await page.show(act, { request, frame, again, asked }))
-    })
     const status = again?.verdicts.find(({ masalah }) => masalah)?.masalah?.status
-    return sendAnswer(reply, htmlAnswer(html, status))
+    return sendPage(reply, deps, {
+      show: async (act, { frame }) => ({
+        ...(await page.show(act, { request, frame, again, asked })),
+        status,
+      }),
+    })
   }
 }
 
 async function askToSign(
+  reply: FastifyReply,
   deps: OfficeDeps,
-  request: FormRequest,
   page: FormPage,
   body: FormBody,
   { masalah }: Verdict,
-): Promise<string> {
-  const asked = await askTanda(deps, requireActor(request), String(masalah?.data['sidik']))
-  return runPage(deps, request, async (act) => {
-    const frame = await readFrame(act, deps, atOf(request))
-    const told = await tellSent(act, deps, page.acts, body)
-    return renderPage(<SignPage frame={frame} body={body} asked={asked} {...told} />)
+): Promise<FastifyReply> {
+  const asked = await askTanda(deps, requireActor(reply.request), String(masalah?.data['sidik']))
+  return sendPage(reply, deps, {
+    show: async (act, { frame }) =>
+      showSign({ frame, body, asked, ...(await tellSent(act, deps, page.acts, body)) }),
   })
 }
 
@@ -157,12 +151,13 @@ function againOf(body: FormBody, verdicts: readonly Verdict[], foto: string | un
 }
 
 /** A list that was sent, where nothing is signed: the officer sees it before anything is done. */
-function previewList(deps: OfficeDeps, request: FormRequest, body: FormBody, list: AnyAct): Promise<string> {
-  return runPage(deps, request, async (act) => {
+function previewList(deps: OfficeDeps, request: FormRequest, body: FormBody, list: AnyAct): Promise<Answer> {
+  return runAct(deps, requireActor(request), (act) => {
     requirePart(act, list)
-    const frame = await readFrame(act, deps, atOf(request))
-    const told = await tellSent(act, deps, [list], body)
-    return renderPage(<PreviewPage {...{ frame, tindakan: list.tindakan, body, ...told }} />)
+    return answerPage(act, deps, request, {
+      show: async (_, { frame }) =>
+        showPreview({ frame, tindakan: list.tindakan, body, ...(await tellSent(act, deps, [list], body)) }),
+    })
   })
 }
 
@@ -198,12 +193,4 @@ function refusalOf(error: unknown): { verdicts: Verdict[]; next: () => Promise<s
   const masalah = error instanceof Problem ? error : problemOfDatabase(error)
   if (!masalah) throw error
   return { verdicts: [{ perkara_id: '', masalah }], next: async () => '/petugas' }
-}
-
-/** What the frame of a page needs to know about the request. */
-export function atOf(request: FormRequest | FastifyRequest) {
-  const path = request.url.split('?')[0] ?? '/petugas'
-  const language = { bahasa: chosenBahasa(request), switchHref: switchAddress(request) }
-  const { isDemo, service } = request.server
-  return { officer: requireActor(request), path, isDemo, demo: service().demo, language }
 }

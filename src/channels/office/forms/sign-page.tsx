@@ -1,6 +1,7 @@
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
 import { tellAct } from './button-words.ts'
@@ -14,7 +15,7 @@ export interface Told {
 }
 
 /** Asks for the officer's passkey before an act that reaches far. The form is sent again with the signature. */
-export function SignPage(props: {
+export function showSign(props: {
   frame: Frame
   body: FormBody
   /** The form in words, so that officers see what they sign. */
@@ -24,11 +25,11 @@ export function SignPage(props: {
   asked: Asked
   /** For a file that is taken: where its link was. */
   file?: { from: string }
-}) {
+}): Shown {
   const { frame, body, rows, list = [], asked, file } = props
   const title = say('tanda')
-  return (
-    <OfficePage frame={frame} title={title}>
+  const content = (
+    <>
       <div class="row">
         <h1>{title}</h1>
       </div>
@@ -58,15 +59,16 @@ export function SignPage(props: {
         {say('tanda.belum_punya')} <a href="/petugas/akun">{say('akun')}</a>
       </p>
       <script src={PASSKEY_SCRIPT.path} type="module" />
-    </OfficePage>
+    </>
   )
+  return { title, body: content }
 }
 
 /** Shows a list as it was understood, before anything is done; for officers who don't sign. */
-export function PreviewPage(props: Told & { frame: Frame; tindakan: string; body: FormBody }) {
+export function showPreview(props: Told & { frame: Frame; tindakan: string; body: FormBody }): Shown {
   const { frame, tindakan, body, rows, list } = props
-  return (
-    <OfficePage frame={frame} title={say(tindakan)}>
+  const content = (
+    <>
       <div class="row">
         <h1>{say('periksa_dulu')}</h1>
       </div>
@@ -76,8 +78,9 @@ export function PreviewPage(props: Told & { frame: Frame; tindakan: string; body
         <input type="hidden" name="dilihat" value="ya" />
         <button class="send">{tellAct(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
       </form>
-    </OfficePage>
+    </>
   )
+  return { title: say(tindakan), body: content }
 }
 
 function SentAgain({ body }: { body: FormBody }) {

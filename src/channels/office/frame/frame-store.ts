@@ -1,7 +1,10 @@
+import type { FastifyRequest } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
+import { requireActor } from '../../../platform/http/session.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { INBOX } from '../queue/queue-address.ts'
@@ -20,18 +23,12 @@ export interface OfficeFrame extends Frame {
   usulLinks: readonly MenuLink[]
 }
 
-type At = Pick<Frame, 'officer' | 'path' | 'isDemo' | 'demo' | 'language'>
-
 /** The frame of a page, with the number of cases that wait for the officer, by kind and status. */
-export function readFrame(act: Act, deps: OfficeDeps, at: At): Promise<OfficeFrame> {
-  return showIn(at.language.bahasa, () => readParts(act, deps, at))
+export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
+  return showIn(chosenBahasa(request), () => readParts(act, deps, request))
 }
 
-async function readParts(
-  act: Act,
-  deps: OfficeDeps,
-  { officer, path, isDemo, demo, language }: At,
-): Promise<OfficeFrame> {
+async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   const { kabkota } = act.actor
   const kinds = kindsOf(deps.acts)
   const turns = findTurns(
@@ -46,14 +43,14 @@ async function readParts(
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
   return {
-    officer,
+    officer: requireActor(request),
     place,
     clock: tellClock(act.now, tempat),
     menu,
-    path,
-    isDemo,
-    demo,
-    language,
+    path: request.url.split('?')[0] ?? '/petugas',
+    isDemo: request.server.isDemo,
+    demo: request.server.service().demo,
+    language: { bahasa: chosenBahasa(request), switchHref: switchAddress(request) },
     coach,
     waiting,
     usulLinks,

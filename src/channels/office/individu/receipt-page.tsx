@@ -4,7 +4,8 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/family-usulan.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 import { formatProgram } from './family-aid.ts'
@@ -16,10 +17,10 @@ export function findFamilyReceipt([first]: readonly Verdict[]): FamilyTickets | 
 }
 
 /** One sheet for the family to take home. It is Indonesian whatever the officer reads. */
-export function ReceiptPage({ frame, tickets }: { frame: Frame; tickets: FamilyTickets }) {
+export function showReceipt(frame: Frame, tickets: FamilyTickets): Shown {
   const sheet = showIn('id', () => writeSheet(frame, tickets))
-  return (
-    <OfficePage frame={frame} title={say('tanda_terima')}>
+  const body = (
+    <>
       <p class="note good screen" role="status">
         {say('tanda_terima.cetak')}
       </p>
@@ -34,8 +35,9 @@ export function ReceiptPage({ frame, tickets }: { frame: Frame; tickets: FamilyT
       <a class="button" href={familyHref(tickets[0]?.individu_id ?? '', 'dilayani')}>
         {say('tanda_terima.keluarga')}
       </a>
-    </OfficePage>
+    </>
   )
+  return { title: say('tanda_terima'), body }
 }
 
 function writeSheet({ officer }: Frame, tickets: FamilyTickets) {

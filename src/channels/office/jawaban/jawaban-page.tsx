@@ -7,12 +7,11 @@ import {
 import { TAHAP, tellJawaban } from '../../../benefits/jawaban/look-jawaban.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { UsulCard, type UsulView } from '../forms/act-page.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say, sayFault } from '../frame/words.ts'
 
 interface Props {
-  frame: Frame
   jawaban: Jawaban
   sections: readonly Section[]
   /** Its record, or its taking back, that waits for the head or was refused. */
@@ -24,12 +23,12 @@ interface Props {
 const UNDER_WAY: readonly Jawaban['tahap'][] = ['dibandingkan', 'dicatat', 'ditarik']
 
 /** An answer of the ministry: how it stands, what it changes, and the next step. */
-export function JawabanPage({ frame, jawaban, sections, usulList, isStale, mayPrepare }: Props) {
+export function showJawaban({ jawaban, sections, usulList, isStale, mayPrepare }: Props): Shown {
   const { jawaban_id, tahap, galat, tanggal, cakupan } = jawaban
   const title = say('noun.jawaban')
   const record = `${JAWABAN_PAGE}/recordJawaban?${new URLSearchParams({ jawaban_id, tanggal_dokumen: tanggal })}`
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         <h1>{title}</h1>
         <span class={`tag ${TAHAP[tahap].tone}`}>{TAHAP[tahap].tag}</span>
@@ -67,6 +66,7 @@ export function JawabanPage({ frame, jawaban, sections, usulList, isStale, mayPr
           ))}
         </div>
       </div>
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }

@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type Static, Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { IMPOR } from '../../../intake/impor/pages/impor-pages.tsx'
@@ -17,11 +17,9 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { openBpjsFile } from '../../../benefits/pbi/bpjs-store.ts'
 import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
 import { askTanda, recordTanda, requireTanda } from '../../../core/petugas/tanda-kunci.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { sendPage } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { SignPage } from '../forms/sign-page.tsx'
+import { showSign } from '../forms/sign-page.tsx'
 import { say } from '../frame/words.ts'
 
 /** A file with the data of many people, which leaves the program. */
@@ -108,23 +106,22 @@ export async function sendExport(
     const type = file.type ?? 'text/csv; charset=utf-8'
     return sendDownload(reply, { name: file.nama, type, body: file.isi })
   }
-  return askFor(request, reply, deps, { peristiwa_id, problem: file })
+  return askFor(reply, deps, { peristiwa_id, problem: file })
 }
 
 /** The page where an officer signs for a file, which the problem names. */
 async function askFor(
-  request: FastifyRequest,
   reply: FastifyReply,
   deps: OfficeDeps,
   { peristiwa_id, problem: { data } }: { peristiwa_id: string; problem: Problem },
 ): Promise<FastifyReply> {
-  const actor = requireActor(request)
-  const asked = await askTanda(deps, actor, String(data['sidik']))
-  const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
+  const asked = await askTanda(deps, requireActor(reply.request), String(data['sidik']))
   const rows = [[say('ekspor.berkas'), String(data['nama'])]] as const
   const from = String(data['from'])
-  const page = <SignPage {...{ frame, body: { peristiwa_id }, rows, asked, file: { from } }} />
-  return sendAnswer(reply, htmlAnswer(renderPage(page)))
+  return sendPage(reply, deps, {
+    isIndonesian: true,
+    show: (_, { frame }) => showSign({ frame, body: { peristiwa_id }, rows, asked, file: { from } }),
+  })
 }
 
 /** Asks for a signature over the result of an import that somebody else sent, and leads to it. */
@@ -146,7 +143,7 @@ async function signResult(
   }).catch(keepUnsigned)
   if (!problem) return sendAnswer(reply, redirectAnswer(`${from}/${nama}?tanda=${peristiwa_id}`))
   const named = new Problem(problem.code, { ...problem.data, nama, from })
-  return askFor(request, reply, deps, { peristiwa_id, problem: named })
+  return askFor(reply, deps, { peristiwa_id, problem: named })
 }
 
 function keepUnsigned(problem: unknown): Problem {

@@ -1,15 +1,11 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { bahasaShown, noteEnglish, phrase } from '../../../platform/lib/language.ts'
-import { runPage } from '../frame/run-page.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
 import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { addPage } from '../frame/add-page.tsx'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
@@ -32,9 +28,6 @@ import {
 } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import { isTriwulan, PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
-import { atOf } from '../forms/form-page.tsx'
-import { OfficePage } from '../frame/frame.tsx'
-import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
@@ -47,37 +40,35 @@ const Asked = Type.Object({
   sisi: Type.Optional(Type.Enum(['bagian', 'sisa'])),
   halaman: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,4}$' })),
 })
-const schema = { params: Type.Object({ indikator: Type.String({ maxLength: 40 }) }), querystring: Asked }
 const KABKOTA = 4
 
 /** GET /petugas/indikator/:indikator: what stands behind a figure. Above a regency its regencies; in one, the people and cases. */
 export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope
-    .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/indikator/:indikator', { schema }, async (request, reply) => {
-      const actor = requireActor(request)
-      if (!CASE_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-      const html = await runPage(deps, request, async (act) => {
-        const frame = await readFrame(act, deps, atOf(request))
-        const nilai = await readNilai(act, request.params.indikator, request.query)
-        const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode)
-        const behind =
-          nilai.kode_wilayah.length < KABKOTA
-            ? [await lookInside(act, deps, nilai)]
-            : await lookCases(act, deps, nilai, request.query)
-        return renderPage(
-          <OfficePage frame={frame} title={noteEnglish(nama)}>
-            <h1>{nama}</h1>
-            <p>{arti}</p>
-            <Sections sections={[lookFigure(deps, nilai)]} />
-            <p class="dim">{cara}</p>
-            {nilai.kode_wilayah.length === KABKOTA && <p>{say(noteOf(act, nilai))}</p>}
-            <Sections sections={behind} />
-          </OfficePage>,
-        )
-      })
-      return sendAnswer(reply, htmlAnswer(html))
-    })
+  addPage(scope, deps, {
+    path: '/petugas/indikator/:indikator',
+    peran: CASE_READERS,
+    params: Type.Object({ indikator: Type.String({ maxLength: 40 }) }),
+    query: Asked,
+    async show(act, { params, query }) {
+      const nilai = await readNilai(act, params.indikator, query)
+      const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode)
+      const behind =
+        nilai.kode_wilayah.length < KABKOTA
+          ? [await lookInside(act, deps, nilai)]
+          : await lookCases(act, deps, nilai, query)
+      const body = (
+        <>
+          <h1>{nama}</h1>
+          <p>{arti}</p>
+          <Sections sections={[lookFigure(deps, nilai)]} />
+          <p class="dim">{cara}</p>
+          {nilai.kode_wilayah.length === KABKOTA && <p>{say(noteOf(act, nilai))}</p>}
+          <Sections sections={behind} />
+        </>
+      )
+      return { title: noteEnglish(nama), body }
+    },
+  })
 }
 
 /** Without a place, the officer's own; without a month, the newest with this figure. */

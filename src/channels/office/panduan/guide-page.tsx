@@ -1,15 +1,15 @@
 import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
 import { findWords, say } from '../frame/words.ts'
 import { findLinkedGuide, GUIDES } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'
 
 /** A procedure, to read beside the work, and to print. */
-export function GuidePage({ frame, name, blocks }: { frame: Frame; name: string; blocks: readonly Block[] }) {
+export function showGuide(name: string, blocks: readonly Block[]): Shown {
   const title = blocks.find((one) => one.kind === 'heading')
-  return (
-    <OfficePage frame={frame} title={title ? tellText(title.parts) : name}>
+  const body = (
+    <>
       <article class="guide">
         <p>
           <a href={`${PANDUAN}/${name}/cetak.pdf`}>{say('panduan.cetak')}</a>
@@ -26,8 +26,9 @@ export function GuidePage({ frame, name, blocks }: { frame: Frame; name: string;
           ))}
         </ul>
       </details>
-    </OfficePage>
+    </>
   )
+  return { title: title ? tellText(title.parts) : name, body }
 }
 
 function Blocks({ blocks }: { blocks: readonly Block[] }) {

@@ -2,11 +2,9 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { type Answer, htmlAnswer, redirectAnswer } from '../../../platform/http/answer.ts'
+import { type Answer, redirectAnswer } from '../../../platform/http/answer.ts'
 import { showAsChosen } from '../../../platform/http/office-language.ts'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
-import { addPage, renderShown } from '../frame/add-page.tsx'
+import { addPage, answerPage } from '../frame/add-page.tsx'
 import { findJoined, hrefOfPart, hrefWithin, type Joined } from '../frame/joined.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { listPages } from '../frame/pages.ts'
@@ -51,8 +49,7 @@ export async function answerJoined(deps: OfficeDeps, request: FastifyRequest): P
       const joined = findJoined(path, listPages(act, deps))
       if (!joined) return null
       if (joined.href !== path) return redirectAnswer(hrefWithin(joined, part.name, query))
-      const frame = await readFrame(act, deps, atOf(request))
-      return htmlAnswer(renderShown(frame, await showJoined(act, deps, joined, query)))
+      return answerPage(act, deps, request, { show: () => showJoined(act, deps, joined, query) })
     }),
   )
 }

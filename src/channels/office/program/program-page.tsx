@@ -5,21 +5,21 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import type { Numbers, ProgramNumber } from '../../../benefits/program/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 
 /** One programme: who gets it, how much, and by which law. */
-export function ProgramPage(props: {
-  frame: Frame
+export function showProgram(props: {
   program: Program
   sections: readonly Section[]
   /** This officer can try other numbers. */
   canDraft: boolean
-}) {
-  const { frame, program, sections, canDraft } = props
-  return (
-    <OfficePage frame={frame} title={program.nama}>
+}): Shown {
+  const { program, sections, canDraft } = props
+  const body = (
+    <>
       <p>
         <a href={PROGRAM_PAGE}>{`‹ ${say('program.judul')}`}</a>
       </p>
@@ -34,8 +34,9 @@ export function ProgramPage(props: {
       <p>{program.kata}</p>
       <p class="dim">{say('program.belum')}</p>
       <Sections sections={sections} />
-    </OfficePage>
+    </>
   )
+  return { title: program.nama, body }
 }
 
 interface DraftPageProps {
@@ -57,14 +58,14 @@ interface DraftPageProps {
 }
 
 /** Other numbers for a programme, whom they would change, and the way to propose them. Nothing is stored here. */
-export function DraftPage(props: DraftPageProps) {
+export function showDraft(props: DraftPageProps): Shown {
   const { frame, program, numbers, chosen, change, periode, decided, sections, isFirst } = props
   const title = say('program.coba_judul', { nama: program.nama })
   const proposed = { kode_program: program.program, angka_baru: change }
   const usul = new URLSearchParams({ ...proposed, periode })
   const repair = new URLSearchParams({ ...proposed, periode: decided })
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <p>
         <a href={`${PROGRAM_PAGE}/${program.program}`}>{`‹ ${program.nama}`}</a>
       </p>
@@ -112,8 +113,9 @@ export function DraftPage(props: DraftPageProps) {
           </a>
         </p>
       )}
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }
 
 /** How a regency goes on from a draft of its own programme. */

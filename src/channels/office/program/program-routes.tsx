@@ -1,9 +1,6 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { isOwnProgram } from '../../../benefits/program/daerah.ts'
@@ -17,48 +14,49 @@ import { findLastDecided, publishProgram } from '../../../benefits/program/publi
 import { findPublished, readPrograms } from '../../../benefits/program/published-store.ts'
 import { simulate } from '../../../benefits/program/simulate.ts'
 import { lookTanggapan } from '../../../benefits/program/tanggapan-store.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { addPage } from '../frame/add-page.tsx'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
-import { DraftPage, ProgramPage } from './program-page.tsx'
+import { showDraft, showProgram } from './program-page.tsx'
+import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 
 const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
-const ofProgram = { params: Type.Object({ program: KodeProgram }) }
-const draft = {
-  ...ofProgram,
-  // the new numbers by name, or as the text that was proposed
-  querystring: Type.Record(Type.String(), Type.String({ maxLength: 2000 })),
-}
+const ofProgram = Type.Object({ program: KodeProgram })
+/** The new numbers by name, or as the text that was proposed. */
+const Draft = Type.Record(Type.String(), Type.String({ maxLength: 2000 }))
 
 /**
  * /petugas/program/:program: who gets it, how much and by
  * which law; .../coba: other numbers, and whom they would change. Rules are no secret: every officer reads them.
  */
 export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void {
-  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  typed.get(`${PROGRAM_PAGE}/:program`, { schema: ofProgram }, async (request, reply) => {
-    const html = await runAct(deps, requireActor(request), async (act) => {
-      const program = await findProgram(act, request.params.program)
-      const frame = await readFrame(act, deps, atOf(request))
+  addPage(scope, deps, {
+    path: `${PROGRAM_PAGE}/:program`,
+    peran: PERAN_PETUGAS,
+    params: ofProgram,
+    isIndonesian: true,
+    async show(act, { params }) {
+      const program = await findProgram(act, params.program)
       const sections = [
         ...lookProgram(program, periodeOf(act.now), (kode) => deps.wilayah.nama(kode)),
         ...lookPublished(program, await findPublished(act, program.program)),
         ...(mayDraft(act, program) ? await lookTanggapan(act, program.program) : []),
       ]
       const canDraft = mayDraft(act, program) && isOpen(program, act)
-      return renderPage(<ProgramPage {...{ frame, program, sections, canDraft }} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      return showProgram({ program, sections, canDraft })
+    },
   })
-  typed.get(`${PROGRAM_PAGE}/:program/coba`, { schema: draft }, async (request, reply) => {
-    const actor = requireActor(request)
-    const html = await runAct(deps, actor, async (act) => {
-      const program = await findProgram(act, request.params.program)
+  addPage(scope, deps, {
+    path: `${PROGRAM_PAGE}/:program/coba`,
+    // who may draft depends on the programme
+    peran: PERAN_PETUGAS,
+    params: ofProgram,
+    query: Draft,
+    isIndonesian: true,
+    async show(act, { params, query, frame }) {
+      const program = await findProgram(act, params.program)
       if (!mayDraft(act, program)) throw new Problem('sesi.peran_salah')
-      const frame = await readFrame(act, deps, atOf(request))
       const numbers = numbersOf(program.file)
-      const { angka_baru, ...typedNumbers } = request.query
+      const { angka_baru, ...typedNumbers } = query
       const text = angka_baru ?? sayTyped(program, typedNumbers)
       const chosen = readNumbers(program.file, text)
       const change = chosen ? writeNumbers(program.file, chosen) : ''
@@ -73,11 +71,8 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
           : []
       const decided = await findLastDecided(act, program.program)
       const shown = { frame, program, numbers, chosen, change, periode, decided, sections }
-      return renderPage(
-        <DraftPage {...shown} isFirst={text === ''} isRecorded={act.luar.includes('bupati')} />,
-      )
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+      return showDraft({ ...shown, isFirst: text === '', isRecorded: act.luar.includes('bupati') })
+    },
   })
 }
 

@@ -2,16 +2,15 @@ import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
 import { bahasaShown } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import type { Shown } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
-import { addUp, findWorst, type Shown, showStation, type Station } from './progress.ts'
+import { addUp, findWorst, type Shown as ShownStation, showStation, type Station } from './progress.ts'
 import type { Progress } from './progress-store.ts'
 
 export const PROGRESS = '/petugas/kemajuan'
 
 interface ProgressPageProps {
-  frame: Frame
   progress: Progress
   now: Date
   namaOf: (kode: string) => string
@@ -27,12 +26,12 @@ interface ProgressPageProps {
 const WORST = 3
 
 /** What waits where and for how long, who is late, and what would help. */
-export function ProgressPage(props: ProgressPageProps) {
-  const { frame, progress, namaOf, above } = props
+export function showProgress(props: ProgressPageProps): Shown {
+  const { progress, namaOf, above } = props
   const { kode, total, dihitung, isPublicRule } = progress
   const title = say('kemajuan.di', { nama: namaOf(kode) })
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         {above.map((one) => (
           <a href={placeHref(one)}>{`‹ ${namaOf(one)}`}</a>
@@ -53,8 +52,9 @@ export function ProgressPage(props: ProgressPageProps) {
       </div>
       {isPublicRule && <p class="dim">{say('kemajuan.tertutup')}</p>}
       {total.length === 0 ? <p>{say('kemajuan.kosong')}</p> : <Tables {...props} />}
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }
 
 function Tables(props: ProgressPageProps) {
@@ -128,7 +128,7 @@ function keyOfFew(total: readonly Station[]): string {
   return late < SMALLEST ? 'kemajuan.sedikit_terlambat' : 'kemajuan.tersebar'
 }
 
-function StatusCell({ row, ownerOf, hrefOf }: ProgressPageProps & { row: Shown }) {
+function StatusCell({ row, ownerOf, hrefOf }: ProgressPageProps & { row: ShownStation }) {
   const href = hrefOf(row)
   const text = `${say(`jenis.${row.jenis}`)}: ${say(`status.${row.status}`)}`
   return (
@@ -142,8 +142,8 @@ function StatusCell({ row, ownerOf, hrefOf }: ProgressPageProps & { row: Shown }
 interface TableProps {
   title: string
   first: string
-  rows: readonly Shown[]
-  nameOf: (row: Shown) => preact.ComponentChildren
+  rows: readonly ShownStation[]
+  nameOf: (row: ShownStation) => preact.ComponentChildren
 }
 
 function Table({ title, first, rows, nameOf }: TableProps) {

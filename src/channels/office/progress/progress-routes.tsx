@@ -1,35 +1,25 @@
 import { Readable } from 'node:stream'
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { sendDownload } from '../../../platform/http/download.ts'
-import { requireActor } from '../../../platform/http/session.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { addOfficerRoute } from '../../../platform/http/officer-route.ts'
 import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { stepsOn, tanpaOf } from '../../../core/perkara/steps.ts'
 import { isPeranPetugas } from '../../../core/petugas/petugas.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { addPage } from '../frame/add-page.tsx'
 import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
-import { runPage } from '../frame/run-page.ts'
 import { say } from '../frame/words.ts'
 import { progressCsv, progressXlsx } from './progress-files.ts'
-import { PROGRESS, ProgressPage } from './progress-page.tsx'
+import { PROGRESS, showProgress } from './progress-page.tsx'
 import { PROGRESS_READERS, readProgress } from './progress-store.ts'
 import type { Station } from './progress.ts'
 
-const schema = {
-  querystring: Type.Object({
-    wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}|[0-9]{4}|[0-9]{6}|[0-9]{10})$' })),
-  }),
-}
+const Query = Type.Object({
+  wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}|[0-9]{4}|[0-9]{6}|[0-9]{10})$' })),
+})
 
 /** /petugas/kemajuan: what waits where, as a page, as CSV and as XLSX. */
 export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void {
-  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
   const namaOf = (kode: string) => {
     if (kode === '') return say('nasional')
     // a case about a whole regency has no district
@@ -40,11 +30,12 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
   const ownersOf = (luar: Act['luar']) => (station: Pick<Station, 'jenis' | 'status'>) =>
     tellOwner(deps, luar, station)
 
-  typed.get(PROGRESS, { schema }, async (request, reply) => {
-    const actor = requireReader(request)
-    const html = await runPage(deps, request, async (act) => {
-      const progress = await readProgress(act, request.query.wilayah)
-      const frame = await readFrame(act, deps, atOf(request))
+  addPage(scope, deps, {
+    path: PROGRESS,
+    peran: PROGRESS_READERS,
+    query: Query,
+    async show(act, { query }) {
+      const progress = await readProgress(act, query.wilayah)
       const { kode, isPublicRule } = progress
       const open = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
       const hrefOf = ({ jenis, status }: Pick<Station, 'jenis' | 'status'>) =>
@@ -54,34 +45,25 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
       const above = [0, 2, 4, 6]
         .filter((length) => length < kode.length)
         .map((length) => kode.slice(0, length))
-        .filter((one) => actor.tugas.some((own) => one.startsWith(own)))
-      const shown = { frame, progress, now: act.now, namaOf, ownerOf: ownersOf(act.luar), hrefOf, above }
-      return renderPage(<ProgressPage {...shown} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+        .filter((one) => act.actor.tugas.some((own) => one.startsWith(own)))
+      return showProgress({ progress, now: act.now, namaOf, ownerOf: ownersOf(act.luar), hrefOf, above })
+    },
   })
 
   for (const [type, media, write] of [
     ['csv', 'text/csv; charset=utf-8', progressCsv],
     ['xlsx', XLSX_TYPE, progressXlsx],
   ] as const)
-    typed.get(`${PROGRESS}.${type}`, { schema }, async (request, reply) => {
-      const actor = requireReader(request)
-      const [progress, now, luar] = await runAct(
-        deps,
-        actor,
-        async (act) => [await readProgress(act, request.query.wilayah), act.now, act.luar] as const,
-      )
-      const body = Readable.from(write(progress, now, { namaOf, ownerOf: ownersOf(luar) }))
-      const name = `kemajuan-${progress.kode || 'nasional'}.${type}`
-      return sendDownload(reply, { name, type: media, body })
+    addOfficerRoute(scope, deps, {
+      path: `${PROGRESS}.${type}`,
+      peran: PROGRESS_READERS,
+      query: Query,
+      async answer(act, { query }) {
+        const progress = await readProgress(act, query.wilayah)
+        const body = Readable.from(write(progress, act.now, { namaOf, ownerOf: ownersOf(act.luar) }))
+        return { name: `kemajuan-${progress.kode || 'nasional'}.${type}`, type: media, body }
+      },
     })
-}
-
-function requireReader(request: FastifyRequest) {
-  const actor = requireActor(request)
-  if (!PROGRESS_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-  return actor
 }
 
 /** The roles or outside parties whose turn it is in a status; the program itself when no human has to act. */

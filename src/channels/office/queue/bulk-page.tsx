@@ -13,7 +13,6 @@ import { readChoices } from '../forms/choices.ts'
 import type { FormPage } from '../forms/form-page.tsx'
 import { formatShown, SHOWN_FIELD } from '../forms/take-bundles.ts'
 import { listMarked, takeMarked } from '../forms/take-form.ts'
-import { OfficePage } from '../frame/frame.tsx'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
 import { findTurns } from '../frame/queue-store.ts'
 import { say } from '../frame/words.ts'
@@ -30,7 +29,7 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
   return {
     path,
     acts: [declared],
-    async show(act, { request, frame, again }) {
+    async show(act, { request, again }) {
       requirePart(act, declared)
       const { tandai, pilih, tersimpan, orang, ...chosen } = request.query
       const picked = [pilih ?? []].flat().filter((id) => Value.Check(Uuid, id))
@@ -44,8 +43,8 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
         choices: await readChoices(act, deps, [declared.fields, ...Object.values(declared.ke)]),
       }
       const title = say(declared.tindakan)
-      return (
-        <OfficePage frame={frame} title={title}>
+      const body = (
+        <>
           <div class="row">
             <h1>{title}</h1>
             {rows.length > doubtful.length && (
@@ -63,8 +62,9 @@ export function bulkPage(deps: OfficeDeps, path: string, declared: CaseAct): For
           ) : (
             <ActForm cases={rows} once={declared} form={form} peristiwa_id={uuid7(act.now)} />
           )}
-        </OfficePage>
+        </>
       )
+      return { title, body }
     },
     async take(act, body, { query }) {
       // the next page keeps the values chosen for all cases, but not the selection of cases

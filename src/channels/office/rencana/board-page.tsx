@@ -3,12 +3,13 @@ import type { Wilayah } from '../../../core/wilayah/wilayah.ts'
 import { BOARD_KEEPERS, pickLaporan } from '../../../measures/rencana/laporan.ts'
 import { BOARD, type BoardRow } from '../../../measures/rencana/look-board.ts'
 import { hrefOfForm } from '../../../measures/rencana/look-rencana.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 
 /** The board of the nation, a province or one regency. */
-export function BoardPage(props: {
+export function showBoard(props: {
   frame: Frame
   /** The name is null for the nation. */
   place: { kode: string; nama: string | null }
@@ -19,7 +20,7 @@ export function BoardPage(props: {
   /** No national board is on this installation. */
   isAlone: boolean
   sections: readonly Section[]
-}) {
+}): Shown {
   const { frame, place, provinces, own, isAlone, sections } = props
   const title = `${say('noun.papan')}: ${place.nama ?? say('nasional')}`
   const isKeeper = BOARD_KEEPERS.some((peran) => peran === frame.officer.peran)
@@ -28,8 +29,8 @@ export function BoardPage(props: {
       {say(tindakan)}
     </a>
   )
-  return (
-    <OfficePage frame={frame} title={title}>
+  const body = (
+    <>
       <div class="row">
         <h1>{title}</h1>
         {isKeeper && button('announceKebijakan')}
@@ -61,6 +62,7 @@ export function BoardPage(props: {
         </form>
       )}
       <Sections sections={sections} />
-    </OfficePage>
+    </>
   )
+  return { title, body }
 }

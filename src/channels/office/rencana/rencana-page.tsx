@@ -3,19 +3,20 @@ import { BOARD } from '../../../measures/rencana/look-board.ts'
 import { hrefOfForm, lookRencana } from '../../../measures/rencana/look-rencana.ts'
 import type { Planning } from '../../../measures/rencana/rencana-store.ts'
 import { Fields, type FormState } from '../forms/fields.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { say } from '../frame/words.ts'
 
 export const RENCANA = '/petugas/rencana'
 
 /** What a year of updating needs, beside what the regency has. */
-export function RencanaPage(props: {
+export function showRencana(props: {
   frame: Frame
   planning: Planning
   tried: number | undefined
   form: FormState
-}) {
+}): Shown {
   const { frame, planning, tried, form } = props
   const { said, sarana, basis } = planning
   const { first, rest } = lookRencana(planning, tried)
@@ -23,8 +24,8 @@ export function RencanaPage(props: {
   // a new year starts with last year's people and devices, never with its money
   const { pagu: _allotted, realisasi: _spent, ...kept } = sarana ?? { pagu: 0, realisasi: 0 }
   const means = sarana?.tahun_anggaran === tahun_anggaran ? sarana : { ...kept, tahun_anggaran }
-  return (
-    <OfficePage frame={frame} title={say('noun.rencana')}>
+  const body = (
+    <>
       <div class="row">
         <h1>{say('noun.rencana')}</h1>
         <a class="button" href={hrefOfForm('rencana/recordRencana', said)}>
@@ -51,6 +52,7 @@ export function RencanaPage(props: {
         </form>
       )}
       <Sections sections={rest} />
-    </OfficePage>
+    </>
   )
+  return { title: say('noun.rencana'), body }
 }

@@ -1,6 +1,6 @@
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { Again, errorsOf } from '../forms/again.tsx'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
+import type { Shown } from '../frame/add-page.tsx'
 import { Due } from '../queue/queue-rows.tsx'
 import { nikSide, tellValue } from '../forms/sides.ts'
 import { say, sayFault } from '../frame/words.ts'
@@ -8,7 +8,6 @@ import { BOARD } from './board-page.tsx'
 import type { Mend } from './mend-store.ts'
 
 interface MendPageProps extends Mend {
-  frame: Frame
   village: string
   /** The page comes back after saving, because something is left. */
   isSaved: boolean
@@ -16,10 +15,10 @@ interface MendPageProps extends Mend {
 }
 
 /** One person on both sides, field by field. The register can be corrected in place. */
-export function MendPage(props: MendPageProps) {
-  const { frame, nama_lengkap, village, individu_id, answer, verdicts, body, isSaved, peristiwa_id } = props
-  return (
-    <OfficePage frame={frame} title={nama_lengkap}>
+export function showMend(props: MendPageProps): Shown {
+  const { nama_lengkap, village, individu_id, answer, verdicts, body, isSaved, peristiwa_id } = props
+  const content = (
+    <>
       <div class="row">
         <a href={BOARD}>{`‹ ${say('perbaiki')}`}</a>
         {isSaved && (
@@ -42,8 +41,9 @@ export function MendPage(props: MendPageProps) {
         </div>
         <Todo {...props} />
       </form>
-    </OfficePage>
+    </>
   )
+  return { title: nama_lengkap, body: content }
 }
 
 function personHref(individu_id: string): string {

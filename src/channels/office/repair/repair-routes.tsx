@@ -3,8 +3,8 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { problemOfDatabase } from '../../../platform/db/constraint.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireActor, requireRole } from '../../../platform/http/session.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { findPerson } from '../../../records/individu/open-person.ts'
 import { mendIndividu } from '../../../records/individu/mend-individu.ts'
@@ -13,17 +13,14 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { atOf } from '../forms/form-page.tsx'
 import { listUnreferred } from '../../../records/padan/refer-desa.ts'
-import { addPage } from '../frame/add-page.tsx'
+import { addPage, sendPage, type Shown } from '../frame/add-page.tsx'
 import { say } from '../frame/words.ts'
-import { readFrame } from '../frame/frame-store.ts'
-import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import { hasPart, type OfficeDeps, rolesOf } from '../frame/office.ts'
 import type { FormBody } from '../forms/take-form.ts'
 import { BOARD, BoardPage } from './board-page.tsx'
 import { type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from './board-store.ts'
-import { MendPage } from './mend-page.tsx'
+import { showMend } from './mend-page.tsx'
 import { hasRepairs, readMend, type Mend } from './mend-store.ts'
 
 const BoardSearch = Type.Object({
@@ -33,6 +30,8 @@ const BoardSearch = Type.Object({
   sesudah: Type.Optional(Type.String({ pattern: '^[0-9T:.Z-]{24}_[0-9a-f-]{36}$' })),
   beres: Type.Optional(Type.String({ maxLength: 20 })),
 })
+/** Roles that mend data or explain them. */
+const MENDERS = rolesOf(mendIndividu)
 const person = { params: Type.Object({ individu_id: Uuid }) }
 const MendSearch = Type.Object({ samakan: Type.Optional(Type.String()), masih: Type.Optional(Type.String()) })
 
@@ -42,45 +41,36 @@ const MendSearch = Type.Object({ samakan: Type.Optional(Type.String()), masih: T
  */
 export function addRepairPages(scope: FastifyInstance, deps: OfficeDeps): void {
   addBoard(scope, deps)
+  addPage(scope, deps, {
+    path: `${BOARD}/:individu_id`,
+    peran: MENDERS,
+    params: person.params,
+    query: MendSearch,
+    isIndonesian: true,
+    prepare: ({ params, query, request }) =>
+      readMend(deps, requireActor(request), params.individu_id, query.samakan !== undefined),
+    show: (act, { query, prepared }) => showPerson(act, deps, prepared, query.masih !== undefined),
+  })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  typed.get(
-    `${BOARD}/:individu_id`,
-    { schema: { ...person, querystring: MendSearch } },
-    async (request, reply) => {
-      const { samakan, masih } = request.query
-      const mend = await readMend(
-        deps,
-        requireMender(request),
-        request.params.individu_id,
-        samakan !== undefined,
-      )
-      return sendAnswer(reply, htmlAnswer(await render(request, mend, masih !== undefined)))
-    },
-  )
-
   typed.post(`${BOARD}/:individu_id`, { schema: person }, async (request, reply) => {
-    const actor = requireMender(request)
+    const actor = requireRole(request, MENDERS)
     const { individu_id } = request.params
     const body = request.body as FormBody
     const refused = await correct(deps, actor, individu_id, body)
     if (!refused)
       return sendAnswer(reply, redirectAnswer(await runAct(deps, actor, (act) => findNext(act, individu_id))))
     const again = { ...(await readMend(deps, actor, individu_id, false)), body, verdicts: [refused] }
-    return sendAnswer(reply, htmlAnswer(await render(request, again, false), refused.masalah?.status))
-  })
-
-  function render(
-    request: Parameters<typeof requireActor>[0],
-    mend: Mend,
-    isSaved: boolean,
-  ): Promise<string> {
-    return runAct(deps, requireActor(request), async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const village = villageIn(deps, mend.kode_desa)
-      const isListed = mend.isListed && hasPart(openKelayakan, act.actor.peran)
-      return renderPage(<MendPage {...{ ...mend, frame, village, isListed, isSaved, now: act.now }} />)
+    return sendPage(reply, deps, {
+      isIndonesian: true,
+      show: (act) => ({ ...showPerson(act, deps, again, false), status: refused.masalah?.status }),
     })
-  }
+  })
+}
+
+function showPerson(act: Act, deps: OfficeDeps, mend: Mend, isSaved: boolean): Shown {
+  const village = villageIn(deps, mend.kode_desa)
+  const isListed = mend.isListed && hasPart(openKelayakan, act.actor.peran)
+  return showMend({ ...mend, village, isListed, isSaved, now: act.now })
 }
 
 function addBoard(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -124,13 +114,6 @@ async function correct(
   const { kode_kabkota } = await runAct(deps, actor, (act) => findPerson(act, individu_id))
   await deps.registry?.check(individu_id, kode_kabkota, peristiwa_id)
   return null
-}
-
-/** Roles that mend data or explain them. */
-function requireMender(request: Parameters<typeof requireActor>[0]) {
-  const actor = requireActor(request)
-  if (!hasPart(mendIndividu, actor.peran)) throw new Problem('sesi.peran_salah')
-  return actor
 }
 
 /** The same person while something is left to mend; otherwise the board, where the next one is on top. */

@@ -1,20 +1,19 @@
 import type { KunciRow, NewDevice, OpenSession } from '../../../core/petugas/akun-store.ts'
+import type { Shown } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { type Frame, OfficePage } from '../frame/frame.tsx'
 import { say } from '../frame/words.ts'
 
 /** The officer's own account: new browsers, open sessions, keys. */
-export function AccountPage(props: {
-  frame: Frame
+export function showAccount(props: {
   devices: readonly NewDevice[]
   sessions: readonly OpenSession[]
   keys: readonly KunciRow[]
   /** Where reminders go. */
   surel: string | null
-}) {
-  const { frame, devices, sessions, keys, surel } = props
-  return (
-    <OfficePage frame={frame} title={say('akun')}>
+}): Shown {
+  const { devices, sessions, keys, surel } = props
+  const body = (
+    <>
       <div class="row">
         <h1>{say('akun')}</h1>
       </div>
@@ -68,8 +67,9 @@ export function AccountPage(props: {
           </button>
         </section>
       </form>
-    </OfficePage>
+    </>
   )
+  return { title: say('akun'), body }
 }
 
 /** Keys are revoked only by somebody who has just signed in. A new device is also added with a passkey's signature. */
@@ -118,9 +118,9 @@ function Keys({ keys, isFresh }: { keys: readonly KunciRow[]; isFresh: boolean }
 }
 
 /** The link with which the officer adds another device. It is shown once. */
-export function AddDevicePage({ frame, link, picture }: { frame: Frame; link: string; picture: string }) {
-  return (
-    <OfficePage frame={frame} title={say('akun.tambah')}>
+export function showAddDevice(link: string, picture: string): Shown {
+  const body = (
+    <>
       <div class="row">
         <h1>{say('akun.tambah')}</h1>
       </div>
@@ -136,6 +136,7 @@ export function AddDevicePage({ frame, link, picture }: { frame: Frame; link: st
       <a class="button" href="/petugas/akun">
         {say('lanjut')}
       </a>
-    </OfficePage>
+    </>
   )
+  return { title: say('akun.tambah'), body }
 }

@@ -4,13 +4,12 @@ import qrcode from 'qrcode'
 import { type Static, Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
 import type { Database } from '../../../platform/db/pool.ts'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { readSessionCookie, requireActor } from '../../../platform/http/session.ts'
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { showAsChosen } from '../../../platform/http/office-language.ts'
-import { runPage } from '../frame/run-page.ts'
+import { addPage, sendPage } from '../frame/add-page.tsx'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import {
   confirmDevices,
@@ -23,12 +22,10 @@ import { revokeOwnKunci } from '../../../core/petugas/kunci-store.ts'
 import { changeSurel, findSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
 import { inviteOwnDevice, undanganPath } from '../../../core/petugas/undangan-store.ts'
-import { renderPage } from '../../../platform/web/page.tsx'
-import { AccountPage, AddDevicePage } from './account-page.tsx'
-import { atOf } from '../forms/form-page.tsx'
-import { readFrame } from '../frame/frame-store.ts'
+import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+import { showAccount, showAddDevice } from './account-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { SignPage } from '../forms/sign-page.tsx'
+import { showSign } from '../forms/sign-page.tsx'
 import { say } from '../frame/words.ts'
 
 const PATH = '/petugas/akun'
@@ -51,17 +48,17 @@ export function addAccountPage(scope: FastifyInstance, deps: OfficeDeps): void {
     petugas_id: requireActor(request).petugas_id ?? '',
     cookie: readSessionCookie(request) ?? '',
   })
-  routes.get(PATH, async (request, reply) => {
-    const { petugas_id, cookie } = ownOf(request)
-    const devices = await listNewDevices(db, petugas_id)
-    const sessions = await listSessions(db, petugas_id, cookie)
-    const keys = await listKunci(db, petugas_id, cookie)
-    const html = await runPage(deps, request, async (act) => {
-      const frame = await readFrame(act, deps, atOf(request))
-      const surel = await findSurel(act, petugas_id)
-      return renderPage(<AccountPage {...{ frame, devices, sessions, keys, surel }} />)
-    })
-    return sendAnswer(reply, htmlAnswer(html))
+  addPage(scope, deps, {
+    path: PATH,
+    peran: PERAN_PETUGAS,
+    async prepare({ request }) {
+      const { petugas_id, cookie } = ownOf(request)
+      const devices = await listNewDevices(db, petugas_id)
+      const sessions = await listSessions(db, petugas_id, cookie)
+      return { devices, sessions, keys: await listKunci(db, petugas_id, cookie) }
+    },
+    show: async (act, { prepared }) =>
+      showAccount({ ...prepared, surel: await findSurel(act, act.actor.petugas_id ?? '') }),
   })
   routes.post(PATH, { schema: { body: Body } }, async (request, reply) => {
     const { petugas_id, cookie } = ownOf(request)
@@ -102,24 +99,14 @@ async function sendNewDevice(
     if (problem instanceof Problem && problem.code === 'petugas.perlu_tanda') return problem
     throw problem
   })
-  const frame = await runAct(deps, actor, (act) => readFrame(act, deps, atOf(request)))
   if (kode instanceof Problem) {
     const asked = await askTanda(deps, actor, String(kode.data['sidik']))
-    const rows = () => [[say('akun'), say('akun.tambah')]] as const
     const body = { aksi: 'tambah', peristiwa_id }
-    return sendAnswer(
-      reply,
-      htmlAnswer(
-        showAsChosen(request, () =>
-          renderPage(<SignPage frame={frame} body={body} rows={rows()} asked={asked} />),
-        ),
-      ),
-    )
+    return sendPage(reply, deps, {
+      show: (_, { frame }) => showSign({ frame, body, rows: [[say('akun'), say('akun.tambah')]], asked }),
+    })
   }
   const link = `${deps.asal?.origin ?? ''}${undanganPath(kode)}`
   const picture = await qrcode.toDataURL(link, { margin: 2 })
-  return sendAnswer(
-    reply,
-    htmlAnswer(showAsChosen(request, () => renderPage(<AddDevicePage {...{ frame, link, picture }} />))),
-  )
+  return sendPage(reply, deps, { show: () => showAddDevice(link, picture) })
 }
