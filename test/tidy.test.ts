@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { test } from 'node:test'
+import { type Bahasa, listWordKeys, textOf } from '../src/platform/lib/words/words.ts'
 import { root } from './support/cluster.ts'
 import { bannedIn, readGlossary, wordsOf } from './support/glossary.ts'
 import { needsBrowser } from './support/plan-run.ts'
@@ -202,11 +203,10 @@ test('names are words of the glossary, not their synonyms', () => {
 })
 
 test('an Indonesian word in the name of a function, type or constant stands in the glossary', () => {
-  const catalogue = (name: string) =>
-    readFileSync(join(root, 'src', 'platform', 'lib', 'words', `${name}.json`), 'utf8').replace(
-      /"[^"]*": /g,
-      '',
-    )
+  const catalogue = (bahasa: Bahasa) =>
+    listWordKeys()
+      .map((key) => textOf(bahasa, key))
+      .join(' ')
   const wordsIn = (text: string) => new Set(text.toLowerCase().match(/[a-z]{3,}/g))
   const [indonesian, english] = [wordsIn(catalogue('id')), wordsIn(catalogue('en'))]
   // also words of every programmer

@@ -1,6 +1,6 @@
+import { say } from '../../src/platform/lib/language.ts'
 import type { StatusPadan } from '../../src/records/padan/pemadanan.ts'
 import { TUGAS_PADAN } from '../../src/records/padan/tasks.ts'
-import { say } from '../../src/channels/office/frame/words.ts'
 
 const ARTI: Readonly<Record<StatusPadan, string>> = {
   padan: 'cocok',

@@ -1,8 +1,7 @@
-import OFFICE_EN from '../../src/channels/office/frame/words.en.json' with { type: 'json' }
-import OFFICE_ID from '../../src/channels/office/frame/words.json' with { type: 'json' }
 import PHRASES from '../../src/platform/lib/english.json' with { type: 'json' }
-import PUBLIC_EN from '../../src/platform/lib/words/en.json' with { type: 'json' }
-import PUBLIC_ID from '../../src/platform/lib/words/id.json' with { type: 'json' }
+import EN from '../../src/platform/lib/words/en.json' with { type: 'json' }
+import ID from '../../src/platform/lib/words/id.json' with { type: 'json' }
+import { hasText } from '../../src/platform/lib/words/words.ts'
 
 /** Placeholders, codes with digits, and what is typed as it stands: quoted values, the columns of a file, a command. */
 const LITERAL =
@@ -18,16 +17,17 @@ function wordsOf(text: string): string[] {
 }
 
 /** The public's English pages keep some nouns of the law, so only their figures and forms count as English here. */
-const SHARED = Object.entries(PUBLIC_EN).flatMap(([key, text]) =>
-  /^(angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
+const SHARED = Object.entries(EN).flatMap(([key, text]) =>
+  /^(kantor|angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
     ? text
     : [],
 )
-const ENGLISH = new Set([...Object.values(OFFICE_EN), ...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
+const ON_PAGES = Object.entries(ID).flatMap(([key, text]) =>
+  /^(kantor|masalah)\./.test(key) || hasText('jv', key) ? text : [],
+)
+const ENGLISH = new Set([...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
 const INDONESIAN = new Set(
-  [...Object.values(OFFICE_ID), ...Object.keys(PHRASES), ...Object.values(PUBLIC_ID)]
-    .flatMap(wordsOf)
-    .filter((word) => !ENGLISH.has(word)),
+  [...Object.keys(PHRASES), ...ON_PAGES].flatMap(wordsOf).filter((word) => !ENGLISH.has(word)),
 )
 
 const VOID = /^(br|hr|img|input|link|meta)$/

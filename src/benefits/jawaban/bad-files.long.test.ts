@@ -10,7 +10,7 @@ import {
 } from '../../../test/support/jawaban.ts'
 import { createRegency, runWithout } from '../../../test/support/regency.ts'
 import { zipForTest } from '../../platform/lib/formats/zip-for-test.ts'
-import { say } from '../../channels/office/frame/words.ts'
+import { say } from '../../platform/lib/language.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

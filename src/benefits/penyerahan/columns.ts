@@ -1,30 +1,34 @@
-import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 
-/** The columns of a hand-over's files, in order, with the words that officers read. */
-export const COLUMNS = {
-  nomor: 'Nomor urut',
-  nomor_surat: 'Nomor surat pengesahan',
-  nik: 'NIK',
-  no_kk: 'Nomor KK',
-  nama_lengkap: 'Nama lengkap',
-  jenis_kelamin: 'Jenis kelamin',
-  tempat_lahir: 'Tempat lahir',
-  tanggal_lahir: 'Tanggal lahir',
-  nama_ibu_kandung: 'Nama ibu kandung',
-  hubungan_keluarga: 'Hubungan keluarga',
-  alamat: 'Alamat',
-  kode_desa: 'Kode desa',
-  desa: 'Desa atau kelurahan',
-  kecamatan: 'Kecamatan',
-  diminta: 'Yang diminta',
-  program: 'Program',
-  alasan: 'Alasan',
-  tanggal_kunjungan: 'Tanggal kunjungan',
-  hasil_kunjungan: 'Hasil kunjungan',
-  titik: 'Titik rumah',
-  ...KRITERIA_WORDS,
-  foto: 'Berkas foto',
-} as const
-export type Column = keyof typeof COLUMNS
+/** The columns of a hand-over's files, in order. */
+export const COLUMN_NAMES = [
+  'nomor',
+  'nomor_surat',
+  'nik',
+  'no_kk',
+  'nama_lengkap',
+  'jenis_kelamin',
+  'tempat_lahir',
+  'tanggal_lahir',
+  'nama_ibu_kandung',
+  'hubungan_keluarga',
+  'alamat',
+  'kode_desa',
+  'desa',
+  'kecamatan',
+  'diminta',
+  'program',
+  'alasan',
+  'tanggal_kunjungan',
+  'hasil_kunjungan',
+  'titik',
+  ...KRITERIA_262,
+  'foto',
+] as const
+export type Column = (typeof COLUMN_NAMES)[number]
 
-export const COLUMN_NAMES = Object.keys(COLUMNS) as Column[]
+/** A column's heading in Indonesian, as the ministry's forms have it. */
+export function headingOf(column: Column): string {
+  return textOf('id', `kantor.isi_kolom.${column}`)
+}

@@ -13,7 +13,7 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, KodeKabkota, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { requirePenyerah } from './assign-penyerahan.ts'
-import { COLUMN_NAMES, COLUMNS } from './columns.ts'
+import { COLUMN_NAMES, headingOf } from './columns.ts'
 
 const MOST_COLUMNS = 80
 const MOST_LETTERS = 80
@@ -90,7 +90,7 @@ async function readStart(bytes: Buffer) {
 function guess(judul_kolom: string): Static<typeof Mapped> {
   const known: readonly string[] = [findKolom(judul_kolom), judul_kolom.toLowerCase()]
   const isi_kolom = COLUMN_NAMES.find(
-    (name) => known.includes(name) || known.includes(COLUMNS[name].toLowerCase()),
+    (name) => known.includes(name) || known.includes(headingOf(name).toLowerCase()),
   )
   return isi_kolom ? { judul_kolom, isi_kolom } : { judul_kolom }
 }

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { KodeDesa } from '../../core/perkara/fields.ts'
 import { lookVisits, PERAN_PETA } from '../../measures/peta/look-houses.ts'
 import { addPage } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { Sections } from '../office/frame/sections.tsx'
-import { say } from '../office/frame/words.ts'
 
 /** GET /petugas/peta/:kode_desa: the visits of one village, due and done. */
 export function addPetaPage(scope: FastifyInstance, deps: OfficeDeps): void {

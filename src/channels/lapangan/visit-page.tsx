@@ -1,6 +1,6 @@
+import { say } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import type { Shown } from '../office/frame/add-page.tsx'
-import { say } from '../office/frame/words.ts'
 import { type Fault, isAsked, tellAnswer } from './check-answers.ts'
 import type { NewTugas } from './describe-families.ts'
 import type { Blok, Jawaban, Pilihan, Soal } from './instrumen.ts'

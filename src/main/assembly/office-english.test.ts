@@ -2,44 +2,21 @@ import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import ENGLISH from '../../channels/office/frame/words.en.json' with { type: 'json' }
-import WORDS from '../../channels/office/frame/words.json' with { type: 'json' }
-import { say, sayValue } from '../../channels/office/frame/words.ts'
+import { sayValue } from '../../channels/office/frame/words.ts'
 import PHRASES from '../../platform/lib/english.json' with { type: 'json' }
-import { langOf, phrase, showIn } from '../../platform/lib/language.ts'
+import { langOf, phrase, say, showIn } from '../../platform/lib/language.ts'
 import { PROBLEMS } from '../../platform/lib/problem.ts'
-import { COLUMNS } from '../../benefits/penyerahan/columns.ts'
-import { INPUT_WORDS } from '../../measures/rencana/inputs.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { ALASAN_SANGGAHAN } from '../../oversight/sanggahan/alasan.ts'
 import { TUGAS_PADAN } from '../../records/padan/tasks.ts'
 import { OFFICE_SECTIONS } from './features.ts'
 import { root } from './setara.ts'
-
-/** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
-const INDONESIAN_ONLY =
-  /^(api\.|surel\.(undangan|ingat|darurat|uji)|surat_(netral|tanya|untuk|mendiang|putusan)|galat\.berkas_ditolak)/
-
-const words: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(Object.entries(COLUMNS).map(([name, text]) => [`isi_kolom.${name}`, text])),
-  ...INPUT_WORDS,
-  ...WORDS,
-}
 
 function withoutEnglish(texts: readonly string[]): string[] {
   return [...new Set(texts)].filter((text) =>
     showIn('en', () => langOf(phrase(text)) && phrase(text) === text),
   )
 }
-
-// office-words.test.ts shows that words.json has every act, button, field, option, hint, kind, status and role
-test('words.en.json has every text of words.json, and no other', () => {
-  const missing = Object.entries(words).filter(([key]) => !(key in ENGLISH) && !INDONESIAN_ONLY.test(key))
-  assert.deepEqual(Object.fromEntries(missing), {})
-  assert.deepEqual(
-    Object.keys(ENGLISH).filter((key) => !(key in words)),
-    [],
-  )
-})
 
 test('english.json has every problem, menu entry, reason and task', () => {
   const texts = [
@@ -64,10 +41,7 @@ test('english.json has every text that the code gives to phrase()', () => {
 
 test('an English text has the placeholders of the Indonesian one', () => {
   const placesOf = (text = '') => [...new Set(text.match(/(?<=\{)\w+/g))].toSorted().join()
-  const pairs = [
-    ...Object.entries(ENGLISH).map(([key, text]) => [words[key], text]),
-    ...Object.entries(PHRASES),
-  ]
+  const pairs = Object.entries(PHRASES)
   assert.deepEqual(
     pairs.filter(([indonesian, english]) => !english || placesOf(indonesian) !== placesOf(english)),
     [],
@@ -78,7 +52,7 @@ test('a text without English stays Indonesian, and is marked so', () => {
   showIn('en', () => {
     for (const text of [say('surat_tanya.desa'), phrase('Kalimat yang baru saja ditulis')])
       assert.equal(langOf(text), 'id')
-    assert.equal(say('surat_tanya.desa'), WORDS['surat_tanya.desa'])
+    assert.equal(say('surat_tanya.desa'), textOf('id', 'kantor.surat_tanya.desa'))
     assert.equal(phrase('Kalimat baru tentang {nama}', { nama: 'Siti' }), 'Kalimat baru tentang Siti')
     assert.equal(langOf(say('keluar')), undefined)
   })

@@ -3,9 +3,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { type TProperties, type TSchema, Type } from 'typebox'
+import { findWords, say } from '../../platform/lib/language.ts'
+import { findText } from '../../platform/lib/words/words.ts'
 import { tellAct, tellResult } from '../../channels/office/forms/button-words.ts'
 import { isUuid, kindsOf, officeActsOf } from '../../channels/office/frame/office.ts'
-import { findWords } from '../../channels/office/frame/words.ts'
+import { findOption } from '../../channels/office/frame/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { ACTS } from './features.ts'
 import { root } from './setara.ts'
@@ -17,7 +19,7 @@ const office = officeActsOf(ACTS)
 function keysOf(fields: TProperties): string[] {
   return Object.entries(fields).flatMap(([name, schema]: [string, TSchema]) => {
     const items = Type.IsArray(schema) ? schema.items : schema
-    const values = Type.IsEnum(items) ? items.enum.map((value) => optionKey(name, String(value))) : []
+    const values = Type.IsEnum(items) ? items.enum.flatMap((value) => missingKey(name, String(value))) : []
     return [name, ...values, ...(Type.IsObject(items) ? keysOf(items.properties) : [])]
   })
 }
@@ -33,8 +35,9 @@ function resultsOf(hands: TSchema | undefined): string[] {
   )
 }
 
-function optionKey(name: string, value: string): string {
-  return findWords(`${name}.${value}`) === undefined && findWords(value) ? value : `${name}.${value}`
+/** The key that an option lacks. */
+function missingKey(name: string, value: string): string | [] {
+  return findOption(name, value) || findWords(value) ? [] : `${name}.${value}`
 }
 
 test('every act, result, field, option, status and role has a text', () => {
@@ -87,23 +90,32 @@ function isByOfficer(peran: string): boolean {
   return peran === 'luar' || PERAN_PETUGAS.some((one) => one === peran)
 }
 
-test('every text used by the officers’ pages is in the catalogue', () => {
-  const cwd = join(root, 'src', 'channels', 'office')
-  const named = globSync('**/*.{ts,tsx}', { cwd, exclude: ['**/*.test.*'] }).flatMap((file) =>
-    [...readFileSync(join(cwd, file), 'utf8').matchAll(/\bsay\(\s*'([\w.]+)'/g)].map(([, key = '']) => key),
+/** Each call of `say` with a literal key, and the source of its other arguments. The compiler checks the key. */
+function listCalls(): { key: string; rest: string }[] {
+  const cwd = join(root, 'src')
+  return globSync('**/*.{ts,tsx}', { cwd, exclude: ['**/*.test.*'] }).flatMap((file) => {
+    const source = readFileSync(join(cwd, file), 'utf8')
+    return [...source.matchAll(/\bsay\(\s*'([\w.]+)'/g)].map(({ 0: start, 1: key = '', index }) => {
+      let end = index + start.length
+      for (let depth = 1; depth > 0; end++) depth += Number(source[end] === '(') - Number(source[end] === ')')
+      return { key, rest: source.slice(index + start.length, end - 1) }
+    })
+  })
+}
+
+test('a call that lists its values gives every one that its text needs', () => {
+  const calls = listCalls().filter(({ rest }) => !/^,\s*\w|\.\.\.\w/.test(rest))
+  assert.ok(calls.length > 500)
+  const missing = calls.flatMap(({ key, rest }) =>
+    (findText('id', `kantor.${key}`)?.match(/(?<=\{)\w+(?=[,}])/g) ?? [])
+      .filter((name) => !new RegExp(`[{,]\\s*${name}\\s*[:,}]`).test(rest))
+      .map((name) => `${key}: ${name}`),
   )
-  assert.ok(named.length > 50)
-  assert.deepEqual([...new Set(named)].filter((key) => findWords(key) === undefined).toSorted(), [])
+  assert.deepEqual(missing, [])
 })
 
-test('no text is written twice: the second one would silently replace the first', () => {
-  const file = readFileSync(join(root, 'src', 'channels', 'office', 'frame', 'words.json'), 'utf8')
-  const keys = [...file.matchAll(/^ {2}"([^"]+)": /gm)].map(([, key]) => key)
-  assert.ok(keys.length > 1000)
-  assert.deepEqual(
-    keys.filter((key, n) => keys.indexOf(key) !== n),
-    [],
-  )
+test('a value that is missing all the same prints nothing, and the page does not fail', () => {
+  assert.equal(say('pilih').trim(), 'Pilih')
 })
 
 /** These limits don't change which control a field gets. */

@@ -1,6 +1,6 @@
+import { say } from '../../platform/lib/language.ts'
 import type { DueRule } from '../../core/perkara/due.ts'
 import type { Kind, Row } from '../../core/perkara/steps.ts'
-import { say } from '../../channels/office/frame/words.ts'
 import { KINDS } from './features.ts'
 
 const HEAD = `# Step tables

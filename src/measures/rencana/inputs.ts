@@ -1,5 +1,4 @@
 import { type Static, type TInteger, type TOptional, Type } from 'typebox'
-import { formatAngka } from '../../platform/lib/words/format.ts'
 import { MEDAN } from '../../records/individu/medan.ts'
 
 /** One number that the office may change. */
@@ -81,18 +80,6 @@ export const INPUTS = {
 } as const satisfies Record<string, Input>
 export type InputName = keyof typeof INPUTS
 export const INPUT_NAMES = Object.keys(INPUTS) as InputName[]
-
-/** Their labels and hints in the form. */
-export const INPUT_WORDS: Readonly<Record<string, string>> = Object.fromEntries(
-  INPUT_NAMES.flatMap((name) => {
-    const { label, unit, usual } = INPUTS[name]
-    const hint = usual === null ? 'dihitung sendiri' : formatAngka('id', usual)
-    return [
-      [name, `${label}, dalam ${unit === 'Rp' ? 'rupiah' : unit}`],
-      [`${name}.petunjuk`, `Bila kosong: ${hint}.`],
-    ]
-  }),
-)
 
 /** The least schooling of the team, with the days of training that we assume for it. No rule that we know names one. */
 export const SCHOOLING = {

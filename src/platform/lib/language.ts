@@ -1,9 +1,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import ENGLISH from './english.json' with { type: 'json' }
+import type { Values } from './words/message.ts'
+import { formatText, hasText, type TextKey } from './words/words.ts'
 
 /** The languages of the officers' pages. */
 export type OfficeBahasa = 'id' | 'en'
-export type Values = Readonly<Record<string, string | number>>
 
 /** Only while a page is shown in English: the texts that were translated for it. */
 const translated = new AsyncLocalStorage<Set<string> | undefined>()
@@ -30,6 +31,45 @@ export function bahasaShown(): OfficeBahasa {
   return translated.getStore() ? 'en' : 'id'
 }
 
+/** The name of an officers' text: its key in the catalogues, without the first part `kantor.`. */
+export type OfficeKey = TextKey extends infer K ? (K extends `kantor.${infer Rest}` ? Rest : never) : never
+
+/** Refuses a literal that names no text. A key that is made at run time (`string`, `status.${string}`) passes. */
+type Checked<K extends string> = K extends OfficeKey
+  ? K
+  : Record<string, never> extends Record<K, true>
+    ? K
+    : never
+
+/**
+ * An officers' text in the language of the page. Of several keys, the first that has a text is taken, so a specific one
+ * comes before a general one; when none has, the last key is returned. What people wrote goes into `values`.
+ */
+export function say<K extends string>(keys: Checked<K> | readonly string[], values?: Values): string {
+  return findWords(keys, values) ?? [keys].flat().at(-1) ?? ''
+}
+
+/** The same, or undefined when no key has a text. */
+export function findWords(keys: string | readonly string[], values?: Values): string | undefined {
+  const names = [keys].flat().map((one) => `kantor.${one}`)
+  const key = names.find((one) => hasText('id', one))
+  return key && sayText(key, values)
+}
+
+/** Arguments whose value is a code: `{peran}` is filled with the text `peran.<value>`. */
+const CODED: readonly string[] = ['peran', 'pihak', 'jendela', 'status']
+
+/** A text of any group, by its whole key. A missing value prints nothing: a page must not fail for it. */
+function sayText(key: TextKey, values: Values = {}): string {
+  const filled = new Proxy(values, {
+    has: () => true,
+    get: (_, name: string) =>
+      (CODED.includes(name) ? findWords(`${name}.${values[name]}`) : undefined) ?? values[name] ?? '',
+  })
+  const text = formatText(bahasaShown(), key, filled)
+  return hasText('en', key) ? noteEnglish(text) : text
+}
+
 /**
  * One of the program's own Indonesian texts in the language of the page, or unchanged when english.json lacks it. What
  * people wrote goes into `values`, never into `text`.
@@ -41,7 +81,7 @@ export function phrase(text: string, values?: Values): string {
 }
 
 /** Fills `{nama}`. For English plurals, `{hari|day|days}` is the first word when the value is 1, else the second. */
-export function fillText(text: string, valueOf: (name: string) => string | number | undefined): string {
+function fillText(text: string, valueOf: (name: string) => string | number | undefined): string {
   return text.replace(
     /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g,
     (_, name: string, one?: string, many?: string) => {

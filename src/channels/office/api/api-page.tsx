@@ -1,8 +1,8 @@
+import { findWords, say } from '../../../platform/lib/language.ts'
 import { PROBLEMS } from '../../../platform/lib/problem.ts'
 import { type TProperties, type TSchema, Type } from 'typebox'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
 import type { Operation } from './operations.ts'
-import { findWords, say } from '../frame/words.ts'
 
 /** The API documentation for people: what each operation does, who may call it, and its fields. */
 export function ApiPage(props: { context: PageContext; operations: readonly Operation[] }): string {

@@ -1,10 +1,10 @@
 import { Type } from 'typebox'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { FIGURES } from '../../../measures/indikator/indikator.ts'
 import { describeAll, findLines } from '../../../measures/indikator/indikator-files.ts'
 import { PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import type { Operation } from './operations.ts'
 
 const Kode = Type.Enum(FIGURES.map(({ kode }) => kode))

@@ -1,6 +1,6 @@
 import { type TProperties, Type } from 'typebox'
+import { say } from '../../../platform/lib/language.ts'
 import { ProblemBody, type Operation } from './operations.ts'
-import { say } from '../frame/words.ts'
 
 /**
  * The operations as an OpenAPI 3.1 document. Their schemas are already JSON Schema. `others`: paths for other systems, which have

@@ -1,6 +1,7 @@
 import { type TProperties, type TSchema, Type } from 'typebox'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { problemBody } from '../../../platform/http/problem-page.tsx'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem, PROBLEMS } from '../../../platform/lib/problem.ts'
 import type { AnyAct, CaseAct, Sent } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -25,7 +26,6 @@ import { keyOf } from '../queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../queue/find-cases.ts'
 import { formatActCorrections } from '../forms/correction-words.ts'
 import { keepsFile } from '../forms/take-form.ts'
-import { say } from '../frame/words.ts'
 
 /** The input of a call: path parameters, query and body. */
 export interface Call {

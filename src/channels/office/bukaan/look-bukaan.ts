@@ -2,10 +2,10 @@ import { sql } from 'kysely'
 import { WIB_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { budgetOf, hourOf } from '../../../platform/audit/opening-budget.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../../core/perkara/look.ts'
-import { say } from '../frame/words.ts'
 
 interface Alarm {
   bukaan_id: string

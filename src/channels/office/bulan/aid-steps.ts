@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { countForBpjs } from '../../../benefits/pbi/deliver-bpjs.ts'
 import { findDaerahMonth } from '../../../benefits/penetapan/daerah-store.ts'
 import { nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { countUndelivered, MOST_COUNTED } from '../kabar/surat.ts'
 import { hrefOf } from '../queue/queue-address.ts'
-import { say } from '../frame/words.ts'
 import { type Month, type MonthStep, type OpenCases, pickKeadaan, sumOpen } from './bulan.ts'
 
 /** What follows the lists: matching, BPJS where it is absent, notices, payments, and the regency's own programmes. */

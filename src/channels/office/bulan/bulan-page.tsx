@@ -1,7 +1,7 @@
+import { say } from '../../../platform/lib/language.ts'
 import { dateOf, lastOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section, Tone } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 import type { Keadaan, MonthStep } from './bulan.ts'
 
 interface MonthStepsProps {

@@ -1,7 +1,7 @@
+import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { countFamilies, type Member } from '../../../benefits/verifikasi/families.ts'
-import { say } from '../frame/words.ts'
 
 /** The head's page of the month. */
 export const BULAN_SECTION: OfficeSection = {

@@ -1,5 +1,5 @@
+import { say } from '../../../platform/lib/language.ts'
 import { hrefOf } from '../queue/queue-address.ts'
-import { say } from '../frame/words.ts'
 import {
   formatPeople,
   type Month,

@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../../../benefits/pengesahan/pengesahan.ts'
 import { findOfMonth, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
@@ -7,7 +8,6 @@ import { readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { countUnasked } from '../../../benefits/penyerahan/look-izin.ts'
 import { closeOf, isOpen } from '../../../core/periode/periode.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
-import { say } from '../frame/words.ts'
 import {
   findEarliest,
   formatPeople,

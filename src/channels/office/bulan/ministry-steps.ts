@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { findJawabanMonth } from '../../../benefits/jawaban/jawaban-store.ts'
 import { countTasks } from '../../../benefits/jawaban/tasks.ts'
 import { isUndelivered } from '../../../benefits/pengesahan/hand-over-state.ts'
@@ -11,7 +12,6 @@ import { findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { addPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { PROGRESS } from '../progress/progress-page.tsx'
 import { hrefOf } from '../queue/queue-address.ts'
-import { say } from '../frame/words.ts'
 import {
   formatPeople,
   type Month,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { isOpen } from '../../../core/periode/periode.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
@@ -13,7 +14,7 @@ import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
 import { PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
 import { findPrepared, hasDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
-import { say } from '../frame/words.ts'
+import { sayProgram } from '../frame/words.ts'
 
 /** A step of the month that this officer can take now, with the address of its form or its thing. */
 export interface NextStep {
@@ -120,7 +121,7 @@ async function listAnswers(act: Act, kode_kabkota: string): Promise<NextStep[]> 
     .filter(({ tahap }) => tahap === 'siap')
     .map(({ href, program }) => ({
       href,
-      text: say('langkah_bulan.jawaban', { program }),
+      text: say('langkah_bulan.jawaban', { program: sayProgram(program) }),
       hint: say('langkah_bulan.jawaban.petunjuk'),
     }))
 }

@@ -1,4 +1,4 @@
-import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
+import { bahasaShown, langOf, findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../frame/in-language.tsx'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
@@ -18,7 +18,6 @@ import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
 import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { findWords, say } from '../frame/words.ts'
 import { DEATH_STEPS, TAKE_BACK } from '../../../core/perkara/standing.ts'
 
 interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {

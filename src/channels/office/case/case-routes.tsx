@@ -4,6 +4,7 @@ import type { TProperties } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { findExceptions } from '../../../core/perkara/catatan.ts'
@@ -30,7 +31,6 @@ import { QUEUE_QUERY, type QueueQuery } from '../queue/find-cases.ts'
 import { findTurns, type QueueRow } from '../frame/queue-store.ts'
 import { askAboutCase } from '../forms/sides.ts'
 import { idOf } from '../forms/take-form.ts'
-import { say } from '../frame/words.ts'
 
 /**
  * /petugas/kasus/{perkara_id}: a case of any kind, its evidence, and every possible step. After saving, the next case

@@ -4,7 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { noteEnglish } from '../../../platform/lib/language.ts'
+import { noteEnglish, say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Look } from '../../../core/perkara/look.ts'
@@ -17,7 +17,6 @@ import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/o
 import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
 import { type Beside, lookSides } from '../forms/sides.ts'
 import { REVIEW } from '../stuck/invite-penelaah.ts'
-import { say } from '../frame/words.ts'
 
 /** Roles that see a case only while it waits for them. */
 const GUESTS: readonly string[] = ['perguruan_tinggi', 'dukcapil', 'menteri']

@@ -1,5 +1,5 @@
+import { say } from '../../../platform/lib/language.ts'
 import { ACT_FORM } from '../forms/act-form.tsx'
-import { say } from '../frame/words.ts'
 
 /** The form for a photo of the visit. On a telephone it opens the camera. */
 export function FotoForm({ action, result }: { action: string; result: string }) {

@@ -1,10 +1,10 @@
+import { say } from '../../../platform/lib/language.ts'
 import { type Family, formatMember, formatOthers } from '../../../benefits/verifikasi/families.ts'
 import { splitPrograms } from '../../../intake/usulan/family-program.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { formatDay } from '../frame/clock.ts'
 import { Marked } from '../frame/in-language.tsx'
-import { say } from '../frame/words.ts'
 import { type DesaList, type DesaQuery, type findOwnKantor, STAGES, type UsulanRow } from './desa-store.ts'
 
 export const DESA = '/petugas/desa'

@@ -1,10 +1,10 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { addPage } from '../frame/add-page.tsx'
-import { say } from '../frame/words.ts'
 import { DESA, DesaPage } from './desa-page.tsx'
 import { type DesaQuery, findOwnKantor, listUsulanDesa, type Stage, STAGES } from './desa-store.ts'
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { findWords } from '../../../platform/lib/language.ts'
 import { createCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { fillForm } from '../../../../test/support/forms.ts'
@@ -8,7 +9,6 @@ import { act, createRegency, DESA, DESA_LAIN } from '../../../../test/support/re
 import { findKantorDesa, listKantor } from '../../../core/petugas/kantor-store.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
-import { findWords } from '../frame/words.ts'
 import { STAGES } from './desa-store.ts'
 
 const testDb = await createTestDatabase()

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { phrase, findWords, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
@@ -10,7 +10,7 @@ import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { tellSend, tellStep } from './button-words.ts'
 import { formatActCorrections, formatOptionCorrection, formatUndone } from './correction-words.ts'
 import { Fields, type FormState } from './fields.tsx'
-import { findWords, say, sayFault } from '../frame/words.ts'
+import { sayFault } from '../frame/words.ts'
 
 /** A case with the steps that are possible from its current status. On its own page it needs no title. */
 export interface CaseRow {

@@ -1,5 +1,5 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
-import { showIn } from '../../../platform/lib/language.ts'
+import { showIn, findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct } from '../../../core/perkara/act.ts'
@@ -12,7 +12,7 @@ import { Again, type Sent } from './again.tsx'
 import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { findWords, say, sayValue } from '../frame/words.ts'
+import { sayValue } from '../frame/words.ts'
 
 /** The page of one act: for a new case, or for something that is not a case. */
 export function showAct(props: {

@@ -1,9 +1,9 @@
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { findWords, phrase, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
-import { findWords, say, sayFault, sayValue } from '../frame/words.ts'
+import { sayFault, sayValue } from '../frame/words.ts'
 
 /** A form that was sent but could not be processed; the page shows all its values again. */
 export interface Sent {

@@ -1,6 +1,6 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
-import { say } from '../frame/words.ts'
 
 /** What the button of an act says: its own `<act>.tombol`, or its name, which is then an order such as "Cetak surat". */
 export function tellAct(tindakan: string): string {

@@ -1,12 +1,12 @@
 import type { TProperties } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { FormState } from './fields.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 
 /** The options for these fields from lists that don't depend on a case. Without options the field is typed. */
 export async function readChoices(

@@ -1,8 +1,8 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
 import { type Correction, correctionOf } from '../../../core/perkara/correction.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { stepsOfAct } from '../../../core/perkara/steps.ts'
-import { say } from '../frame/words.ts'
 
 /** One line that says how a mistake is corrected. */
 export function formatCorrection(correction: Correction): string {

@@ -3,12 +3,11 @@ import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { isFileForm, readForm } from '../../../platform/http/upload.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { bahasaShown } from '../../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { sendDoor } from '../sign-in/sign-in-routes.tsx'
 import type { SentBody } from './take-form.ts'
-import { say } from '../frame/words.ts'
 
 /** The longest form that is read from somebody who is not signed in: texts, and no files. */
 const TEXT_BYTES = 64_000

@@ -3,11 +3,11 @@ import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { langOf } from '../../../platform/lib/language.ts'
+import { findWords, langOf, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { isUuid } from '../frame/office.ts'
-import { findWords, say, sayFault } from '../frame/words.ts'
+import { findOption, sayFault } from '../frame/words.ts'
 
 /** The state of a form: typed values by name, errors, and options that depend on the case. */
 export interface FormState {
@@ -217,7 +217,7 @@ function choicesOf(field: string, schema: TSchema, form: FormState): readonly Ch
   if (own) return own
   if (Type.IsBoolean(schema)) return ['true', 'false'].map((value) => ({ value, text: say(value) }))
   const listed = Type.IsEnum(schema) ? schema.enum.map(String) : []
-  return listed.map((value) => ({ value, text: say([`${field}.${value}`, value]) }))
+  return listed.map((value) => ({ value, text: findOption(field, value) ?? say(value) }))
 }
 
 /** JSON Schema keywords that decide the control. */

@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
@@ -8,7 +9,7 @@ import { isWaiting, type Prepared } from '../../../core/perkara/prepared-store.t
 import { formatMinute } from '../frame/clock.ts'
 import type { FormState } from './fields.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say, sayValue } from '../frame/words.ts'
+import { sayValue } from '../frame/words.ts'
 import { formatActCorrections } from './correction-words.ts'
 
 /** The newest record that was prepared for a case and is not confirmed. */

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
-import { bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { bahasaShown, findWords, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { compareSides, type Side } from '../../../records/padan/compare-sides.ts'
 import { findLastAnswer, type LastAnswer } from '../../../records/padan/last-answer.ts'
 import { findOrangById } from '../../../records/padan/pemadanan-store.ts'
@@ -15,7 +15,6 @@ import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { formatDay } from '../frame/clock.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { findWords, say } from '../frame/words.ts'
 
 /** The NIK in the register and in the civil registry, which may say something else about it than a number. */
 export function nikSide(nik: string | null, keadaan: DukcapilAnswer['keadaan']) {

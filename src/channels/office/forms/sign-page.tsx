@@ -1,3 +1,4 @@
+import { say } from '../../../platform/lib/language.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
 import type { Shown } from '../frame/add-page.tsx'
@@ -6,7 +7,6 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
 import { tellAct } from './button-words.ts'
 import type { FormBody } from './take-form.ts'
-import { say } from '../frame/words.ts'
 
 /** A form in words: its fields, and the rows of its list. */
 export interface Told {

@@ -2,9 +2,8 @@ import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { isOpen, type Place, closeOf } from '../../../core/periode/periode.ts'
 import { dateOf, nextPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { zoneOfReader } from '../../../platform/lib/local-time.ts'
-import { bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { formatMoment } from '../../../platform/lib/words/format.ts'
-import { say } from './words.ts'
 
 /** From this number of days on, the deadline is highlighted. */
 const SOON_DAYS = 3

@@ -1,9 +1,8 @@
 import type { VNode } from 'preact'
-import { bahasaShown } from '../../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import type { Service } from '../../../platform/web/page.tsx'
 import { sayInvented } from '../../../platform/web/say-invented.ts'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
-import { say } from './words.ts'
 
 /** Above every page of a register with invented people. The demo adds which figures are invented, and the way back to its tour. */
 export function DemoBar({ demo }: { demo: Service['demo'] }): VNode {

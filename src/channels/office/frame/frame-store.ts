@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
-import { showIn } from '../../../platform/lib/language.ts'
+import { showIn, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
@@ -15,7 +15,6 @@ import { arrangeMenu } from './menu.ts'
 import { isOffered, isStandIn, kindsOf, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
 import { listNouns, listPages } from './pages.ts'
 import { countWaiting, findTurns, type Waiting } from './queue-store.ts'
-import { say } from './words.ts'
 
 export interface OfficeFrame extends Frame {
   waiting: readonly Waiting[]

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import type { SignedIn } from '../../../platform/http/session.ts'
-import { bahasaShown, langOf, type OfficeBahasa } from '../../../platform/lib/language.ts'
+import { bahasaShown, langOf, type OfficeBahasa, say } from '../../../platform/lib/language.ts'
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
 import type { Service } from '../../../platform/web/page.tsx'
@@ -10,7 +10,6 @@ import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from './in-language.tsx'
 import { MOST_COUNTED } from './queue-store.ts'
-import { say } from './words.ts'
 
 export interface MenuLink {
   href: string

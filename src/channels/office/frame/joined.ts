@@ -1,5 +1,5 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { MenuLink } from './frame.tsx'
-import { say } from './words.ts'
 
 /**
  * Pages made of several parts, each part by its address after /petugas/. A role sees the parts that it has, at the

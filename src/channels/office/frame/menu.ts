@@ -1,6 +1,6 @@
+import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { MenuEntry, MenuLink } from './frame.tsx'
-import { say } from './words.ts'
 
 /**
  * An officer's tasks, each with its pages by their address after /petugas/. A joined page is named by each part that

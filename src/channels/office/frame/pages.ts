@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { phrase, say } from '../../../platform/lib/language.ts'
 import { INBOX } from '../queue/queue-address.ts'
 import type { MenuLink } from './frame.tsx'
 import {
@@ -13,7 +13,6 @@ import {
   sectionsOf,
 } from './office.ts'
 import { findTurns } from './queue-store.ts'
-import { say } from './words.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */
 export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {

@@ -1,8 +1,7 @@
-import { bahasaShown, langOf } from '../../../platform/lib/language.ts'
+import { bahasaShown, langOf, say } from '../../../platform/lib/language.ts'
 import { contentIn, Marked } from './in-language.tsx'
 import type { Cell, PetaView, Section } from '../../../core/perkara/look.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
-import { say } from './words.ts'
 import { PETA_FILES } from '../../../platform/web/client/peta.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { phrase } from '../../../platform/lib/language.ts'
+import { phrase, say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
@@ -9,7 +9,6 @@ import { Due } from '../queue/queue-rows.tsx'
 import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
 import { Sections } from '../frame/sections.tsx'
 import { WALKERS } from '../tasks/list-tasks.ts'
-import { say } from '../frame/words.ts'
 
 /** A status in which cases wait, with the name of the work. */
 export interface WaitingWork extends Waiting {

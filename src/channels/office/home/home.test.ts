@@ -28,7 +28,7 @@ async function click(who: OfficerName, words: string): Promise<string> {
 }
 
 // office-english.test.ts shows that each name has its English
-test('every kind and status that can wait for a role has a name: add pekerjaan.<jenis>.<status> to words.json', () => {
+test('every kind and status that can wait for a role has a name: add kantor.pekerjaan.<jenis>.<status> to id.json', () => {
   const acts = kindsOf(ACTS).flatMap((one) => one.acts)
   const missing: string[] = []
   let named = 0

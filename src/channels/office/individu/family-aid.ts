@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
+import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
@@ -12,7 +12,6 @@ import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { nameOfProgram, SERVED } from '../../../benefits/program/load-programs.ts'
-import { say } from '../frame/words.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {

@@ -1,10 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { daysUntil, formatDay } from '../frame/clock.ts'
 import { kindsOf, type OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import { type CaseRow, readCases } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { phrase, say } from '../../../platform/lib/language.ts'
 import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
@@ -18,7 +18,6 @@ import { findSerumah, lookSerumah } from '../../../records/individu/share-hunian
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
 import { formatPayments } from '../../../benefits/pembayaran/look-payments.ts'
-import { say } from '../frame/words.ts'
 import type { Aid } from './family-aid.ts'
 import { personHref } from './person-page.tsx'
 

@@ -1,8 +1,8 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { type Step, stepsOn } from '../../../core/perkara/steps.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import type { CaseRow } from './look-cases.ts'
 
 /** Nobody waits for these: they end a case early, or go back. */

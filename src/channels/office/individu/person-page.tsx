@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 import type { Startable } from './person-acts.ts'
 
 export function personHref(individu_id: string, keperluan: KeperluanOrang): string {

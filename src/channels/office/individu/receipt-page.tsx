@@ -1,5 +1,5 @@
 import { Value } from 'typebox/value'
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
@@ -7,7 +7,6 @@ import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/fam
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 import { formatProgram } from './family-aid.ts'
 
 /** The tickets that an act has handed to a family; null for the result of any other act. */

@@ -1,3 +1,4 @@
+import { say } from '../../../platform/lib/language.ts'
 import {
   type Jawaban,
   JAWABAN_PAGE,
@@ -9,7 +10,7 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { UsulCard, type UsulView } from '../forms/act-page.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say, sayFault } from '../frame/words.ts'
+import { sayFault } from '../frame/words.ts'
 
 interface Props {
   jawaban: Jawaban

@@ -1,12 +1,12 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { EFEK, type Efek, isEfek } from '../../../benefits/jawaban/efek.ts'
 import { countStops, type Jawaban, pageOfJawaban, type Summary } from '../../../benefits/jawaban/jawaban.ts'
 import { readButir, type StoredButir } from '../../../benefits/jawaban/jawaban-store.ts'
 import { namePeople } from '../../../benefits/jawaban/look-jawaban.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { say } from '../frame/words.ts'
 
 /** Rows of each effect on the first page, and on the pages of one effect. */
 const FIRST_ROWS = 10

@@ -1,5 +1,5 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { Appointed } from '../stuck/find-missing.ts'
-import { say } from '../frame/words.ts'
 
 /** One visits, one verifies, and a third reviews the appeal. */
 const FEWEST = 3

@@ -8,9 +8,9 @@ import { dateOf, startOfDate } from '../../../core/periode/wib.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { addDays } from '../../../platform/lib/date.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatMoment } from '../../../platform/lib/words/format.ts'
-import { say } from '../frame/words.ts'
 
 const ROLES = ['admin_kabkota', 'pusdatin'] as const
 const Words = Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' })

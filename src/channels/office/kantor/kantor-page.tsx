@@ -1,6 +1,6 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 import type { Todo } from './look-kantor.ts'
 
 /** One topic of the administration: what there is, and what can be done. */

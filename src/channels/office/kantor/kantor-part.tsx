@@ -1,12 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { isOffered, type OfficeDeps } from '../frame/office.ts'
 import { KANTOR_READERS } from './kantor.ts'
 import { lookCadangan, lookInstallation } from './look-installation.ts'
 import { findContact, findTodos, lookCalendar, lookRoles } from './look-kantor.ts'
 import { KantorTopics, type Topic } from './kantor-page.tsx'
-import { say } from '../frame/words.ts'
 import type { Part } from '../parts/part.ts'
 
 /** The acts that can be started from each topic. */

@@ -4,11 +4,11 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Jenis } from '../../../platform/cadangan/record-outcome.ts'
 import { WHOLE_NATION } from '../../../platform/db/layanan.ts'
 import { PIHAK } from '../../../platform/db/pihak.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { VERSI } from '../../../platform/lib/version.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 
 interface Row {
   jenis: Jenis

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { addDays } from '../../../platform/lib/date.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Cell, Look, Section } from '../../../core/perkara/look.ts'
 import { calendarOf, formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
@@ -16,7 +16,7 @@ import { findLacking } from './find-lacking.ts'
 import { KANTOR } from './kantor.ts'
 import { findFailed } from './kerja-acts.ts'
 import { isBackupLate } from './look-installation.ts'
-import { findWords, say } from '../frame/words.ts'
+import { findOption } from '../frame/words.ts'
 
 /** What an administrator should see to, with the page where it is done. */
 export interface Todo {
@@ -156,13 +156,13 @@ export async function lookPermintaan(act: Act): Promise<Look> {
 }
 
 function tellAsked({ jenis, periode, isi }: Permintaan): string {
-  const values = Object.entries(isi).map(([name, value]): [string, string] => [name, tellValue(value)])
+  const values = Object.entries(isi).map(([name, value]) => [name, tellValue(name, value)] as const)
   return say(`permintaan.${jenis}`, { ...Object.fromEntries(values), periode: formatPeriode(periode) })
 }
 
-function tellValue(value: string | number): string {
-  if (typeof value === 'number') return formatAngka('id', value)
-  return /^\d{4}-\d\d-\d\d$/.test(value) ? formatTanggal(value) : (findWords(`jendela.${value}`) ?? value)
+function tellValue(name: string, value: string | number): string | number {
+  if (typeof value === 'number') return value
+  return /^\d{4}-\d\d-\d\d$/.test(value) ? formatTanggal(value) : (findOption(name, value) ?? value)
 }
 
 function tellAnswer({ dikabulkan, jawaban }: Permintaan): Cell {

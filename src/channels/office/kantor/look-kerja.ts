@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 import { findFailed } from './kerja-acts.ts'
 
 /** The background jobs that fail, each with a way to try it again or to give it up. */

@@ -5,10 +5,10 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { SAMBUNGAN } from '../../../platform/db/sambungan.ts'
 import { sealJob } from '../../../platform/keys/sealed-job.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import type { Cell, Look } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 
 export const TEST_JOB = 'sambungan.uji'
 export const TestInput = Type.Object({ sambungan: Type.Enum([...SAMBUNGAN]), tujuan_uji: Type.String() })

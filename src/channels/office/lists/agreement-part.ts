@@ -1,6 +1,5 @@
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { lookAgreement, AGREEMENT_READERS } from '../../../benefits/penetapan/look-agreement.ts'
-import { say } from '../frame/words.ts'
 import type { Part } from '../parts/part.ts'
 
 /** How far blind interviews and visits agree. */

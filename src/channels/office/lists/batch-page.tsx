@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import { say } from '../../../platform/lib/language.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
 import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
 import type { HandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
@@ -17,7 +18,6 @@ import type { OfficeAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 interface BatchPageProps {
   title: string

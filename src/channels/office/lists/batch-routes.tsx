@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
 import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
 import { formatDissolved } from '../../../benefits/pengesahan/dissolved.ts'
@@ -35,7 +36,6 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { BatchPage } from './batch-page.tsx'
 import { addPage } from '../frame/add-page.tsx'
 import { isOffered, mayTake, type OfficeDeps, officeActsOf } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 
 /**
  * GET /petugas/pengesahan/:pengesahan_id: one batch and its letter. `wilayah` opens one of its districts or villages.

@@ -12,6 +12,7 @@ import { exportVillage } from '../../../intake/impor/register/export-register.ts
 import { requireHandedOver } from '../../../intake/impor/result-store.ts'
 import { REGISTER_ROLES } from '../../../intake/impor/run-impor.ts'
 import { sidikOf } from '../../../platform/keys/file-store.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { openBpjsFile } from '../../../benefits/pbi/bpjs-store.ts'
@@ -20,7 +21,6 @@ import { askTanda, recordTanda, requireTanda } from '../../../core/petugas/tanda
 import { sendPage } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { showSign } from '../forms/sign-page.tsx'
-import { say } from '../frame/words.ts'
 
 /** A file with the data of many people, which leaves the program. */
 interface ExportFile {

@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { bahasaShown, noteEnglish, phrase } from '../../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, phrase, say } from '../../../platform/lib/language.ts'
 import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
@@ -30,7 +30,6 @@ import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-wo
 import { isTriwulan, PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 const Asked = Type.Object({
   periode: Type.Optional(Type.String({ pattern: PERIODE_PATTERN })),

@@ -1,6 +1,6 @@
 import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
-import { findWords, say } from '../frame/words.ts'
 import { findLinkedGuide, GUIDES } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Block } from '../../../platform/lib/formats/markdown.ts'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
-import { findWords } from '../frame/words.ts'
+import { findWords } from '../../../platform/lib/language.ts'
 import { readPicture } from '../frame/guides.ts'
 
 const TEMPLATE = readFileSync(new URL('panduan.typ', import.meta.url), 'utf8')

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { readPage } from '../../../platform/http/page-number.ts'
-import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
+import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
 import { listKabkota } from '../../../core/wilayah/scope.ts'
 import { DaftarLintas } from '../../../records/ganda/lintas-pages.tsx'
 import { listTugasLintas, PERAN_LINTAS } from '../../../records/ganda/lintas-tasks.ts'
@@ -11,7 +11,6 @@ import { PERAN_TELAAH } from '../../../records/ganda/telaah.ts'
 import { DaftarPasangan } from '../../../records/ganda/telaah-pages.tsx'
 import { contentIn } from '../frame/in-language.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import type { Part } from './part.ts'
 
 /** The form that searches for a person. */

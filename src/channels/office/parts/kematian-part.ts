@@ -1,8 +1,7 @@
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { lookWaitingKematian } from '../../../records/individu/waiting-kematian.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 import { isOffered } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import type { Part } from './part.ts'
 
 /** Reported deaths that wait for their second source. */

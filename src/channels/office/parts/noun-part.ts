@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
-import { showIn } from '../../../platform/lib/language.ts'
+import { findWords, say, showIn } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readChoices } from '../forms/choices.ts'
@@ -16,7 +16,6 @@ import {
   type OfficeDeps,
   officeActsOf,
 } from '../frame/office.ts'
-import { findWords, say } from '../frame/words.ts'
 import type { Part, PartView } from './part.ts'
 
 /** What exists of something that is not a case, derived from its look and its acts. */

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact'
+import { say } from '../../../platform/lib/language.ts'
 import { UsulCard } from '../forms/act-page.tsx'
 import { tellCount } from '../frame/frame.tsx'
 import { hrefOfPart } from '../frame/joined.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 import type { PartView } from './part.ts'
 
 /** A part as it was read for a joined page. */

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import {
@@ -9,7 +10,6 @@ import {
 } from '../../../core/petugas/pengakuan-store.ts'
 import { isReal } from '../../../core/petugas/tanda-kunci.ts'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 
 const PAGE = { path: '/petugas/pengakuan', nama: say('noun.pengakuan'), isDerived: true } as const
 

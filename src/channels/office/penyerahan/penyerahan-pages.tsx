@@ -1,12 +1,12 @@
+import { say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { COLUMN_NAMES, COLUMNS } from '../../../benefits/penyerahan/columns.ts'
+import { COLUMN_NAMES, headingOf } from '../../../benefits/penyerahan/columns.ts'
 import { formatPenyerahan, formatSize, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 interface PenyerahanProps {
   title: string
@@ -138,14 +138,14 @@ function Person({ row: { cells, photos } }: { row: LeavingRow }) {
         <tbody>
           {COLUMN_NAMES.filter((name) => name !== 'foto' && cells[name]).map((name) => (
             <tr>
-              <th scope="row">{COLUMNS[name]}</th>
+              <th scope="row">{headingOf(name)}</th>
               <td>
                 <span>{cells[name]}</span>{' '}
                 <button
                   type="button"
                   class="plain"
                   data-salin={say('penyerahan.tersalin')}
-                  aria-label={`${say('penyerahan.salin')} ${COLUMNS[name]}`}
+                  aria-label={`${say('penyerahan.salin')} ${headingOf(name)}`}
                   hidden
                 >
                   {say('penyerahan.salin')}

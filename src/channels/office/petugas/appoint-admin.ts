@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
@@ -8,7 +9,6 @@ import { Dasar, Uuid } from '../../../core/perkara/fields.ts'
 import type { Choice, Look } from '../../../core/perkara/look.ts'
 import { getPenugasan, inForce, recordPetugas } from '../../../core/petugas/petugas-store.ts'
 import { daerahOf } from '../../../core/petugas/regency-signatures.ts'
-import { say } from '../frame/words.ts'
 
 /**
  * Without the ministry, a verifikator proposes a further administrator and a head appoints them. It is a third officer who has

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Dasar, FileField, TABLE_FILES, Tanggal } from '../../../core/perkara/fields.ts'
@@ -10,7 +11,6 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { ADMIN, invitedId, inviteNew } from './petugas-acts.ts'
 import { dutyOf, type Listed, readPetugasList } from './read-petugas-list.ts'
-import { say } from '../frame/words.ts'
 
 const MOST_LETTERS = 200_000
 

@@ -1,11 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, Choice, FindChoices, Look, Section } from '../../../core/perkara/look.ts'
 import { BY_MINISTRY, listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { chooseKodeProgram } from '../../../benefits/program/publish-program.ts'
-import { say } from '../frame/words.ts'
+import { sayProgram } from '../frame/words.ts'
 
 const MOST = 100
 
@@ -140,5 +141,5 @@ function tellRole(row: Row): string {
 }
 
 function tellPeran({ peran, program }: Row): string {
-  return [say(`peran.${peran}`), program && say(`program.${program}`)].filter(Boolean).join(' ')
+  return [say(`peran.${peran}`), program && sayProgram(program)].filter(Boolean).join(' ')
 }

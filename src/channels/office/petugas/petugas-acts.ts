@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { hashKode } from '../../../platform/keys/one-time-code.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { defineOfficeAct, type OfficeInput } from '../../../core/perkara/act.ts'
@@ -12,7 +13,6 @@ import { revokeKunciAll } from '../../../core/petugas/kunci-store.ts'
 import { createToken as create, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
 import { sendSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { inviteOfficer, UNDANGAN_HARI, undanganPath } from '../../../core/petugas/undangan-store.ts'
-import { say } from '../frame/words.ts'
 
 /** The regency's admin appoints inside the regency, the ministry in the whole nation. */
 export const ADMIN = ['admin_kabkota', 'pusdatin'] as const

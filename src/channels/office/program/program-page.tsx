@@ -1,3 +1,4 @@
+import { say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -8,7 +9,6 @@ import type { Program } from '../../../benefits/program/program.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 /** One programme: who gets it, how much, and by which law. */
 export function showProgram(props: {

@@ -1,4 +1,4 @@
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { lookPrograms } from '../../../benefits/program/look-program.ts'
@@ -6,7 +6,6 @@ import { publishProgram } from '../../../benefits/program/publish-program.ts'
 import { readPrograms } from '../../../benefits/program/published-store.ts'
 import { readUsul } from '../forms/read-usul.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 import type { Part } from '../parts/part.ts'
 
 /** Every programme that refers to this register, and changes that wait for the minister. Rules are no secret. */

@@ -1,6 +1,6 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
-import { say } from '../frame/words.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Progress } from './progress-store.ts'
 import { showStation, type Station } from './progress.ts'
 

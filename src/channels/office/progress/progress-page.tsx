@@ -1,10 +1,9 @@
 import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
-import { bahasaShown } from '../../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 import { addUp, findWorst, type Shown as ShownStation, showStation, type Station } from './progress.ts'
 import type { Progress } from './progress-store.ts'
 

@@ -1,11 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { phrase, say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findExceptions } from '../../../core/perkara/catatan.ts'
 import type { Cell, Line, Lines } from '../../../core/perkara/look.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
 import { kindsOf, type OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 
 /** What a list says about one row: the line of its first case, with what the others add. */
 export interface BundleLine extends Required<Line> {

@@ -1,4 +1,4 @@
-import { langOf } from '../../../platform/lib/language.ts'
+import { langOf, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
@@ -10,7 +10,6 @@ import { ORDER_NAMES } from './queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
 import { formatWaiting, type QueueRow, type Waiting } from '../frame/queue-store.ts'
 import type { MenuLink } from '../frame/frame.tsx'
-import { say } from '../frame/words.ts'
 
 interface QueuePageProps extends RowsProps {
   title: string

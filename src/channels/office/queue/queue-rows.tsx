@@ -1,4 +1,4 @@
-import { langOf } from '../../../platform/lib/language.ts'
+import { langOf, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { daysUntil, formatDay } from '../frame/clock.ts'
@@ -7,7 +7,6 @@ import type { BundleLine, BundleLines } from './bundle-lines.ts'
 import { Cells, Doubts, Note, Who } from './bundle-parts.tsx'
 import { caseHref, type QueueQuery } from './queue-address.ts'
 import type { Bundle } from './queue-bundles.ts'
-import { say } from '../frame/words.ts'
 
 export interface RowsProps {
   /** The chosen kind; undefined when the list has every kind. */

@@ -1,13 +1,13 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { findActor, inForce } from '../../../core/petugas/petugas-store.ts'
 import { sendSurel } from '../../../core/petugas/surel.ts'
 import { formatPukul } from '../../../platform/lib/words/format.ts'
 import { findTurns, readQueue } from '../frame/queue-store.ts'
-import { say } from '../frame/words.ts'
 
 interface Urgent {
   perkara_id: string

@@ -1,3 +1,4 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Wilayah } from '../../../core/wilayah/wilayah.ts'
 import { BOARD_KEEPERS, pickLaporan } from '../../../measures/rencana/laporan.ts'
@@ -6,7 +7,6 @@ import { hrefOfForm } from '../../../measures/rencana/look-rencana.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 /** The board of the nation, a province or one regency. */
 export function showBoard(props: {

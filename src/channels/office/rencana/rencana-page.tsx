@@ -1,4 +1,5 @@
 import { Type } from 'typebox'
+import { say } from '../../../platform/lib/language.ts'
 import { BOARD } from '../../../measures/rencana/look-board.ts'
 import { hrefOfForm, lookRencana } from '../../../measures/rencana/look-rencana.ts'
 import type { Planning } from '../../../measures/rencana/rencana-store.ts'
@@ -6,7 +7,6 @@ import { Fields, type FormState } from '../forms/fields.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../frame/sections.tsx'
-import { say } from '../frame/words.ts'
 
 export const RENCANA = '/petugas/rencana'
 

@@ -1,10 +1,10 @@
+import { findWords, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { UnreferredDesa } from '../../../records/padan/refer-desa.ts'
 import { daysUntil } from '../frame/clock.ts'
 import { tellCount } from '../frame/frame.tsx'
 import { keyOf } from '../queue/queue-address.ts'
 import { Due } from '../queue/queue-rows.tsx'
-import { findWords, say } from '../frame/words.ts'
 import {
   type BoardQuery,
   OWNERS,

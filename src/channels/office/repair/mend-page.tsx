@@ -1,9 +1,10 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { Again, errorsOf } from '../forms/again.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Due } from '../queue/queue-rows.tsx'
 import { nikSide, tellValue } from '../forms/sides.ts'
-import { say, sayFault } from '../frame/words.ts'
+import { sayFault } from '../frame/words.ts'
 import { BOARD } from './board-page.tsx'
 import type { Mend } from './mend-store.ts'
 

@@ -4,6 +4,7 @@ import { findAnomali, tellAnomali } from '../../../intake/impor/check/recheck-an
 import { findPeopleAnomali } from '../../../intake/impor/check/recheck-people.ts'
 import { findRepairs, type Repair } from '../../../records/individu/mend-individu.ts'
 import { findPerson, openPerson } from '../../../records/individu/open-person.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { compareSides, type Side } from '../../../records/padan/compare-sides.ts'
 import { findLastAnswer } from '../../../records/padan/last-answer.ts'
@@ -14,7 +15,6 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormBody } from '../forms/take-form.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { say } from '../frame/words.ts'
 
 /** A finding of an import in words. */
 interface Finding {

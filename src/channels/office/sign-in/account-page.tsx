@@ -1,7 +1,7 @@
+import { say } from '../../../platform/lib/language.ts'
 import type { KunciRow, NewDevice, OpenSession } from '../../../core/petugas/akun-store.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { say } from '../frame/words.ts'
 
 /** The officer's own account: new browsers, open sessions, keys. */
 export function showAccount(props: {

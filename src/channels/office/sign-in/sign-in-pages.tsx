@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { bahasaShown, phrase } from '../../../platform/lib/language.ts'
+import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
 import type { Typed } from '../../../core/petugas/sign-in.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -9,7 +9,6 @@ import { Input } from '../../../platform/web/components/input/input.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { addressOf } from '../../../platform/lib/words/words.ts'
-import { say } from '../frame/words.ts'
 
 /** Officers' pages before sign-in: in the public layout. */
 export function DoorPage(props: {

@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { phrase } from '../../../platform/lib/language.ts'
+import { findWords, phrase, say } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
@@ -19,7 +19,6 @@ import {
 } from '../frame/office.ts'
 import { listPages } from '../frame/pages.ts'
 import { hrefOf } from '../queue/queue-address.ts'
-import { findWords, say } from '../frame/words.ts'
 
 /** Something that an officer may do. `key` is the name of its act, or its address after /petugas/. */
 export interface Task extends FoundTask {

@@ -3,12 +3,12 @@ import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { KodeDesa, Tanggal } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { say } from '../../office/frame/words.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 
 const CARA = ['pertemuan', 'dari_rumah', 'layanan_keliling'] as const

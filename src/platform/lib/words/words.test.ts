@@ -17,6 +17,10 @@ import {
 
 const MAX_WORDS = 15
 
+/** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
+const INDONESIAN_ONLY =
+  /^kantor\.(api\.|surel\.(undangan|ingat|darurat|uji)|surat_(netral|tanya|untuk|mendiang|putusan)|galat\.berkas_ditolak)/
+
 /** A catalogue as it is in its file, which is what a translator works on. */
 const read = (bahasa: Bahasa): Readonly<Record<string, string>> =>
   JSON.parse(readFileSync(new URL(`${bahasa}.json`, import.meta.url), 'utf8'))
@@ -56,7 +60,8 @@ test('a group of texts that the public reads is whole in every language, and Eng
   const groups = new Set(Object.keys(JV).map(firstPartOf))
   for (const bahasa of BAHASA) {
     const catalogue = read(bahasa)
-    const isDue = (key: string) => bahasa === 'en' || groups.has(firstPartOf(key))
+    const isDue = (key: string) =>
+      (bahasa === 'en' && !INDONESIAN_ONLY.test(key)) || groups.has(firstPartOf(key))
     const missing = Object.keys(ID).filter((key) => isDue(key) && !(key in catalogue))
     assert.deepEqual(missing, [], bahasa)
   }
@@ -64,10 +69,7 @@ test('a group of texts that the public reads is whole in every language, and Eng
 })
 
 test('no name stands twice in a catalogue, where the later text would win unseen', () => {
-  for (const file of [
-    ...BAHASA.map((bahasa) => `${bahasa}.json`),
-    '../../../channels/office/frame/words.json',
-  ]) {
+  for (const file of BAHASA.map((bahasa) => `${bahasa}.json`)) {
     const names = readFileSync(new URL(file, import.meta.url), 'utf8').match(/^ {2}"[^"]+":/gm) ?? []
     const twice = Object.entries(Object.groupBy(names, String)).filter(([, all = []]) => all.length > 1)
     assert.deepEqual(twice, [], file)
