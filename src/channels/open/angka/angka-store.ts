@@ -3,18 +3,11 @@ import type pg from 'pg'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
-import { MACHINES } from '../../../records/individu/due-families.ts'
-import { receivesSql } from '../../../core/kepesertaan/receives.ts'
-import { dateOf, lastOf, startOfDate } from '../../../core/periode/wib.ts'
-import {
-  ALASAN,
-  type Angka,
-  type Figures,
-  type MonthCounts,
-  type Penduduk,
-  type PerKabkota,
-} from './angka.ts'
-import { standsSql } from '../../../core/perkara/standing.ts'
+import { keberatanRows, USULAN_ENDS, usulanRows } from '../../../measures/indikator/rows/case-rows.ts'
+import { inMonth, type Month, planForMany, STANDS, within } from '../../../measures/indikator/rows/month.ts'
+import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
+import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
+import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
 
 /** Regencies with people in the register. */
 export async function findKabkota({ tx }: Act): Promise<string[]> {
@@ -25,21 +18,18 @@ export async function findKabkota({ tx }: Act): Promise<string[]> {
 
 /** A month of one regency. */
 export async function countAngka(act: Act, periode: string, kode_kabkota: string): Promise<MonthCounts> {
-  const [dari, sampai] = [startOfDate(`${periode}-01`), startOfDate(`${nextPeriode(periode)}-01`)]
-  const month = { kode_kabkota, dari, sampai }
+  const month = { kode_kabkota, periode, dihitung: act.now, dihitung_lalu: null }
   const [cases] = (await selectCases(month).execute(act.tx)).rows
-  const [people] = (await selectPeople(month).execute(act.tx)).rows
-  const [appeals] = (await selectKeberatan(month).execute(act.tx)).rows
-  if (!cases || !people || !appeals) throw new Error('counts have a row')
-  const { median_hari, ...flow } = cases
   const refused = (await selectTidak(month).execute(act.tx)).rows
-  return {
-    ...{ kode_kabkota, median_hari, jumlah: { ...flow, ...people, ...appeals } },
-    tidak: Object.fromEntries(refused.map(({ alasan, jumlah }) => [alasan, jumlah])),
-    menyusul: (await selectMenyusul(month).execute(act.tx)).rows[0]?.jumlah ?? 0,
-    program: (await selectProgram(act, kode_kabkota, periode).execute(act.tx)).rows,
-    desa: await findDesa(act, kode_kabkota),
-  }
+  const menyusul = (await selectMenyusul(month).execute(act.tx)).rows[0]?.jumlah ?? 0
+  const desa = await findDesa(act, kode_kabkota)
+  await planForMany(act)
+  const program = (await selectProgram(act, month).execute(act.tx)).rows
+  const counted = await countRows(act, month)
+  if (!cases || !counted) throw new Error('counts have a row')
+  const { median_hari, ...flow } = cases
+  const tidak = Object.fromEntries(refused.map(({ alasan, jumlah }) => [alasan, jumlah]))
+  return { kode_kabkota, median_hari, jumlah: { ...flow, ...counted }, tidak, menyusul, program, desa }
 }
 
 async function findDesa({ tx }: Act, kode_kabkota: string): Promise<string[]> {
@@ -49,57 +39,51 @@ async function findDesa({ tx }: Act, kode_kabkota: string): Promise<string[]> {
   return rows.map(({ kode }) => kode)
 }
 
-interface Month {
-  kode_kabkota: string
-  dari: Date
-  sampai: Date
+type FromCases = 'masuk' | 'ditetapkan' | 'ditarik'
+
+/** The figures that are indicators too. Only the update rate differs: here it is of all records, there of registered people. */
+async function countRows(
+  act: Act,
+  month: Month,
+): Promise<Omit<MonthCounts['jumlah'], FromCases> | undefined> {
+  const { rows } = await sql<Omit<MonthCounts['jumlah'], FromCases>>`
+    with usulan as (
+      select count(*)::int as jatuh_tempo, (count(*) filter (where not is_selesai))::int as tanpa_putusan
+      from (${await usulanRows(act, month)}) r
+    ), orang as (
+      select count(*)::int as individu_awal, (count(*) filter (where is_diperbarui))::int as diperbarui
+      from (${recordsSql(month, 1)}) r where is_tercatat and status_hidup <> 'batal'
+    ), banding as (
+      select count(*)::int as keberatan, (count(*) filter (where is_dikabulkan))::int as dikabulkan
+      from (${await keberatanRows(act, month)}) r
+    )
+    select * from usulan, orang, banding`.execute(act.tx)
+  return rows[0]
 }
 
-const REFUSED = sql`('tidak_ditetapkan', 'tidak_ditetapkan_daerah', 'tidak_layak', 'tidak_disepakati')`
-/** Step `e` was not taken back, by itself or with a recorded answer: nobody decided that. */
-const STANDS = sql`${standsSql()} and not exists (select from peristiwa t
-  where t.perkara_id = e.perkara_id and t.kode_kabkota = e.kode_kabkota and t.urutan = e.urutan + 1
-    and t.tindakan = 'takeBackDecision')`
-const VISITS = sql`('recordVerifikasiLapangan', 'verifyUsulan')`
-
-const inMonth = ({ dari, sampai }: Month, at: string) =>
-  sql`${sql.ref(at)} >= ${dari} and ${sql.ref(at)} < ${sampai}`
-
-/** Also filters on kode_desa: the indexes that find a regency's people and cases start with the village. */
-const within = ({ kode_kabkota }: Month, table: string) =>
-  sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}
-    and ${sql.ref(`${table}.kode_desa`)} between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}`
-
-type FromCases = 'masuk' | 'ditetapkan' | 'ditarik' | 'jatuh_tempo' | 'tanpa_putusan'
-
-/** Cases that came in, cases that were decided, and cases that waited longer than 60 days. */
+/** Proposals that came in, and proposals that ended. */
 function selectCases(month: Month) {
+  const { ditetapkan, ditarik } = USULAN_ENDS
   return sql<Pick<MonthCounts['jumlah'], FromCases> & Pick<MonthCounts, 'median_hari'>>`
-    with kasus as materialized (
-      select p.perkara_id, p.created_at, p.created_at + interval '60 days' as hari_60 from perkara p
-      where ${within(month, 'p')} and p.jenis = 'usulan' and p.created_at < ${month.sampai}
-    ), akhir as materialized (
-      select k.perkara_id, k.created_at, e.ke, e.waktu
-      from kasus k join peristiwa e on e.perkara_id = k.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-      where e.ke in ('ditetapkan', 'tidak_ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik', 'duplikat',
-          'ditetapkan_daerah', 'tidak_ditetapkan_daerah')
-        and e.waktu < ${month.sampai} and ${STANDS}
-    ), putus as (
-      select count(*) filter (where ke in ('ditetapkan', 'ditetapkan_daerah')) as ditetapkan,
-        count(*) filter (where ke in ('ditarik', 'duplikat')) as ditarik,
-        percentile_cont(0.5) within group (order by extract(epoch from waktu - created_at) / 86400)
-          filter (where ke not in ('ditarik', 'duplikat')) as median_hari
-      from akhir where ${inMonth(month, 'waktu')}
+    with putus as (
+      select count(*) filter (where e.ke = any (${ditetapkan}::text[])) as ditetapkan,
+        count(*) filter (where e.ke = any (${ditarik}::text[])) as ditarik,
+        percentile_cont(0.5) within group (order by extract(epoch from e.waktu - p.created_at) / 86400)
+          filter (where e.ke <> all (${ditarik}::text[])) as median_hari
+      from ${endingSql(month, Object.values(USULAN_ENDS).flat())}
     ), alir as (
-      select count(*) filter (where ${inMonth(month, 'created_at')}) as masuk,
-        count(*) filter (where ${inMonth(month, 'hari_60')}) as jatuh_tempo,
-        count(*) filter (where ${inMonth(month, 'hari_60')} and not exists (
-          select from akhir a where a.perkara_id = k.perkara_id and a.waktu <= k.hari_60)) as tanpa_putusan
-      from kasus k
+      select count(*) as masuk from perkara p
+      where ${within(month, 'p')} and p.jenis = 'usulan' and ${inMonth(month, sql`p.created_at`)}
     )
-    select masuk::int, ditetapkan::int, ditarik::int, round(median_hari::numeric, 1)::float8 as median_hari,
-      jatuh_tempo::int, tanpa_putusan::int
+    select masuk::int, ditetapkan::int, ditarik::int, round(median_hari::numeric, 1)::float8 as median_hari
     from alir, putus`
+}
+
+/** The proposals `p` whose step `e` led to one of these statuses in the month. */
+function endingSql(month: Month, ends: readonly string[]) {
+  return sql`perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+    where ${within(month, 'p')} and p.jenis = 'usulan' and e.ke = any (${ends}::text[])
+      and ${inMonth(month, sql`e.waktu`)} and ${STANDS}`
 }
 
 /** For so many days after an outreach event, the proposals of its village count as following it. */
@@ -109,7 +93,7 @@ const FOLLOW_DAYS = 30
 function selectMenyusul(month: Month) {
   return sql<{ jumlah: number }>`
     select count(*)::int as jumlah from perkara p
-    where ${within(month, 'p')} and p.jenis = 'usulan' and ${inMonth(month, 'p.created_at')}
+    where ${within(month, 'p')} and p.jenis = 'usulan' and ${inMonth(month, sql`p.created_at`)}
       and (exists (select from penjangkauan j
           where j.kode_kabkota = ${month.kode_kabkota} and j.kode_desa = p.kode_desa
             and (p.created_at at time zone 'Asia/Jakarta')::date between j.tanggal and j.tanggal + ${FOLLOW_DAYS}::int)
@@ -121,28 +105,16 @@ function selectMenyusul(month: Month) {
 function selectTidak(month: Month) {
   return sql<{ alasan: string; jumlah: number }>`
     select case when e.alasan = any (${ALASAN}::text[]) then e.alasan else 'lain' end as alasan, count(*)::int as jumlah
-    from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-    where ${within(month, 'p')} and p.jenis = 'usulan' and e.ke in ${REFUSED} and ${inMonth(month, 'e.waktu')}
-      and ${STANDS}
-    group by 1`
-}
-
-/** Appeals that were decided, and those that changed the decision. */
-function selectKeberatan(month: Month) {
-  return sql<Pick<Record<PerKabkota, number>, 'keberatan' | 'dikabulkan'>>`
-    select count(*)::int as keberatan, (count(*) filter (where e.ke = 'dikabulkan'))::int as dikabulkan
-    from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-    where ${within(month, 'p')} and p.jenis = 'keberatan' and e.ke in ('dikabulkan', 'ditolak')
-      and ${inMonth(month, 'e.waktu')} and ${STANDS}`
+    from ${endingSql(month, USULAN_ENDS.tidak)} group by 1`
 }
 
 /**
  * By village: people in the register, and by programme who receives and who waits for a place, a rank or a NIK. That is the month's
  * decision; where the ministry decides elsewhere, what held on the month's last day.
  */
-function selectProgram({ luar }: Act, kode_kabkota: string, periode: string) {
-  const isRecorded = luar.includes('kementerian')
-  const hari = dateOf(lastOf(startOfDate(`${nextPeriode(periode)}-01`)))
+function selectProgram(act: Act, month: Month) {
+  const { kode_kabkota, periode } = month
+  const isRecorded = act.luar.includes('kementerian')
   const waits = sql`(alasan = 'program.di_luar_kuota' or starts_with(alasan, 'program.menunggu'))`
   // the regency's own lists have corrections of their own
   const local = sql`select program, max(periode) from daftar_daerah
@@ -167,59 +139,7 @@ function selectProgram({ luar }: Act, kode_kabkota: string, periode: string) {
       and status_hidup = 'hidup' and digabung_ke is null
     group by 2
     union all
-    select 'penerima.' || r.program, coalesce(r.kode_desa, k.kode_desa, i.kode_desa), count(*)::int
-    from (${receivesSql({ kode_kabkota, hari })}) r
-    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    left join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    where r.status = 'ikut' and (${isRecorded} or starts_with(r.periode, ${periode}))
-      and (i.individu_id is null or i.status_hidup = 'hidup')
-    group by 1, 2`
-}
-
-/**
- * Who was in the register when the month began, and for how many of them a human checked or changed something during
- * it: a visit, a verification, an event in their life, new facts. A file that was imported again is none. A person with
- * several records counts once: registered since the oldest record, and updated when any of the records was.
- */
-function selectPeople(month: Month) {
-  return sql<Pick<Record<PerKabkota, number>, 'individu_awal' | 'diperbarui'>>`
-    with recursive menunjuk as (
-      select i.individu_id, i.digabung_ke as akar, i.created_at from individu i
-      where ${within(month, 'i')} and i.digabung_ke is not null
-      union all
-      select m.individu_id, i.digabung_ke, m.created_at from menunjuk m
-      join individu i on i.individu_id = m.akar and i.kode_kabkota = ${month.kode_kabkota}
-      where i.digabung_ke is not null
-    ), sentuh as (
-      -- the row of a version says when the next one was written, and the next one says by whom
-      select i.individu_id from individu i
-      join individu_versi v on v.individu_id = i.individu_id and v.kode_kabkota = ${month.kode_kabkota}
-      left join individu_versi n on n.individu_id = v.individu_id and n.versi = v.versi + 1
-        and n.kode_kabkota = ${month.kode_kabkota}
-      where ${within(month, 'i')} and i.versi > 1 and ${inMonth(month, 'v.created_at')}
-        and coalesce(n.sumber, i.sumber) <> all (${MACHINES}::text[])
-      union
-      select p.individu_id from peristiwa_penting p
-      where p.kode_kabkota = ${month.kode_kabkota} and p.petugas_id is not null and ${inMonth(month, 'p.waktu')}
-      union
-      select a.individu_id from kunjungan_keluarga k
-      join anggota_keluarga a on a.keluarga_id = k.keluarga_id and a.kode_kabkota = ${month.kode_kabkota} and a.sampai is null
-      where k.kode_kabkota = ${month.kode_kabkota} and k.hasil = 'ditemui'
-        and k.dikunjungi_pada >= ${dateOf(month.dari)}::date and k.dikunjungi_pada < ${dateOf(month.sampai)}::date
-      union
-      select p.individu_id from perkara p
-      join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = ${month.kode_kabkota}
-      where ${within(month, 'p')} and p.jenis = 'usulan' and e.tindakan in ${VISITS} and ${inMonth(month, 'e.waktu')}
-        and ${STANDS}
-    )
-    select count(*)::int as individu_awal, count(s.individu_id)::int as diperbarui
-    from individu i
-    left join (select akar, min(created_at) as created_at from menunjuk group by akar) t on t.akar = i.individu_id
-    left join (
-      select distinct coalesce(m.akar, s.individu_id) as individu_id from sentuh s
-      left join menunjuk m on m.individu_id = s.individu_id) s on s.individu_id = i.individu_id
-    where ${within(month, 'i')} and i.digabung_ke is null and i.status_hidup <> 'batal'
-      and least(i.created_at, t.created_at) < ${month.dari}`
+    select 'penerima.' || program, kode_desa, count(*)::int from (${placesSql(act, month)}) r group by 1, 2`
 }
 
 /** Numbers of more than one regency belong to none. */

@@ -5,18 +5,16 @@ import { countsIn, inMonth, type Month, type Rows, STANDS, within } from './mont
 const CASE = sql`'' as program, p.kode_desa, p.individu_id, p.keluarga_id, p.perkara_id`
 const DAY_60 = sql`p.created_at + interval '60 days'`
 
+/** The statuses in which a proposal ends, by how it ended. */
+export const USULAN_ENDS = {
+  ditetapkan: ['ditetapkan', 'ditetapkan_daerah'],
+  tidak: ['tidak_ditetapkan', 'tidak_ditetapkan_daerah', 'tidak_layak', 'tidak_disepakati'],
+  ditarik: ['ditarik', 'duplikat'],
+} as const
+
 /** Proposals that reach their 60th day. `is_selesai`: decided, withdrawn or merged by then. */
 export const usulanRows: Rows = (_act, month) =>
-  reachingSql(month, 'usulan', [
-    'ditetapkan',
-    'tidak_ditetapkan',
-    'ditetapkan_daerah',
-    'tidak_ditetapkan_daerah',
-    'tidak_layak',
-    'tidak_disepakati',
-    'ditarik',
-    'duplikat',
-  ])
+  reachingSql(month, 'usulan', Object.values(USULAN_ENDS).flat())
 
 /** Referrals for a NIK that reach their 60th day. `is_selesai`: the person had one by then. */
 export const rujukanRows: Rows = (_act, month) => reachingSql(month, 'rujukan', ['selesai'])

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { addPeriode, dateOf, nextPeriode } from '../../../core/periode/wib.ts'
 import { MACHINES } from '../../../records/individu/due-families.ts'
 import { endOf, mergedSql, type Month, type Rows, startOf, within } from './month.ts'
@@ -11,22 +11,33 @@ const FRESH_MONTHS = 24
  * checked or changed something during the month, or the last 24; `status_padan`: as it is now.
  */
 export const peopleRows: Rows = (_act, month) => sql`
-  with recursive ${mergedSql(month)}, dicek as (
-    select coalesce(l.akar, s.individu_id) as individu_id, max(s.waktu) as waktu from (${checksSql(month)}) s
-    left join lebur l on l.individu_id = s.individu_id group by 1)
-  select '' as program, i.kode_desa, i.individu_id, null::uuid as keluarga_id, null::uuid as perkara_id, i.status_padan,
-    i.terdaftar_sejak < ${month.periode} and least(i.created_at, t.created_at) < ${startOf(month)} as is_awal,
-    coalesce(d.waktu >= ${startOf(month)}, false) as is_diperbarui, d.waktu is not null as is_mutakhir
-  from individu i
-  left join (select akar, min(created_at) as created_at from lebur group by akar) t on t.akar = i.individu_id
-  left join dicek d on d.individu_id = i.individu_id
-  where ${within(month, 'i')} and i.digabung_ke is null and i.status_hidup = 'hidup'
-    and i.terdaftar_sejak < ${nextPeriode(month.periode)} and least(i.created_at, t.created_at) < ${endOf(month)}`
+  select '' as program, kode_desa, individu_id, null::uuid as keluarga_id, null::uuid as perkara_id, status_padan,
+    terdaftar_sejak < ${month.periode} and is_tercatat as is_awal, is_diperbarui, is_mutakhir
+  from (${recordsSql(month, FRESH_MONTHS)}) i
+  where status_hidup = 'hidup' and terdaftar_sejak < ${nextPeriode(month.periode)}`
+
+/**
+ * Everybody who has a record, registered or not; merged records once, with the age of the oldest and the checks of all.
+ * `is_tercatat`: recorded when the month began; `is_mutakhir`: checked in the last `months`.
+ */
+export function recordsSql(month: Month, months: number): RawBuilder<unknown> {
+  return sql`
+    with recursive ${mergedSql(month)}, dicek as (
+      select coalesce(l.akar, s.individu_id) as individu_id, max(s.waktu) as waktu from (${checksSql(month, months)}) s
+      left join lebur l on l.individu_id = s.individu_id group by 1)
+    select i.kode_desa, i.individu_id, i.status_padan, i.status_hidup, i.terdaftar_sejak,
+      least(i.created_at, t.created_at) < ${startOf(month)} as is_tercatat,
+      coalesce(d.waktu >= ${startOf(month)}, false) as is_diperbarui, d.waktu is not null as is_mutakhir
+    from individu i
+    left join (select akar, min(created_at) as created_at from lebur group by akar) t on t.akar = i.individu_id
+    left join dicek d on d.individu_id = i.individu_id
+    where ${within(month, 'i')} and i.digabung_ke is null and least(i.created_at, t.created_at) < ${endOf(month)}`
+}
 
 /** A visit, a verification, an event in somebody's life, new facts. A file that was imported again is none. */
-function checksSql(month: Month) {
+function checksSql(month: Month, months: number) {
   const { kode_kabkota } = month
-  const [since, until] = [startOf({ periode: addPeriode(month.periode, 1 - FRESH_MONTHS) }), endOf(month)]
+  const [since, until] = [startOf({ periode: addPeriode(month.periode, 1 - months) }), endOf(month)]
   const isRecent = (at: string) => sql`${sql.ref(at)} >= ${since} and ${sql.ref(at)} < ${until}`
   // the row of a version says when the next one was written, and the next one says by whom
   return sql`

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inForceSql, listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
@@ -41,8 +41,8 @@ export const removalRows: Rows = (act, month) => {
       on k.pemilik_id = r.pemilik_id and k.program = r.program`
 }
 
-/** The month's decision; where the ministry decides elsewhere, what held on the month's last day. The same as the public page counts. */
-function placesSql({ luar }: Act, { kode_kabkota, periode }: Month) {
+/** The month's decision; where the ministry decides elsewhere, what held on the month's last day. */
+export function placesSql({ luar }: Act, { kode_kabkota, periode }: Month): RawBuilder<unknown> {
   const places = receivesSql({ kode_kabkota, hari: lastDayOf(periode) })
   const whose = sql`r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
   if (!luar.includes('kementerian'))
