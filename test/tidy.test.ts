@@ -19,21 +19,10 @@ import {
   type SourceFile,
 } from './support/source.ts'
 
-// A group imports only groups above it, and a folder only those to its left (docs/manual/architecture.md).
-const GROUPS: Readonly<Record<string, string>> = {
-  platform: 'lib db web keys audit http cadangan',
-  core: 'wilayah penduduk kepesertaan petugas periode kabar perkara',
-  intake: 'rujukan usulan impor kejadian',
-  records: 'linkage padan ganda individu kelompok perubahan',
-  benefits:
-    'program verifikasi kelayakan pbi pengesahan penyerahan penetapan mitra pembayaran jawaban pelayanan',
-  oversight: 'pengaduan sanggahan keberatan log salinan',
-  measures: 'survei indikator rencana peta',
-  channels: 'pendamping office lapangan citizen open released',
-  demo: 'simulasi latihan',
-  main: 'main',
-}
-const ORDER = Object.values(GROUPS).flatMap((folders) => folders.split(' '))
+// A folder imports only folders above it in the architecture's table.
+const ARCHITECTURE = readFileSync(join(root, 'docs', 'manual', 'architecture.md'), 'utf8')
+const FOLDERS = ARCHITECTURE.match(/(?<=^\| `)src\/(main|\w+\/\w+)(?=` \|)/gm) ?? []
+const ORDER = FOLDERS.map((path) => basename(path))
 // Folders that are all HTTP and HTML.
 const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'released', 'latihan', 'main']
 const DECLARATION =
@@ -56,11 +45,15 @@ function assertNone(found: readonly string[], why: string): void {
 const NO_FILE: SourceFile = { path: '', text: '', code: '' }
 const rank = (folder: string) => ORDER.indexOf(folder)
 
+test('the table in docs/manual/architecture.md names every folder, once', () => {
+  const found = program.map(({ path }) => /^src\/(main(?=\/)|\w+\/\w+(?=\/))/.exec(path)?.[0] ?? path)
+  assert.deepEqual(FOLDERS.toSorted(), [...new Set(found)].sort())
+  assert.equal(new Set(ORDER).size, ORDER.length, 'two folders have the same name')
+})
+
 test('each folder imports only folders that come before it', () => {
   const broken = program.flatMap((file) => {
     const own = folderOf(file.path)
-    const group = GROUPS[file.path.split('/')[1] ?? '']?.split(' ')
-    if (!group?.includes(own)) return [`${file.path}: folder ${own} has no place in this group`]
     return importsOf(file)
       .filter((path) => folderOf(path) !== own && !(rank(folderOf(path)) < rank(own)))
       .map((path) => `${file.path} imports ${path}`)

@@ -1,3 +1,4 @@
+import { Type } from 'typebox'
 import { insertRows } from '../../src/platform/db/insert-rows.ts'
 import { openKelayakan } from '../../src/benefits/kelayakan/open-kelayakan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
@@ -7,7 +8,9 @@ import { openPerbaikan } from '../../src/records/padan/open-perbaikan.ts'
 import { submitPerubahan } from '../../src/records/perubahan/submit-perubahan.ts'
 import { submitPengaduan } from '../../src/oversight/pengaduan/submit-pengaduan.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'
-import type { Kind, Step } from '../../src/core/perkara/steps.ts'
+import { type Kind, type Step, stepsOn } from '../../src/core/perkara/steps.ts'
+import { takeAll } from '../../src/core/perkara/take.ts'
+import { KINDS } from '../../src/main/assembly/features.ts'
 import { reviewKeberatan } from '../../src/oversight/keberatan/decide-keberatan.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
 import { openRujukan } from '../../src/intake/rujukan/open-rujukan.ts'
@@ -17,9 +20,10 @@ import { createRecipient } from './kelayakan.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { askAgain, createAddition, createByNik, createInsured, proposeEnd, reach } from './pbi.ts'
 import { actOn, createCase, holderOf, type Jalur, meeting, sendOffice } from './cases.ts'
-import type { Samples } from './forms.ts'
+import { type Samples, sampleOf } from './forms.ts'
 import { objectTo } from './sanggahan.ts'
 import { act, actor, createCitizen, DESA, type Regency } from './regency.ts'
+import { actorFor } from './walk.ts'
 
 /** Creates a case of a kind, on the branch of the wanted step. Its id is derived from the name. */
 export async function beginCase(regency: Regency, kind: Kind, goal: Step, nama: string): Promise<string> {
@@ -119,8 +123,28 @@ export async function beginCase(regency: Regency, kind: Kind, goal: Step, nama: 
       return perkara_id
     }
     default:
-      throw new Error(`nobody knows how a case of ${kind.jenis} begins`)
+      await openCase(regency, kind, goal, { ...ids, nama })
+      return perkara_id
   }
+}
+
+/** Takes the act that opens the branch of the wanted step, with input derived from its fields. */
+async function openCase(
+  regency: Regency,
+  kind: Kind,
+  { jalur }: Step,
+  { nama, ...ids }: { nama: string; perkara_id: string; peristiwa_id: string },
+): Promise<void> {
+  const first = stepsOn(kind, []).find((step) => step.dari === 'belum_ada' && step.jalur === jalur)
+  const declared = KINDS.flatMap(({ acts }) => acts).find(
+    (one) => one.kind === kind && one.tindakan === first?.tindakan,
+  )
+  if (!first || !declared) throw new Error(`no act opens a case of ${kind.jenis} on ${jalur}`)
+  const { ke, peran, kelas } = first
+  const samples = { jalur, ...(await samplesFor(regency, declared, nama)) }
+  const input = sampleOf({ ...declared.fields, ...declared.ke[ke] }, samples)
+  const who = peran === 'pembuat' ? holderOf(ids.perkara_id) : actorFor(kind, peran, kelas)
+  await act(regency, who, (a) => takeAll(a, declared, [{ ...input, ...ids, ke }]))
 }
 
 async function beginPbi(regency: Regency, { jalur, tindakan }: Step, nama: string): Promise<string> {
@@ -145,7 +169,11 @@ async function beginUsulan(regency: Regency, { jalur, tindakan }: Step, nama: st
 }
 
 /** Values that an act needs but its schema doesn't describe: existing people, cases and meetings. */
-export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: string): Promise<Samples> {
+export async function samplesFor(
+  regency: Regency,
+  { tindakan, begin, fields }: CaseAct,
+  nama: string,
+): Promise<Samples> {
   const samples = {
     ...{ kode_kabkota: DESA.slice(0, 4), berlaku_sampai: '2099-01-01' },
     ...{ kode_desa: DESA, periode: '2026-11', tanggal: '2026-11-09', nik: nikOf(nama) },
@@ -163,8 +191,6 @@ export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: 
   if (tindakan === 'sendPelayanan') return { ...samples, penyedia_id: await offer(regency, 'alat_bantu') }
   if (tindakan === 'movePerubahan') return { ...samples, mulai: '2026-11-02', kode_kabkota_tujuan: '3471' }
   if (tindakan === 'visitPerubahan') return { ...samples, pengunjung_id: actor('asep').petugas_id }
-  if (['submitUsulan', 'openRujukan', 'askPelayanan'].includes(tindakan))
-    return { ...samples, ...(await createCitizen(regency, `Orang ${nama}`)) }
   if (tindakan === 'submitKeberatan')
     return { ...samples, akar_id: (await createCase(regency, nama, 'tidak_layak', 'langsung')).perkara_id }
   if (['startPbi', 'startReaktivasi', 'proposePenghapusan'].includes(tindakan))
@@ -176,6 +202,9 @@ export async function samplesFor(regency: Regency, { tindakan }: CaseAct, nama: 
   if (['openKelayakan', 'openAkses'].includes(tindakan))
     return { ...samples, ...(await createRecipient(regency, `Orang ${nama}`)) }
   if (tindakan === 'confirmKelayakan') await tellLongAgo(regency, uuidFrom('kelayakan', nama))
+  const person = begin && fields?.['individu_id']
+  if (person && !Type.IsOptional(person))
+    return { ...samples, ...(await createCitizen(regency, `Orang ${nama}`)) }
   return samples
 }
 

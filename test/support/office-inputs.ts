@@ -51,9 +51,15 @@ const withoutQuorum: Prepare = async ({ regency, periode, hari }) => {
   return { musyawarah_id: said.peristiwa_id }
 }
 
+/** For an act without an entry in `OFFICE_INPUTS`: the regency, a village, a person, the month and the day. */
+export const usualInputs: Prepare = async ({ regency, periode, hari }) => {
+  const { individu_id } = await createCitizen(regency, `Warga ${periode}`)
+  return { ...BOGOR, kode_desa: DESA, individu_id, periode, tanggal: hari }
+}
+
 /**
- * For each act that is not about a case: creates what must exist before, and returns the field values that the schema
- * doesn't describe.
+ * For an act that is not about a case and needs more than `usualInputs`: creates what must exist before, and returns
+ * the field values that the schema doesn't describe.
  */
 export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
@@ -97,7 +103,6 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { individu_id } = await createCitizen(regency, `Serumah juga ${periode}`)
     return { individu_id, nomor_anggota: nomorSementara(other.individu_id) }
   },
-  recordMedan: () => ({ kode_desa: DESA }),
   async createSuratTerdaftar({ regency, periode }) {
     const { individu_id } = await createCitizen(regency, `Perlu surat ${periode}`)
     await listCitizen(regency, individu_id, periode)
@@ -188,9 +193,6 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { individu_id } = await createCitizen(regency, `Dijaminkan ${periode}`)
     return { individu_id, anggota_pbi: [individu_id], sumber_pbi: 'phk' }
   },
-  proposePerson: async ({ regency, periode }) => ({
-    individu_id: (await createCitizen(regency, `Belum diusulkan ${periode}`)).individu_id,
-  }),
   sealIndividu: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Dilindungi ${periode}`)).individu_id,
   }),
@@ -236,7 +238,6 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     kejadian_id: await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Banjir ${periode}`),
     kode_desa: DESA,
   }),
-  createKelompok: () => ({ kode_desa: DESA }),
   enterKelompok: async (at) => ({
     kelompok_id: await shelterOf(at),
     nomor_anggota: nomorSementara((await createCitizen(at.regency, `Singgah ${at.periode}`)).individu_id),
@@ -272,7 +273,6 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { impor_id }
   },
-  referDesa: async () => ({ kode_desa: DESA }),
   handOverImpor: async (at) => ({
     impor_id: await imporOf(at, 'rina', {}, startImpor),
     penerus_id: at.regency.petugas.rina,
