@@ -2,12 +2,14 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { startDemo } from '../../src/main/demo/demo.ts'
-import { type DemoBahasa, TOUR, type TourStep, WORDS } from '../../src/main/demo/demo-words.ts'
+import type { TourStep } from '../../src/main/demo/tour.ts'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
+import type { OfficeBahasa } from '../../src/platform/lib/language.ts'
+import { textOf } from '../../src/platform/lib/words/words.ts'
 
 // A newcomer walks the tour of the demo that `npm start` plays, with fewer families, by links and buttons alone.
 const TODAY = '2026-12-09'
@@ -96,10 +98,10 @@ async function click(page: Page, selector: string): Promise<void> {
 }
 
 /** Goes back to the tour by the link at the top of the page, and follows a step. */
-async function takeStep(page: Page, bahasa: DemoBahasa, step: TourStep, officer = ''): Promise<void> {
-  await page.getByRole('link', { name: WORDS.tur[bahasa], exact: true }).click()
+async function takeStep(page: Page, bahasa: OfficeBahasa, step: TourStep, officer = ''): Promise<void> {
+  await page.getByRole('link', { name: textOf(bahasa, 'contoh.depan.tur'), exact: true }).click()
   await page.locator('#tur').waitFor()
-  await click(page, `a:text-is("${TOUR[step].judul[bahasa]}")`)
+  await click(page, `a:text-is("${textOf(bahasa, `contoh.tur.${step}.judul`)}")`)
   assert.equal(await page.locator('html').getAttribute('lang'), bahasa, step)
   assert.ok((await page.locator('header').first().textContent())?.includes(officer), `${step}: as ${officer}`)
 }

@@ -16,6 +16,7 @@ import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { assertSentence, type Played } from './stories.ts'
+import { textOf } from '../../src/platform/lib/words/words.ts'
 
 // The three months that `npm start` plays, through the same pages and API, with fewer families.
 const FIRST = '2026-10'
@@ -178,8 +179,9 @@ test('the front page names these people; an officer and they themselves can open
 })
 
 for (const name of Object.keys(STORIES) as StoryName[])
-  for (const { id, en } of STORIES[name])
-    test(`the story ${name} is true: ${en}`, () => assertSentence(register, [name, played.stories[name]], id))
+  for (const key of STORIES[name])
+    test(`the story ${name} is true: ${textOf('en', key)}`, () =>
+      assertSentence(register, [name, played.stories[name]], key))
 
 test('wherever the invented months are shown, the page says that they are invented', async () => {
   const said = /Angka sebelum Oktober 2026 hanya rekaan/

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import type { FastifyInstance } from 'fastify'
 import pg from 'pg'
 import { type Act, type ActDeps, runAct } from '../../src/platform/audit/act.ts'
+import { type TextKey, textOf } from '../../src/platform/lib/words/words.ts'
 import { findReceives } from '../../src/core/kepesertaan/receives.ts'
 import { HUBUNGAN } from '../../src/core/penduduk/keluarga.ts'
 import { findFakta, findFaktaRiwayat } from '../../src/core/penduduk/open-individu.ts'
@@ -116,8 +117,8 @@ const hasEvent = async (person: Person, jenis: string) =>
 const PBI_CASES = `select p.status from perkara p join pbi d on d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota`
 const OWN_STEPS = `from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota where p.individu_id = $1`
 
-/** One check for each sentence: a sentence that is added or changed does not compile until it has its own. */
-const CHECKS: Record<(typeof STORIES)[StoryName][number]['id'], Check> = {
+/** One check for each Indonesian sentence: one that is added or changed fails until it has its own. */
+export const CHECKS: Readonly<Record<string, Check>> = {
   async 'Tanggal lahirnya keliru di register.'(person) {
     const versions = await person.read((act) => findFaktaRiwayat(act, person.id))
     assert.equal(new Set(versions.map((one) => one.tanggal_lahir)).size, 2)
@@ -281,13 +282,14 @@ const CHECKS: Record<(typeof STORIES)[StoryName][number]['id'], Check> = {
 }
 
 /** The English of these stories says "she". */
-const isAboutWoman = (name: StoryName) => STORIES[name].some(({ en }) => /\b(she|her)\b/i.test(en))
+const isAboutWoman = (name: StoryName) =>
+  STORIES[name].some((key) => /\b(she|her)\b/i.test(textOf('en', key)))
 
 /** Holds one sentence of a story against the register, for the person whom the story names and links to. */
 export async function assertSentence(
   played: Played,
   [name, story]: readonly [StoryName, Story | undefined],
-  sentence: keyof typeof CHECKS,
+  sentence: TextKey,
 ): Promise<void> {
   assert.ok(story, `${name} was not played`)
   const [, , noun, id = ''] = story.halaman.split(/[/?]/)
@@ -297,5 +299,7 @@ export async function assertSentence(
   const { nama_lengkap, jenis_kelamin } = await person.facts()
   assert.equal(nama_lengkap, story.nama)
   if (isAboutWoman(name)) assert.equal(jenis_kelamin, 'P')
-  await CHECKS[sentence](person, { story, app: played.app })
+  const check = CHECKS[textOf('id', sentence)]
+  assert.ok(check, sentence)
+  await check(person, { story, app: played.app })
 }

@@ -29,8 +29,11 @@ function readAddress(address: string): NetConnectOpts {
   const [, host, port] = /^([\w.:-]+):(\d{1,5})$/.exec(address) ?? []
   if (host && port) return { host, port: Number(port) }
   throw new LaunchProblem(
-    'Isi SETARA_CLAMD tidak sah.',
-    'Isi dengan jalur soket (/run/clamav/clamd.ctl) atau host:porta (127.0.0.1:3310), atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
+    ['terminal.galat.isiTidakSah', { nama: 'SETARA_CLAMD' }],
+    [
+      'terminal.galat.isiDengan',
+      { isian: 'jalur soket (/run/clamav/clamd.ctl) atau host:porta (127.0.0.1:3310)' },
+    ],
   )
 }
 

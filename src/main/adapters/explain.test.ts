@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { findText } from '../../platform/lib/words/words.ts'
 import { explain, findSection } from './explain.ts'
 
 test('a known error has a text; an unknown one has its place but none of its content', () => {
@@ -25,10 +26,11 @@ test('what stops the program or a backup leads to a section for operators that e
     .filter((file) => !file.endsWith('.test.ts'))
     .flatMap((file) => [
       ...readFileSync(file, 'utf8').matchAll(
-        /new LaunchProblem\(\s*(?:'([^']+)'|`((?:[^`$]|\$\{[^}]*\})+)`)/g,
+        /new LaunchProblem\(\s*(?:'([^']+)'|`((?:[^`$]|\$\{[^}]*\})+)`|\['([\w.]+)')/g,
       ),
     ])
-    .map(([, plain, filled = '']) => plain ?? filled.replace(/\$\{[^}]*\}/g, 'x'))
+    .map(([, plain, filled, key = '']) => plain ?? filled ?? findText('id', key) ?? key)
+    .map((text) => text.replace(/\$?\{[^}]*\}/g, 'x'))
   assert.ok(messages.length > 40)
   // asked again at once; and two whose words differ too much, below
   const own = [/^Belum sama/, /^x berhenti/, /^Porta x/]

@@ -18,7 +18,7 @@ export function readInstansi(config: Config, keystore: Keystore): Instansi | nul
     penerbit?.protocol === 'https:' || (penerbit?.protocol === 'http:' && HERE.includes(penerbit.hostname))
   if (!penerbit || !isSafe || rahasia === '')
     throw new LaunchProblem(
-      'Isi SETARA_OIDC_PENERBIT atau SETARA_OIDC_RAHASIA tidak sah.',
+      ['terminal.galat.isiTidakSah', { nama: 'SETARA_OIDC_PENERBIT atau SETARA_OIDC_RAHASIA' }],
       'Isi dengan alamat https layanan masuk dan rahasia program ini di sana. Lihat docs/operasi/konfigurasi.md.',
     )
   const kembali = `${readOrigin(config).origin}${BACK_PATH}`

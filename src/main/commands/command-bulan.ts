@@ -1,4 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { findBulan } from '../../channels/open/bulan/bulan-store.ts'
 import { rezimOf } from '../../core/periode/periode.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
@@ -27,7 +28,7 @@ export async function run({ config, options, arguments: files }: CommandInput): 
 async function play(setara: Setara, plan: DemoPlan): Promise<void> {
   const app = createSetaraApp(setara, createPublicParts(setara))
   const address = await listen(setara, app)
-  const demo = await startDemo(setara, address, plan, ({ hari, nama }) => console.log(`  ${hari}  ${nama}`))
+  const demo = await startDemo(setara, address, plan, ({ hari, nama }) => console.log(`  ${hari}  ${textOf('id', nama)}`))
   try {
     const notes = await demo.played
     const { per_status } = await findBulan(setara.db.publik, loadWilayah(), plan.periode, plan.kode_kabkota)

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
 import { Practice } from '../../demo/latihan/practice.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { createDemoRegister, headOf } from '../../demo/simulasi/contoh.ts'
@@ -18,7 +19,7 @@ import { listen, serveUntilStopped } from '../server/server.ts'
 import { openSetara, type Setara } from '../assembly/setara.ts'
 import { settingsIn } from '../settings/settings-file.ts'
 import { startWorker } from '../worker/worker.ts'
-import { sayIn, tellReady } from './start-messages.ts'
+import { tellReady } from './start-messages.ts'
 
 const SEED = 7
 /** The people of the exercises have other names than those who are in the register. */
@@ -96,30 +97,13 @@ async function serve(setara: Setara, plan: { kode_kabkota: string; keluarga: num
 
 function tellStart(config: Config, address: string, tokens: { admin: string; pusdatin: string }): void {
   const settings = settingsIn(dirname(config.data))
-  tellReady(
-    config,
-    `Register latihan berjalan di ${address}. Semua orang di dalamnya buatan. Hentikan dengan Ctrl+C.`,
-    `The practice register is running at ${address}. Everybody in it is invented. Stop it with Ctrl+C.`,
-  )
+  tellReady(config, 'terminal.latihan.berjalan', { address })
   const lines = [
-    sayIn(
-      config,
-      'Petugas masuk di sana dengan nama dan peran saja. Supaya tampil di beranda register sungguhan, tambahkan',
-      'Officers sign in there with only a name and a role. To offer it on the home page of the real register, add',
-    ),
-    sayIn(
-      config,
-      `baris ini pada ${settings}, lalu mulai ulang situsnya:`,
-      `this line to ${settings}, then restart that site:`,
-    ),
+    formatText(config.bahasa, 'terminal.latihan.masuk', { settings }),
     `  SETARA_LATIHAN=${address}`,
-    sayIn(
-      config,
-      `Administrator kabupaten melihat siapa sudah selesai di ${address}/petugas/masuk/token dengan token:`,
-      `The regency's administrator sees who has finished at ${address}/petugas/masuk/token with this token:`,
-    ),
+    formatText(config.bahasa, 'terminal.latihan.admin', { address }),
     `  ${tokens.admin}`,
-    sayIn(config, 'Pusdatin berlatih dengan token:', 'The ministry (Pusdatin) practises with this token:'),
+    formatText(config.bahasa, 'terminal.latihan.pusdatin'),
     `  ${tokens.pusdatin}`,
   ]
   console.log(lines.join('\n'))

@@ -1,4 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { createPublicParts } from '../assembly/citizen.ts'
@@ -7,15 +8,12 @@ import { explain } from '../adapters/explain.ts'
 import type { CommandInput } from './command.ts'
 import { type Demo, planLastMonths, requireDemo, startDemo } from '../demo/demo.ts'
 import type { DemoNotes } from '../demo/demo-notes.ts'
-import SCENES from '../demo/english-scenes.json' with { type: 'json' }
 import { formatTryOuts } from '../demo/format-try-outs.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { listen, serveUntilStopped } from '../server/server.ts'
 import { openSetara, type Setara } from '../assembly/setara.ts'
 import { startSms } from '../assembly/sms.ts'
-import { sayIn, tellReady } from './start-messages.ts'
-
-const ENGLISH_SCENES: Readonly<Record<string, string>> = SCENES
+import { tellReady } from './start-messages.ts'
 
 /** `npm start`: opens the site first, and creates the people and plays the months of the demo regency in the background. */
 export async function run({ config }: CommandInput): Promise<void> {
@@ -43,22 +41,12 @@ async function serve(setara: Setara): Promise<void> {
     registry: () => registry,
   })
   const address = await listen(setara, app)
-  tellReady(
-    config,
-    `Setara berjalan di ${address} (semua orang di dalamnya buatan). Hentikan dengan Ctrl+C.`,
-    `Setara is running; in English at ${address}/en (everybody in it is invented). Stop it with Ctrl+C.`,
-  )
+  tellReady(config, 'terminal.mulai.berjalan', { address })
   const plan = planLastMonths(config, dateOf(new Date()))
   const demo = await startDemo(setara, address, plan, ({ hari, nama }) => {
     if (day === null)
-      console.log(
-        sayIn(
-          config,
-          `Tiga bulan sejak ${plan.periode} dimainkan di belakangnya oleh petugas contoh:`,
-          `Behind it, example officers play three months from ${plan.periode}:`,
-        ),
-      )
-    console.log(`  ${hari}  ${sayIn(config, nama, ENGLISH_SCENES[nama] ?? nama)}`)
+      console.log(formatText(config.bahasa, 'terminal.mulai.bulan', { periode: plan.periode }))
+    console.log(`  ${hari}  ${formatText(config.bahasa, nama)}`)
     day = hari
   })
   registry = demo.registry
@@ -82,13 +70,7 @@ async function tellEnd(setara: Setara, address: string, demo: Demo): Promise<Dem
     if (isEnding()) return null
     setara.log.error({ err }, 'contoh.terputus')
     if (err instanceof LaunchProblem) console.error(explain(err, setara.config.bahasa))
-    console.error(
-      sayIn(
-        setara.config,
-        'Bulan contoh terputus. Situs tetap berjalan; mulai lagi untuk meneruskannya (npm start).',
-        'The example months broke off. The site keeps running; start again to continue them (npm start).',
-      ),
-    )
+    console.error(formatText(setara.config.bahasa, 'terminal.mulai.terputus'))
     return null
   }
 }

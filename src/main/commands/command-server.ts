@@ -1,4 +1,4 @@
-import type { Purpose } from '../../platform/db/prepare-database.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
 import type { CommandInput } from './command.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { createPublicParts } from '../assembly/citizen.ts'
@@ -9,13 +9,7 @@ import { openSetara, type Setara } from '../assembly/setara.ts'
 import { startSms } from '../assembly/sms.ts'
 import { untilNeeded } from '../adapters/until-stopped.ts'
 import { startWorker } from '../worker/worker.ts'
-import { sayIn, tellReady } from './start-messages.ts'
-
-const KINDS: Readonly<Record<Purpose, { id: string; en: string }>> = {
-  nyata: { id: 'Register orang sungguhan.', en: 'A register of real people.' },
-  latihan: { id: 'Register latihan.', en: 'A practice register.' },
-  contoh: { id: 'Register contoh.', en: 'A demo register.' },
-}
+import { tellReady } from './start-messages.ts'
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
   const setara = await openSetara(config)
@@ -31,12 +25,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
     const address = await listen(setara, app)
     const worker = switches.has('pekerja') ? await startWorker(setara) : null
     await tellStart(setara, address)
-    if (code)
-      tellReady(
-        config,
-        `Register ini belum dipasang. Buka ${address}${FIRST_START}, dan ketik kode ini: ${code}`,
-        `This register is not set up yet. Open ${address}${FIRST_START}, and type the code above.`,
-      )
+    if (code) tellReady(config, 'terminal.server.belumDipasang', { address: address + FIRST_START }, code)
     else process.send?.('melayani')
     await serveUntilStopped(setara, app, worker, startSms(setara, publik))
   } finally {
@@ -45,20 +34,8 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
 }
 
 async function tellStart(setara: Setara, address: string): Promise<void> {
-  const { id, en } = KINDS[setara.purpose]
-  tellReady(
-    setara.config,
-    `${id} Situs menyala di ${address}. Tekan Ctrl+C untuk berhenti.`,
-    `${en} The site is running; in English at ${address}/en. Press Ctrl+C to stop.`,
-  )
-  if (await isClockBack(setara))
-    console.log(
-      sayIn(
-        setara.config,
-        'Jam mesin ini lebih awal daripada hari versi ini dipasang. Periksa sekarang: timedatectl',
-        'The clock of this machine is earlier than the day when this version was installed. Check it now: timedatectl',
-      ),
-    )
+  tellReady(setara.config, 'terminal.server.menyala', { purpose: setara.purpose, address })
+  if (await isClockBack(setara)) console.log(formatText(setara.config.bahasa, 'terminal.server.jamMundur'))
 }
 
 /**

@@ -8,11 +8,7 @@ export async function run({ config }: CommandInput): Promise<void> {
   const setara = await openSetara(config)
   try {
     const worker = await startWorker(setara)
-    tellReady(
-      config,
-      'Pekerjaan latar menyala. Tekan Ctrl+C untuk berhenti.',
-      'The background jobs are running. Press Ctrl+C to stop.',
-    )
+    tellReady(config, 'terminal.worker.menyala')
     await serveUntilStopped(setara, null, worker)
   } finally {
     await setara.close()

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { root } from '../../../test/support/cluster.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import PROBLEMS from '../adapters/english-problems.json' with { type: 'json' }
+import ID from '../../platform/lib/words/id.json' with { type: 'json' }
 import { explain } from '../adapters/explain.ts'
 import { readConfig } from '../settings/config.ts'
 import { writeSettings } from '../settings/settings-file.ts'
@@ -97,10 +97,12 @@ test('help, a wrong command line and a wrong setting answer in English, with the
 
 test('a ready line stays as it is, and comes first', (t) => {
   const log = t.mock.method(console, 'log', () => {})
-  for (const bahasa of ['id', 'en'] as const) tellReady({ bahasa }, 'Situs menyala.', 'The site is running.')
+  const line = 'Register ini belum dipasang. Buka /awal, dan ketik kode ini: K7'
+  for (const bahasa of ['id', 'en'] as const)
+    tellReady({ bahasa }, 'terminal.server.belumDipasang', { address: '/awal' }, 'K7')
   assert.deepEqual(
     log.mock.calls.flatMap((call) => call.arguments),
-    ['Situs menyala.', 'Situs menyala.\nThe site is running.'],
+    [line, `${line}\nThis register is not set up yet. Open /awal, and type the code above.`],
   )
 })
 
@@ -121,19 +123,21 @@ test('the help that needs nothing installed has every command in English too', (
 })
 
 test('what stops a start is told in English with its values, and each such sentence is still one of the program', () => {
-  const taken = new LaunchProblem('Porta 80 di ::1 sedang dipakai program lain.', 'Belum diterjemahkan.')
+  const taken = new LaunchProblem(
+    ['terminal.galat.portaDipakai', { port: 8080, host: '::1' }],
+    'Belum diterjemahkan.',
+  )
   assert.match(
     explain(taken, 'en'),
-    /^Port 80 on ::1 is in use by another program\.\nBelum diterjemahkan\.\n/,
+    /^Port 8080 on ::1 is in use by another program\.\nBelum diterjemahkan\.\n/,
   )
   const source = globSync('src/{main,platform/db,demo}/**/*.ts', { cwd: root })
     .filter((file) => !file.endsWith('.test.ts'))
     .map((file) => readFileSync(join(root, file), 'utf8'))
     .join('\n')
-  for (const [indonesian, english] of Object.entries(PROBLEMS)) {
-    assert.equal(english.split('…').length, indonesian.split('…').length, indonesian)
-    // some sentences are put together from two places
-    for (const part of indonesian.split(/…|[.,:]|(?<=^Isi dengan) /))
-      assert.ok(source.includes(part.trim()), part)
-  }
+  const keys = Object.keys(ID).filter((key) => key.startsWith('terminal.galat.'))
+  assert.deepEqual(
+    keys.filter((key) => !source.includes(`'${key}'`)),
+    [],
+  )
 })

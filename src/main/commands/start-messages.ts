@@ -1,13 +1,14 @@
+import type { Values } from '../../platform/lib/words/message.ts'
+import { formatText, type TextKey } from '../../platform/lib/words/words.ts'
 import type { Config } from '../settings/config.ts'
 
-type Language = Pick<Config, 'bahasa'>
-
-/** A line that scripts wait for. It is the same in every language; who chose English gets a second line. */
-export function tellReady({ bahasa }: Language, line: string, english: string): void {
-  console.log(bahasa === 'en' ? `${line}\n${english}` : line)
-}
-
-/** What only people read. */
-export function sayIn({ bahasa }: Language, indonesian: string, english: string): string {
-  return bahasa === 'en' ? english : indonesian
+/** Prints a line that scripts wait for: always in Indonesian, ending in `code` if any. English gets a second line. */
+export function tellReady(
+  { bahasa }: Pick<Config, 'bahasa'>,
+  key: TextKey,
+  values?: Values,
+  code?: string,
+): void {
+  const line = formatText('id', key, values) + (code ? ` ${code}` : '')
+  console.log(bahasa === 'en' ? `${line}\n${formatText('en', key, values)}` : line)
 }

@@ -7,14 +7,16 @@ import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import { scenesUntil } from '../../demo/simulasi/month/last-months.ts'
+import { scenesOfMonth } from '../../demo/simulasi/month/month.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { addPetugas } from '../../core/petugas/petugas-command.ts'
+import ID from '../../platform/lib/words/id.json' with { type: 'json' }
+import { hasText, textOf } from '../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { demoDoorRoutes, doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
-import { DOORS, TOUR } from './demo-words.ts'
-import SCENES from './english-scenes.json' with { type: 'json' }
 import { formatTryOuts } from './format-try-outs.ts'
+import { TOUR_STEPS } from './tour.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -98,8 +100,11 @@ test('who reads English finds the doors described in English, and comes through 
   const { app } = createWholeApp(regency, 'contoh')
   const reader = new Reader(app)
   const front = (await reader.get('/en')).body
-  for (const { judul, kata } of [...Object.values(DOORS), ...Object.values(TOUR)])
-    assert.ok(front.includes(judul.en) && front.includes(kata.en) && !front.includes(kata.id), judul.en)
+  const signs = Object.keys(ID).filter((key) => /^contoh\.(pintu|tur)\./.test(key))
+  for (const key of signs) {
+    assert.ok(hasText('en', key) && front.includes(textOf('en', key)), key)
+    if (key.endsWith('.kata')) assert.ok(!front.includes(textOf('id', key)), key)
+  }
   assert.doesNotMatch(front, /(href|action)="\/(coba|usul|kasus)/)
   for (const door of ['verifikator', 'pendamping', 'sms', 'tur/usul', 'tur/verifikasi'])
     for (const [start, bahasa] of [
@@ -135,12 +140,12 @@ test('while the months are played the tour asks to wait, and so does a step whos
     isPlaying: () => true,
   })
   assert.match((await playing.inject('/')).body, /Tur dibuka sesudah tiga bulan contoh/)
-  for (const step of Object.keys(TOUR))
+  for (const step of TOUR_STEPS)
     assert.equal((await playing.inject(doorOf(`tur/${step}`))).statusCode, 503, step)
   await Promise.all([app.close(), playing.close()])
 })
 
-test('every scene that the terminal names has its English', () => {
-  const names = scenesUntil('2026-12-23').flatMap(([, , nama]) => nama || [])
-  assert.deepEqual(new Set(Object.keys(SCENES)), new Set(names))
+test('every scene that the terminal names has its text, and no other scene has one', () => {
+  const names = [...scenesUntil('2026-12-23'), ...scenesOfMonth('2026-11')].flatMap(([, , nama]) => nama || [])
+  assert.deepEqual(new Set(Object.keys(ID).filter((key) => key.startsWith('adegan.'))), new Set(names))
 })

@@ -5,7 +5,8 @@ import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { keepBahasa } from '../../platform/http/office-language.ts'
 import { setSessionCookie } from '../../platform/http/session.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { addressOf } from '../../platform/lib/words/words.ts'
+import { addressOf, type Bahasa } from '../../platform/lib/words/words.ts'
+import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
@@ -15,8 +16,12 @@ import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { openPendamping } from './demo-pendamping.ts'
-import { DEMO_BAHASA, type DemoBahasa } from './demo-words.ts'
 import { findStop, TOUR_STEPS } from './tour.ts'
+
+/** The demo's own words are in the two languages of the workbench. */
+export const DEMO_BAHASA: readonly OfficeBahasa[] = ['id', 'en']
+
+export const demoBahasaOf = (bahasa: Bahasa): OfficeBahasa => (bahasa === 'en' ? 'en' : 'id')
 
 /** The progress of the demo. */
 export interface DemoState {
@@ -85,7 +90,7 @@ async function signIn(
   setara: Setara,
   request: FastifyRequest,
   reply: FastifyReply,
-  { peran, bahasa }: { peran: PeranPetugas; bahasa: DemoBahasa },
+  { peran, bahasa }: { peran: PeranPetugas; bahasa: OfficeBahasa },
 ): Promise<void> {
   const officer = Object.values(OFFICERS).find((one) => one.peran === peran)
   const token = await tokenPetugas(setara, officer?.nama ?? '', TOKEN_DAYS).catch(refuseEarly)

@@ -1,12 +1,12 @@
 import type { ComponentChildren, VNode } from 'preact'
-import { addressOf, type Bahasa } from '../../platform/lib/words/words.ts'
+import { addressOf, type Bahasa, formatText, textOf } from '../../platform/lib/words/words.ts'
+import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
-import { type DemoState, doorOf, tourDoorOf } from './demo-door.ts'
-import { type DemoBahasa, demoBahasaOf, DOORS, type Signpost, TOUR, WORDS } from './demo-words.ts'
+import { demoBahasaOf, type DemoState, doorOf, tourDoorOf } from './demo-door.ts'
 import { SMS_PATH } from './sms-simulator.tsx'
 import { tellStories } from './stories.ts'
-import { TOUR_STEPS } from './tour.ts'
+import { TOUR_STEPS, type TourStep } from './tour.ts'
 
 /** The officers of a proposal's way. The others are folded away. */
 const MAIN: readonly PeranPetugas[] = [
@@ -20,7 +20,7 @@ const MAIN: readonly PeranPetugas[] = [
 interface Props {
   demo: DemoState
   /** Of the demo's own words and of the workbench. */
-  bahasa: DemoBahasa
+  bahasa: OfficeBahasa
   /** The address of a public page in the reader's language. */
   to(path: string): string
 }
@@ -42,12 +42,14 @@ function Tour({ demo, bahasa }: Props) {
   return (
     <>
       <h2 class="govuk-heading-m" id="tur">
-        {WORDS.tur[bahasa]}
+        {textOf(bahasa, 'contoh.depan.tur')}
       </h2>
-      <p class="govuk-body">{(demo.isPlaying?.() ? WORDS.tunggu : WORDS.turKata)[bahasa]}</p>
+      <p class="govuk-body">
+        {textOf(bahasa, demo.isPlaying?.() ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}
+      </p>
       <ol class="govuk-list govuk-list--number">
         {TOUR_STEPS.map((step) => (
-          <Sign {...TOUR[step]} bahasa={bahasa} href={addressOf(bahasa, tourDoorOf(step))} />
+          <Sign name={`tur.${step}`} bahasa={bahasa} href={addressOf(bahasa, tourDoorOf(step))} />
         ))}
       </ol>
     </>
@@ -56,19 +58,19 @@ function Tour({ demo, bahasa }: Props) {
 
 function Doors({ bahasa, to }: Props) {
   const door = (name: PeranPetugas | 'pendamping') => (
-    <Sign {...DOORS[name]} bahasa={bahasa} href={addressOf(bahasa, doorOf(name))} />
+    <Sign name={`pintu.${name}`} bahasa={bahasa} href={addressOf(bahasa, doorOf(name))} />
   )
   return (
     <>
-      <h2 class="govuk-heading-m">{WORDS.pintu[bahasa]}</h2>
+      <h2 class="govuk-heading-m">{textOf(bahasa, 'contoh.depan.pintu')}</h2>
       <ul class="govuk-list">
-        <Sign {...DOORS.warga} bahasa={bahasa} href={to('/usul')} />
-        <Sign {...DOORS.sms} bahasa={bahasa} href={addressOf(bahasa, SMS_PATH)} />
+        <Sign name="pintu.warga" bahasa={bahasa} href={to('/usul')} />
+        <Sign name="pintu.sms" bahasa={bahasa} href={addressOf(bahasa, SMS_PATH)} />
         {door('pendamping')}
         {MAIN.map(door)}
       </ul>
       <details class="tindakan">
-        <summary>{WORDS.pintuLain[bahasa]}</summary>
+        <summary>{textOf(bahasa, 'contoh.depan.pintuLain')}</summary>
         <ul class="govuk-list tindakan__isi">
           {PERAN_PETUGAS.filter((one) => !MAIN.includes(one)).map(door)}
         </ul>
@@ -77,13 +79,16 @@ function Doors({ bahasa, to }: Props) {
   )
 }
 
-function Sign({ judul, kata, bahasa, href }: Signpost & { bahasa: DemoBahasa; href: string }) {
+type SignName = `tur.${TourStep}` | `pintu.${PeranPetugas | 'warga' | 'sms' | 'pendamping'}`
+
+/** A link, and what is found behind it. */
+function Sign({ name, bahasa, href }: { name: SignName; bahasa: OfficeBahasa; href: string }) {
   return (
     <li>
       <a class="govuk-link tautan-besar" href={href}>
-        {judul[bahasa]}
+        {textOf(bahasa, `contoh.${name}.judul`)}
       </a>
-      <p class="govuk-body">{kata[bahasa]}</p>
+      <p class="govuk-body">{textOf(bahasa, `contoh.${name}.kata`)}</p>
     </li>
   )
 }
@@ -93,15 +98,20 @@ function Stories({ demo, bahasa, to }: Props) {
   if (told.length === 0) return null
   return (
     <>
-      <h2 class="govuk-heading-m">{WORDS.cerita[bahasa]}</h2>
+      <h2 class="govuk-heading-m">{textOf(bahasa, 'contoh.depan.cerita')}</h2>
       {told.map(({ nama, kata, halaman, tiket, pin }) => (
         <details class="tindakan">
           <summary>{`${nama}: ${kata}`}</summary>
-          <CaseForm action={to('/kasus')} tiket={tiket} pin={pin} kata={`${WORDS.buka[bahasa]} ${nama}`}>
-            <p class="govuk-body">{`${WORDS.tiket[bahasa]} ${tiket}, PIN ${pin}`}</p>
+          <CaseForm
+            action={to('/kasus')}
+            tiket={tiket}
+            pin={pin}
+            kata={formatText(bahasa, 'contoh.depan.buka', { nama })}
+          >
+            <p class="govuk-body">{formatText(bahasa, 'contoh.depan.tiket', { tiket, pin })}</p>
             <p class="govuk-body">
               <a class="govuk-link tautan-besar" href={addressOf(bahasa, doorOf('verifikator', halaman))}>
-                {WORDS.bukaPetugas[bahasa]}
+                {textOf(bahasa, 'contoh.depan.bukaPetugas')}
               </a>
             </p>
           </CaseForm>
@@ -116,7 +126,7 @@ function TryOuts({ demo, bahasa, to }: Props) {
   if (tryOuts.length === 0) return null
   return (
     <details class="tindakan">
-      <summary>{WORDS.wargaLain[bahasa]}</summary>
+      <summary>{textOf(bahasa, 'contoh.depan.wargaLain')}</summary>
       {tryOuts.map(({ nama_lengkap, status, status_en = status, tiket, pin }) => (
         <CaseForm
           action={to('/kasus')}

@@ -58,10 +58,7 @@ export function planLastMonths(config: Pick<Config, 'data'>, today: string): Dem
 /** Prevents that generated people, visits and decisions are written into a real register. */
 export function requireDemo({ purpose }: Pick<Setara, 'purpose'>): void {
   if (purpose !== 'nyata') return
-  throw new LaunchProblem(
-    'Register ini dibuat untuk orang sungguhan. Contoh dan latihan tidak dijalankan di sini; tidak ada yang diubah.',
-    'Pakai folder data lain, misalnya: SETARA_DATA=.setara-contoh npm start',
-  )
+  throw new LaunchProblem(['terminal.galat.bukanContoh'], ['terminal.galat.bukanContohLangkah'])
 }
 
 /** The background part of the demo: the fake civil registry, a worker, and the months that are played. */

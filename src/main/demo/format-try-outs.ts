@@ -1,10 +1,10 @@
-import { addressOf } from '../../platform/lib/words/words.ts'
+import { addressOf, formatText, textOf } from '../../platform/lib/words/words.ts'
+import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS, type OfficerName } from '../../demo/simulasi/month/officers.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
-import { type DemoBahasa, DOORS, WORDS } from './demo-words.ts'
 import { tellStories } from './stories.ts'
 import type { Setara } from '../assembly/setara.ts'
 
@@ -27,13 +27,12 @@ export function formatTryOuts(
   { tryOuts = [], stories, tokens }: DemoNotes,
   wilayah: WilayahList,
   purpose: Setara['purpose'],
-  bahasa: DemoBahasa = 'id',
+  bahasa: OfficeBahasa = 'id',
 ): string {
-  const isEnglish = bahasa === 'en'
   const at = (path: string) => address + addressOf(bahasa, path)
   const cases = tryOuts.flatMap(
     ({ nama_lengkap, status, status_en = status, kode_desa, tanggal_lahir, tiket, pin }) => [
-      `  ${nama_lengkap}: ${isEnglish ? status_en : status}`,
+      `  ${nama_lengkap}: ${bahasa === 'en' ? status_en : status}`,
       `    ${at('/kasus')}  tiket ${tiket}  PIN ${pin}`,
       `    ${at('/cek')}    desa ${wilayah.nama(kode_desa)} (${kode_desa}), lahir ${tanggal_lahir}`,
     ],
@@ -43,22 +42,20 @@ export function formatTryOuts(
     `    ${at('/kasus')}  tiket ${tiket}  PIN ${pin}`,
   ])
   const doors = [...PERAN_PETUGAS, 'pendamping' as const].map(
-    (name) => `  ${at(doorOf(name))}  ${DOORS[name].judul[bahasa]}`,
+    (name) => `  ${at(doorOf(name))}  ${textOf(bahasa, `contoh.pintu.${name}.judul`)}`,
   )
   const officers =
     purpose === 'contoh'
       ? [
-          isEnglish ? 'Try it as an officer:' : 'Coba sebagai petugas:',
+          textOf(bahasa, 'contoh.terminal.petugas'),
           ...doors,
           '',
-          `${WORDS.tur[bahasa]}: ${at('/')}#tur`,
+          `${textOf(bahasa, 'contoh.depan.tur')}: ${at('/')}#tur`,
         ]
       : [
-          isEnglish
-            ? `The example officers sign in at ${at('/petugas/masuk/token')} with these tokens:`
-            : `Petugas contoh masuk di ${address}/petugas/masuk/token dengan token:`,
+          formatText(bahasa, 'contoh.terminal.token', { alamat: at('/petugas/masuk/token') }),
           ...SHOWN.map((name) => `  ${OFFICERS[name].peran.padEnd(17)} ${tokens[name]}`),
         ]
-  const title = ['Orang buatan untuk mencoba:', ...(isEnglish ? ['Invented people to try it with:'] : [])]
+  const title = new Set([textOf('id', 'contoh.terminal.orang'), textOf(bahasa, 'contoh.terminal.orang')])
   return [...title, ...told, ...cases, '', ...officers].join('\n')
 }

@@ -9,8 +9,8 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
-import { addressOf } from '../../platform/lib/words/words.ts'
-import { DEMO_BAHASA, demoBahasaOf, SMS_WORDS } from './demo-words.ts'
+import { addressOf, formatText, textOf } from '../../platform/lib/words/words.ts'
+import { DEMO_BAHASA, demoBahasaOf } from './demo-door.ts'
 
 export const SMS_PATH = '/coba/sms'
 /** In a demo nobody reads this number: messages to it are tried on the page. */
@@ -63,7 +63,7 @@ export function smsSimulatorRoutes(desk: SmsDesk): (app: FastifyInstance) => voi
             ? []
             : [
                 { text, isOurs: false },
-                { text: answer ?? SMS_WORDS.diam[demoBahasaOf(pageContext(request).bahasa)], isOurs: true },
+                { text: answer ?? textOf(pageContext(request).bahasa, 'contoh.sms.diam'), isOurs: true },
               ]
         const messages = [...before, ...said].slice(-MOST_KEPT)
         const page = <SmsPage context={pageContext(request)} nomor={nomor} messages={messages} />
@@ -88,16 +88,21 @@ function SmsPage({
   messages: readonly Message[]
 }) {
   const bahasa = demoBahasaOf(context.bahasa)
-  const say = (name: keyof typeof SMS_WORDS) => SMS_WORDS[name][bahasa]
   return (
-    <Page context={{ ...context, path: '/' }} judul={say('judul')} kembali={addressOf(bahasa, '/')}>
-      <h1 class="govuk-heading-l">{say('judul')}</h1>
-      <p class="govuk-body">{say('kata')}</p>
+    <Page
+      context={{ ...context, path: '/' }}
+      judul={textOf(bahasa, 'contoh.sms.judul')}
+      kembali={addressOf(bahasa, '/')}
+    >
+      <h1 class="govuk-heading-l">{textOf(bahasa, 'contoh.sms.judul')}</h1>
+      <p class="govuk-body">{textOf(bahasa, 'contoh.sms.kata')}</p>
       <ol class="govuk-list" aria-live="polite">
         {messages.map(({ text, isOurs }) => (
           <li>
-            <strong>{isOurs ? 'Setara' : say('anda')}:</strong> {text}
-            {isOurs && <small>{` (${text.length} ${say('huruf')})`}</small>}
+            <strong>{isOurs ? 'Setara' : textOf(bahasa, 'contoh.sms.anda')}:</strong> {text}
+            {isOurs && (
+              <small>{` (${formatText(bahasa, 'contoh.sms.huruf', { jumlah: text.length })})`}</small>
+            )}
           </li>
         ))}
       </ol>
@@ -108,11 +113,11 @@ function SmsPage({
         <Input
           id="pesan"
           name="pesan"
-          label={{ children: say('pesan'), classes: 'govuk-label--s' }}
+          label={{ children: textOf(bahasa, 'contoh.sms.pesan'), classes: 'govuk-label--s' }}
           autocomplete="off"
         />
-        <Button>{say('kirim')}</Button>
-        <p class="govuk-body">{say('mulai')}</p>
+        <Button>{textOf(bahasa, 'contoh.sms.kirim')}</Button>
+        <p class="govuk-body">{textOf(bahasa, 'contoh.sms.mulai')}</p>
         <p class="govuk-body">
           {WORDS[bahasa].map((kata) => (
             <>
@@ -125,7 +130,7 @@ function SmsPage({
         <Input
           id="nomor"
           name="nomor"
-          label={{ children: say('nomor') }}
+          label={{ children: textOf(bahasa, 'contoh.sms.nomor') }}
           value={nomor}
           classes="govuk-input--width-20"
         />

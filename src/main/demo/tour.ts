@@ -4,9 +4,10 @@ import { Problem } from '../../platform/lib/problem.ts'
 import type { PeranPetugas } from '../../core/petugas/petugas.ts'
 import { DEMO_REGISTER } from '../../demo/simulasi/contoh.ts'
 import type { Setara } from '../assembly/setara.ts'
-import { TOUR, type TourStep } from './demo-words.ts'
 
-export const TOUR_STEPS = Object.keys(TOUR) as TourStep[]
+/** The steps of the tour, in their order. */
+export const TOUR_STEPS = ['usul', 'kunjungan', 'verifikasi', 'surat', 'penetapan', 'angka'] as const
+export type TourStep = (typeof TOUR_STEPS)[number]
 
 /** Where a step leads. Without a role it is a public page. */
 interface Stop {

@@ -27,8 +27,8 @@ export function explainPort(error: unknown, host: string, port: number, pilihan:
   const code = error instanceof Error && 'code' in error ? error.code : ''
   if (code !== 'EADDRINUSE' && code !== 'EACCES') return error
   return new LaunchProblem(
-    `Porta ${port} di ${host} ${code === 'EACCES' ? 'tidak boleh dipakai pengguna ini' : 'sedang dipakai program lain'}.`,
-    `Hentikan program itu, atau pilih porta lain: ${pilihan}`,
+    [code === 'EACCES' ? 'terminal.galat.portaDilarang' : 'terminal.galat.portaDipakai', { port, host }],
+    ['terminal.galat.portaLain', { pilihan }],
     error,
   )
 }

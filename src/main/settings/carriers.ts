@@ -66,5 +66,8 @@ function senderOf({ smpp_pengirim, smpp_nomor }: Config): string {
 }
 
 function wrong(nama: string, expected: string): LaunchProblem {
-  return new LaunchProblem(`Isi ${nama} tidak sah.`, `Isi dengan ${expected}. Lihat docs/operasi/pesan.md.`)
+  return new LaunchProblem(
+    ['terminal.galat.isiTidakSah', { nama }],
+    `Isi dengan ${expected}. Lihat docs/operasi/pesan.md.`,
+  )
 }

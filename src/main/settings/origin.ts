@@ -10,8 +10,8 @@ export function readOrigin({ alamat, port }: Pick<Config, 'alamat' | 'port'>): P
   const url = URL.parse(alamat)
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new LaunchProblem(
-      'Isi SETARA_ALAMAT tidak sah.',
-      'Isi dengan alamat situs, misalnya https://setara.example.go.id, atau kosongkan. Lihat docs/operasi/konfigurasi.md.',
+      ['terminal.galat.isiTidakSah', { nama: 'SETARA_ALAMAT' }],
+      ['terminal.galat.isiDengan', { isian: 'alamat situs, misalnya https://setara.example.go.id' }],
     )
   if (url.hostname !== '127.0.0.1') return { origin: url.origin, rpID: url.hostname }
   return { origin: `http://localhost:${port === 0 ? url.port || '80' : port}`, rpID: 'localhost' }

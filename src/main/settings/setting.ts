@@ -1,4 +1,4 @@
-import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { LaunchProblem, type Message } from '../../platform/db/launch-problem.ts'
 
 /** One setting: its environment variable, its default, its meaning, and its parser. */
 export interface Setting<T> {
@@ -22,7 +22,7 @@ export function addressSetting(nama: string, arti: string, schemes: readonly str
       const scheme = URL.parse(text)?.protocol
       if (text === '' || (scheme && schemes.includes(scheme))) return text
       const start = schemes.map((one) => `${one}//`).join(' atau ')
-      throw wrong(nama, `alamat yang diawali ${start} (dalam sandinya, tulis # / ? sebagai %23 %2F %3F)`)
+      throw wrong(nama, ['terminal.galat.isiAlamat', { awal: start }])
     },
   }
 }
@@ -37,7 +37,10 @@ export function tileSetting(nama: string, arti: string): Setting<string> {
     const isFit =
       /^https?:\/\/[\w.-]+(:\d+)?\//.test(text) && URL.canParse(text) && placeholders === '{x}{y}{z}'
     if (text === '' || isFit) return text
-    throw wrong(nama, 'alamat https:// di satu host, yang memuat {z}, {x}, dan {y}')
+    throw wrong(nama, [
+      'terminal.galat.isiDengan',
+      { isian: 'alamat https:// di satu host, yang memuat {z}, {x}, dan {y}' },
+    ])
   }
   return { nama, fallback: '', arti, read }
 }
@@ -56,7 +59,7 @@ export function numberSetting(
     read: (text) => {
       const value = Number(text)
       if (Number.isInteger(value) && value >= min && value <= max) return value
-      throw wrong(nama, `bilangan bulat ${min} sampai ${max}`)
+      throw wrong(nama, ['terminal.galat.isiBilangan', { min, max }])
     },
   }
 }
@@ -74,15 +77,12 @@ export function choiceSetting<const C extends string>(
     read: (text) => {
       const value = choices.find((choice) => choice === text)
       if (value !== undefined) return value
-      throw wrong(nama, choices.join(', '))
+      throw wrong(nama, ['terminal.galat.isiDengan', { isian: choices.join(', ') }])
     },
   }
 }
 
 // The error does not repeat the value, because it may contain a password.
-function wrong(nama: string, expected: string): LaunchProblem {
-  return new LaunchProblem(
-    `Isi ${nama} tidak sah.`,
-    `Isi dengan ${expected}, atau kosongkan. Lihat docs/operasi/konfigurasi.md.`,
-  )
+function wrong(nama: string, langkah: Message): LaunchProblem {
+  return new LaunchProblem(['terminal.galat.isiTidakSah', { nama }], langkah)
 }

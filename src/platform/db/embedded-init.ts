@@ -85,8 +85,8 @@ function runInitdb(
       const last = said.trim().split('\n').at(-1) ?? ''
       reject(
         new LaunchProblem(
-          `Folder data PostgreSQL tidak bisa dibuat: ${last}`,
-          'Periksa sisa ruang dan hak tulis folder SETARA_DATA, lalu ulangi. Belum ada data yang hilang.',
+          ['terminal.galat.folderData', { sebab: last }],
+          ['terminal.galat.folderDataLangkah'],
         ),
       )
     })

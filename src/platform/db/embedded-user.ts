@@ -18,10 +18,7 @@ export function findRunUser(): RunUser {
     const gid = readId('-g', name)
     if (uid !== null && gid !== null && uid > 0) return { name, uid, gid }
   }
-  throw new LaunchProblem(
-    'Program berjalan sebagai root, tetapi tidak ada pengguna biasa untuk menjalankan PostgreSQL.',
-    'Buat pengguna sistem bernama postgres (useradd --system postgres), atau jalankan sebagai pengguna biasa.',
-  )
+  throw new LaunchProblem(['terminal.galat.root'], ['terminal.galat.rootLangkah'])
 }
 
 /** Options for spawn that drop root rights. */

@@ -120,8 +120,8 @@ function getPostgres(data: string): PostgresBinary {
   const binary = findPostgres(readDataVersion(data))
   if (binary) return binary
   throw new LaunchProblem(
-    `PostgreSQL ${OLDEST} atau yang lebih baru tidak ada di mesin ini.`,
-    `Pasang (${adviseInstall({ node: false, postgres: true })}), atau pakai server yang sudah ada: isi DATABASE_URL.`,
+    ['terminal.galat.tanpaPostgres', { versi: OLDEST }],
+    ['terminal.galat.tanpaPostgresLangkah', { perintah: adviseInstall({ node: false, postgres: true }) }],
   )
 }
 
@@ -193,8 +193,8 @@ async function hold(
 
 function didNotStart(logFile: string): LaunchProblem {
   return new LaunchProblem(
-    `PostgreSQL tidak mau menyala. Catatan terakhirnya:\n${lastLines(logFile, 6)}`,
-    `Baca ${logFile}. Data tidak diubah. Setelah sebabnya diatasi, ulangi perintah yang sama.`,
+    ['terminal.galat.tidakMenyala', { catatan: lastLines(logFile, 6) }],
+    ['terminal.galat.tidakMenyalaLangkah', { berkas: logFile }],
   )
 }
 

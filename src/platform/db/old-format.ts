@@ -13,8 +13,5 @@ export async function isFormat1(inside: pg.Client): Promise<boolean> {
 /** No migration leads from that format to today's. */
 export async function refuseFormat1(inside: pg.Client): Promise<void> {
   if (await isFormat1(inside))
-    throw new LaunchProblem(
-      'Register ini dibuat oleh Setara 0.1.0, dalam format lama. Isinya utuh dan tidak diubah.',
-      'Salin isinya ke register baru, dengan SETARA_DATA dan DATABASE_URL yang sama: npm run setara -- konversi FOLDER_BARU (docs/operasi/perbarui.md)',
-    )
+    throw new LaunchProblem(['terminal.galat.formatLama'], ['terminal.galat.formatLamaLangkah'])
 }

@@ -150,8 +150,8 @@ async function connectAdmin(connectionString: string): Promise<pg.Client> {
     throw (
       explainPooler(error) ??
       new LaunchProblem(
-        `Server basis data tidak bisa dihubungi (${code}).`,
-        'Periksa alamat, nama, dan sandi pada DATABASE_URL, dan apakah servernya menyala, lalu ulangi. Yang tersimpan di sana tidak hilang.',
+        ['terminal.galat.tidakTerhubung', { kode: code }],
+        ['terminal.galat.tidakTerhubungLangkah'],
         error,
       )
     )
@@ -165,8 +165,8 @@ async function checkVersion(admin: pg.Client): Promise<void> {
   const row = rows[0]
   if (row && row.nomor >= OLDEST && row.nomor <= NEWEST) return
   throw new LaunchProblem(
-    `Server basis data berversi ${row?.versi ?? '?'}; yang didukung PostgreSQL 15 sampai 18.`,
-    'Arahkan DATABASE_URL ke server versi itu, atau kosongkan untuk memakai basis data bawaan.',
+    ['terminal.galat.versi', { versi: row?.versi ?? '?' }],
+    ['terminal.galat.versiLangkah'],
   )
 }
 

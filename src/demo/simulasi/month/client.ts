@@ -18,8 +18,8 @@ interface Verdict<R = unknown> {
 export class MonthBroken extends LaunchProblem {
   constructor(answer: string) {
     super(
-      `Bulan contoh terputus: ${answer.slice(0, 500)}`,
-      'Mulai lagi untuk meneruskannya dari hari yang sama.',
+      ['terminal.galat.bulanTerputus', { jawaban: answer.slice(0, 500) }],
+      ['terminal.galat.bulanTerputusLangkah'],
     )
   }
 }

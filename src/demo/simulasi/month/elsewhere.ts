@@ -41,7 +41,7 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
   const [repaired = '', sampled = ''] = scenesAfterLetter(periode, 0).map(([hari]) => hari)
   return [
     [on('02'), '08:00', '', elsewhere(promiseSeed)],
-    [on('02'), '09:00', 'Desa di semua daerah mengirim usulan', sendAll],
+    [on('02'), '09:00', 'adegan.usulanSemuaDaerah', sendAll],
     [on('03'), '14:00', '', all(listAll)],
     [on('05'), '09:00', '', all((stage) => holdMeetings(stage))],
     [on('08'), '16:00', '', all(visitByHabit)],
@@ -52,11 +52,11 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
     [on('16'), '09:00', '', elsewhere((stage) => endorse(stage, 'usulan'))],
     [repaired, '10:00', '', elsewhere((stage) => repair(stage, 0))],
     [sampled, '13:00', '', elsewhere((stage) => interviewSample(stage, 0))],
-    [on('28'), '16:00', 'Bantuan dibayar', everywhere(payInTime)],
+    [on('28'), '16:00', 'adegan.dibayar', everywhere(payInTime)],
     [
       on('28'),
       '16:00',
-      'Penerima menilai bantuannya',
+      'adegan.penilaian',
       (saga) => everywhere((stage) => rateAid(stage, saga.rate, first))(saga),
     ],
     ...(['09', '16'] as const).map((day) => [on(day), '09:00', '', everywhere(handLetters)] as const),

@@ -74,26 +74,26 @@ export function scenesUntil(today: string): readonly Scene<Saga>[] {
 }
 
 function reaching(periode: string): Scene<Saga> {
-  return [`${periode}-02`, '08:00', 'Petugas menjangkau desa-desa', everywhere(reachOut)]
+  return [`${periode}-02`, '08:00', 'adegan.jangkau', everywhere(reachOut)]
 }
 
 /** What else happens in the month that begins with the villages' proposals. */
 function besides(periode: string): readonly Scene<Saga>[] {
   const on = (day: string) => `${periode}-${day}`
   return [
-    [on('01'), '10:00', 'Peringkat kesejahteraan yang baru masuk', rankAgain],
-    [on('01'), '10:00', 'Dua orang diberi tahu bahwa mungkin mereka harus keluar', proposeLeaving],
-    [on('02'), '08:30', 'Kuota jaminan kesehatan dicatat', recordKuotaPbi],
-    [on('02'), '10:00', 'Peserta jaminan kesehatan dicatat', recordInsured],
-    [on('03'), '09:00', 'Orang tanpa NIK mengusulkan diri', proposeWithoutNik],
-    [on('04'), '09:00', 'Banjir: orang di tenda didata', listByEvent],
-    [on('04'), '14:00', 'Usulan yang kurang dilengkapi', completeAll],
-    [on('05'), '11:00', 'Seorang peserta jaminan kesehatan diganti', proposeExchange],
-    [on('10'), '09:00', 'Berkas orang tanpa NIK diteruskan ke Dukcapil', sendReferrals],
-    [on('16'), '10:00', 'Sesudah 14 hari: seorang tetap, seorang keluar', decideLeaving],
-    [on('18'), '09:00', 'Pendataan banjir ditutup', closeEvent],
-    [on('19'), '09:00', 'NIK dari Dukcapil', giveNik],
-    [on('21'), '09:00', 'Penggantian peserta ditegaskan', confirmExchange],
+    [on('01'), '10:00', 'adegan.peringkatBaru', rankAgain],
+    [on('01'), '10:00', 'adegan.diberiTahu', proposeLeaving],
+    [on('02'), '08:30', 'adegan.kuotaPbi', recordKuotaPbi],
+    [on('02'), '10:00', 'adegan.pesertaPbi', recordInsured],
+    [on('03'), '09:00', 'adegan.tanpaNik', proposeWithoutNik],
+    [on('04'), '09:00', 'adegan.banjir', listByEvent],
+    [on('04'), '14:00', 'adegan.dilengkapi', completeAll],
+    [on('05'), '11:00', 'adegan.pesertaDiganti', proposeExchange],
+    [on('10'), '09:00', 'adegan.keDukcapil', sendReferrals],
+    [on('16'), '10:00', 'adegan.sesudah14Hari', decideLeaving],
+    [on('18'), '09:00', 'adegan.banjirDitutup', closeEvent],
+    [on('19'), '09:00', 'adegan.nikTerbit', giveNik],
+    [on('21'), '09:00', 'adegan.penggantianDitegaskan', confirmExchange],
   ]
 }
 
@@ -101,52 +101,52 @@ function besides(periode: string): readonly Scene<Saga>[] {
 function secondMonth(periode: string): readonly Scene<Saga>[] {
   const on = (day: string) => `${periode}-${day}`
   return [
-    [on('02'), '08:00', 'Benih undian dijanjikan', promiseSeed],
-    [on('02'), '08:00', 'Peneliti mengumumkan survei', announceSurvey],
-    [on('03'), '09:00', 'Surat jaminan kesehatan', signInsurance],
-    [on('05'), '10:00', 'Seorang bayi lahir', bear],
-    [on('06'), '10:00', 'Seorang warga minta tanggal lahirnya diperbaiki', askCorrection],
-    [on('07'), '10:00', 'Tanggal lahir diperbaiki', (stage) => settleCorrections(stage)],
-    [on('07'), '11:00', 'BPJS menjawab', answerAsBpjs],
-    [on('08'), '09:00', 'Daftar lama sebuah desa masuk', importOldRegister],
-    [on('08'), '16:00', 'Kunjungan ulang', visitAgain],
-    [on('09'), '09:00', 'Seorang kepala keluarga meninggal', mourn],
-    [on('10'), '09:00', 'Keluarga yang datanya lama dikunjungi', visitOldData],
-    [on('11'), '09:00', 'Dua orang menikah', marry],
-    [on('11'), '11:00', 'Sepasang suami istri bercerai', divorce],
-    [on('11'), '13:00', 'Seorang suami bekerja di luar negeri', leaveForWork],
-    [on('12'), '09:00', 'Sebuah keluarga pindah ke kabupaten lain', moveAway],
-    [on('14'), '09:00', 'Rumah singgah dicatat', openShelter],
-    [on('14'), '15:00', 'Daftar dibekukan, surat dicetak', (stage) => printLetter(stage, 'usulan')],
-    [on('16'), '09:00', 'Surat pengesahan kepala daerah', (stage) => endorse(stage, 'usulan')],
-    [on('17'), '10:00', 'Berkas orang tanpa NIK dikembalikan untuk dilengkapi', returnReferrals],
+    [on('02'), '08:00', 'adegan.benih', promiseSeed],
+    [on('02'), '08:00', 'adegan.surveiDiumumkan', announceSurvey],
+    [on('03'), '09:00', 'adegan.suratPbi', signInsurance],
+    [on('05'), '10:00', 'adegan.kelahiran', bear],
+    [on('06'), '10:00', 'adegan.mintaPerbaikan', askCorrection],
+    [on('07'), '10:00', 'adegan.diperbaiki', (stage) => settleCorrections(stage)],
+    [on('07'), '11:00', 'adegan.jawabanBpjs', answerAsBpjs],
+    [on('08'), '09:00', 'adegan.daftarLama', importOldRegister],
+    [on('08'), '16:00', 'adegan.kunjunganUlang', visitAgain],
+    [on('09'), '09:00', 'adegan.kematian', mourn],
+    [on('10'), '09:00', 'adegan.pembaruan', visitOldData],
+    [on('11'), '09:00', 'adegan.perkawinan', marry],
+    [on('11'), '11:00', 'adegan.perceraian', divorce],
+    [on('11'), '13:00', 'adegan.luarNegeri', leaveForWork],
+    [on('12'), '09:00', 'adegan.pindah', moveAway],
+    [on('14'), '09:00', 'adegan.rumahSinggah', openShelter],
+    [on('14'), '15:00', 'adegan.dibekukan', (stage) => printLetter(stage, 'usulan')],
+    [on('16'), '09:00', 'adegan.pengesahan', (stage) => endorse(stage, 'usulan')],
+    [on('17'), '10:00', 'adegan.rujukanKembali', returnReferrals],
     ...scenesAfterLetter(periode, 0),
-    [on('28'), '16:00', 'Hasil survei terbit', runSurvey],
-    [on('28'), '16:30', 'BPJS menjawab', answerAsBpjs],
-    [on('28'), '17:00', 'Jaminan seorang pasien diaktifkan lagi', insureAgain],
-    [on('28'), '18:00', 'BPJS menjawab', answerAsBpjs],
+    [on('28'), '16:00', 'adegan.surveiTerbit', runSurvey],
+    [on('28'), '16:30', 'adegan.jawabanBpjs', answerAsBpjs],
+    [on('28'), '17:00', 'adegan.reaktivasi', insureAgain],
+    [on('28'), '18:00', 'adegan.jawabanBpjs', answerAsBpjs],
   ]
 }
 
 function lastDays(today: string): readonly Scene<Saga>[] {
   const ago = (days: number) => addDays(today, -days)
   return [
-    [ago(10), '09:00', 'Kementerian mengirim berkas usulan', sendMinistryFile],
-    [ago(8), '14:00', 'Orang-orangnya dikunjungi', visitForMinistry],
-    [ago(8), '16:00', 'Kunjungan ulang', visitAgain],
-    [ago(7), '08:00', 'Berkas orang tanpa NIK diteruskan ke Dukcapil', sendReferrals],
-    [ago(7), '09:00', 'Verifikasi dan surat untuk usulan kementerian', signForMinistry],
-    [ago(7), '14:00', 'Kebijakan diumumkan, daerah melaporkan hambatannya', reportToBoard],
-    [ago(6), '09:00', 'Desa mengirim berkas terbaru', sendLatest],
-    [ago(5), '09:00', 'Daftar awal desa', listMost],
-    [ago(4), '09:00', 'Musyawarah desa', meetInMostVillages],
-    [ago(3), '09:00', 'Musyawarah tanpa kuorum', meetWithoutQuorum],
-    [ago(2), '14:00', 'Kunjungan petugas lapangan', visitMost],
-    [ago(1), '09:00', 'Verifikasi dimulai', verifySome],
-    [ago(1), '10:00', 'Warga, rumah sakit, dan daerah meminta', askToday],
-    [ago(1), '14:00', 'Seorang petugas membuka data banyak orang', lookUpMany],
-    [today, '00:10', 'Rancangan penetapan bulan ini', beginNext],
-    [today, '00:10', 'Peneliti mengumumkan survei berikutnya', announceSurvey],
+    [ago(10), '09:00', 'adegan.berkasKementerian', sendMinistryFile],
+    [ago(8), '14:00', 'adegan.kunjunganKementerian', visitForMinistry],
+    [ago(8), '16:00', 'adegan.kunjunganUlang', visitAgain],
+    [ago(7), '08:00', 'adegan.keDukcapil', sendReferrals],
+    [ago(7), '09:00', 'adegan.suratKementerian', signForMinistry],
+    [ago(7), '14:00', 'adegan.kebijakan', reportToBoard],
+    [ago(6), '09:00', 'adegan.berkasTerbaru', sendLatest],
+    [ago(5), '09:00', 'adegan.daftarAwal', listMost],
+    [ago(4), '09:00', 'adegan.musyawarahDesa', meetInMostVillages],
+    [ago(3), '09:00', 'adegan.tanpaKuorum', meetWithoutQuorum],
+    [ago(2), '14:00', 'adegan.kunjungan', visitMost],
+    [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
+    [ago(1), '10:00', 'adegan.permintaan', askToday],
+    [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],
+    [today, '00:10', 'adegan.rancangan', beginNext],
+    [today, '00:10', 'adegan.surveiBerikutnya', announceSurvey],
     [today, '00:20', '', nothing],
   ]
 }

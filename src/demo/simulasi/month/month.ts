@@ -7,6 +7,7 @@ import { beginNext, determine, interviewSample, promiseSeed, repair } from './mi
 import type { Stage } from './stage.ts'
 import { holdMeetings, makeFirstLists, meetWithoutQuorum, sendFiles } from './village.ts'
 import { releaseHeld, verify, visitLate, visitPeople } from './visits.ts'
+import type { TextKey } from '../../../platform/lib/words/words.ts'
 
 /** Sets the demo clock and lets the program's background jobs run, including the night jobs of all days in between. */
 export interface Clock {
@@ -17,14 +18,16 @@ export interface Clock {
 /** A day of the demo, to show the progress. */
 export interface Day {
   hari: string
-  nama: string
+  nama: SceneName
 }
+
+type SceneName = Extract<TextKey, `adegan.${string}`>
 
 /** What happens on a day, YYYY-MM-DD, at an hour. Without a name, only the clock goes on. */
 export type Scene<S extends Stage = Stage> = readonly [
   hari: string,
   hour: string,
-  nama: string,
+  nama: SceneName | '',
   play: (stage: S) => Promise<void>,
 ]
 
@@ -35,17 +38,17 @@ export const nothing = () => Promise.resolve()
 export function scenesUntilLetter(periode: string): readonly Scene[] {
   const on = (day: string) => `${periode}-${day}`
   return [
-    [on('02'), '08:00', 'Kuota dicatat, benih undian dijanjikan', promiseSeed],
-    [on('02'), '09:00', 'Desa mengirim berkas usulan', sendFiles],
-    [on('03'), '10:00', 'Warga mengusulkan sendiri', proposeThemselves],
-    [on('03'), '14:00', 'Daftar awal desa', makeFirstLists],
-    [on('05'), '09:00', 'Musyawarah desa dan kelurahan', (stage) => holdMeetings(stage)],
-    [on('08'), '16:00', 'Kunjungan petugas lapangan', visitPeople],
-    [on('12'), '09:00', 'Verifikasi, dua orang untuk setiap penolakan', verify],
+    [on('02'), '08:00', 'adegan.kuota', promiseSeed],
+    [on('02'), '09:00', 'adegan.berkasDesa', sendFiles],
+    [on('03'), '10:00', 'adegan.usulSendiri', proposeThemselves],
+    [on('03'), '14:00', 'adegan.daftarAwal', makeFirstLists],
+    [on('05'), '09:00', 'adegan.musyawarah', (stage) => holdMeetings(stage)],
+    [on('08'), '16:00', 'adegan.kunjungan', visitPeople],
+    [on('12'), '09:00', 'adegan.verifikasi', verify],
     [on('13'), '09:00', '', releaseHeld],
-    [on('14'), '15:00', 'Daftar dibekukan, surat dicetak', (stage) => printLetter(stage, 'usulan')],
-    [on('16'), '09:00', 'Surat pengesahan kepala daerah', (stage) => endorse(stage, 'usulan')],
-    [on('17'), '15:00', 'Kunjungan yang terlambat', visitLate],
+    [on('14'), '15:00', 'adegan.dibekukan', (stage) => printLetter(stage, 'usulan')],
+    [on('16'), '09:00', 'adegan.pengesahan', (stage) => endorse(stage, 'usulan')],
+    [on('17'), '15:00', 'adegan.kunjunganTerlambat', visitLate],
     [on('17'), '16:00', '', releaseHeld],
   ]
 }
@@ -62,14 +65,9 @@ export function scenesAfterLetter(periode: string, left: number): readonly Scene
     ? ['20', '21', '28'].map((day) => `${periode}-${day}`)
     : [close, close, close]
   return [
-    [
-      repaired ?? close,
-      '10:00',
-      'Perbaikan data yang berbeda dengan Dukcapil',
-      (stage) => repair(stage, left),
-    ],
-    [sample ?? close, '13:00', 'Sampel diperiksa universitas', (stage) => interviewSample(stage, left)],
-    [decided ?? close, '15:00', 'Penetapan Menteri', determine],
+    [repaired ?? close, '10:00', 'adegan.perbaikanDukcapil', (stage) => repair(stage, left)],
+    [sample ?? close, '13:00', 'adegan.sampel', (stage) => interviewSample(stage, left)],
+    [decided ?? close, '15:00', 'adegan.penetapan', determine],
   ]
 }
 
@@ -78,8 +76,8 @@ export function scenesOfMonth(periode: string): readonly Scene[] {
   const next = `${nextPeriode(periode)}-02`
   return [
     ...scenesUntilLetter(periode),
-    [`${periode}-17`, '16:00', 'Sanggahan dan pengaduan warga', objectAndComplain],
-    [`${periode}-17`, '17:00', 'Musyawarah tanpa kuorum', meetWithoutQuorum],
+    [`${periode}-17`, '16:00', 'adegan.sanggahan', objectAndComplain],
+    [`${periode}-17`, '17:00', 'adegan.tanpaKuorum', meetWithoutQuorum],
     ...scenesAfterLetter(periode, 1),
     [lastDayOf(periode), '23:00', '', nothing],
     [next, '09:00', '', beginNext],
