@@ -19,8 +19,18 @@ import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/find-p
 import { adviseInstall } from '../src/platform/db/install-advice.mjs'
 import { findBahasa } from '../src/main/settings/terminal-language.mjs'
 
-export const IS_ENGLISH = findBahasa(process.env) === 'en'
-const say = (id, en) => (IS_ENGLISH ? en : id)
+const WORDS = `../src/platform/lib/words/${findBahasa(process.env)}.json`
+/** @type {Record<string, string> | undefined} */
+let words
+
+/**
+ * A text of the catalogue in the terminal's language. No formatter is installed yet, so it cannot have values.
+ * @param {string} key
+ */
+export function say(key) {
+  words ??= JSON.parse(readFileSync(new URL(WORDS, import.meta.url), 'utf8'))
+  return words?.[key]
+}
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
@@ -56,14 +66,8 @@ export function hasPackages() {
 /** Installs packages when they are missing. Install scripts are not needed. */
 export function install() {
   if (hasPackages()) return
-  if (IS_SERVICE)
-    stop(
-      say('Paket program belum terpasang.', 'The packages are not installed.'),
-      `${say('Jalankan', 'Run')}: npm ci --omit=dev --ignore-scripts`,
-    )
-  console.log(
-    say('Memasang paket (sekali saja, beberapa menit) ...', 'Installing packages (once, a few minutes) ...'),
-  )
+  if (IS_SERVICE) stop(say('terminal.pasang.tanpaPaket'), say('terminal.pasang.tanpaPaketLangkah'))
+  console.log(say('terminal.pasang.paket'))
   const done = spawnSync(
     'npm',
     ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--loglevel=error'],
@@ -74,13 +78,7 @@ export function install() {
     },
   )
   if (done.status !== 0 || !existsSync(MARK)) {
-    stop(
-      say('Paket belum terpasang.', 'The packages were not installed.'),
-      say(
-        'Periksa sambungan internet dan hak tulis pada folder ini, lalu ulangi perintah yang sama.',
-        'Check the internet connection and that you may write to this folder, then repeat the command.',
-      ),
-    )
+    stop(say('terminal.pasang.paketBelum'), say('terminal.pasang.paketBelumLangkah'))
   }
   utimesSync(MARK, new Date(), new Date())
 }
@@ -163,12 +161,7 @@ function installTools() {
   const shell = process.platform === 'win32'
   const installer = findInstaller()
   if (installer === undefined) return false
-  console.log(
-    say(
-      'Memasang Node 24 dan PostgreSQL 18 dari conda-forge (sekali saja) ...',
-      'Installing Node 24 and PostgreSQL 18 from conda-forge (once) ...',
-    ),
-  )
+  console.log(say('terminal.pasang.alat'))
   mkdirSync(TOOLS, { recursive: true })
   const folder = join(TOOLS, `${process.pid}-${Date.now()}`)
   const args = [

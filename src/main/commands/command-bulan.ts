@@ -28,7 +28,9 @@ export async function run({ config, options, arguments: files }: CommandInput): 
 async function play(setara: Setara, plan: DemoPlan): Promise<void> {
   const app = createSetaraApp(setara, createPublicParts(setara))
   const address = await listen(setara, app)
-  const demo = await startDemo(setara, address, plan, ({ hari, nama }) => console.log(`  ${hari}  ${textOf('id', nama)}`))
+  const demo = await startDemo(setara, address, plan, ({ hari, nama }) =>
+    console.log(`  ${hari}  ${textOf('id', nama)}`),
+  )
   try {
     const notes = await demo.played
     const { per_status } = await findBulan(setara.db.publik, loadWilayah(), plan.periode, plan.kode_kabkota)

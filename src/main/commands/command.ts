@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
-import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { LaunchProblem, type Message } from '../../platform/db/launch-problem.ts'
+import { findText, formatText, hasText } from '../../platform/lib/words/words.ts'
 import type { Config } from '../settings/config.ts'
-import { HELP_WORDS, translateCommand } from './help-words.ts'
 
 /**
  * An option with a value (`nilai` is the value's name in the help) or, without `nilai`, a switch. `wajib` means
@@ -11,7 +11,6 @@ export interface CommandOption {
   nilai?: string
   fallback?: string
   wajib?: true
-  arti: string
 }
 
 /** The input of a command: options as strings, switches as a set, positional arguments in order. */
@@ -25,10 +24,10 @@ export interface CommandInput {
 /** Resolves to the exit code; no value means 0. */
 export type RunCommand = (input: CommandInput) => Promise<number | void>
 
+/** Its texts are in the catalogue: `perintah.impor_usulan.ringkas`, and `perintah.impor_usulan.opsi.uji` for an option. */
 export interface Command {
   /** The words that call it: `impor usulan`. */
   nama: string
-  ringkas: string
   /** Positional arguments: `NAMA` one, `[NAMA]` one or none, `NAMA...` one or more, `[NAMA...]` any number. */
   argumen?: readonly string[]
   opsi?: Readonly<Record<string, CommandOption>>
@@ -67,8 +66,7 @@ export function readInput(command: Command, argv: string[], config: Config): Com
 }
 
 function parseStrictly(command: Command, argv: string[], bahasa: Config['bahasa']) {
-  const words = HELP_WORDS[bahasa]
-  const bantuan = `${words.see}: npm run setara -- ${command.nama} --help`
+  const bantuan: Message = ['terminal.galat.lihatBantuan', { nama: command.nama }]
   const entries = Object.entries(command.opsi ?? {}).map(
     ([name, option]) => [name, { type: option.nilai === undefined ? 'boolean' : 'string' }] as const,
   )
@@ -77,10 +75,13 @@ function parseStrictly(command: Command, argv: string[], bahasa: Config['bahasa'
     const missing = requiredOptions(command).filter((name) => !parsed.values[name])
     if (missing.length === 0 && fits(command.argumen ?? [], parsed.positionals.length)) return parsed
   } catch (error) {
-    throw new LaunchProblem(isUnknownOption(error) ? words.unknownOption : words.wrongValue, bantuan, error)
+    const key = isUnknownOption(error) ? 'terminal.galat.opsiAsing' : 'terminal.galat.isiOpsi'
+    throw new LaunchProblem([key], bantuan, error)
   }
-  const right = usage(translateCommand(command, bahasa))
-  throw new LaunchProblem(`${words.usage}: npm run setara -- ${right}`, bantuan)
+  throw new LaunchProblem(
+    ['terminal.galat.caraPakai', { usage: translateValues(bahasa, usage(command)) }],
+    bantuan,
+  )
 }
 
 function isUnknownOption(error: unknown): boolean {
@@ -98,26 +99,23 @@ function requiredOptions(command: Command): string[] {
 }
 
 /** Help for all commands. */
-export function printHelp(declared: readonly Command[], bahasa: Config['bahasa']): string {
-  const words = HELP_WORDS[bahasa]
-  const commands = declared.map((command) => translateCommand(command, bahasa))
-  const names = commands.map((command) => [command.nama, ...(command.argumen ?? [])].join(' '))
+export function printHelp(commands: readonly Command[], bahasa: Config['bahasa']): string {
+  const names = commands.map(({ nama, argumen = [] }) =>
+    translateValues(bahasa, [nama, ...argumen].join(' ')),
+  )
   const width = Math.max(...names.map((name) => name.length))
-  const lines = commands.map((command, at) => `  ${names[at]?.padEnd(width)}  ${command.ringkas}`)
+  const lines = commands.map((command, at) => `  ${names[at]?.padEnd(width)}  ${describe(bahasa, command)}`)
   return [
-    words.about,
-    '',
-    `${words.usage}: npm run setara -- ${words.command} [${words.options}]`,
-    '',
-    ...lines,
-    '',
-    ...words.more,
-  ].join('\n')
+    formatText(bahasa, 'terminal.bantuan.tentang'),
+    formatText(bahasa, 'terminal.bantuan.umum'),
+    lines.join('\n'),
+    formatText(bahasa, 'terminal.bantuan.lanjut'),
+  ].join('\n\n')
 }
 
 /** All commands as a table for the documentation. */
 export function printCommandTable(commands: readonly Command[]): string {
-  const rows = commands.map((command) => `| \`${usage(command)}\` | ${command.ringkas} |`)
+  const rows = commands.map((command) => `| \`${usage(command)}\` | ${describe('id', command)} |`)
   return [
     '## Perintah',
     '',
@@ -131,18 +129,35 @@ export function printCommandTable(commands: readonly Command[]): string {
 }
 
 /** Help for one command. */
-export function printCommandHelp(declared: Command, bahasa: Config['bahasa']): string {
-  const words = HELP_WORDS[bahasa]
-  const command = translateCommand(declared, bahasa)
-  const names = Object.entries(command.opsi ?? {}).map(([name, option]): [string, string] => [
-    `--${name}${option.nilai === undefined ? '' : ` ${option.nilai}`}`,
-    `${option.arti}${option.fallback === undefined ? '' : ` (${words.fallback}: ${option.fallback})`}${option.wajib ? ` (${words.required})` : ''}`,
-  ])
+export function printCommandHelp(command: Command, bahasa: Config['bahasa']): string {
+  const names = Object.entries(command.opsi ?? {}).map(
+    ([name, { nilai, fallback, wajib }]): [string, string] => [
+      `--${name}${nilai === undefined ? '' : ` ${translateValues(bahasa, nilai)}`}`,
+      [
+        describe(bahasa, command, `opsi.${name}`),
+        ...(fallback === undefined
+          ? []
+          : [formatText(bahasa, 'terminal.bantuan.bawaan', { nilai: fallback })]),
+        ...(wajib ? [formatText(bahasa, 'terminal.bantuan.wajib')] : []),
+      ].join(' '),
+    ],
+  )
   const width = Math.max(0, ...names.map(([name]) => name.length))
   const lines = names.map(([name, arti]) => `  ${name.padEnd(width)}  ${arti}`)
-  return [`npm run setara -- ${usage(command)} [${words.options}]`, '', command.ringkas, '', ...lines]
-    .join('\n')
-    .trimEnd()
+  const head = formatText(bahasa, 'terminal.bantuan.perintah', {
+    usage: translateValues(bahasa, usage(command)),
+  })
+  return [head, '', describe(bahasa, command), '', ...lines].join('\n').trimEnd()
+}
+
+function describe(bahasa: Config['bahasa'], { nama }: Command, part = 'ringkas'): string {
+  const key = `perintah.${nama.replace(' ', '_')}.${part}`
+  return hasText('id', key) ? formatText(bahasa, key) : key
+}
+
+/** `BERKAS --periode TTTT-BB` as `FILE --periode YYYY-MM`. What has to be typed as it stands is in small letters. */
+function translateValues(bahasa: Config['bahasa'], text: string): string {
+  return text.replace(/[A-Z]+/g, (word) => findText(bahasa, `terminal.nilai.${word}`) ?? word)
 }
 
 function usage(command: Command): string {

@@ -7,35 +7,34 @@ import { after, test } from 'node:test'
 import { root } from '../../../test/support/cluster.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import ID from '../../platform/lib/words/id.json' with { type: 'json' }
+import { formatText, hasText } from '../../platform/lib/words/words.ts'
 import { explain } from '../adapters/explain.ts'
 import { readConfig } from '../settings/config.ts'
 import { writeSettings } from '../settings/settings-file.ts'
 import { findBahasa } from '../settings/terminal-language.mjs'
 import { printCommandHelp, printHelp } from './command.ts'
 import { COMMANDS } from './command-list.ts'
-import { ENGLISH } from './english.mjs'
 import { runCommandLine } from './run-command-line.ts'
 import { tellReady } from './start-messages.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-bahasa-'))
 after(() => rmSync(home, { recursive: true }))
 
-test('every command, option and name of a value has its English in english.json, and nothing else is there', () => {
-  const listOptions = (nama: string, opsi: object = {}) => [
-    nama,
-    ...Object.keys(opsi).map((one) => `${nama} --${one}`),
-  ]
-  assert.deepEqual(
-    Object.entries(ENGLISH.commands)
-      .flatMap(([nama, { opsi }]) => listOptions(nama, opsi))
-      .toSorted(),
-    COMMANDS.flatMap(({ nama, opsi }) => listOptions(nama, opsi)).toSorted(),
+const listBelow = (start: string) =>
+  Object.keys(ID).flatMap((key) => (key.startsWith(start) ? key.slice(start.length) : []))
+
+test('every command, option and name of a value has its text in the catalogue, and nothing else is there', () => {
+  const keys = COMMANDS.flatMap(({ nama, opsi = {} }) =>
+    ['ringkas', ...Object.keys(opsi).map((one) => `opsi.${one}`)].map(
+      (part) => `${nama.replace(' ', '_')}.${part}`,
+    ),
   )
+  assert.deepEqual(listBelow('perintah.').toSorted(), keys.toSorted())
   const values = COMMANDS.flatMap(({ argumen = [], opsi = {} }) => [
     ...argumen,
     ...Object.values(opsi).map(({ nilai }) => nilai),
   ])
-  assert.deepEqual(new Set(Object.keys(ENGLISH.values)), new Set(values.join(' ').match(/[A-Z]+/g)))
+  assert.deepEqual(new Set(listBelow('terminal.nilai.')), new Set(values.join(' ').match(/[A-Z]+/g)))
   const all = [printHelp(COMMANDS, 'en'), ...COMMANDS.map((one) => printCommandHelp(one, 'en'))].join('\n')
   assert.doesNotMatch(all, /\b(yang|dan|dengan|tanpa|bawaan|wajib|opsi|BERKAS|TTTT)\b/)
 })
@@ -115,9 +114,12 @@ test('the help that needs nothing installed has every command in English too', (
       encoding: 'utf8',
     }).stdout
   const [english, indonesian] = [print('en_GB.UTF-8'), print('C')]
-  for (const { nama, ringkas } of COMMANDS) {
-    assert.ok(english.includes(`\n      ${ENGLISH.commands[nama]?.ringkas}\n`), nama)
-    assert.ok(indonesian.includes(ringkas), nama)
+  for (const { nama } of COMMANDS) {
+    const key = `perintah.${nama.replace(' ', '_')}.ringkas`
+    assert.ok(hasText('en', key), nama)
+    // formatted, so a text that needs the formatter fails
+    assert.ok(english.includes(`\n      ${formatText('en', key)}\n`), nama)
+    assert.ok(indonesian.includes(formatText('id', key)), nama)
   }
   assert.match(english, /^ {2}bulan \[FILE\.\.\.\] --periode YYYY-MM$/m)
 })

@@ -7,9 +7,9 @@ import { explain } from '../adapters/explain.ts'
 import { isEnding } from '../adapters/end-program.ts'
 import { asTypedHere } from '../../platform/lib/package-install.ts'
 import { VERSI } from '../../platform/lib/version.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
 import { readSettings } from '../settings/settings-file.ts'
 import { findBahasa } from '../settings/terminal-language.mjs'
-import { HELP_WORDS } from './help-words.ts'
 
 /** These are about a register that is there. Without SETARA_DATA they would make another one, and work on that. */
 const ON_REGISTER = /^(impor register|kunci|log (susul|baru|kunci)|lembaga|orang|pendamping|petugas)\b/
@@ -26,7 +26,10 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
   if (!found) {
     const list = asTypedHere(printHelp(COMMANDS, bahasa))
     if (wantsHelp || argv.length === 0) console.log(list)
-    else console.error(`${HELP_WORDS[bahasa].unknownCommand}: ${argv[0]}\n\n${list}`)
+    else
+      console.error(
+        `${formatText(bahasa, 'terminal.galat.perintahAsing', { nama: argv[0] ?? '' })}\n\n${list}`,
+      )
     return wantsHelp || argv.length === 0 ? 0 : 2
   }
   const [command, rest] = found

@@ -146,6 +146,8 @@ test('while the months are played the tour asks to wait, and so does a step whos
 })
 
 test('every scene that the terminal names has its text, and no other scene has one', () => {
-  const names = [...scenesUntil('2026-12-23'), ...scenesOfMonth('2026-11')].flatMap(([, , nama]) => nama || [])
+  const names = [...scenesUntil('2026-12-23'), ...scenesOfMonth('2026-11')].flatMap(
+    ([, , nama]) => nama || [],
+  )
   assert.deepEqual(new Set(Object.keys(ID).filter((key) => key.startsWith('adegan.'))), new Set(names))
 })
