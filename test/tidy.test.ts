@@ -198,6 +198,7 @@ test('names are words of the glossary, not their synonyms', () => {
 test('an Indonesian word in the name of a function, type or constant stands in the glossary', () => {
   const catalogue = (bahasa: Bahasa) =>
     listWordKeys()
+      .filter((key) => !key.startsWith('indikator.')) // the statistics have a vocabulary of their own
       .map((key) => textOf(bahasa, key))
       .join(' ')
   const wordsIn = (text: string) => new Set(text.toLowerCase().match(/[a-z]{3,}/g))

@@ -18,7 +18,7 @@ function wordsOf(text: string): string[] {
 
 /** The public's English pages keep some nouns of the law, so only their figures and forms count as English here. */
 const SHARED = Object.entries(EN).flatMap(([key, text]) =>
-  /^(kantor|angka|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
+  /^(kantor|angka|indikator|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
     ? text
     : [],
 )
