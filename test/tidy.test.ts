@@ -107,6 +107,15 @@ test('only the page helpers read and render the officers’ frame', () => {
   )
 })
 
+test('no route repeats the role check of `requireRole`', () => {
+  const repeated = /= requireActor\(request\)\s+if \([^\n]*\)\s+throw new Problem\('sesi\.peran_salah'/
+  assert.deepEqual(
+    program.filter(({ text }) => repeated.test(text)).map(({ path }) => path),
+    ['src/platform/http/session.ts'],
+    'declare `peran`, or call requireRole',
+  )
+})
+
 test('the simulation takes no act itself: it comes through the doors, like everybody', () => {
   const byPath = new Map(program.map((file) => [file.path, file]))
   const reached = new Set([...byPath.keys()].filter((path) => folderOf(path) === 'simulasi'))

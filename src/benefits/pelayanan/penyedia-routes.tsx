@@ -4,12 +4,11 @@ import qrcode from 'qrcode'
 import { Type } from 'typebox'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { ActDeps } from '../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { addIndonesianOnly } from '../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { Problem } from '../../platform/lib/problem.ts'
+import { addFeaturePage } from '../../platform/http/officer-route.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import { MAX_NEED } from './ask-pelayanan.ts'
 import { PELAYANAN_READERS } from './look-pelayanan.ts'
@@ -30,20 +29,19 @@ export function addSheetRoute(
   app: FastifyInstance,
   deps: ActDeps & { wilayah: WilayahList; alamat: string },
 ): void {
-  const schema = { params: Type.Object({ perkara_id: Uuid }) }
-  app
-    .withTypeProvider<TypeBoxTypeProvider>()
-    .get('/petugas/kasus/:perkara_id/lembar', { schema }, async (request, reply) => {
-      const actor = requireActor(request)
-      if (!PELAYANAN_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-      const { perkara_id } = request.params
-      const sheet = await runAct(deps, actor, (act) => readSheet(act, perkara_id, deps.wilayah))
+  addFeaturePage(app, deps, {
+    path: '/petugas/kasus/:perkara_id/lembar',
+    peran: PELAYANAN_READERS,
+    params: Type.Object({ perkara_id: Uuid }),
+    isIndonesian: true,
+    async show(act, { params: { perkara_id }, context }) {
+      const sheet = await readSheet(act, perkara_id, deps.wilayah)
       const link = `${deps.alamat}/penyedia?kode=${sheet.kode}`
       const qr = await qrcode.toString(link, { type: 'svg', margin: 2, width: QR_PIXELS })
       const back = `/petugas/kasus/${perkara_id}`
-      const page = <SheetPage context={pageContext(request)} sheet={sheet} link={link} qr={qr} back={back} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
-    })
+      return <SheetPage context={context} sheet={sheet} link={link} qr={qr} back={back} />
+    },
+  })
 }
 
 /** GET and POST /penyedia: a provider without an account answers, by the link on its sheet. */

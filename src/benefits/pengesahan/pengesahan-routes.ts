@@ -1,13 +1,11 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, type ActDeps, getFileStore, runAct } from '../../platform/audit/act.ts'
+import { type Act, type ActDeps, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { sendDownload } from '../../platform/http/download.ts'
+import { addOfficerRoute } from '../../platform/http/officer-route.ts'
+import { scanDownload } from '../../platform/http/download.ts'
 import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { scanType } from '../../platform/lib/formats/scan.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { getPengesahan } from './pengesahan-store.ts'
 import { getSurat } from './print-surat.ts'
@@ -21,32 +19,18 @@ export const LETTER_READERS: readonly string[] = ['verifikator', 'kepala_opd', '
  * signed letter.
  */
 export function pengesahanRoutes(deps: ActDeps): (app: FastifyInstance) => void {
-  const send = async (
-    request: FastifyRequest,
-    reply: FastifyReply,
-    name: string,
-    read: (act: Act) => Promise<Buffer>,
-  ) => {
-    const actor = requireActor(request)
-    if (!LETTER_READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-    const bytes = await runAct(deps, actor, read)
-    const type = scanType(bytes) ?? 'application/octet-stream'
-    return sendDownload(reply, { name: `${name}.${type.split('/')[1]}`, type, body: bytes })
-  }
   return (app) => {
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    const schema = { params: Type.Object({ pengesahan_id: Uuid }) }
-    const path = '/petugas/pengesahan/:pengesahan_id'
-    routes.get(`${path}/surat.pdf`, { schema }, (request, reply) =>
-      send(request, reply, 'surat-pengesahan', (act) =>
-        download(act, request.params.pengesahan_id, getSurat),
-      ),
-    )
-    routes.get(`${path}/bertanda-tangan`, { schema }, (request, reply) =>
-      send(request, reply, 'surat-bertanda-tangan', (act) =>
-        download(act, request.params.pengesahan_id, getSigned),
-      ),
-    )
+    for (const [file, name, read] of [
+      ['surat.pdf', 'surat-pengesahan', getSurat],
+      ['bertanda-tangan', 'surat-bertanda-tangan', getSigned],
+    ] as const)
+      addOfficerRoute(app, deps, {
+        path: `/petugas/pengesahan/:pengesahan_id/${file}`,
+        peran: LETTER_READERS,
+        params: Type.Object({ pengesahan_id: Uuid }),
+        answer: async (act, { params }) =>
+          scanDownload(name, await download(act, params.pengesahan_id, read)),
+      })
   }
 }
 

@@ -1,11 +1,8 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { sendDownload } from '../../platform/http/download.ts'
-import { Problem } from '../../platform/lib/problem.ts'
-import { scanType } from '../../platform/lib/formats/scan.ts'
+import type { ActDeps } from '../../platform/audit/act.ts'
+import { addOfficerRoute } from '../../platform/http/officer-route.ts'
+import { scanDownload } from '../../platform/http/download.ts'
 import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { printAgenda, printBeritaAcara } from './print-musyawarah.ts'
@@ -21,32 +18,26 @@ const READERS: readonly string[] = ['operator_desa', 'camat']
  */
 export function musyawarahRoutes(deps: ActDeps & { wilayah: WilayahList }): (app: FastifyInstance) => void {
   const { wilayah } = deps
-  const send = async (
-    request: FastifyRequest,
-    reply: FastifyReply,
-    name: string,
-    read: (act: Act) => Promise<Buffer>,
-  ) => {
-    const actor = requireActor(request)
-    if (!READERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-    const bytes = await runAct(deps, actor, read)
-    const type = scanType(bytes) ?? 'application/octet-stream'
-    return sendDownload(reply, { name: `${name}.${type.split('/')[1]}`, type, body: bytes })
-  }
   return (app) => {
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    const one = { params: Type.Object({ musyawarah_id: Uuid }) }
-    const village = { querystring: Type.Object({ kode_desa: KodeDesa }) }
-    routes.get(`${MUSYAWARAH}/agenda.pdf`, { schema: village }, (request, reply) =>
-      send(request, reply, 'agenda', (act) => printAgenda(act, wilayah, request.query.kode_desa)),
-    )
-    routes.get(`${MUSYAWARAH}/:musyawarah_id/berita-acara.pdf`, { schema: one }, (request, reply) =>
-      send(request, reply, 'berita-acara', (act) =>
-        printBeritaAcara(act, wilayah, request.params.musyawarah_id),
-      ),
-    )
-    routes.get(`${MUSYAWARAH}/:musyawarah_id/pindaian`, { schema: one }, (request, reply) =>
-      send(request, reply, 'berita-acara', (act) => getBeritaAcara(act, request.params.musyawarah_id)),
-    )
+    const one = { peran: READERS, params: Type.Object({ musyawarah_id: Uuid }) }
+    addOfficerRoute(app, deps, {
+      path: `${MUSYAWARAH}/agenda.pdf`,
+      peran: READERS,
+      query: Type.Object({ kode_desa: KodeDesa }),
+      answer: async (act, { query }) =>
+        scanDownload('agenda', await printAgenda(act, wilayah, query.kode_desa)),
+    })
+    addOfficerRoute(app, deps, {
+      ...one,
+      path: `${MUSYAWARAH}/:musyawarah_id/berita-acara.pdf`,
+      answer: async (act, { params }) =>
+        scanDownload('berita-acara', await printBeritaAcara(act, wilayah, params.musyawarah_id)),
+    })
+    addOfficerRoute(app, deps, {
+      ...one,
+      path: `${MUSYAWARAH}/:musyawarah_id/pindaian`,
+      answer: async (act, { params }) =>
+        scanDownload('berita-acara', await getBeritaAcara(act, params.musyawarah_id)),
+    })
   }
 }

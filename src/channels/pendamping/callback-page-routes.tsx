@@ -1,10 +1,10 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { VNode } from 'preact'
 import { Type } from 'typebox'
-import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { htmlAnswer, redirectAnswer } from '../../platform/http/answer.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
+import { addFeaturePage, addOfficerRoute } from '../../platform/http/officer-route.ts'
+import type { ActDeps, Act } from '../../platform/audit/act.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { renderPage } from '../../platform/web/page.tsx'
@@ -23,6 +23,7 @@ import {
   listPanggilan,
   listContradicted,
   recordPanggilan,
+  PERAN_PANGGILAN,
 } from './callback-store.ts'
 import { revokeConsent } from './revoke-persetujuan.ts'
 import { takeHanded } from '../../core/perkara/act.ts'
@@ -44,39 +45,52 @@ const Body = Type.Object({ cara: Short, hasil: Short })
  */
 export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) => void {
   return (app) => {
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    const path = `${PANGGILAN}/:perkara_id`
-    routes.get(PANGGILAN, async (request, reply) => {
-      const page = await runAct(deps, requireActor(request), async (act) => {
+    const peran = [PERAN_PANGGILAN]
+    const one = { path: `${PANGGILAN}/:perkara_id`, peran, params: Params }
+    addFeaturePage(app, deps, {
+      path: PANGGILAN,
+      peran,
+      isIndonesian: true,
+      async show(act, { request }) {
         const lists = { menunggu: await listPanggilan(act), contradicted: await listContradicted(act) }
         return <PanggilanDaftarPage {...propsOf(deps, act, request)} {...lists} />
-      })
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+      },
     })
-    routes.get(path, { schema: { params: Params } }, async (request, reply) =>
-      sendAnswer(reply, await look(deps, request, request.params.perkara_id)),
-    )
-    routes.post(path, { schema: { params: Params, body: Body } }, async (request, reply) => {
-      const { perkara_id } = request.params
-      const cara = CALL_WAYS.find((one) => one === request.body.cara)
-      const hasil = CALL_RESULTS.find((one) => one === request.body.hasil)
-      if (!cara || !hasil)
-        return sendAnswer(
-          reply,
-          await look(deps, request, perkara_id, { cara: cara ?? '', hasil: hasil ?? '' }),
-        )
-      const sent = { peristiwa_id: uuidFrom(perkara_id, cara, hasil), perkara_id, cara, hasil }
-      await runAct(deps, requireActor(request), (act) => recordPanggilan.call(act, sent))
-      return sendAnswer(reply, redirectAnswer(`${PANGGILAN}/${perkara_id}`))
+    addFeaturePage(app, deps, {
+      ...one,
+      isIndonesian: true,
+      show: (act, { params, request }) => look(deps, act, request, params.perkara_id),
     })
-    routes.post(`${path}/cabut`, { schema: { params: Params } }, async (request, reply) => {
-      const tanda = await runAct(deps, requireActor(request), async (act) => {
-        const { perkara_id, cara } = await getPanggilan(act, request.params.perkara_id)
+    addOfficerRoute(app, deps, {
+      ...one,
+      method: 'POST',
+      body: Body,
+      async answer(act, { params: { perkara_id }, body, request }) {
+        const cara = CALL_WAYS.find((way) => way === body.cara)
+        const hasil = CALL_RESULTS.find((result) => result === body.hasil)
+        if (!cara || !hasil) {
+          const page = await look(deps, act, request, perkara_id, { cara: cara ?? '', hasil: hasil ?? '' })
+          return htmlAnswer(renderPage(page), 422)
+        }
+        const sent = { peristiwa_id: uuidFrom(perkara_id, cara, hasil), perkara_id, cara, hasil }
+        await recordPanggilan.call(act, sent)
+        return redirectAnswer(`${PANGGILAN}/${perkara_id}`)
+      },
+    })
+    addOfficerRoute(app, deps, {
+      ...one,
+      path: `${one.path}/cabut`,
+      method: 'POST',
+      async answer(act, { params, request }) {
+        const { perkara_id, cara } = await getPanggilan(act, params.perkara_id)
         const lewat = cara === 'telepon' ? 'telepon' : 'loket'
-        return takeHanded(act, revokeConsent, { peristiwa_id: uuid7(act.now), perkara_id, lewat })
-      })
-      const page = <CallRevokedPage context={pageContext(request)} tanda={tanda} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+        const tanda = await takeHanded(act, revokeConsent, {
+          peristiwa_id: uuid7(act.now),
+          perkara_id,
+          lewat,
+        })
+        return htmlAnswer(renderPage(<CallRevokedPage context={pageContext(request)} tanda={tanda} />))
+      },
     })
   }
 }
@@ -84,17 +98,15 @@ export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) =
 /** One call-back with the client's name, telephone number and address. Opening them is logged in the jejak. */
 async function look(
   deps: CallDeps,
+  act: Act,
   request: FastifyRequest,
   perkara_id: string,
   isian?: PanggilanIsian,
-): Promise<Answer> {
-  const page = await runAct(deps, requireActor(request), async (act) => {
-    const panggilan = await getPanggilan(act, perkara_id)
-    const klien = await openIndividu(act, panggilan.individu_id, 'panggilan', perkara_id)
-    const props = { ...propsOf(deps, act, request), panggilan, klien, isian }
-    return <PanggilanPage {...props} hasError={isian !== undefined} />
-  })
-  return htmlAnswer(renderPage(page), isian === undefined ? 200 : 422)
+): Promise<VNode> {
+  const panggilan = await getPanggilan(act, perkara_id)
+  const klien = await openIndividu(act, panggilan.individu_id, 'panggilan', perkara_id)
+  const props = { ...propsOf(deps, act, request), panggilan, klien, isian }
+  return <PanggilanPage {...props} hasError={isian !== undefined} />
 }
 
 function propsOf({ wilayah }: CallDeps, act: Act, request: FastifyRequest) {

@@ -1,11 +1,9 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Act, ActDeps } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { imageAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { Problem } from '../../platform/lib/problem.ts'
+import { imageAnswer } from '../../platform/http/answer.ts'
+import { addOfficerRoute } from '../../platform/http/officer-route.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { PERAN_FOTO } from './foto.ts'
 import { openFoto } from './foto-store.ts'
@@ -24,18 +22,13 @@ export function fotoRoutes(
   path = '/petugas/foto',
   open: OpenFoto = openFoto,
 ): (app: FastifyInstance) => void {
-  return (app) => {
-    const kecil = Type.Optional(Type.Literal('ya'))
-    const schema = { params: Type.Object({ foto_id: Uuid }), querystring: Type.Object({ kecil }) }
-    app
-      .withTypeProvider<TypeBoxTypeProvider>()
-      .get(`${path}/:foto_id`, { schema }, async (request, reply) => {
-        const actor = requireActor(request)
-        if (!PERAN_FOTO.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-        const jpeg = await runAct(deps, actor, (act) =>
-          open(act, request.params.foto_id, PURPOSE, request.query.kecil === 'ya'),
-        )
-        return sendAnswer(reply, imageAnswer(jpeg))
-      })
-  }
+  return (app) =>
+    addOfficerRoute(app, deps, {
+      path: `${path}/:foto_id`,
+      peran: PERAN_FOTO,
+      params: Type.Object({ foto_id: Uuid }),
+      query: Type.Object({ kecil: Type.Optional(Type.Literal('ya')) }),
+      answer: async (act, { params, query }) =>
+        imageAnswer(await open(act, params.foto_id, PURPOSE, query.kecil === 'ya')),
+    })
 }

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream'
 import type { FastifyReply } from 'fastify'
+import { scanType } from '../lib/formats/scan.ts'
 
 export interface Download {
   /** The name under which the browser saves it. Any text will do. */
@@ -15,6 +16,12 @@ export interface Download {
 /** Sends a file. */
 export function sendDownload(reply: FastifyReply, download: Download): FastifyReply {
   return reply.headers(downloadHeaders(download)).send(download.body)
+}
+
+/** A letter or a scan, whose first bytes decide its type and the ending of its name. */
+export function scanDownload(name: string, body: Buffer): Download {
+  const type = scanType(body) ?? 'application/octet-stream'
+  return { name: `${name}.${type.split('/')[1]}`, type, body }
 }
 
 export function downloadHeaders(download: Omit<Download, 'body'>): Record<string, string> {

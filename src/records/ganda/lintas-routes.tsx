@@ -1,18 +1,17 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
+import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import type { Database } from '../../platform/db/pool.ts'
-import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { htmlAnswer, redirectAnswer } from '../../platform/http/answer.ts'
 import { readPage } from '../../platform/http/page-number.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { type Act, runAct } from '../../platform/audit/act.ts'
+import { addFeaturePage, addOfficerRoute } from '../../platform/http/officer-route.ts'
+import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
-import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
-import { renderPage } from '../../platform/web/page.tsx'
+import { renderPage, type PageContext } from '../../platform/web/page.tsx'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { DaftarLintasPage, LINTAS, TugasLintasPage } from './lintas-pages.tsx'
@@ -37,51 +36,52 @@ const Body = Type.Object({ peristiwa_id: Uuid, kabar: Short })
  */
 export function lintasRoutes(deps: LintasDeps): (app: FastifyInstance) => void {
   return (app) => {
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    const path = `${LINTAS}/:pasangan_id`
-    routes.get(LINTAS, { schema: { querystring: Query } }, async (request, reply) => {
-      const halaman = readPage(request.query.halaman)
-      const answer = await run(deps, request, async (act) => {
+    const one = { path: `${LINTAS}/:pasangan_id`, peran: PERAN_LINTAS, params: Params }
+    addFeaturePage(app, deps, {
+      path: LINTAS,
+      peran: PERAN_LINTAS,
+      query: Query,
+      isIndonesian: true,
+      async show(act, { query, context }) {
+        const halaman = readPage(query.halaman)
         const found = await listTugasLintas(act, halaman)
         const props = { ...found, halaman, now: act.now, namaWilayah: namaWilayahOf(deps) }
-        return htmlAnswer(renderPage(<DaftarLintasPage context={pageContext(request)} {...props} />))
-      })
-      return sendAnswer(reply, answer)
+        return <DaftarLintasPage context={context} {...props} />
+      },
     })
-    routes.get(path, { schema: { params: Params } }, async (request, reply) => {
-      const { pasangan_id } = request.params
-      return sendAnswer(reply, await run(deps, request, (act) => look(deps, act, request, pasangan_id)))
+    addFeaturePage(app, deps, {
+      ...one,
+      isIndonesian: true,
+      show: (act, { params, context }) => look(deps, act, context, params.pasangan_id),
     })
-    routes.post(path, { schema: { params: Params, body: Body } }, async (request, reply) => {
-      const { pasangan_id } = request.params
-      const answer = await run(deps, request, async (act) => {
-        if (request.body.kabar === undefined) return look(deps, act, request, pasangan_id, true)
-        await tellLintas.call(act, { ...request.body, ...request.params })
+    addOfficerRoute(app, deps, {
+      ...one,
+      method: 'POST',
+      body: Body,
+      async answer(act, { params, body, request }) {
+        if (body.kabar === undefined)
+          return htmlAnswer(
+            renderPage(await look(deps, act, pageContext(request), params.pasangan_id, true)),
+            422,
+          )
+        await tellLintas.call(act, { ...body, ...params })
         return redirectAnswer(LINTAS)
-      })
-      return sendAnswer(reply, answer)
+      },
     })
   }
-}
-
-function run(deps: LintasDeps, request: FastifyRequest, handle: (act: Act) => Promise<Answer>) {
-  const actor = requireActor(request)
-  if (!PERAN_LINTAS.some((peran) => peran === actor.peran)) throw new Problem('sesi.peran_salah')
-  return runAct(deps, actor, handle)
 }
 
 async function look(
   deps: LintasDeps,
   act: Act,
-  request: FastifyRequest,
+  context: PageContext,
   pasangan_id: string,
   hasError = false,
-): Promise<Answer> {
+): Promise<VNode> {
   const tugas = await getTugasLintas(act, pasangan_id)
   const fakta = await openIndividu(act, tugas.individu_id, PURPOSE)
   const props = { tugas, fakta, hasError, peristiwa_id: uuid7(act.now), namaWilayah: namaWilayahOf(deps) }
-  const page = <TugasLintasPage context={pageContext(request)} {...props} />
-  return htmlAnswer(renderPage(page), hasError ? 422 : 200)
+  return <TugasLintasPage context={context} {...props} />
 }
 
 function namaWilayahOf({ wilayah }: LintasDeps): (kode: string) => string {

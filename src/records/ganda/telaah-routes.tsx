@@ -1,16 +1,15 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
+import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import type { Database } from '../../platform/db/pool.ts'
-import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { htmlAnswer, redirectAnswer } from '../../platform/http/answer.ts'
 import { readPage } from '../../platform/http/page-number.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { type Act, runAct } from '../../platform/audit/act.ts'
+import { addFeaturePage, addOfficerRoute } from '../../platform/http/officer-route.ts'
+import type { Act } from '../../platform/audit/act.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
-import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { renderPage } from '../../platform/web/page.tsx'
+import { renderPage, type PageContext } from '../../platform/web/page.tsx'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { findUkuran } from './find-quality.ts'
@@ -51,67 +50,70 @@ export function telaahRoutes(deps: TelaahDeps): (app: FastifyInstance) => void {
 }
 
 function addDaftarRoutes(app: FastifyInstance, deps: TelaahDeps): void {
-  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-  routes.get(DAFTAR, { schema: { querystring: Query } }, async (request, reply) => {
-    const saringan = FILTERS.find((kind) => kind === request.query.saringan) ?? 'terbuka'
-    const halaman = readPage(request.query.halaman)
-    const answer = await run(deps, request, async (act) => {
+  addFeaturePage(app, deps, {
+    path: DAFTAR,
+    peran: PERAN_TELAAH,
+    query: Query,
+    isIndonesian: true,
+    async show(act, { query, context }) {
+      const saringan = FILTERS.find((kind) => kind === query.saringan) ?? 'terbuka'
+      const halaman = readPage(query.halaman)
       const found = await listPasangan(act, saringan, halaman)
       const props = { ...found, saringan, halaman, now: act.now, namaDesa: namaDesaOf(deps) }
-      return htmlAnswer(renderPage(<DaftarPage context={pageContext(request)} {...props} />))
-    })
-    return sendAnswer(reply, answer)
+      return <DaftarPage context={context} {...props} />
+    },
   })
-  routes.get(`${DAFTAR}/ukuran`, async (request, reply) => {
-    const answer = await run(deps, request, async (act) => {
-      const ukuran = await findUkuran(act, deps.padan())
-      return htmlAnswer(renderPage(<UkuranPage context={pageContext(request)} ukuran={ukuran} />))
-    })
-    return sendAnswer(reply, answer)
+  addFeaturePage(app, deps, {
+    path: `${DAFTAR}/ukuran`,
+    peran: PERAN_TELAAH,
+    isIndonesian: true,
+    show: async (act, { context }) => (
+      <UkuranPage context={context} ukuran={await findUkuran(act, deps.padan())} />
+    ),
   })
 }
 
 function addPasanganRoutes(app: FastifyInstance, deps: TelaahDeps): void {
-  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-  const path = `${DAFTAR}/:pasangan_id`
-  routes.get(path, { schema: { params: Params, querystring: AlsoBody } }, async (request, reply) => {
-    const asked = [request.query.juga ?? []].flat()
-    const input = { pasangan_id: request.params.pasangan_id, asked }
-    return sendAnswer(reply, await run(deps, request, (act) => look(deps, act, request, input)))
+  const one = { path: `${DAFTAR}/:pasangan_id`, peran: PERAN_TELAAH, params: Params }
+  addFeaturePage(app, deps, {
+    ...one,
+    query: AlsoBody,
+    isIndonesian: true,
+    show: (act, { params, query, context }) =>
+      look(deps, act, context, { ...params, asked: [query.juga ?? []].flat() }),
   })
-  routes.post(path, { schema: { params: Params, body: Body } }, async (request, reply) => {
-    const { pasangan_id } = request.params
-    const { putusan } = request.body
-    const answer = await run(deps, request, async (act) => {
-      if (putusan === undefined) return look(deps, act, request, { pasangan_id, asked: [] }, true)
-      await judgePasangan.call(act, { ...request.body, ...request.params })
-      return redirectAnswer(`${DAFTAR}/${pasangan_id}`)
-    })
-    return sendAnswer(reply, answer)
+  addOfficerRoute(app, deps, {
+    ...one,
+    method: 'POST',
+    body: Body,
+    async answer(act, { params, body, request }) {
+      if (body.putusan === undefined) {
+        const page = await look(deps, act, pageContext(request), { ...params, asked: [] }, true)
+        return htmlAnswer(renderPage(page), 422)
+      }
+      await judgePasangan.call(act, { ...body, ...params })
+      return redirectAnswer(`${DAFTAR}/${params.pasangan_id}`)
+    },
   })
-  routes.post(`${path}/lepas`, { schema: { params: Params, body: UnmergeBody } }, async (request, reply) => {
-    const { pasangan_id } = request.params
-    const answer = await run(deps, request, async (act) => {
-      await unmergeIndividu.call(act, { ...request.body, ...request.params })
-      return redirectAnswer(`${DAFTAR}/${pasangan_id}`)
-    })
-    return sendAnswer(reply, answer)
+  addOfficerRoute(app, deps, {
+    ...one,
+    path: `${one.path}/lepas`,
+    method: 'POST',
+    body: UnmergeBody,
+    async answer(act, { params, body }) {
+      await unmergeIndividu.call(act, { ...body, ...params })
+      return redirectAnswer(`${DAFTAR}/${params.pasangan_id}`)
+    },
   })
-}
-
-function run(deps: TelaahDeps, request: FastifyRequest, handle: (act: Act) => Promise<Answer>) {
-  const actor = requireActor(request)
-  if (!PERAN_TELAAH.some((peran) => peran === actor.peran)) throw new Problem('sesi.peran_salah')
-  return runAct(deps, actor, handle)
 }
 
 async function look(
   deps: TelaahDeps,
   act: Act,
-  request: FastifyRequest,
+  context: PageContext,
   { pasangan_id, asked }: { pasangan_id: string; asked: readonly string[] },
   hasError = false,
-): Promise<Answer> {
+): Promise<VNode> {
   const padan = deps.padan()
   const terbuka = await openPasangan(act, pasangan_id, padan, asked)
   const props = {
@@ -121,8 +123,7 @@ async function look(
     peristiwa_id: uuid7(act.now),
     namaDesa: namaDesaOf(deps),
   }
-  const page = <PasanganPage context={pageContext(request)} {...props} />
-  return htmlAnswer(renderPage(page), hasError ? 422 : 200)
+  return <PasanganPage context={context} {...props} />
 }
 
 function namaDesaOf({ wilayah }: TelaahDeps): (kode: string) => string {

@@ -3,8 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { pdfAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { requireActor } from '../../platform/http/session.ts'
-import { Problem } from '../../platform/lib/problem.ts'
+import { requireRole } from '../../platform/http/session.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { openPerson } from './open-person.ts'
 import { printSurat } from './print-surat-terdaftar.ts'
@@ -16,9 +15,7 @@ export function suratRoutes(deps: ActDeps & { alamat: string }): (app: FastifyIn
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get('/petugas/individu/:individu_id/surat.pdf', { schema }, async (request, reply) => {
-      const actor = requireActor(request)
-      if (!createSuratTerdaftar.oleh.some((peran) => peran === actor.peran))
-        throw new Problem('sesi.peran_salah')
+      const actor = requireRole(request, createSuratTerdaftar.oleh)
       const surat = await runAct(deps, actor, async (act) => {
         const { individu_id } = await openPerson(act, request.params.individu_id, 'dilayani')
         return giveSurat(act, individu_id, { isNew: false })

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import type { Database } from '../../platform/db/pool.ts'
-import { requireActor } from '../../platform/http/session.ts'
+import { requireRole } from '../../platform/http/session.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
@@ -28,8 +28,7 @@ export function dukcapilRoutes(deps: { db: Database; keystore: Keystore }): (app
         done(null, body),
       )
       scope.post('/dukcapil/perubahan', { bodyLimit: BYTES_MAX }, async (request, reply) => {
-        const actor = requireActor(request)
-        if (actor.peran !== 'dukcapil') throw new Problem('sesi.peran_salah')
+        const actor = requireRole(request, ['dukcapil'])
         const nikList = readBody(request.body)
         // a national office gets a scope without access to any regency's people, because it needs none
         const kabkota = actor.kabkota === '*' ? NASIONAL : actor.kabkota

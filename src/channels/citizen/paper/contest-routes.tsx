@@ -6,7 +6,7 @@ import { runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { requireRole } from '../../../platform/http/session.ts'
 import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
@@ -32,7 +32,7 @@ import {
   saySanggahanFaults,
 } from '../../pendamping/contest-form.tsx'
 import { enterKeberatan, enterSanggahan, KNOWN } from './enter-contest.ts'
-import { type EntryDeps, receiptAnswer } from './entry-routes.tsx'
+import { type EntryDeps, receiptAnswer, CLERKS } from './entry-routes.tsx'
 import { readNomorFormulir } from './form-words.ts'
 
 const Short = Type.Optional(Type.String({ maxLength: 200 }))
@@ -67,19 +67,13 @@ export function addContestRoutes(app: FastifyInstance, deps: EntryDeps): void {
   }
 }
 
-function requireClerk(request: FastifyRequest): Actor {
-  const actor = requireActor(request)
-  if (actor.peran !== 'operator_desa' && actor.peran !== 'verifikator') throw new Problem('sesi.peran_salah')
-  return actor
-}
-
 function showSanggahan(
   deps: EntryDeps,
   request: FastifyRequest,
   typed: Required<Static<typeof SanggahanBody>>,
   faults: Faults,
 ): VNode {
-  const desa = villagesOf(deps.wilayah, requireClerk(request))
+  const desa = villagesOf(deps.wilayah, requireRole(request, CLERKS))
   const shown = { context: pageContext(request), faults }
   const { formulir, kertas } = wordsIn(shown.context.bahasa)
   const { pembuka, setuju, tombol } = formulir.entri
@@ -111,7 +105,7 @@ async function takeSanggahan(
   reply: FastifyReply,
   typed: Required<Static<typeof SanggahanBody>>,
 ) {
-  const actor = requireClerk(request)
+  const actor = requireRole(request, CLERKS)
   const context = pageContext(request)
   const { galat } = wordsIn(context.bahasa).formulir.entri
   const desa = villagesOf(deps.wilayah, actor)
@@ -134,7 +128,7 @@ function showKeberatan(
   typed: Required<Static<typeof KeberatanBody>>,
   faults: Faults,
 ): VNode {
-  const choices = [DECISION, ...programsToContest(requireClerk(request).kabkota)]
+  const choices = [DECISION, ...programsToContest(requireRole(request, CLERKS).kabkota)]
   const shown = { context: pageContext(request), faults }
   const { formulir, kertas } = wordsIn(shown.context.bahasa)
   const { pembuka, setuju, tombol } = formulir.entri
@@ -173,7 +167,7 @@ async function takeKeberatan(
   reply: FastifyReply,
   typed: Required<Static<typeof KeberatanBody>>,
 ) {
-  const actor = requireClerk(request)
+  const actor = requireRole(request, CLERKS)
   const context = pageContext(request)
   const { formulir, kasus, usul } = wordsIn(context.bahasa)
   const refuse = (faults: Faults) => sendPage(reply, showKeberatan(request, typed, faults), 422)

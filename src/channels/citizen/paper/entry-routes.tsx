@@ -6,7 +6,7 @@ import type { Database } from '../../../platform/db/pool.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { requireRole } from '../../../platform/http/session.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { describeError } from '../../../platform/lib/describe-error.ts'
@@ -48,6 +48,8 @@ export interface EntryDeps {
   padan: () => OpenModel
 }
 
+/** Who types in paper forms. */
+export const CLERKS: readonly string[] = ['operator_desa', 'verifikator']
 const Short = Type.String({ maxLength: 200 })
 // every box of the paper is text; a box that was not ticked is missing from the request
 const Body = Type.Object(
@@ -64,15 +66,15 @@ export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
     const path = addressOf(bahasa, '/petugas/formulir')
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(path, async (request, reply) =>
-      sendAnswer(reply, formAnswer(request, startIsian(requireOperator(request)))),
+      sendAnswer(reply, formAnswer(request, startIsian(requireRole(request, CLERKS)))),
     )
     routes.post(path, { schema: { body: Body } }, async (request, reply) => {
-      const actor = requireOperator(request)
+      const actor = requireRole(request, CLERKS)
       const { ditunjukkan, sama = ditunjukkan === YA ? '' : null, ...typed } = request.body
       return sendAnswer(reply, await keyIn(deps, actor, request, { ...EMPTY, ...typed }, sama))
     })
     routes.post(`${path}/pin`, { schema: { body: NomorBody } }, async (request, reply) => {
-      const actor = requireOperator(request)
+      const actor = requireRole(request, CLERKS)
       const nomor = readNomorFormulir(request.body.nomor)
       if (nomor === null) throw new Problem('masukan.tidak_sah', { isian: 'nomor' })
       const receipt = await runAct(deps, actor, async (act) => {
@@ -82,12 +84,6 @@ export function addEntryRoutes(app: FastifyInstance, deps: EntryDeps): void {
       return sendAnswer(reply, await receiptAnswer(deps, request, receipt))
     })
   }
-}
-
-function requireOperator(request: FastifyRequest): Actor {
-  const actor = requireActor(request)
-  if (actor.peran !== 'operator_desa' && actor.peran !== 'verifikator') throw new Problem('sesi.peran_salah')
-  return actor
 }
 
 /** An empty form; the village is filled in when the officer has only one. */

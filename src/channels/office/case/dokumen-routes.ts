@@ -3,7 +3,7 @@ import { type Act, getFileStore, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { pdfAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { requireActor, requireRole } from '../../../platform/http/session.ts'
 import { printLembar, readLembarWords } from '../../../records/individu/print-pindah.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { scanType } from '../../../platform/lib/formats/scan.ts'
@@ -32,9 +32,8 @@ export function addDokumenRoutes(scope: FastifyInstance, deps: OfficeDeps): void
   scope.get<{ Params: { individu_id: string } }>(
     '/petugas/individu/:individu_id/pindah.pdf',
     async (request, reply) => {
-      const actor = requireActor(request)
+      const actor = requireRole(request, RECORDERS)
       const { individu_id } = request.params
-      if (!RECORDERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
       if (!isUuidText(individu_id)) throw new Problem('individu.tidak_ada')
       const words = await runAct(deps, actor, (act) => readLembarWords(act, individu_id))
       return sendAnswer(reply, pdfAnswer(printLembar(words), 'lembar-pindah'))

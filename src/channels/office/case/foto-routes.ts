@@ -2,9 +2,8 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
-import type { Actor } from '../../../platform/db/transaction.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { requireRole } from '../../../platform/http/session.ts'
 import { addFotoHunian } from '../../../records/individu/foto-hunian.ts'
 import { findPerson } from '../../../records/individu/open-person.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -39,7 +38,7 @@ export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
   scope
     .withTypeProvider<TypeBoxTypeProvider>()
     .post('/petugas/individu/:individu_id/foto', { ...options, schema }, async (request, reply) => {
-      const actor = requirePhotographer(request)
+      const actor = requireRole(request, PHOTOGRAPHERS)
       const { individu_id } = request.params
       await runAct(deps, actor, (act) => findPerson(act, individu_id))
       const result = await take(request, (read) =>
@@ -52,17 +51,11 @@ export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
 
 /** Stores the photo of a form with its case. When the case has ended meanwhile, the page says so beside what was typed. */
 export async function addCaseFoto(deps: OfficeDeps, request: FormRequest): Promise<Result> {
-  const actor = requirePhotographer(request)
+  const actor = requireRole(request, PHOTOGRAPHERS)
   const { perkara } = await runAct(deps, actor, (act) => openCase(act, deps, request.params.perkara_id))
   if (perkara.jenis !== 'usulan') throw new Problem('perkara.langkah_salah')
   if (perkara.tenggat === null) return 'selesai'
   return take(request, (read) => runAct(deps, actor, (act) => addFoto(act, perkara, read)))
-}
-
-function requirePhotographer(request: FastifyRequest): Actor {
-  const actor = requireActor(request)
-  if (!PHOTOGRAPHERS.includes(actor.peran)) throw new Problem('sesi.peran_salah')
-  return actor
 }
 
 async function take(

@@ -1,15 +1,11 @@
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { runAct } from '../../../platform/audit/act.ts'
-import { sendDownload } from '../../../platform/http/download.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { addOfficerRoute } from '../../../platform/http/officer-route.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { addPage } from '../frame/add-page.tsx'
-import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import { type OfficeDeps, rolesOf } from '../frame/office.ts'
 import { arrangeLetters } from './arrange-letters.ts'
 import { listCetakan } from './cetakan-store.ts'
 import { CARRIERS, handKabar } from './hand-kabar.ts'
@@ -50,11 +46,13 @@ export function addKabarPages(scope: FastifyInstance, deps: OfficeDeps): void {
       return { title: say('noun.kabar'), body }
     },
   })
-  const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  typed.get(KABAR_PDF, { schema: { querystring: Query } }, async (request, reply) => {
-    const actor = requireActor(request)
-    if (!hasPart(handKabar, actor.peran)) throw new Problem('sesi.peran_salah')
-    const pdf = await runAct(deps, actor, (act) => printKabar(act, deps.wilayah, request.query.cetakan))
-    return sendDownload(reply, { name: 'surat-warga.pdf', type: 'application/pdf', body: pdf })
+  addOfficerRoute(scope, deps, {
+    path: KABAR_PDF,
+    peran: rolesOf(handKabar),
+    query: Query,
+    async answer(act, { query }) {
+      const body = await printKabar(act, deps.wilayah, query.cetakan)
+      return { name: 'surat-warga.pdf', type: 'application/pdf', body }
+    },
   })
 }

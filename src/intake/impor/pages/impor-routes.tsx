@@ -10,6 +10,7 @@ import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/uplo
 import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { addFeaturePage } from '../../../platform/http/officer-route.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
@@ -167,34 +168,36 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     const { told: rincian } = await openAccount(run, impor)
     return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), rincian }))
   })
-  routes.get(IMPOR, async (request, reply) => {
-    const actor = requireActor(request)
-    if (!mayRead(actor)) throw new Problem('sesi.peran_salah')
-    const [baris, left, tarikList] = await runAct(deps, actor, async (act) => [
-      await listImpor(act, LISTED),
-      await findLeftImpor(act),
-      await listTarik(act, kabkotaOf(actor)),
-    ])
-    const props = {
-      ...{ context: pageContext(request), baris, left },
-      tarikList,
-      maySend: mayImport(actor),
-      mayRegister: mayImport(actor, 'register'),
-    }
-    return sendAnswer(reply, htmlAnswer(renderPage(<DaftarImporPage {...props} />)))
+  addFeaturePage(app, deps, {
+    path: IMPOR,
+    peran: ({ actor }) => mayRead(actor),
+    isIndonesian: true,
+    show: async (act, { context }) => (
+      <DaftarImporPage
+        context={context}
+        baris={await listImpor(act, LISTED)}
+        left={await findLeftImpor(act)}
+        tarikList={await listTarik(act, kabkotaOf(act.actor))}
+        maySend={mayImport(act.actor)}
+        mayRegister={mayImport(act.actor, 'register')}
+      />
+    ),
   })
   routes.get(`${IMPOR}/contoh.xlsx`, async (request, reply) => {
     requireActor(request)
     return sendDownload(reply, { name: 'usulan.xlsx', type: XLSX_TYPE, body: Readable.from(templateXlsx()) })
   })
-  routes.get(`${IMPOR}/register`, async (request, reply) => {
-    const actor = requireActor(request)
-    if (!mayImport(actor, 'register')) throw new Problem('sesi.peran_salah')
-    const hari = dateOf(await runAct(deps, actor, async ({ now }) => now))
-    const mayList = actor.peran === 'pusdatin'
-    const villages = villagesOf(deps.wilayah, actor)
-    const props = { context: pageContext(request), at: IMPOR, hari, mayList, villages }
-    return sendAnswer(reply, htmlAnswer(renderPage(<RegisterPage {...props} />)))
+  addFeaturePage(app, deps, {
+    path: `${IMPOR}/register`,
+    peran: ({ actor }) => mayImport(actor, 'register'),
+    isIndonesian: true,
+    async show({ actor, now }, { context }) {
+      const mayList = actor.peran === 'pusdatin'
+      const villages = villagesOf(deps.wilayah, actor)
+      return (
+        <RegisterPage context={context} at={IMPOR} hari={dateOf(now)} mayList={mayList} villages={villages} />
+      )
+    },
   })
 }
 

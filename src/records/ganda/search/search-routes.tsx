@@ -5,11 +5,12 @@ import { Type } from 'typebox'
 import type { Database } from '../../../platform/db/pool.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { officeContext } from '../../../platform/http/page-context.ts'
-import { requireActor } from '../../../platform/http/session.ts'
+import { requireActor, requireRole } from '../../../platform/http/session.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { showAsChosen } from '../../../platform/http/office-language.ts'
+import { addFeaturePage } from '../../../platform/http/officer-route.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
@@ -50,11 +51,12 @@ const EMPTY: CariIsian = { nama: '', lahir: '', wilayah: '', tempat: '' }
 export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
   const desa = new CariDesa(deps.wilayah)
   return (app) => {
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    routes.get(CARI, async (request, reply) => {
-      const props = propsOf(deps, request, EMPTY)
-      return sendPage(reply, <CariPage {...props} />)
+    addFeaturePage(app, deps, {
+      path: CARI,
+      peran: PERAN_CARI,
+      show: async (_, { request }) => <CariPage {...propsOf(deps, request, EMPTY)} />,
     })
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.post(CARI, { schema: { body: Body } }, async (request, reply) => {
       const actor = requireActor(request)
       const { nama = '' } = request.body
@@ -108,8 +110,7 @@ async function findOnly(act: Act, typed: string): Promise<string | null> {
 }
 
 function propsOf(deps: SearchDeps, request: FastifyRequest, typed: CariIsian) {
-  const actor = requireActor(request)
-  if (!PERAN_CARI.includes(actor.peran)) throw new Problem('sesi.peran_salah')
+  const actor = requireRole(request, PERAN_CARI)
   const kabkota = listKabkota(actor, deps.wilayah)
   // The search field at the top of each page sends only the name.
   const isian = { ...typed, wilayah: typed.wilayah || (kabkota.length === 1 ? (kabkota[0]?.kode ?? '') : '') }
