@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { PROBLEMS } from '../src/platform/lib/problem.ts'
-import { KABAR } from '../src/core/kabar/kabar.ts'
 import { ALASAN_SANGGAHAN } from '../src/oversight/sanggahan/alasan.ts'
 import { ALASAN } from '../src/intake/usulan/alasan.ts'
 import { wordsIn } from '../src/platform/lib/words/words.ts'
@@ -40,7 +39,6 @@ const TEXTS: readonly (readonly [string, string])[] = [
     ),
     'masalah',
   ),
-  ...textsOf(KABAR, 'kabar'),
   ...textsOf(
     Object.fromEntries(Object.entries(ALASAN).map(([kode, { kata, ubah }]) => [kode, { kata, ubah }])),
     'alasan',

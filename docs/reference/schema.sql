@@ -638,7 +638,9 @@ create table individu (
   digabung boolean generated always as (case when (digabung_ke is not null) then true else null::boolean end) stored,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  bahasa text,
   primary key (individu_id, kode_kabkota),
+  constraint individu_bahasa check (bahasa ~ '^[a-z]{2,3}$') not valid,
   constraint individu_batal check (((batal_id is null) or (coalesce(terdaftar_sejak, nama_norm) is null))),
   constraint individu_bukan_survei check ((not oleh_peneliti())) not valid,
   check ((kode_kabkota = left(kode_desa, 4))),
@@ -680,16 +682,16 @@ create policy ubah on individu for update using (dalam_lingkup(kode_kabkota, kod
     or (individu_id = any (individu_sesi()))) and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])));
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, terdaftar_sejak, kematian_id, batal_id, penggabungan_id,
-      digabung_ke) on individu to setara_nasional;
+      tanggal_sumber, fakta_enc, terdaftar_sejak, kematian_id, batal_id, penggabungan_id, digabung_ke,
+      bahasa) on individu to setara_nasional;
 grant insert, select on individu to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id,
-      digabung_ke) on individu to setara_pekerja;
+      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id, digabung_ke,
+      bahasa) on individu to setara_pekerja;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, kematian_id, batal_id, penggabungan_id, digabung_ke) on individu to setara_petugas;
+      tanggal_sumber, fakta_enc, kematian_id, batal_id, penggabungan_id, digabung_ke, bahasa) on individu to setara_petugas;
 
 create table individu_versi (
   individu_id uuid not null,
@@ -6320,3 +6322,12 @@ begin
     from public.pengesahan s where s.kode_cek = kode and s.nomor_surat is not null order by s.created_at desc limit 1;
 end $$;
 -- may call it: setara_publik
+
+create or replace function pilih_bahasa(pengirim bytea, pilihan text)
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  orang uuid[] := array(select t.individu_id from public.sms_tujuan t where t.pengirim_bi = pengirim and t.berhenti is null);
+begin
+  update public.individu i set bahasa = pilihan where i.individu_id = any (orang) and i.bahasa is distinct from pilihan;
+end $$;
+-- may call it: setara_petugas

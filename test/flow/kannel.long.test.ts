@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KABAR } from '../../src/core/kabar/kabar.ts'
+import { sayKabar } from '../../src/core/kabar/kabar.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -61,7 +61,7 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
       await notices.send()
       if (stat !== 'tolak') {
         await until(() => smsc.terkirim.at(-1)?.nomor === nomor)
-        assert.equal(smsc.terkirim.at(-1)?.text, KABAR['individu.berubah'])
+        assert.equal(smsc.terkirim.at(-1)?.text, sayKabar('id', 'individu.berubah'))
         const text = `id:${nomor} sub:001 dlvrd:001 submit date:2611100900 done date:2611100901 stat:${stat} err:000 text:`
         await smsc.deliver(nomor, text, { esm_class: 0x04 })
       }

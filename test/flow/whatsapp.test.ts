@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { createHmac } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import fastify from 'fastify'
-import { KABAR } from '../../src/core/kabar/kabar.ts'
+import { sayKabar } from '../../src/core/kabar/kabar.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -140,7 +140,7 @@ test('a notice is a template; failed becomes a letter, read does not', async () 
   assert.doesNotMatch(await notices.letters(), /Pak Made/)
   await notices.send()
   const { biz_opaque_callback_data, ...body } = sent[0] ?? assert.fail()
-  const parameters = [{ type: 'text', text: KABAR['individu.berubah'] }]
+  const parameters = [{ type: 'text', text: sayKabar('id', 'individu.berubah') }]
   assert.deepEqual(body, {
     messaging_product: 'whatsapp',
     recipient_type: 'individual',

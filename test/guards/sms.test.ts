@@ -57,3 +57,7 @@ test('the system deletes expired conversations, and no others', async () => {
 test('the public role cannot stop anybody’s notices', async () => {
   await assert.rejects(testDb.db.publik.query(`select berhenti_sms('x')`), DENIED)
 })
+
+test('the public role cannot change the language of anybody’s notices', async () => {
+  await assert.rejects(testDb.db.publik.query(`select pilih_bahasa('x', 'en')`), DENIED)
+})

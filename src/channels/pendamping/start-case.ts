@@ -10,6 +10,7 @@ import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { BAHASA } from '../../platform/lib/words/words.ts'
 import { findSameBulk } from '../../core/penduduk/find-same.ts'
 import { NOT_ASKED, type IndividuFakta } from '../../core/penduduk/individu.ts'
 import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
@@ -132,6 +133,7 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
       ...{ jenis_usulan: 'masuk_dtks', program: null, no_kk: null, tersegel: false, bukti: [] },
       ...{ kriteria: tickedKriteria([]), kenal: 'tidak', dipilih: await findKlien(act, fakta) },
       ...(catatan.trim() && { pesan: catatan.trim() }),
+      bahasa: BAHASA.find((one) => one === input.persetujuan.bahasa),
       pernyataan: sayStatement(pendamping, input),
     },
   ])

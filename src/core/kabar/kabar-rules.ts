@@ -1,9 +1,15 @@
+import type { Words } from '../../platform/lib/words/words.ts'
 import type { KodeKabar } from './kabar.ts'
 
 /** How the notices of one code travel, and for how long they are true. */
 export interface KabarRule {
   /** A decision, or something that the reader must do, goes on paper. News stands on the page and goes by SMS. */
   kind: 'decision' | 'task' | 'news'
+  /**
+   * `letter`: also for people who asked for SMS, because it starts a time to answer, and has the reason and a PIN, which others
+   * who use the telephone must not read. `sms`: only for people who asked for SMS; nobody carries a letter for each payment.
+   */
+  only?: 'letter' | 'sms'
   /** It never shares a letter with another person's notices. */
   isPrivate: boolean
   /** The statuses of its case in which it is true. Null for a notice that is about no case, or that always holds. */
@@ -13,7 +19,7 @@ export interface KabarRule {
   /** A later notice of this code to the same person replaces it, also one about another case. */
   replacedBy?: KodeKabar
   /** What the family reads when the person has died. Without it, a task is dropped and a decision has general words. */
-  toFamily?: string
+  toFamily?: keyof Words['kabarKeluarga']
 }
 
 const SENT = ['dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos'] as const
@@ -31,11 +37,8 @@ const ANSWERED = [
   'ditarik',
   'ditutup',
 ] as const
-const MAY_END =
-  'Petugas mengusulkan bantuan atau pendataan atas namanya diakhiri. Sekarang belum ada yang berubah. Bila keluarga tidak setuju, segera beri tahu kantor desa.'
-const HAS_ENDED = 'Bantuan atau pendataan atas namanya sudah berakhir. Keluarga boleh mengajukan keberatan.'
 
-/** Every code of `KABAR` needs a rule: the compiler refuses one without. */
+/** The compiler refuses a notice's text without a rule, and a rule without its text. */
 // biome-ignore format: one code, one line
 export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.perlu_dilengkapi': { kind: 'task', isPrivate: false, during: ['perlu_dilengkapi'] },
@@ -53,7 +56,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.menunggu_nik': { kind: 'news', isPrivate: false, during: ['menunggu_nik'] },
   'rujukan.kurang': { kind: 'task', isPrivate: false, during: ['dibuka'] },
   'rujukan.selesai': { kind: 'news', isPrivate: false, during: ['selesai'] },
-  'sanggahan.jawab': { kind: 'task', isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'Data atas namanya sedang diperiksa lagi.' },
+  'sanggahan.jawab': { kind: 'task', isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'diperiksa' },
   'sanggahan.kunjungan': { kind: 'task', isPrivate: true, during: ['menunggu_kunjungan'] },
   'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik'] },
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
@@ -63,31 +66,31 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'perubahan.ditolak': { kind: 'decision', isPrivate: false, during: ['ditolak'] },
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
-  'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'Ada kabar duka yang dicatat atas namanya. Bila keliru, beri tahu kantor desa: satu kata dari keluarga cukup, dan semuanya kembali.' },
+  'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'duka' },
   'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
   'keberatan.dijawab': { kind: 'decision', isPrivate: true, during: ['dikabulkan', 'ditolak'] },
   'keberatan.dikabulkan': { kind: 'decision', isPrivate: true, during: ['dikabulkan'] },
   'keberatan.ditolak': { kind: 'decision', isPrivate: true, during: ['ditolak'] },
-  'pbi.akan_berakhir': { kind: 'task', isPrivate: true, during: ['penghapusan_diusulkan'], toFamily: 'Jaminan kesehatan atas namanya diusulkan berhenti. Jaminan anggota keluarga lain tidak ikut berhenti.' },
+  'pbi.akan_berakhir': { kind: 'task', only: 'letter', isPrivate: true, during: ['penghapusan_diusulkan'], toFamily: 'jaminanAkanBerakhir' },
   'pbi.aktif': { kind: 'decision', isPrivate: true, during: ['aktif'], replacedBy: 'pbi.berakhir' },
-  'pbi.berakhir': { kind: 'decision', isPrivate: true, during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'Jaminan kesehatan atas namanya sudah berakhir.' },
+  'pbi.berakhir': { kind: 'decision', isPrivate: true, during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'jaminanBerakhir' },
   'pbi.ditolak': { kind: 'decision', isPrivate: true, during: ['ditolak'] },
   'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
-  'kelayakan.diusulkan': { kind: 'task', isPrivate: false, during: ['diusulkan_tidak_layak'], toFamily: MAY_END },
+  'kelayakan.diusulkan': { kind: 'task', only: 'letter', isPrivate: false, during: ['diusulkan_tidak_layak'], toFamily: 'akanBerakhir' },
   'kelayakan.tetap': { kind: 'decision', isPrivate: false, during: ['layak'] },
   'kelayakan.disetujui': { kind: 'decision', isPrivate: false, during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
-  'kelayakan.berhenti': { kind: 'decision', isPrivate: false, during: ['dikecualikan'], toFamily: HAS_ENDED },
+  'kelayakan.berhenti': { kind: 'decision', isPrivate: false, during: ['dikecualikan'], toFamily: 'berakhir' },
   'kelayakan.dipulihkan': { kind: 'decision', isPrivate: false, during: ['dipulihkan'] },
-  'kelayakan.dihentikan': { kind: 'decision', isPrivate: false, during: ['dihentikan'], toFamily: HAS_ENDED },
+  'kelayakan.dihentikan': { kind: 'decision', only: 'letter', isPrivate: false, during: ['dihentikan'], toFamily: 'berakhir' },
   'kelayakan.dilanjutkan': { kind: 'decision', isPrivate: false, during: ['dilanjutkan'] },
   // as private as its case
-  'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'Kabar kami yang lalu tentang dirinya salah catat. Mohon maaf.' },
-  'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'Kabar kami yang lalu tentang dirinya salah catat. Mohon maaf.' },
+  'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
+  'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'individu.darurat': { kind: 'decision', isPrivate: true, during: null },
-  'pembayaran.dibayar': { kind: 'news', isPrivate: false, during: null },
-  'pembayaran.tertahan': { kind: 'news', isPrivate: false, during: null },
+  'pembayaran.dibayar': { kind: 'news', only: 'sms', isPrivate: false, during: null },
+  'pembayaran.tertahan': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'penetapan.hasil': { kind: 'decision', isPrivate: false, during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
 }
 
@@ -98,3 +101,5 @@ export function codesWhere(test: (rule: KabarRule) => boolean): string[] {
 
 /** The codes that never go on paper. */
 export const NEWS: readonly string[] = codesWhere(({ kind }) => kind === 'news')
+export const LETTER_ONLY: readonly string[] = codesWhere(({ only }) => only === 'letter')
+export const SMS_ONLY: readonly string[] = codesWhere(({ only }) => only === 'sms')

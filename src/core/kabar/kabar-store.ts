@@ -3,8 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findOnlyRegency, inRegency, runUnscoped } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { type KodeKabar, LETTER_ONLY, type Pembawa, SMS_ONLY } from './kabar.ts'
-import { NEWS } from './kabar-rules.ts'
+import type { KodeKabar, Pembawa } from './kabar.ts'
+import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
 
 /** A new notice: which text (kabar.ts), to whom, about what. */
 export interface NewKabar {

@@ -1,8 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
-import { SMS_ONLY } from './kabar.ts'
-import { NEWS } from './kabar-rules.ts'
+import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { senderIndex } from './sms-target.ts'
 
 /** Where notice `p` goes when it can't go by SMS. */

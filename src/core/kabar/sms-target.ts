@@ -4,6 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 /**
  * Telephone numbers are found by a keyed hash. It differs from the hashes of other telephone columns, so the tables
@@ -57,6 +58,11 @@ export async function stopOtherTarget(act: Act, individu_id: string, nomor: stri
 export async function stopTarget(act: Act, pengirim_bi: Buffer): Promise<void> {
   await chooseWhatsapp(act, pengirim_bi, false)
   await sql`select berhenti_sms(${pengirim_bi})`.execute(act.tx)
+}
+
+/** Sets the language of the people whose notices go to this number. */
+export async function chooseBahasa(act: Act, pengirim_bi: Buffer, bahasa: Bahasa): Promise<void> {
+  await sql`select pilih_bahasa(${pengirim_bi}, ${bahasa})`.execute(act.tx)
 }
 
 /** Did the number of target `t` choose WhatsApp? A new number has not. */

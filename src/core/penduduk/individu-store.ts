@@ -30,6 +30,7 @@ export async function createIndividuBulk(
   const sealed = rows.map((row) => ({
     ...sealRow(act, { ...row, versi: 1 }),
     terdaftar_sejak: row.terdaftar_sejak ?? null,
+    bahasa: row.bahasa ?? null,
     created_at: act.now,
   }))
   await insertRows(act.tx, 'individu', sealed)

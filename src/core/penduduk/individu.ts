@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { checkCharacter, crockford } from '../../platform/lib/crockford.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
+import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 export type PresisiTanggal = 'hari' | 'bulan' | 'tahun' | 'perkiraan'
 export type ProtectionLevel = 'biasa' | 'tersegel'
@@ -56,6 +57,8 @@ export type NewIndividu = IndividuFakta &
     terdaftar_sejak?: string | null
     /** Two people with different names have this NIK. It is stored as written and belongs to neither. */
     nik_diragukan?: boolean
+    /** The language of their notices, if it is known. */
+    bahasa?: Bahasa | undefined
   }
 
 /** The facts that one source gave, with their version number. */

@@ -3,7 +3,8 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { KABAR, type KodeKabar } from '../kabar/kabar.ts'
+import type { KodeKabar } from '../kabar/kabar.ts'
+import { KABAR_RULES } from '../kabar/kabar-rules.ts'
 import { retractKabar } from '../kabar/retract-kabar.ts'
 import type { Perkara } from './perkara-store.ts'
 
@@ -13,7 +14,7 @@ const Retraction = Type.Object({
   perkara_id: Type.String(),
   individu_id: Type.String(),
   kode_kabkota: Type.String(),
-  kode: Type.Enum(Object.keys(KABAR) as KodeKabar[]),
+  kode: Type.Enum(Object.keys(KABAR_RULES) as KodeKabar[]),
   dari: Type.String(),
   sampai: Type.String(),
 })

@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { findChosenBulk, findSameBulk, type Same } from '../../core/penduduk/find-same.ts'
 import { createHunianBulk } from '../../core/penduduk/hunian-store.ts'
 import { type IndividuFakta, NOT_ASKED } from '../../core/penduduk/individu.ts'
@@ -49,6 +50,8 @@ export interface Described {
   kenal: MatchBy
   /** A person in the register whom an officer chose from a list. */
   dipilih?: string | undefined
+  /** The language in which the person or their family asked. Like the facts, it changes nothing about a known person. */
+  bahasa?: Bahasa | undefined
 }
 
 /** A described person with the ids of their records. */
@@ -94,7 +97,7 @@ async function place<T extends Described>(act: Act, inputs: readonly T[]): Promi
     const sama = chosen.get(input.dipilih ?? '') ?? knownBy(input, found[at] ?? null)
     return {
       ...input,
-      individu_id: sama?.individu_id ?? uuidFrom('individu', input.perkara_id),
+      individu_id: sama?.individu_id ?? newIndividuOf(input.perkara_id),
       keluarga_id: sama?.keluarga_id ?? input.joins?.keluarga_id ?? uuidFrom('keluarga', input.perkara_id),
       kode_kabkota: input.fakta.kode_desa.slice(0, 4),
       isNew: sama === null,
@@ -106,6 +109,11 @@ async function place<T extends Described>(act: Act, inputs: readonly T[]): Promi
   const families = new Map(together.map(({ perkara_id, keluarga_id }) => [perkara_id, keluarga_id]))
   for (const one of together) one.keluarga_id = families.get(one.familyOf ?? '') ?? one.keluarga_id
   return placed
+}
+
+/** The id of the record that a form creates when its person is not found. */
+export function newIndividuOf(perkara_id: string): string {
+  return uuidFrom('individu', perkara_id)
 }
 
 /** The person found in the register, if this channel's matching rule accepts the match. */
@@ -166,9 +174,10 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
 function createIndividu(act: Act, fresh: readonly Entered[]): Promise<ReadonlyMap<string, string>> {
   return createIndividuBulk(
     act,
-    fresh.map(({ fakta, individu_id, sumber_usulan, tersegel }) => ({
+    fresh.map(({ fakta, individu_id, sumber_usulan, tersegel, bahasa }) => ({
       ...{ ...fakta, individu_id, sumber: sumber_usulan, tanggal_sumber: dateOf(act.now) },
       protection_level: tersegel ? 'tersegel' : 'biasa',
+      bahasa,
     })),
   )
 }
@@ -189,6 +198,7 @@ async function createAnggota(act: Act, rows: readonly Entered[]) {
       ...{ tanggal_lahir: own.tanggal_lahir, presisi_tanggal: own.presisi_tanggal, individu_id },
       ...{ sumber: sumber_usulan, tanggal_sumber: dateOf(act.now) },
       protection_level: tersegel ? ('tersegel' as const) : ('biasa' as const),
+      bahasa: own.bahasa,
     })),
   )
   return others

@@ -50,9 +50,9 @@ test('an English text has the placeholders of the Indonesian one', () => {
 
 test('a text without English stays Indonesian, and is marked so', () => {
   showIn('en', () => {
-    for (const text of [say('surat_tanya.desa'), phrase('Kalimat yang baru saja ditulis')])
+    for (const text of [say('surel.uji.judul'), phrase('Kalimat yang baru saja ditulis')])
       assert.equal(langOf(text), 'id')
-    assert.equal(say('surat_tanya.desa'), textOf('id', 'kantor.surat_tanya.desa'))
+    assert.equal(say('surel.uji.judul'), textOf('id', 'kantor.surel.uji.judul'))
     assert.equal(phrase('Kalimat baru tentang {nama}', { nama: 'Siti' }), 'Kalimat baru tentang Siti')
     assert.equal(langOf(say('keluar')), undefined)
   })

@@ -516,6 +516,7 @@ export const COLUMNS = {
     digabung: 'boolean',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    bahasa: 'text',
   },
   individu_versi: {
     individu_id: 'uuid',

@@ -560,6 +560,7 @@ export interface Individu {
   digabung: GeneratedAlways<boolean | null>
   created_at: Generated<Date>
   kode_kabkota: string
+  bahasa: string | null
 }
 
 export interface IndividuVersi {

@@ -16,6 +16,7 @@ import {
 import { findFaktaBulk, type IndividuRow, lockIndividuBulk } from '../../core/penduduk/open-individu.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { findMembers, passHead } from '../../core/penduduk/head-keluarga.ts'
+import { findBahasaBulk } from '../../core/penduduk/bahasa-store.ts'
 import { findKeluarga } from './enter-keluarga.ts'
 import { bringAid, leaveAid } from './bring-aid.ts'
 import { bringEvents } from './bring-events.ts'
@@ -192,6 +193,10 @@ async function arrive(
   const kode_kabkota = kode_desa.slice(0, 4)
   const place = { kode_desa, sumber: 'daerah_asal' }
   const newOf = (id: string) => newIdOf(pindah, id)
+  const languages = await findBahasaBulk(
+    act,
+    people.map(({ individu_id }) => individu_id),
+  )
   const arrivals = people.flatMap(({ individu_id, records, isSealed, terdaftar_sejak }) => {
     const fakta = facts.get(individu_id)
     if (!fakta) return []
@@ -202,6 +207,7 @@ async function arrive(
         ...known,
         individu_id: newOf(individu_id),
         protection_level: isSealed ? 'tersegel' : 'biasa',
+        bahasa: languages.get(individu_id),
       } as const,
     ]
   })

@@ -7,6 +7,7 @@ import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
+import { recordBahasa } from '../../core/penduduk/bahasa-store.ts'
 import { eraseIndividu } from './erase-individu.ts'
 import { openPerson } from './open-person.ts'
 
@@ -20,13 +21,14 @@ test('an erased person can’t be read from the register, its log or an older co
   const said = { sumber: 'dukcapil', tanggal_sumber: '2026-11-01', fakta: { nik: '3201015505900001' } }
   await act(regency, 'budi', (a) => changeIndividu(a, { individu_id, ...said }))
   await act(regency, 'budi', (a) => openPerson(a, individu_id, 'dilayani'))
+  await act(regency, 'budi', (a) => recordBahasa(a, [individu_id], 'jv'))
   const copy = (await testDb.owner.query('select * from individu where individu_id = $1', [individu_id]))
     .rows[0]
   const entries = () => act(regency, 'budi', (a) => findAuditBySubject(a, individu_id))
   const before = await entries()
   assert.deepEqual(await erase(individu_id), { kunci: 1 })
   const { rows } = await testDb.owner.query('select * from individu where individu_id = $1', [individu_id])
-  assert.doesNotMatch(JSON.stringify(rows), /[Ss]ariyem|1980-/)
+  assert.doesNotMatch(JSON.stringify(rows), /[Ss]ariyem|1980-|"jv"/)
   assert.equal((await entries()).length, before.length)
   await act(regency, 'budi', async (a) => {
     for (const entry of await findAuditBySubject(a, individu_id))

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { eraseSubject } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
 import { releaseNikBulk } from '../../core/penduduk/nik-store.ts'
 import { findRecord } from './open-person.ts'
 
@@ -25,9 +26,11 @@ export async function eraseIndividu(act: Act, individu_id: string): Promise<{ ku
   await sql`
     update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
       tanggal_lahir = null, jenis_kelamin = null, lahir_nama_bi = null, nama_ibu_kandung_bi = null, nik_bi = null,
-      nomor_sementara = null, rentan_enc = null
+      nomor_sementara = null, rentan_enc = null, bahasa = null
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await releaseNikBulk(act, rows)
+  // the telephone could otherwise give the record a language again
+  for (const id of records) await stopOtherTarget(act, id, null)
   // nobody could tell to whom a waiting letter goes
   await sql`update kabar set status = 'batal'
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(

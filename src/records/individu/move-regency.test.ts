@@ -20,6 +20,7 @@ import { nomorSementara } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { runPindah } from '../../benefits/pbi/move-insured.ts'
 import { insureBeside, readLedger, takePlaces } from '../../benefits/pbi/tempat.ts'
+import { recordBahasa } from '../../core/penduduk/bahasa-store.ts'
 import { joinKeluarga } from './change-keluarga.ts'
 import { recordSekolah } from './life-events.ts'
 import { findPeristiwa } from './peristiwa-penting.ts'
@@ -67,6 +68,7 @@ test('who moves is counted where they were until the other regency agrees, and t
   await testDb.owner.query(`insert into desil values ($1, 'DTSEN', '2026-1', '2026-03-01', 2, '3201')`, [
     ibu.keluarga_id,
   ])
+  await act(regency, 'budi', (a) => recordBahasa(a, [ibu.individu_id], 'jv'))
   const pindah_id = newId()
   const move = { ...since, sekeluarga: true, individu_id: ibu.individu_id, kode_kabkota_tujuan: '3301' }
   await sendOffice(regency, 'budi', sendPindah, { ...move, peristiwa_id: pindah_id })
@@ -80,12 +82,12 @@ test('who moves is counted where they were until the other regency agrees, and t
   for (let times = 0; times < 2; times += 1) await carryOut()
   assert.deepEqual([await placesOf('Bu Lastri'), await placesOf('Anak Lastri')], [[CILACAP], [CILACAP]])
   const { rows } = await testDb.owner.query(
-    `select i.terdaftar_sejak, count(*)::int as anggota, min(d.desil) as desil from individu i
+    `select i.terdaftar_sejak, i.bahasa, count(*)::int as anggota, min(d.desil) as desil from individu i
      join anggota_keluarga a using (individu_id) join anggota_keluarga b on b.keluarga_id = a.keluarga_id
      join desil d on d.keluarga_id = a.keluarga_id
-     where i.nama_lengkap = 'Bu Lastri' and i.status_hidup = 'hidup' group by 1`,
+     where i.nama_lengkap = 'Bu Lastri' and i.status_hidup = 'hidup' group by 1, 2`,
   )
-  assert.deepEqual(rows, [{ terdaftar_sejak: '2026-05', anggota: 2, desil: 2 }])
+  assert.deepEqual(rows, [{ terdaftar_sejak: '2026-05', bahasa: 'jv', anggota: 2, desil: 2 }])
   const old = await testDb.owner.query(
     'select from anggota_keluarga where individu_id = any ($1) and sampai is null',
     [[ibu.individu_id, anak.individu_id]],

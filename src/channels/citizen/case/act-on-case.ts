@@ -12,6 +12,7 @@ import type { Holder } from './holder.ts'
 import { NEIGHBOUR_ACTS } from './audience.ts'
 import { WORDS } from './own-case.ts'
 import { claimAnswers } from '../../../core/perkara/same-answers.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** A form of the case page, as the browser sent it. */
 export interface SentForm {
@@ -25,6 +26,8 @@ export interface SentForm {
   body: Readonly<Record<string, unknown>>
   /** For an appeal that did not come from the page. */
   kanal?: 'sms'
+  /** The language that the holder chose for the page or the conversation. */
+  bahasa?: Bahasa | undefined
 }
 
 /**

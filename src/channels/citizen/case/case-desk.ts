@@ -15,6 +15,7 @@ import { actOnCase, type SentForm } from './act-on-case.ts'
 import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
 import { readErased } from './erased-case.ts'
+import { followBahasa } from './follow-bahasa.ts'
 import { type Holder, holderActor } from './holder.ts'
 import { giveOwnSurat } from './own-surat.ts'
 import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
@@ -70,7 +71,12 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
           ticket: await readTicketUse(act, holder, isOpening),
         }
       }),
-    act: (holder, sent) => run(holder, (act) => actOnCase(act, holder, acts, sent)),
+    act: (holder, sent) =>
+      run(holder, async (act) => {
+        const done = await actOnCase(act, holder, acts, sent)
+        if (sent.bahasa) await followBahasa(act, holder, sent.bahasa)
+        return done
+      }),
     addFoto: (holder, foto) =>
       run(holder, async (act) => {
         const perkara = await getRow(act, holder.akar_id)

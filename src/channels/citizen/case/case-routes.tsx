@@ -17,7 +17,7 @@ import { drawQr, linkOf, printSurat } from '../../../records/individu/print-sura
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { RevokePage, RevokedPage } from '../../pendamping/receipt-pages.tsx'
-import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
+import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { CaseDesk } from './case-desk.ts'
 import { ActionBody, FotoBody, readTicketPin, SessionBody, SuratBody, TicketBody } from './case-fields.ts'
@@ -119,7 +119,8 @@ export class CasePages {
   ) {
     const opened = await this.#open(request, reply, body.sesi)
     if (opened === null) return reply
-    const done = await this.#perform(opened.holder, { ...body, ...(await findCase?.(opened.holder)) })
+    const sent = { ...body, ...(await findCase?.(opened.holder)) }
+    const done = await this.#perform(opened.holder, sent, pageContext(request).bahasa)
     if (done === 'shown') return this.#show(request, reply, opened)
     const ticket = { ...opened.ticket, ...(done?.pin !== undefined && { pin: done.pin }) }
     const form = { tindakan: body.tindakan, isDone: done !== null, typed: body }
@@ -216,9 +217,10 @@ export class CasePages {
   async #perform(
     holder: Holder,
     { id, tindakan, perkara_id, ke, ...typed }: Parameters<CasePages['act']>[2],
+    bahasa: Bahasa,
   ): Promise<{ pin?: string } | null | 'shown'> {
     try {
-      return await this.#deps.desk.act(holder, { id, tindakan, perkara_id, ke, body: typed })
+      return await this.#deps.desk.act(holder, { id, tindakan, perkara_id, ke, body: typed, bahasa })
     } catch (error) {
       if (error instanceof Problem && error.code === 'masukan.tidak_sah') return null
       if (error instanceof Problem && error.code === 'keberatan.sudah_ada') return 'shown'

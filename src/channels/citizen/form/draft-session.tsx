@@ -217,7 +217,7 @@ export class FormPages {
   ) {
     const kode = readFormCookie(request, this.#deps.form.spec.kind)
     if (kode === null) return this.#lost(request, reply)
-    const receipt = await this.#deps.form.send(kode)
+    const receipt = await this.#deps.form.send(kode, pageContext(request).bahasa)
     if (!receipt) await turnAway()
     return reply.sent ? reply : this.#go(request, reply, receipt ? '/tanda-terima' : '/periksa')
   }

@@ -7,6 +7,7 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { createCode } from '../../../platform/lib/crockford.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { type LogReceipt, promiseTicket } from '../../../oversight/log/receipt-store.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import {
   createDraft,
   type Draft,
@@ -23,6 +24,8 @@ import { appliedOf, type Answers, type Question, walkQuestions } from './journey
 export interface FilledForm {
   perkara_id: string
   answers: Answers
+  /** The language of the page from which it was sent. */
+  bahasa: Bahasa
 }
 
 /** Defines one kind of form: its questions, and what happens with the answers. */
@@ -37,6 +40,15 @@ export interface FormSpec {
   send(act: Act, list: readonly FilledForm[]): Promise<readonly Receipt[]>
 }
 
+/** A form that is being sent, by its resume code. */
+interface Sending {
+  code: string
+  bahasa: Bahasa
+}
+
+/** The language of each such form, by its code. */
+type Languages = ReadonlyMap<string, Bahasa>
+
 /** `isAway`: the worker that holds the form's regency is down. */
 interface Sent {
   receipt: Receipt | null
@@ -47,7 +59,7 @@ interface Sent {
 export class Form {
   readonly spec: FormSpec
   readonly #deps: ActDeps
-  readonly #sender: BatchSender<string, Sent>
+  readonly #sender: BatchSender<Sending, Sent>
 
   constructor(deps: ActDeps, spec: FormSpec) {
     this.#deps = deps
@@ -83,21 +95,21 @@ export class Form {
    * Fills and sends a form that has a single page. The page chose the code, so that pressing its button twice gives one
    * case.
    */
-  async sendWhole(code: string, answers: Answers): Promise<Receipt | null> {
+  async sendWhole(code: string, answers: Answers, bahasa: Bahasa): Promise<Receipt | null> {
     await runAct(this.#deps, NOWHERE, async (act) => {
       await createDraft(act, this.spec.kind, code)
       const [draft] = await findDrafts(act, this.spec.kind, [code])
       if (draft?.receipt === null) await saveAnswers(act, draft, answers)
     })
-    return this.send(code)
+    return this.send(code, bahasa)
   }
 
   /**
    * Sends the form. The receipt is returned after the commit. Idempotent: sending again gives the same case and the
    * same receipt. Null when an answer is missing, or the form is gone. Problem: isian.terganggu.
    */
-  async send(code: string): Promise<Receipt | null> {
-    const { receipt, isAway } = await this.#sender.send(code)
+  async send(code: string, bahasa: Bahasa): Promise<Receipt | null> {
+    const { receipt, isAway } = await this.#sender.send({ code, bahasa })
     if (isAway) throw new Problem('isian.terganggu')
     return receipt
   }
@@ -107,30 +119,31 @@ export class Form {
     return promiseTicket(this.#deps, tiket)
   }
 
-  async #sendAll(codes: readonly string[]): Promise<Sent[]> {
+  async #sendAll(list: readonly Sending[]): Promise<Sent[]> {
+    const languages = new Map(list.map(({ code, bahasa }) => [code, bahasa]))
     const known = await runAct(this.#deps, NOWHERE, (act) =>
-      findDrafts(act, this.spec.kind, [...new Set(codes)]),
+      findDrafts(act, this.spec.kind, [...languages.keys()]),
     )
     const due = known.filter(({ receipt }) => receipt === null)
     const { sent, away } = isKnownCitus()
-      ? await this.#sendApart(due)
-      : { sent: await this.#sendDue(due), away: [] }
+      ? await this.#sendApart(due, languages)
+      : { sent: await this.#sendDue(due, languages), away: [] }
     const all = new Map([...known, ...sent].map((draft) => [draft.code, draft.receipt]))
-    return codes.map((code) => ({
+    return list.map(({ code }) => ({
       receipt: all.get(code) ?? null,
       isAway: away.some((one) => one.code === code),
     }))
   }
 
   /** On a cluster each regency has a transaction of its own, which needs no other worker than its own. */
-  async #sendApart(due: readonly Draft[]): Promise<{ sent: Draft[]; away: Draft[] }> {
+  async #sendApart(due: readonly Draft[], languages: Languages): Promise<{ sent: Draft[]; away: Draft[] }> {
     const outage = outageOf(this.#deps.db.publik)
     const [sent, away]: [Draft[], Draft[]] = [[], []]
     const byRegency = Map.groupBy(due, ({ answers }) => this.spec.desaOf(answers).slice(0, 4))
     const tries = [...byRegency].map(async ([kode_kabkota, drafts]) => {
       try {
         if (outage.isAway(kode_kabkota)) away.push(...drafts)
-        else sent.push(...(await this.#sendDue(drafts)))
+        else sent.push(...(await this.#sendDue(drafts, languages)))
       } catch (error) {
         if (!(await outage.explains(error)) || !outage.isAway(kode_kabkota)) throw error
         away.push(...drafts)
@@ -144,7 +157,7 @@ export class Form {
    * The session's scope depends on the villages in the forms, so they are read before it. A form that has changed
    * since then fails the transaction, and the next try reads them again.
    */
-  async #sendDue(known: readonly Draft[]): Promise<Draft[]> {
+  async #sendDue(known: readonly Draft[], languages: Languages): Promise<Draft[]> {
     if (known.length === 0) return []
     const { kind, questions, desaOf, send } = this.spec
     const villages = known.map(({ answers }) => desaOf(answers))
@@ -159,7 +172,10 @@ export class Form {
         if (draft.receipt || journey.berikut || !villages.includes(desaOf(draft.answers))) return []
         // one that is not served would undo the others of its batch
         if (!takesCases(act, desaOf(draft.answers))) return []
-        return [{ draft, filled: { perkara_id: draft.id, answers: appliedOf(journey, draft.answers) } }]
+        const answers = appliedOf(journey, draft.answers)
+        return [
+          { draft, filled: { perkara_id: draft.id, answers, bahasa: languages.get(draft.code) ?? 'id' } },
+        ]
       })
       const receipts = await send(
         act,

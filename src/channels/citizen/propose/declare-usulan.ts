@@ -3,6 +3,7 @@ import { type IndividuFakta, NOT_ASKED } from '../../../core/penduduk/individu.t
 import { type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /**
  * What somebody declares about a person who should be in the register, on paper or by SMS. Everything except the name
@@ -34,6 +35,8 @@ export interface Declared extends Partial<Pick<IndividuFakta, 'disabilitas' | 'h
   isi?: string
   /** A person in the register whom the officer chose from the similar people. */
   dipilih?: string | undefined
+  /** The language of the conversation by SMS. A paper form does not tell it. */
+  bahasa?: Bahasa
 }
 
 /**
@@ -42,7 +45,7 @@ export interface Declared extends Partial<Pick<IndividuFakta, 'disabilitas' | 'h
  * the matching compares later: knowing only a name and a birth date must not give access to somebody else's case.
  */
 export async function declareUsulan(act: Act, input: Declared): Promise<Receipt> {
-  const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, ...known } = input
+  const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, bahasa, ...known } = input
   const [receipt] = await proposeIndividu(act, [
     {
       ...{ perkara_id, kanal, jalur, dipilih, jenis_usulan: 'masuk_dtks', sumber_usulan: 'warga' },
@@ -53,6 +56,7 @@ export async function declareUsulan(act: Act, input: Declared): Promise<Receipt>
       kriteria: kriteria ?? tickedKriteria([]),
       kenal: act.actor.petugas_id === null ? 'tidak' : 'nik_nama',
       nomor: telepon,
+      bahasa,
       pernyataan: isi ?? null,
     },
   ])

@@ -43,7 +43,13 @@ export function addUsulRoutes(app: FastifyInstance, deps: FormRoutesDeps): void 
     send: async (act, list) => {
       const today = dateOf(act.now)
       const read = <T>(is: (answers: Answers) => boolean, readOne: ReadForm<T>) =>
-        list.filter(({ answers }) => is(answers)).map((one) => readOne(one.perkara_id, one.answers, today))
+        list
+          .filter(({ answers }) => is(answers))
+          .map(({ perkara_id, answers, bahasa }) => ({
+            ...readOne(perkara_id, answers, today),
+            // the language of a neighbour's page says nothing about the person
+            bahasa: answers['untuk']?.['untuk'] === 'lain' ? undefined : bahasa,
+          }))
       return [
         ...(await proposeIndividu(act, read(isUsulan, usulanOf))),
         ...(await requestPerubahan(act, read(isCorrection, koreksiOf))),

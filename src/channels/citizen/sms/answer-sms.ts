@@ -5,7 +5,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { senderIndex, stopTarget } from '../../../core/kabar/sms-target.ts'
+import { chooseBahasa, senderIndex, stopTarget } from '../../../core/kabar/sms-target.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { readPhoneNumber, readSenderNumber } from '../../../platform/lib/phone-number.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
@@ -26,6 +26,7 @@ import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
 import { converseContest } from './contest-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
+import { namesBahasa } from './read-sms.ts'
 import {
   converse,
   MOST_CHARACTERS,
@@ -148,6 +149,7 @@ export class SmsDesk {
       if (wish) jawab = await grantWish(act, wish, pengirim_bi, bahasa)
       else if (masuk.isWhatsapp) jawab = sayOnWhatsapp(jawab, bahasa, ready.usul !== null)
       if (ready.isStop) await stopTarget(act, pengirim_bi)
+      if (namesBahasa(masuk.text, bahasa)) await chooseBahasa(act, pengirim_bi, bahasa)
       const answered = [...(catatan?.answered ?? []), { pesan, waktu: act.now.toISOString(), jawab }].slice(
         -KEPT,
       )
@@ -259,6 +261,7 @@ export class SmsDesk {
     const receipt = await declareUsulan(act, {
       ...{ perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin, telepon: nomor },
       kanal: 'sms',
+      bahasa,
       jalur: 'langsung',
       presisi_tanggal,
       ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },

@@ -64,7 +64,17 @@ export async function converseKeberatan(
   const tindakan = program ? 'contestAid' : 'submitKeberatan'
   const body = { 'isi.isi': text.trim(), ...(program && { 'isi.program': program }) }
   try {
-    await deps.desk.act(holder, { id, tindakan, perkara_id: holder.akar_id, ke: '', body, kanal: 'sms' })
+    // every conversation starts in Indonesian, which is then nobody's choice
+    const bahasa = talk.bahasa === 'id' ? undefined : talk.bahasa
+    await deps.desk.act(holder, {
+      id,
+      tindakan,
+      perkara_id: holder.akar_id,
+      ke: '',
+      body,
+      kanal: 'sms',
+      bahasa,
+    })
     return { jawab: kata.jadi, draft: null }
   } catch (error) {
     if (!(error instanceof Problem)) throw error

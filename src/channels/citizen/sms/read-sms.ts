@@ -52,6 +52,12 @@ export function readCommand(text: string, isAnswer: boolean): ReadCommand | null
   return found && !isDoubtful ? { ...found, sisa } : null
 }
 
+/** Is the message only the name of this language? Any other keyword may be typed on a borrowed telephone, or by habit. */
+export function namesBahasa(text: string, bahasa: Bahasa): boolean {
+  const read = readCommand(text, true)
+  return read?.command === 'bahasa' && read.bahasa === bahasa
+}
+
 /** The command that is one typing error away; undefined when there are several. */
 function guess(word: string) {
   const near = LIST.filter(({ kata }) => kata.length >= GUESS_LETTERS && isOneSlip(fold(kata), word))

@@ -10,7 +10,7 @@ import {
   type Regency,
 } from '../../../../test/support/regency.ts'
 import { createSmsc, type Smsc } from '../../../../test/support/smsc.ts'
-import { KABAR, type KodeKabar } from '../../../core/kabar/kabar.ts'
+import { type KodeKabar, sayKabar } from '../../../core/kabar/kabar.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { senderIndex, saveTarget, stopTarget } from '../../../core/kabar/sms-target.ts'
 import { sendKabar } from './send-sms.ts'
@@ -66,7 +66,7 @@ test('people who asked for SMS get the text of the catalogue once; for the other
   assert.equal(await send(), 1)
   assert.deepEqual(
     smsc.terkirim.map(({ nomor, text }) => [nomor, text]),
-    [['62800000001', KABAR['usulan.disahkan']]],
+    [['62800000001', sayKabar('id', 'usulan.disahkan')]],
   )
   assert.deepEqual(await statusOf(sariyem), { kanal: 'sms', status: 'terkirim', percobaan: 1 })
   assert.deepEqual(await statusOf(made), { kanal: 'halaman', status: 'antre', percobaan: null })
@@ -101,7 +101,7 @@ test('a retry never replaces another notice to the same telephone', async () => 
   await testDb.setJam('2026-11-10T09:05:30+07:00')
   assert.equal(await send(), 1)
   assert.ok(
-    smsc.terkirim.some(({ text }) => text === KABAR['usulan.disahkan']),
+    smsc.terkirim.some(({ text }) => text === sayKabar('id', 'usulan.disahkan')),
     'the first one is still there',
   )
 })

@@ -4,10 +4,11 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { KABAR } from '../../../core/kabar/kabar.ts'
+import { findText } from '../../../platform/lib/words/words.ts'
 import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
 import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
 import { CHOSE_WHATSAPP, targetCell } from '../../../core/kabar/sms-target.ts'
+import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { type Carrier, Refused } from './carrier.ts'
 import { referenceOf } from './smpp-link.ts'
 
@@ -33,6 +34,13 @@ interface Outgoing {
   percobaan: number
   /** Another notice to this telephone may still be in delivery. */
   ada_lain: boolean
+}
+
+interface Claimed {
+  message: Outgoing
+  nomor: string
+  /** In the person's language. */
+  text: string
 }
 
 /**
@@ -64,8 +72,7 @@ async function sendBy(deps: SendDeps, sistem: Actor, lewat: Lewat): Promise<numb
       for (;;) {
         const list = await runAct(deps, sistem, (act) => claim(act, due, kode_kabkota, lewat))
         if (list.length === 0) break
-        for (const { message, nomor } of list)
-          if (await sendOne(deps, sistem, link, message, nomor)) sent += 1
+        for (const one of list) if (await sendOne(deps, sistem, link, one)) sent += 1
       }
     return sent
   } finally {
@@ -94,7 +101,7 @@ async function claim(
   due: RawBuilder<unknown>,
   kode_kabkota: string,
   lewat: Lewat,
-): Promise<{ message: Outgoing; nomor: string }[]> {
+): Promise<Claimed[]> {
   const { rows } = await sql<Outgoing>`
     select kabar_id, individu_id, p.perkara_id, p.kode, kode_kabkota, t.nomor_enc,
       coalesce(k.percobaan, 0) + 1 as percobaan,
@@ -117,15 +124,16 @@ async function claim(
     sql`(kabar_id, kode_kabkota) do update set percobaan = excluded.percobaan, waktu = excluded.waktu,
       lewat = excluded.lewat`,
   )
-  const keys = await openSubjectKeys(
-    act,
-    rows.map((row) => row.individu_id),
-  )
+  const people = rows.map((row) => row.individu_id)
+  const keys = await openSubjectKeys(act, people)
+  const languages = await findBahasaBulk(act, people)
   return rows.flatMap((message) => {
     const key = keys.get(message.individu_id)
-    if (!key) return []
+    // a later version may have written a code that this one does not know
+    const text = findText(languages.get(message.individu_id) ?? 'id', `kabar.${message.kode}`)
+    if (!key || text === undefined) return []
     const nomor = act.keystore.decryptField(key, targetCell(message.individu_id), message.nomor_enc)
-    return [{ message, nomor }]
+    return [{ message, nomor, text }]
   })
 }
 
@@ -134,11 +142,8 @@ async function sendOne(
   deps: SendDeps,
   sistem: Actor,
   link: Carrier,
-  message: Outgoing,
-  nomor: string,
+  { message, nomor, text }: Claimed,
 ): Promise<boolean> {
-  const text = sayKabar(message.kode)
-  if (text === null) return false
   // replace only when no other notice is in delivery: then the earlier try is the only message that can be replaced
   const isReplacing = message.percobaan > 1 && !message.ada_lain
   try {
@@ -149,11 +154,6 @@ async function sendOne(
     if (error instanceof Refused) return false
     throw error
   }
-}
-
-function sayKabar(kode: string): string | null {
-  const texts: Readonly<Record<string, string>> = KABAR
-  return texts[kode] ?? null
 }
 
 async function recordTaken(act: Act, message: Outgoing, pesan_id: string): Promise<void> {

@@ -3,7 +3,6 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { withCheck } from '../../../platform/lib/crockford.ts'
 import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
-import { KABAR } from '../../../core/kabar/kabar.ts'
 import { keberatan } from '../../../oversight/keberatan/steps.ts'
 import { pengaduan } from '../../../oversight/pengaduan/steps.ts'
 import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
@@ -61,7 +60,7 @@ test('every answer in every language fits in one SMS of 160 characters, and no n
         return steps.map(({ ke }) => sayStatus(bahasa, { jenis, status: status(ke) }))
       }),
       sayStatus(bahasa, null),
-      ...Object.values(KABAR),
+      ...everyText(wordsIn(bahasa).kabar),
     ]
     for (const text of texts) {
       const septets = countSeptets(text)

@@ -56,7 +56,7 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
     }
     takeOrRefuse(limit, request.ip)
     setFormCookie(request, reply, form.spec.kind, kode)
-    await form.sendWhole(kode, read.answers)
+    await form.sendWhole(kode, read.answers, context.bahasa)
     return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
   }
   for (const bahasa of BAHASA) {

@@ -10,34 +10,33 @@
 #let WIDTH = 17cm
 #let HALF = 12.4cm
 
-#let tickets(s) = if s.tiket.len() == 1 and s.tiket.first().nama == s.untuk {
-  let t = s.tiket.first()
-  if t.pin != none [Tiket Anda: *#t.tiket*. PIN: *#t.pin*.] else [Tiket Anda: *#t.tiket*. PIN-nya yang dulu Anda pilih atau terima.]
-} else {
-  for t in s.tiket [Tiket *#t.nama*: *#t.tiket*.#if t.pin != none [ PIN: *#t.pin*.] \ ]
-  if s.tiket.any(t => t.pin != none) [Berikan tiket dan PIN kepada orangnya. Ia bisa mengganti PIN-nya. ]
-  if s.tiket.any(t => t.pin == none) [PIN yang tidak tertulis di sini: yang dulu dipilih atau diterima.]
-}
+#let rich(line) = for (n, part) in line.split("\u{1}").enumerate() { if calc.odd(n) { strong(part) } else { part } }
 
-#let letter(s) = [
-  = Kabar untuk #s.untuk
+#let version(s) = [
+  #set text(lang: s.bahasa)
+  = #s.judul
   #s.tempat
 
   #for k in s.kabar [
     #if k.nama != none [*#k.nama:* ]#k.kata
 
-    #if k.tentang != none [Tentang: *#k.tentang*.]
+    #if k.tentang != none { rich(k.tentang) }
 
-    #if k.alasan != none [Alasannya: #k.alasan Anda boleh menjawab di balik surat ini, atau lisan kepada petugas.]
+    #k.alasan
 
     #if k.penolakan != none { text(size: 12pt, weight: "bold", k.penolakan) }
 
   ]
 
-  #if s.tiket.len() > 0 [#tickets(s) #if isi.halaman != none [Buka di #isi.halaman.]]
+  #if s.tiket != none { rich(s.tiket) }
 
-  #s.tanya Semua layanan ini gratis.
+  #s.tanya
+
+  #if s.terjemahan != none { text(size: 12pt, s.terjemahan) }
 ]
+
+// The translations of a letter, then its Indonesian text.
+#let letter(versions) = versions.map(version).join()
 
 #if isi.surat.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
 // Two letters share a sheet. One that needs more than half gets sheets of its own, so no cut goes through it.

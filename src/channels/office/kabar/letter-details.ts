@@ -1,15 +1,15 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type KodeKabar, LETTER_ONLY } from '../../../core/kabar/kabar.ts'
-import { nameOfTarget } from '../../../benefits/kelayakan/look-kelayakan.ts'
+import type { KodeKabar } from '../../../core/kabar/kabar.ts'
+import { LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
+import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
 import { pbi } from '../../../benefits/pbi/steps.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { readSteps } from '../../../core/perkara/read-steps.ts'
 import { handTiket, issuePin, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
-import { findAlasan } from '../../../benefits/program/alasan.ts'
-import { findCriterion, sayCriterion } from '../../../benefits/program/criterion.ts'
-import { findText } from '../../../platform/lib/words/words.ts'
+import { type Criterion, findCriterion } from '../../../benefits/program/criterion.ts'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import type { Surat } from './surat.ts'
@@ -19,9 +19,19 @@ export interface Details {
   /** By ticket. */
   pins: ReadonlyMap<string, string | null>
   /** By case. */
-  proposals: ReadonlyMap<string, { tentang: string | null; kata: string }>
+  proposals: ReadonlyMap<string, { program: string | null; kata: string }>
   /** By notice. */
-  refusals: ReadonlyMap<string, string>
+  refusals: ReadonlyMap<string, Refusal>
+  /** By person. */
+  languages: ReadonlyMap<string, Bahasa>
+  /** The site at which a ticket is opened. */
+  host: string | null
+}
+
+interface Refusal {
+  /** The reason's code, when an officer chose it. */
+  alasan: string | null
+  criterion: Criterion | null
 }
 
 /** A dead person's case is not opened to whoever gets the letter, so it has no PIN. */
@@ -29,6 +39,11 @@ export async function readDetails(act: Act, notices: readonly Surat[]): Promise<
   const living = notices.filter(({ isDead }) => !isDead)
   const open = notices.filter(({ isOpen }) => isOpen)
   return {
+    host: act.asal?.origin.replace(/^https?:\/\//, '') ?? null,
+    languages: await findBahasaBulk(
+      act,
+      notices.map(({ individu_id }) => individu_id),
+    ),
     pins: await findPins(act, living),
     proposals: await readProposals(act, open),
     refusals: await readRefusals(act, living),
@@ -73,10 +88,7 @@ async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]>
 const MOST_WORDS = 300
 
 /** What may end, and why in the officer's own words, so that somebody without a telephone knows what to answer. */
-async function readProposals(
-  act: Act,
-  letters: readonly Surat[],
-): Promise<ReadonlyMap<string, { tentang: string | null; kata: string }>> {
+async function readProposals(act: Act, letters: readonly Surat[]): Promise<Details['proposals']> {
   const asked = letters.flatMap(({ kode, perkara_id, ...one }) =>
     LETTER_ONLY.includes(kode) && perkara_id !== null
       ? [{ ...one, perkara_id, isPbi: kode.startsWith('pbi.') }]
@@ -85,13 +97,13 @@ async function readProposals(
   const { rows } = await sql<{ perkara_id: string; program: string }>`
     select perkara_id, program from kelayakan
     where perkara_id = any (${asked.map((one) => one.perkara_id)}::uuid[])`.execute(act.tx)
-  const targets = new Map(rows.map(({ perkara_id, program }) => [perkara_id, nameOfTarget(program)]))
-  const found = new Map<string, { tentang: string | null; kata: string }>()
+  const targets = new Map(rows.map(({ perkara_id, program }) => [perkara_id, program]))
+  const found = new Map<string, { program: string | null; kata: string }>()
   for (const one of asked) {
     const steps = await readSteps(act, one.isPbi ? pbi : kelayakan, one)
     const kata = steps.findLast(({ alasan }) => alasan !== null)?.kata ?? ''
     const short = kata.length > MOST_WORDS ? `${kata.slice(0, MOST_WORDS)} …` : kata
-    found.set(one.perkara_id, { tentang: targets.get(one.perkara_id) ?? null, kata: short })
+    found.set(one.perkara_id, { program: targets.get(one.perkara_id) ?? null, kata: short })
   }
   return found
 }
@@ -104,8 +116,8 @@ const REFUSALS: readonly KodeKabar[] = [
 ]
 
 /** Why a case was refused, and by which criterion: who gets a letter may have no way to open the case's page. */
-async function readRefusals(act: Act, letters: readonly Surat[]): Promise<ReadonlyMap<string, string>> {
-  const found = new Map<string, string>()
+async function readRefusals(act: Act, letters: readonly Surat[]): Promise<Details['refusals']> {
+  const found = new Map<string, Refusal>()
   for (const { kabar_id, kode, perkara_id, kode_kabkota, alasan, created_at, isOpen } of letters) {
     if (!isOpen || perkara_id === null || alasan === null || !REFUSALS.includes(kode)) continue
     const criterion = await findCriterion(act, {
@@ -114,12 +126,7 @@ async function readRefusals(act: Act, letters: readonly Surat[]): Promise<Readon
       alasan,
       periode: periodeOf(created_at),
     })
-    const isOfficers = Object.hasOwn(ALASAN_TIDAK_LAYAK, alasan)
-    const lines = [
-      isOfficers && findAlasan(alasan).kata,
-      criterion && sayCriterion(criterion, (key) => findText('id', key)),
-    ]
-    found.set(kabar_id, lines.filter(Boolean).join(' '))
+    found.set(kabar_id, { alasan: Object.hasOwn(ALASAN_TIDAK_LAYAK, alasan) ? alasan : null, criterion })
   }
   return found
 }

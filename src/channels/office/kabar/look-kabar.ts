@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
-import { KABAR } from '../../../core/kabar/kabar.ts'
+import { sayKabar } from '../../../core/kabar/kabar.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -104,7 +104,7 @@ function formatLetter(letter: Letter): string {
 }
 
 function formatSubject({ kode }: Surat): string {
-  return KABAR[kode].split('.')[0] ?? ''
+  return sayKabar('id', kode).split('.')[0] ?? ''
 }
 
 /** A sealed person is in no list by name: the code of the case is enough for who works on it. */

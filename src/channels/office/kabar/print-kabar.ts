@@ -28,8 +28,7 @@ export async function printKabar(act: Act, wilayah: WilayahList, asked?: string)
   }))
   const details = await readDetails(act, named)
   const surat = (await arrangeLetters(act, named)).map((letter) => writeLetter(letter, details, wilayah))
-  const halaman = act.asal ? `${act.asal.origin.replace(/^https?:\/\//, '')}/kasus` : null
-  return renderPdf(TEMPLATE, { isi: JSON.stringify({ surat, halaman }) })
+  return renderPdf(TEMPLATE, { isi: JSON.stringify({ surat }) })
 }
 
 async function findOfPrint(act: Act, cetakan_id: string): Promise<Surat[]> {

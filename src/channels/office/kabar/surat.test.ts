@@ -9,11 +9,12 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/off
 import { readBoldText } from '../../../../test/support/pdf-text.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { confirm, createRecipient, examine, propose } from '../../../../test/support/kelayakan.ts'
-import { KABAR, type KodeKabar } from '../../../core/kabar/kabar.ts'
+import { type KodeKabar, sayKabar } from '../../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { retractKabar } from '../../../core/kabar/retract-kabar.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
+import { recordBahasa } from '../../../core/penduduk/bahasa-store.ts'
 import { recordKematian } from '../../../core/penduduk/record-kematian.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
@@ -49,7 +50,7 @@ function readLetters(who: OfficerName) {
   return act(regency, who, async (a) => {
     const notices = await findSurat(a)
     const details = await readDetails(a, notices)
-    return (await arrangeLetters(a, notices)).map((one) => writeLetter(one, details, wilayah))
+    return (await arrangeLetters(a, notices)).flatMap((one) => writeLetter(one, details, wilayah))
   })
 }
 
@@ -81,12 +82,15 @@ test('a family of five gets one letter that says its news once, and hints at no 
     diminta_oleh: 'diri',
   })
   const [shared, own, ...others] = await readLetters('rina')
-  assert.deepEqual([shared?.untuk, own?.untuk, others], ['keluarga Karto', 'Sumi', []])
+  assert.deepEqual(
+    [shared?.judul, own?.judul, others],
+    ['Kabar untuk keluarga Karto', 'Kabar untuk Sumi', []],
+  )
   assert.deepEqual(
     shared?.kabar.map(({ kata, nama }) => [kata, nama?.split(/, (?:dan )?/).toSorted()]),
-    [[KABAR['penetapan.hasil'], ['Karto', 'Sumi', 'Tono', 'Wati']]],
+    [[sayKabar('id', 'penetapan.hasil'), ['Karto', 'Sumi', 'Tono', 'Wati']]],
   )
-  assert.equal(own?.kabar[0]?.kata, KABAR['pbi.ditolak'])
+  assert.equal(own?.kabar[0]?.kata, sayKabar('id', 'pbi.ditolak'))
   assert.deepEqual([await count(), await count('sri')], [2, 1])
   const { body, pages } = await print()
   assert.match(body, /Cetak 2 surat[^]*Keluarga Karto[^]*kabar untuk 4 orang/)
@@ -94,9 +98,37 @@ test('a family of five gets one letter that says its news once, and hints at no 
   assert.match((await print('sri')).pages.join(), /^Kabar untuk Yanti$/)
 })
 
+test('a household’s letter has each language of its people once, and Indonesian last', async () => {
+  const family = await createFamily(regency, 'Ujang', DESA, { others: ['Euis', 'Sri', 'Dadang'] })
+  const [euis = '', sri = ''] = family.others.map((one) => one.individu_id)
+  await act(regency, 'rina', async (a) => {
+    await recordBahasa(a, [family.individu_id, euis], 'su')
+    await recordBahasa(a, [sri], 'jv')
+  })
+  await notify(everybody(family), 'penetapan.hasil')
+  assert.deepEqual(
+    (await readLetters('rina')).map(({ judul }) => judul),
+    ['Wartos kanggo kulawarga Ujang', 'Kabar kagem kulawarga Ujang', 'Kabar untuk keluarga Ujang'],
+  )
+  assert.equal(await count(), 1)
+})
+
+test('a proposal to end aid is translated with its reason; the officer’s own words are announced as Indonesian', async () => {
+  const { individu_id } = await createRecipient(regency, 'Bu Ruth')
+  await act(regency, 'rina', (a) => recordBahasa(a, [individu_id], 'en'))
+  await propose(regency, await examine(regency, 'Bu Ruth'))
+  const [english, indonesian] = await readLetters('rina')
+  assert.match(
+    english?.kabar[0]?.alasan ?? '',
+    /^The reason: .* in Indonesian: .* You may answer on the back/,
+  )
+  assert.match(indonesian?.kabar[0]?.alasan ?? '', /^Alasannya: .* Anda boleh menjawab di balik surat ini/)
+  assert.match(english?.tiket ?? '', /^Your ticket: .* PIN: /)
+})
+
 test('news never waits on paper, also where an earlier version stored it as a letter', async () => {
   const family = await createFamily(regency, 'Darmo', DESA, { others: ['Darmi'] })
-  const codes = Object.keys(KABAR) as KodeKabar[]
+  const codes = Object.keys(KABAR_RULES) as KodeKabar[]
   for (const kode of codes.filter((one) => KABAR_RULES[one].kind === 'news'))
     await notify(everybody(family), kode)
   await notify(everybody(family), 'usulan.dikirim')
@@ -142,9 +174,9 @@ test('a dead man’s letter goes to his family and asks nothing of him', async (
       }),
     )
   const letters = await readLetters('rina')
-  assert.deepEqual(letters.map(({ untuk }) => untuk).toSorted(), [
-    'keluarga Mendiang Parman',
-    'keluarga Yatmi',
+  assert.deepEqual(letters.map(({ judul }) => judul).toSorted(), [
+    'Kabar untuk keluarga Mendiang Parman',
+    'Kabar untuk keluarga Yatmi',
   ])
   const his = letters.flatMap(({ kabar }) => kabar).filter(({ nama }) => nama === 'Mendiang Parman')
   assert.equal(his.length, 3)
@@ -191,9 +223,9 @@ test('a print is recorded at once, but not a letter that was excepted, nor a not
   const sent = { peristiwa_id: randomUUID(), cetakan_id, belum_sampai: [letters[1]] }
   assert.match(await post('handCetakan', sent), /"diserahkan":2/)
   assert.match(await post('handCetakan', sent), /"diserahkan":2/)
-  assert.deepEqual((await readLetters('rina')).map(({ untuk }) => untuk).toSorted(), [
-    'Agus',
-    'keluarga Bayu',
+  assert.deepEqual((await readLetters('rina')).map(({ judul }) => judul).toSorted(), [
+    'Kabar untuk Agus',
+    'Kabar untuk keluarga Bayu',
   ])
   const undo = { salah_catat: [letters[2]], sebab_salah_catat: 'Masih di kantor.' }
   await post('undoHandKabar', undo, 'mimin')
