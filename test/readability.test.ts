@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { PROBLEMS } from '../src/platform/lib/problem.ts'
-import { ALASAN_SANGGAHAN } from '../src/oversight/sanggahan/alasan.ts'
-import { ALASAN } from '../src/intake/usulan/alasan.ts'
 import { wordsIn } from '../src/platform/lib/words/words.ts'
 
 /**
@@ -38,14 +36,6 @@ const TEXTS: readonly (readonly [string, string])[] = [
       Object.entries(PROBLEMS).map(([kode, { pesan, langkah }]) => [kode, { pesan, langkah }]),
     ),
     'masalah',
-  ),
-  ...textsOf(
-    Object.fromEntries(Object.entries(ALASAN).map(([kode, { kata, ubah }]) => [kode, { kata, ubah }])),
-    'alasan',
-  ),
-  ...textsOf(
-    Object.fromEntries(Object.entries(ALASAN_SANGGAHAN).map(([kode, { kata }]) => [kode, kata])),
-    'sanggahan',
   ),
 ]
 

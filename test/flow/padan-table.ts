@@ -23,7 +23,7 @@ export function renderPadan(): string {
   const lines = (Object.keys(TUGAS_PADAN) as StatusPadan[]).map((status) => {
     const tugas = TUGAS_PADAN[status]
     const rest = tugas
-      ? [say(`peran.${tugas.peran}`), `${tugas.batas_hari} hari`, tugas.tugas]
+      ? [say(`peran.${tugas.peran}`), `${tugas.batas_hari} hari`, say([`tugas_padan.${status}`])]
       : ['tidak ada', '', 'Selesai. Yang masih terbuka tentang orang ini ditutup.']
     return [`\`${status}\``, ARTI[status], ...rest]
   })

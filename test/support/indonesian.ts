@@ -1,4 +1,3 @@
-import PHRASES from '../../src/platform/lib/english.json' with { type: 'json' }
 import EN from '../../src/platform/lib/words/en.json' with { type: 'json' }
 import ID from '../../src/platform/lib/words/id.json' with { type: 'json' }
 import { hasText } from '../../src/platform/lib/words/words.ts'
@@ -18,17 +17,17 @@ function wordsOf(text: string): string[] {
 
 /** The public's English pages keep some nouns of the law, so only their figures and forms count as English here. */
 const SHARED = Object.entries(EN).flatMap(([key, text]) =>
-  /^(kantor|angka|indikator|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(key)
+  /^(kantor|angka|indikator|usul|formulir|umum|petugas|pendamping\.kaki|masalah|bantuan\.\w+\.\w*\.?judul)/.test(
+    key,
+  )
     ? text
     : [],
 )
 const ON_PAGES = Object.entries(ID).flatMap(([key, text]) =>
   /^(kantor|masalah)\./.test(key) || hasText('jv', key) ? text : [],
 )
-const ENGLISH = new Set([...Object.values(PHRASES), ...SHARED].flatMap(wordsOf))
-const INDONESIAN = new Set(
-  [...Object.keys(PHRASES), ...ON_PAGES].flatMap(wordsOf).filter((word) => !ENGLISH.has(word)),
-)
+const ENGLISH = new Set(SHARED.flatMap(wordsOf))
+const INDONESIAN = new Set(ON_PAGES.flatMap(wordsOf).filter((word) => !ENGLISH.has(word)))
 
 const VOID = /^(br|hr|img|input|link|meta)$/
 const SPOKEN = /\s(?:aria-label|placeholder|alt|title|data-tombol|data-kolom)="([^"]*)"/g

@@ -42,8 +42,8 @@ export const JAWABAN_SECTION: OfficeSection = {
   path: JAWABAN_PAGE,
   isDerived: true,
   tanpa: 'kementerian',
-  nama: 'Jawaban kementerian',
-  keterangan: 'Catat keputusan kementerian, periksa yang meragukan, dan usulkan lagi yang rentan.',
+  nama: 'menu.jawaban',
+  keterangan: 'menu.jawaban.petunjuk',
   peran: ['verifikator', 'kepala_opd'],
   count: countTasks,
 }

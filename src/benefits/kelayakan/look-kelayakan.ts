@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import { lookUnknown } from '../../records/individu/look-unknown.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
@@ -14,7 +14,7 @@ import { nameOfProgram } from '../program/load-programs.ts'
 import { WORDS } from '../../intake/usulan/look-usulan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { visitToday } from '../verifikasi/verifikasi.ts'
-import { ANSWER_DAYS, type Kelayakan, type Komponen } from './details.ts'
+import { ANSWER_DAYS, type Kelayakan } from './details.ts'
 import { findPlaces } from './find-places.ts'
 import { lookRule } from './look-rule.ts'
 import { readPernyataan } from './pernyataan.ts'
@@ -25,25 +25,7 @@ const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_o
 
 /** What somebody may leave, by name. */
 export function nameOfTarget(program: string): string {
-  return program === 'DTKS' ? phrase('Pendataan di DTKS') : nameOfProgram(program)
-}
-const PARTS: Readonly<Record<Komponen, string>> = {
-  hamil: 'ibu hamil',
-  usia_dini: 'anak sampai 6 tahun',
-  sd: 'anak SD',
-  smp: 'anak SMP',
-  sma: 'anak SMA atau SMK',
-  disabilitas_berat: 'penyandang disabilitas berat',
-  lansia: 'lansia',
-}
-const SUMBER: Readonly<Record<Kelayakan['sumber_kelayakan'], string>> = {
-  sanggahan: 'Sanggahan yang terbukti',
-  lapangan: 'Temuan petugas di lapangan',
-  catatan_lain: 'Catatan lembaga lain',
-  aturan: 'Peringkat, aturan, atau kuota bulan ini',
-  sementara: 'Pendataannya hanya untuk sementara',
-  keinginan_sendiri: 'Keinginannya sendiri',
-  kementerian: 'Dihentikan dalam jawaban kementerian',
+  return program === 'DTKS' ? say('lihat_kelayakan.dtks') : nameOfProgram(program)
 }
 
 /** What an officer sees: whom and what it is about, when the person was told, and the findings. */
@@ -56,20 +38,20 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
   const rule =
     isReader && individu_id !== null ? await lookRule(act, { ...perkara, individu_id }, rinci) : null
   const about: Section = {
-    title: phrase('Yang diperiksa'),
+    title: say('lihat_kelayakan.yang_diperiksa'),
     rows: [
-      [phrase('Apakah masih layak untuk'), nameOfTarget(rinci.program)],
+      [say('lihat_kelayakan.layak_untuk'), nameOfTarget(rinci.program)],
       // the village office does not read who is pregnant or disabled
       ...(rinci.komponen !== null && isReader
         ? [
             [
-              phrase('Dihitung sebagai'),
-              phrase('{bagian}; bagian lain tetap jalan', { bagian: phrase(PARTS[rinci.komponen]) }),
+              say('lihat_kelayakan.dihitung_sebagai'),
+              say('lihat_kelayakan.satu_bagian', { bagian: say(`komponen_program.${rinci.komponen}`) }),
             ],
           ]
         : []),
-      [phrase('Diperiksa karena'), rule?.why ?? phrase(SUMBER[rinci.sumber_kelayakan])],
-      [phrase('Bantuannya sekarang'), await tellPlace(act, perkara, rinci)],
+      [say('lihat_kelayakan.diperiksa_karena'), rule?.why ?? say(`asal_kelayakan.${rinci.sumber_kelayakan}`)],
+      [say('lihat_kelayakan.bantuannya_sekarang'), await tellPlace(act, perkara, rinci)],
       ...tellNotice(rinci),
       ...(await tellOwed(act, { records: [individu_id], kode_kabkota: perkara.kode_kabkota })),
     ],
@@ -86,7 +68,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
     sections: [
       about,
       ...(rule?.sections ?? []),
-      ...(said.length > 0 ? [{ title: phrase('Yang disampaikan'), rows: said }] : []),
+      ...(said.length > 0 ? [{ title: say('label.yang_disampaikan'), rows: said }] : []),
       ...(unknown ? [unknown.section] : []),
       ...(isReader ? await lookVerifikasi(act, kelayakan, perkara) : []),
     ],
@@ -98,14 +80,15 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
 
 /** Whether the person still has what they may leave. */
 async function tellPlace(act: Act, { individu_id, status }: Perkara, { program }: Kelayakan): Promise<Cell> {
-  if (status === 'dikecualikan' || status === 'dihentikan') return phrase('berakhir')
-  if (status === 'menunggu_daftar') return phrase('kembali bila kementerian mencantumkannya lagi')
-  if (status === 'dilanjutkan' || status === 'dibatalkan') return phrase('lihat halaman orangnya')
-  if (status === 'dipulihkan') return phrase('kembali dengan penetapan berikutnya')
-  if (individu_id === null) return phrase('jalan terus, bila ada')
+  if (status === 'dikecualikan' || status === 'dihentikan') return say('lihat_kelayakan.berakhir')
+  if (status === 'menunggu_daftar') return say('lihat_kelayakan.kembali_dicantumkan')
+  if (status === 'dilanjutkan' || status === 'dibatalkan')
+    return say('lihat_kelayakan.lihat_halaman_orangnya')
+  if (status === 'dipulihkan') return say('lihat_kelayakan.kembali_ditetapkan')
+  if (individu_id === null) return say('lihat_kelayakan.jalan_bila_ada')
   const places = await findPlaces(act, await findRecord(act, individu_id))
-  if (places.includes(program)) return phrase('jalan terus')
-  return { text: phrase('Tidak ada yang bisa berakhir.'), tag: phrase('tidak ada'), tone: 'warn' }
+  if (places.includes(program)) return say('lihat_kelayakan.jalan_terus')
+  return { text: say('lihat_kelayakan.tanpa_bantuan'), tag: say('sebutan.tidak_ada'), tone: 'warn' }
 }
 
 /** What the person answered to the proposal that they leave. */
@@ -113,13 +96,16 @@ async function readAnswers(act: Act, perkara: Perkara): Promise<Cell[][]> {
   const steps = await readSteps(act, kelayakan, perkara)
   return steps.flatMap(({ tindakan, waktu, kata }) =>
     tindakan === 'answerKelayakan' && kata !== null
-      ? [[`${phrase('Jawaban orangnya')}, ${formatTanggal(dateOf(waktu))}`, kata]]
+      ? [[`${say('label.jawaban_orangnya')}, ${formatTanggal(dateOf(waktu))}`, kata]]
       : [],
   )
 }
 
 function tellCatatan({ jenis, isi }: Catatan): Cell[] {
-  return [jenis === 'pernyataan' ? phrase('Permintaannya') : phrase('Keterangan tambahan'), isi]
+  return [
+    jenis === 'pernyataan' ? say('lihat_kelayakan.permintaannya') : say('label.keterangan_tambahan'),
+    isi,
+  ]
 }
 
 /** Whether the person knows of the proposal, and until when they may answer. */
@@ -128,17 +114,17 @@ function tellNotice({ usul_urutan, hari_tahu, jawab_sampai }: Kelayakan): Cell[]
   if (hari_tahu === null || jawab_sampai === null)
     return [
       [
-        phrase('Suratnya'),
+        say('lihat_kelayakan.suratnya'),
         {
-          text: phrase('Waktu menjawab {hari} hari sejak sampai.', { hari: ANSWER_DAYS }),
-          tag: phrase('belum sampai'),
+          text: say('lihat_kelayakan.waktu_menjawab', { hari: ANSWER_DAYS }),
+          tag: say('sebutan.belum_sampai'),
           tone: 'warn',
         },
       ],
     ]
   return [
-    [phrase('Suratnya sampai'), formatTanggal(hari_tahu)],
-    [phrase('Boleh menjawab sampai'), formatTanggal(jawab_sampai)],
+    [say('lihat_kelayakan.suratnya_sampai'), formatTanggal(hari_tahu)],
+    [say('label.boleh_menjawab_sampai'), formatTanggal(jawab_sampai)],
   ]
 }
 
@@ -152,10 +138,10 @@ export async function tellOwed(
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
   return rows.map(({ program, dari, sampai }) => {
-    const until = sampai === null ? phrase('penetapan berikutnya') : formatPeriode(sampai)
+    const until = sampai === null ? say('lihat_kelayakan.penetapan_berikutnya') : formatPeriode(sampai)
     return [
-      `${phrase('Terutang')}: ${nameOfTarget(program)}`,
-      phrase('{dari} sampai {until}', { dari: formatPeriode(dari), until }),
+      `${say('lihat_kelayakan.terutang')}: ${nameOfTarget(program)}`,
+      say('lihat_kelayakan.rentang', { dari: formatPeriode(dari), until }),
     ]
   })
 }

@@ -1,8 +1,9 @@
 import { sql } from 'kysely'
+import { sayReason } from '../../intake/usulan/alasan.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -72,13 +73,11 @@ async function findPlace(
 /** The rule first, because it says the most. Data that were corrected since then no longer say no. */
 function tellWhy(answer: Answer, place: Place | null): string {
   if (answer.jawaban === 'tidak')
-    return `${phrase('Aturannya sekarang berkata tidak')}: ${phrase(answer.tidak.kata)}`
+    return say('lihat_kelayakan.aturan_menolak', {
+      sebab: sayReason({ kode: `program.${answer.tidak.alasan}`, kata: answer.tidak.kata }),
+    })
   if (answer.jawaban === 'ya' && answer.pertanyaan.length > 0) return answer.pertanyaan.join(' ')
-  if (place?.isSplit)
-    return phrase(
-      'Keluarganya berpisah dari keluarga yang menerima. Keduanya tetap menerima; yang baru belum pernah diperiksa.',
-    )
-  if (place?.isOver)
-    return phrase('Penerimanya lebih banyak daripada kuotanya. Aturannya sendiri tidak berkata tidak.')
-  return phrase('Datanya sudah berubah sejak penetapan. Aturannya sekarang tidak berkata tidak.')
+  if (place?.isSplit) return say('lihat_kelayakan.sebab_pisah')
+  if (place?.isOver) return say('lihat_kelayakan.sebab_kuota')
+  return say('lihat_kelayakan.sebab_data')
 }

@@ -8,7 +8,7 @@ const Izin = Type.Object({
   tujuan: Text,
   program: Type.Array(Text),
   wilayah: Type.Array(Text),
-  kolom: Type.Array(Type.Enum(Object.keys(KOLOM_MITRA))),
+  kolom: Type.Array(Type.Enum(KOLOM_MITRA)),
   batas_semenit: Type.Integer(),
   cara_tanda: Type.Enum([...CARA_TANDA]),
   kunci_publik: Type.Union([Text, Type.Null()]),

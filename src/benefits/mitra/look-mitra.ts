@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { addDays } from '../../platform/lib/date.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { Cell, FindChoices, Look } from '../../core/perkara/look.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -64,7 +65,7 @@ function tellRow(act: Act, row: Row, today: string): Cell[] {
   const { mitra_id, kode, nama, tujuan, program, wilayah, kolom } = row
   return [
     ...[`${nama} (${kode})`, tujuan, program.map(nameOfProgram).join(', '), wilayah.join(', ')],
-    kolom.map((one) => KOLOM_MITRA[one]).join(', ') || 'hanya id samaran',
+    kolom.map((one) => textOf('id', `kantor.data_mitra.${one}`)).join(', ') || 'hanya id samaran',
     stateOf(row, today),
     mayPropose ? { text: 'Ubah izin', href: `/petugas/mitra/recordMitra?${formOf(row)}` } : '',
     mayPropose ? { text: 'Kunci baru', href: `/petugas/mitra/renewKunciMitra?mitra_id=${mitra_id}` } : '',
@@ -112,4 +113,4 @@ export const chooseProgramMitra: FindChoices = async () =>
   SERVED.map(({ program: value, nama: text }) => ({ value, text }))
 
 export const chooseKolomMitra: FindChoices = async () =>
-  Object.entries(KOLOM_MITRA).map(([value, text]) => ({ value, text: phrase(text) }))
+  KOLOM_MITRA.map((value) => ({ value, text: say(`data_mitra.${value}`) }))

@@ -1,28 +1,28 @@
 import type { Actor } from '../../platform/db/transaction.ts'
 import { scopeOf } from '../../core/petugas/petugas.ts'
 
-/** What a partner can be allowed to see of a person, besides a pseudonym, in words. */
-export const KOLOM_MITRA = {
-  nik: 'NIK',
-  no_kk: 'nomor KK',
-  nama_lengkap: 'nama',
-  tanggal_lahir: 'tanggal lahir',
-  jenis_kelamin: 'jenis kelamin',
-  kode_desa: 'desa tempat tinggal',
-  alamat: 'alamat',
-  telepon: 'nomor telepon',
-  status_kawin: 'status kawin',
-  pendidikan: 'pendidikan',
-  pekerjaan: 'pekerjaan',
-  disabilitas: 'disabilitas',
-  desil: 'desil kesejahteraan',
-  keluarga: 'anggota keluarganya',
-  bantuan: 'bantuan yang diterima',
-} as const
-export type KolomMitra = keyof typeof KOLOM_MITRA
+/** What a partner can be allowed to see of a person, besides a pseudonym. */
+export const KOLOM_MITRA = [
+  'nik',
+  'no_kk',
+  'nama_lengkap',
+  'tanggal_lahir',
+  'jenis_kelamin',
+  'kode_desa',
+  'alamat',
+  'telepon',
+  'status_kawin',
+  'pendidikan',
+  'pekerjaan',
+  'disabilitas',
+  'desil',
+  'keluarga',
+  'bantuan',
+] as const
+export type KolomMitra = (typeof KOLOM_MITRA)[number]
 
 export function isKolomMitra(text: string): text is KolomMitra {
-  return Object.hasOwn(KOLOM_MITRA, text)
+  return KOLOM_MITRA.some((one) => one === text)
 }
 
 /** How messages are signed: as OpenSPP does, over canonical JSON (RFC 8785), or not at all. */

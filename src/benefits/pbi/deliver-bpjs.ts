@@ -4,7 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { linkCases } from '../../core/perkara/case-names.ts'
 import { kodeOf, uuidFrom } from '../../platform/lib/uuid.ts'
-import { phrase, bahasaShown } from '../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -77,7 +77,7 @@ export async function chooseBerkasBpjs(act: Act): Promise<Choice[]> {
 export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah: number }): Choice {
   return {
     value: file.berkas_id,
-    text: phrase('Berkas {kode}, {hari}: {jumlah} kasus', {
+    text: say('lihat_pbi.berkas', {
       kode: kodeOf(file.berkas_id),
       hari: formatTanggal(dateOf(file.waktu)),
       jumlah: formatAngka(bahasaShown(), file.jumlah),

@@ -35,8 +35,8 @@ export const feature: Feature = {
   menu: [
     {
       path: '/petugas/peserta#halaman',
-      nama: 'Pasien yang Anda mintakan',
-      keterangan: 'Jaminan kesehatannya diminta aktif lagi, dan belum diputuskan.',
+      nama: 'menu.pasien',
+      keterangan: 'menu.pasien.petunjuk',
       peran: ['petugas_faskes'],
       count: countPatients,
     },

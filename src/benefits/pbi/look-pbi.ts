@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { findWords, say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { birthOf } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
@@ -14,7 +14,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { getAlasan } from '../../intake/usulan/alasan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { KODE_ALASAN_PBI } from './alasan.ts'
-import { type Pbi, POOR_AND_LISTED, type SumberPbi } from './details.ts'
+import { type Pbi, POOR_AND_LISTED } from './details.ts'
 import { endableFrom } from './end-limits.ts'
 import { lookListing } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
@@ -25,39 +25,21 @@ import { findInsured } from './tempat.ts'
 const PURPOSE: Keperluan = 'pbi'
 const WORDS = Object.fromEntries(KODE_ALASAN_PBI.map((kode) => [kode, getAlasan(kode).kata]))
 
-export const SUMBER: Readonly<Record<SumberPbi, string>> = {
-  miskin_terdaftar: 'Miskin dan terdaftar',
-  phk: 'Diberhentikan, lebih dari 6 bulan belum bekerja',
-  bencana: 'Korban bencana',
-  pensiun: 'Pekerja yang memasuki pensiun',
-  keluarga_pekerja_meninggal: 'Keluarga pekerja yang meninggal',
-  bayi: 'Bayi dari ibu yang dijamin',
-  tahanan: 'Tahanan atau warga binaan',
-  ppks: 'Penyandang masalah kesejahteraan sosial',
-}
-const ASKED: Readonly<Record<string, string>> = {
-  tambah: 'Jaminan kesehatan dibayar negara',
-  hapus: 'Berhenti dibayar negara',
-  miskin: 'Aktif lagi: tidak mampu',
-  kronis: 'Aktif lagi: penyakit menahun',
-  darurat: 'Aktif lagi: darurat',
-}
-
 /** What officers see of these cases: the person, their insurance, what was said, and the findings. Problem perkara.tidak_ada. */
 export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
   if (isOfOther(perkara, act)) throw new Problem('perkara.tidak_ada')
   // a hospital has the patient there; who only typed a NIK must not learn whose it is, nor that this person is protected
   if (act.actor.peran === 'petugas_faskes') return { sections: [await lookNotes(act, perkara)] }
   const fakta = await openIndividu(act, subjectOf(pbi, perkara), PURPOSE)
-  const unknown = phrase('belum diketahui')
+  const unknown = say('sebutan.belum_diketahui')
   const person: Section = {
-    title: phrase('Orangnya'),
+    title: say('label.orangnya'),
     rows: [
-      [phrase('Diminta'), phrase(ASKED[perkara.jalur] ?? perkara.jalur)],
-      [phrase('NIK'), fakta.nik ?? phrase('belum ada')],
-      [phrase('Lahir'), birthOf(fakta) ?? unknown],
-      [phrase('Alamat'), fakta.alamat ?? unknown],
-      [phrase('Telepon'), fakta.telepon ?? unknown],
+      [say('lihat_pbi.diminta'), findWords(`permintaan_pbi.${perkara.jalur}`) ?? perkara.jalur],
+      [say('label.nik'), fakta.nik ?? say('sebutan.belum_ada')],
+      [say('label.lahir'), birthOf(fakta) ?? unknown],
+      [say('label.alamat'), fakta.alamat ?? unknown],
+      [say('label.telepon'), fakta.telepon ?? unknown],
     ],
   }
   return {
@@ -78,39 +60,40 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
   const insured = await findInsured(act, kode_kabkota, [individu_id ?? ''])
   const since = insured.get(individu_id ?? '')
   const now: Cell = since
-    ? { text: '', tag: phrase('aktif sejak {hari}', { hari: formatTanggal(since) }), tone: 'good' }
-    : { text: '', tag: insured.size > 0 ? phrase('sedang didaftarkan') : phrase('tidak aktif'), tone: 'warn' }
+    ? { text: '', tag: say('lihat_pbi.aktif_sejak', { hari: formatTanggal(since) }), tone: 'good' }
+    : {
+        text: '',
+        tag: insured.size > 0 ? say('sebutan.sedang_didaftarkan') : say('lihat_pbi.tidak_aktif'),
+        tone: 'warn',
+      }
   const { sumber_pbi, pasangan_id, sampai_pada, dirawat_sampai } = rinci
   return {
-    title: phrase('Jaminan kesehatannya'),
+    title: say('lihat_pbi.jaminan_kesehatannya'),
     rows: [
-      [phrase('Sekarang'), now],
+      [say('label.sekarang'), now],
       ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
         ? [
             [
-              phrase('Disampaikan ke BPJS'),
-              rinci.isDelivered ? phrase('sudah, dan dicatat dua petugas') : phrase('belum'),
+              say('lihat_pbi.disampaikan_ke_bpjs'),
+              rinci.isDelivered ? say('lihat_pbi.sudah_disampaikan') : say('sebutan.belum'),
             ],
           ]
         : []),
-      ...(sumber_pbi ? [[phrase('Sebab diusulkan'), phrase(SUMBER[sumber_pbi])]] : []),
+      ...(sumber_pbi ? [[say('lihat_pbi.sebab_diusulkan'), say(`sebab_pbi.${sumber_pbi}`)]] : []),
       ...(sumber_pbi === POOR_AND_LISTED ? await lookListing(act, individu_id ?? '') : []),
       ...(pasangan_id
         ? [
             [
-              phrase('Berpasangan'),
-              jalur === 'hapus' ? phrase('Ada penggantinya') : phrase('Menggantikan seorang peserta'),
+              say('lihat_pbi.berpasangan'),
+              jalur === 'hapus' ? say('lihat_pbi.ada_penggantinya') : say('lihat_pbi.menggantikan'),
             ],
           ]
         : []),
-      ...(dirawat_sampai ? [[phrase('Dalam perawatan sampai'), dirawat_sampai]] : []),
+      ...(dirawat_sampai ? [[say('lihat_pbi.dalam_perawatan_sampai'), dirawat_sampai]] : []),
       ...(jalur === 'hapus'
         ? [
-            [phrase('Kabarnya sampai pada'), sampai_pada ?? phrase('belum sampai')],
-            [
-              phrase('Paling cepat bisa diakhiri'),
-              endableFrom(rinci) ?? phrase('14 hari sesudah kabarnya sampai'),
-            ],
+            [say('lihat_pbi.kabarnya_sampai_pada'), sampai_pada ?? say('sebutan.belum_sampai')],
+            [say('lihat_pbi.paling_cepat'), endableFrom(rinci) ?? say('lihat_pbi.masa_tunggu')],
           ]
         : []),
     ],
@@ -119,7 +102,7 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section> {
   const notes = await findCatatan(act, pbi, perkara)
-  return { title: phrase('Keterangannya'), rows: notes.map(({ waktu, isi }) => [dateOf(waktu), isi]) }
+  return { title: say('lihat_pbi.keterangannya'), rows: notes.map(({ waktu, isi }) => [dateOf(waktu), isi]) }
 }
 
 /** What BPJS could not use, and where to mend it; what came with the request; what the person answered. */
@@ -131,14 +114,14 @@ async function lookSaid(act: Act, perkara: Perkara): Promise<Section[]> {
   const mend = `/petugas/individu/correctIndividu?individu_id=${perkara.individu_id}`
   return [
     {
-      title: phrase('Yang tidak diterima BPJS'),
+      title: say('lihat_pbi.ditolak_bpjs'),
       rows: refused.map(([hari = '', kata = '']): Cell[] => [
         hari,
         kata,
-        { text: phrase('Perbaiki datanya'), href: mend },
+        { text: say('lihat_pbi.perbaiki_datanya'), href: mend },
       ]),
     },
     await lookNotes(act, perkara),
-    { title: phrase('Jawaban orangnya'), rows: saidIn('answerPbi') },
+    { title: say('label.jawaban_orangnya'), rows: saidIn('answerPbi') },
   ].filter(({ rows }) => rows.length > 0)
 }

@@ -5,13 +5,13 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { listBpjsFiles } from './bpjs-store.ts'
 import { isDelivered, lookForBpjs } from './deliver-bpjs.ts'
 import { lookLeaving } from './look-leaving.ts'
-import { SUMBER } from './look-pbi.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import { pbi } from './steps.ts'
 import type { SumberPbi } from './details.ts'
@@ -231,6 +231,6 @@ export async function choosePengganti(act: Act): Promise<Choice[]> {
   await noteOpened(act, rows)
   return rows.map(({ perkara_id, nama_lengkap, sumber_pbi }) => ({
     value: perkara_id,
-    text: `${nama_lengkap}: ${SUMBER[sumber_pbi]}`,
+    text: `${nama_lengkap}: ${textOf('id', `kantor.sebab_pbi.${sumber_pbi}`)}`,
   }))
 }

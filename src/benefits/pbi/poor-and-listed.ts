@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { tellDesil } from '../../core/penduduk/desil.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -32,7 +32,10 @@ export async function lookListing(act: Act, individu_id: string): Promise<Cell[]
   const { rank } = await findFamilyRank(act, person)
   const { terdaftar_sejak } = person
   return [
-    [phrase('Terdaftar sejak'), terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak)],
-    [phrase('Desil'), (rank && tellDesil(rank)) || phrase('belum diketahui')],
+    [
+      say('label.terdaftar_sejak'),
+      terdaftar_sejak === null ? say('sebutan.belum') : formatPeriode(terdaftar_sejak),
+    ],
+    [say('label.desil'), (rank && tellDesil(rank)) || say('sebutan.belum_diketahui')],
   ]
 }

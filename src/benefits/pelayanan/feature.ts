@@ -46,8 +46,8 @@ export const feature: Feature<unknown, { alamat: string }> = {
   menu: [
     {
       path: '/petugas/penyedia',
-      nama: 'Daftar penyedia layanan',
-      keterangan: 'Siapa di daerah ini memberi alat bantu, rumah aman, perawatan, pelatihan, atau modal.',
+      nama: 'menu.penyedia',
+      keterangan: 'menu.penyedia.petunjuk',
       peran: addPenyedia.oleh,
       count: null,
       isDerived: true,

@@ -8,13 +8,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import {
-  JENIS_PELAYANAN,
-  listPenyedia,
-  namePenyedia,
-  PELAYANAN_WORDS,
-  type Penyedia,
-} from './penyedia-store.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
+import { JENIS_PELAYANAN, listPenyedia, namePenyedia, type Penyedia } from './penyedia-store.ts'
 
 const KEEPERS = ['admin_kabkota', 'verifikator', 'kepala_opd'] as const
 const Name = Type.String({ minLength: 2, maxLength: 100, pattern: '\\S' })
@@ -89,7 +84,10 @@ export const choosePenyedia: FindChoices = async (act) =>
 export const chooseEntry: FindChoices = async (act) => (await listOwn(act)).map(choiceOf)
 
 function choiceOf(one: Penyedia) {
-  return { value: one.penyedia_id, text: `${PELAYANAN_WORDS[one.jenis_pelayanan]}: ${namePenyedia(one)}` }
+  return {
+    value: one.penyedia_id,
+    text: `${textOf('id', `kantor.macam_pelayanan.${one.jenis_pelayanan}`)}: ${namePenyedia(one)}`,
+  }
 }
 
 const EMPTY =
@@ -110,7 +108,7 @@ function tellEntry(one: Penyedia): Cell[] {
   const change = `/petugas/penyedia/changePenyedia?${new URLSearchParams(known)}`
   return [
     { text: namePenyedia(one), href: change },
-    PELAYANAN_WORDS[one.jenis_pelayanan],
+    textOf('id', `kantor.macam_pelayanan.${one.jenis_pelayanan}`),
     syarat_pelayanan,
     kontak_penyedia,
     one.aktif

@@ -2,45 +2,30 @@ import { sql } from 'kysely'
 import { findNamed } from '../../core/penduduk/find-same.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { type Catatan, findCatatan } from '../../core/perkara/catatan.ts'
+import { findCatatan } from '../../core/perkara/catatan.ts'
 import type { Cell, Look, LookCase, LookLines, Section } from '../../core/perkara/look.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { lookUnknown } from '../../records/individu/look-unknown.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import { readLines } from '../verifikasi/line-orang.ts'
 import { findOwners } from './find-owners.ts'
 import { findAnswered, isAtPenyedia } from './penyedia-link.ts'
-import { listOffered, namePenyedia, PELAYANAN_WORDS, type Penyedia } from './penyedia-store.ts'
-import { openFacts, SHARED_WORDS } from './read-sheet.ts'
-import { type Consent, findReferrals, getReferral, type Referral } from './request-store.ts'
+import { listOffered, namePenyedia, type Penyedia } from './penyedia-store.ts'
+import { openFacts } from './read-sheet.ts'
+import { findReferrals, getReferral, type Referral } from './request-store.ts'
 import { pelayanan, WITHDRAWN } from './steps.ts'
 
 /** Who may read what was asked for. Others who start a referral see only how far it is. */
 export const PELAYANAN_READERS: readonly string[] = ['verifikator', 'kepala_opd']
 
-const NO_OWNER = 'semua verifikator'
-const GIVEN: Readonly<Record<Consent['cara_setuju'], string>> = {
-  sendiri: 'di situs, oleh orangnya',
-  wali: 'oleh keluarga atau walinya',
-  pendamping: 'kepada pendampingnya',
-  lisan: 'lisan, kepada petugas',
-  tertulis: 'tertulis atau dengan cap jempol',
-}
-const NOTES: Readonly<Record<Catatan['jenis'], string>> = {
-  pernyataan: 'Dipastikan petugas',
-  jawaban: 'Jawaban lewat tautan penyedia',
-  bukti: 'Keterangan tambahan dari orangnya',
-  belum_selesai: 'Menurut orangnya belum diterima',
-}
-
 /** The need, the consent, the provider, and what each has said. */
 export const lookPelayanan: LookCase = async (act, perkara, wilayah) => {
   if (!PELAYANAN_READERS.includes(act.actor.peran))
-    return { sections: [{ title: phrase('Ditangani Dinas Sosial'), rows: [] }] }
+    return { sections: [{ title: say('lihat_pelayanan.ditangani_dinas_sosial'), rows: [] }] }
   const referral = await getReferral(act, perkara)
   const { jenis_pelayanan, chosen, sent } = referral
   const facts = await openFacts(act, perkara, referral, wilayah)
@@ -49,21 +34,24 @@ export const lookPelayanan: LookCase = async (act, perkara, wilayah) => {
   )
   const stranger: Look = perkara.individu_id ? { sections: [] } : await lookStranger(act, perkara, referral)
   const asked = {
-    title: phrase('Yang diminta'),
+    title: say('label.yang_diminta'),
     rows: [
       [
-        phrase('Layanan'),
-        [phrase(PELAYANAN_WORDS[jenis_pelayanan]), chosen && namePenyedia(chosen)].filter(Boolean).join(': '),
+        say('lihat_pelayanan.layanan'),
+        [say(`macam_pelayanan.${jenis_pelayanan}`), chosen && namePenyedia(chosen)]
+          .filter(Boolean)
+          .join(': '),
       ],
-      [phrase('Kebutuhan'), referral.kebutuhan],
+      [say('lihat_pelayanan.kebutuhan'), referral.kebutuhan],
       ...(['lahir', 'telepon', 'alamat'] as const).map((one) => [
-        phrase(SHARED_WORDS[one]),
-        facts[one] || phrase('tidak disebut'),
+        say(`boleh_dibagi.${one}`),
+        facts[one] || say('sebutan.tidak_disebut'),
       ]),
       ...(await tellGone(act, perkara)),
       [
-        phrase('Diurus oleh'),
-        (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ?? phrase(NO_OWNER),
+        say('lihat_pelayanan.diurus_oleh'),
+        (await findOwners(act, [perkara])).get(perkara.perkara_id)?.nama ??
+          say('lihat_pelayanan.tanpa_pengurus'),
       ],
     ],
   }
@@ -87,7 +75,7 @@ async function lookStranger(act: Act, perkara: Perkara, referral: Referral): Pro
   const { section, choices } = await lookUnknown(act, perkara, named, 'pelayanan')
   const same = tanggal_lahir === null ? null : await findNamed(act, named)
   const isListed = same !== null && choices.individu_id.some(({ value }) => value === same.individu_id)
-  const without = [phrase('Bila tidak ada'), phrase('Tetap dirujuk. Hasilnya tidak masuk halaman keluarga.')]
+  const without = [say('lihat_pelayanan.bila_tidak_ada'), say('lihat_pelayanan.tanpa_catatan')]
   return {
     sections: [{ ...section, rows: [...section.rows, without] }],
     choices,
@@ -99,32 +87,35 @@ async function tellGone(act: Act, { individu_id }: Perkara): Promise<Cell[][]> {
   const { status_hidup = 'hidup' } = individu_id === null ? {} : await findRecord(act, individu_id)
   return status_hidup === 'hidup'
     ? []
-    : [[phrase('Di register'), { text: '', tag: status_hidup, tone: 'warn' }]]
+    : [[say('lihat_pelayanan.di_register'), { text: '', tag: status_hidup, tone: 'warn' }]]
 }
 
 async function lookNotes(act: Act, perkara: Perkara): Promise<Section[]> {
   const notes = await findCatatan(act, pelayanan, perkara)
   const rows = notes.map(({ waktu, jenis, isi }) => [
-    `${phrase(NOTES[jenis])}, ${formatTanggal(dateOf(waktu))}`,
+    `${say(`catatan_pelayanan.${jenis}`)}, ${formatTanggal(dateOf(waktu))}`,
     isi,
   ])
-  return rows.length > 0 ? [{ title: phrase('Yang sudah disampaikan'), rows }] : []
+  return rows.length > 0 ? [{ title: say('lihat_pelayanan.yang_sudah_disampaikan'), rows }] : []
 }
 
 function tellConsent({ status, created_at }: Perkara, { cara_setuju, boleh_dibagi }: Referral): Section {
   const isWithdrawn = WITHDRAWN.includes(status)
   const shared = [
-    phrase('Nama'),
-    phrase('Kebutuhan'),
-    ...boleh_dibagi.map((one) => phrase(SHARED_WORDS[one])),
+    say('label.nama'),
+    say('lihat_pelayanan.kebutuhan'),
+    ...boleh_dibagi.map((one) => say(`boleh_dibagi.${one}`)),
   ].join(', ')
   return {
-    title: phrase('Persetujuan'),
+    title: say('lihat_pelayanan.persetujuan'),
     rows: [
-      [phrase('Diberikan'), `${formatTanggal(dateOf(created_at))}, ${phrase(GIVEN[cara_setuju])}`],
+      [
+        say('lihat_pelayanan.diberikan'),
+        `${formatTanggal(dateOf(created_at))}, ${say(`persetujuan_diberikan.${cara_setuju}`)}`,
+      ],
       isWithdrawn
-        ? [phrase('Sekarang'), { text: '', tag: phrase('dicabut'), tone: 'warn' }]
-        : [phrase('Penyedia hanya boleh tahu'), shared],
+        ? [say('label.sekarang'), { text: '', tag: say('lihat_pelayanan.dicabut'), tone: 'warn' }]
+        : [say('lihat_pelayanan.boleh_tahu'), shared],
     ],
   }
 }
@@ -136,23 +127,23 @@ function tellPenyedia(perkara: Perkara, { sent }: Referral, offered: readonly Pe
   ]
   const sheet = {
     href: `/petugas/kasus/${perkara.perkara_id}/lembar`,
-    text: phrase('Buka lembar rujukan untuk penyedia'),
+    text: say('lihat_pelayanan.buka_lembar'),
   }
   const got = {
     title:
       perkara.status === 'dicabut'
-        ? phrase('Minta mereka berhenti dan menghapus datanya')
-        : phrase('Dirujuk ke'),
+        ? say('lihat_pelayanan.minta_berhenti')
+        : say('lihat_pelayanan.dirujuk_ke'),
     rows: rowsOf(sent.toReversed()),
     ...(isAtPenyedia(perkara) && { next: sheet }),
   }
   const possible = {
     title:
       offered.length > 0
-        ? phrase('Penyedia layanan ini')
-        : phrase('Belum ada penyedia layanan ini dalam daftar'),
+        ? say('lihat_pelayanan.penyedia_layanan_ini')
+        : say('lihat_pelayanan.tanpa_penyedia'),
     rows: rowsOf(offered),
-    next: { href: '/petugas/penyedia', text: phrase('Buka daftar penyedia') },
+    next: { href: '/petugas/penyedia', text: say('lihat_pelayanan.buka_daftar_penyedia') },
   }
   const maySend = pelayanan.find('sendPelayanan', perkara.jalur, perkara.status).length > 0
   return [...(sent.length > 0 ? [got] : []), ...(maySend ? [possible] : [])]
@@ -176,8 +167,16 @@ export const linePelayanan: LookLines = async (act, perkara_ids) => {
   const [owners, answered] = [await findOwners(act, rows), await findAnswered(act, rows)]
   const lines = rows.map(({ perkara_id: id }) => {
     const { title = typed.get(id)?.nama_lengkap ?? kodeOf(id), note = '' } = known.get(id) ?? {}
-    const answer: Cell[] = answered.has(id) ? [{ text: '', tag: phrase('sudah menjawab'), tone: 'good' }] : []
-    return [id, { title, note, cells: [[owners.get(id)?.nama ?? phrase(NO_OWNER)], answer] }] as const
+    const answer: Cell[] = answered.has(id)
+      ? [{ text: '', tag: say('lihat_pelayanan.sudah_menjawab'), tone: 'good' }]
+      : []
+    return [
+      id,
+      { title, note, cells: [[owners.get(id)?.nama ?? say('lihat_pelayanan.tanpa_pengurus')], answer] },
+    ] as const
   })
-  return { columns: [phrase('Diurus oleh'), phrase('Penyedia')], lines: new Map(lines) }
+  return {
+    columns: [say('lihat_pelayanan.diurus_oleh'), say('lihat_pelayanan.penyedia')],
+    lines: new Map(lines),
+  }
 }

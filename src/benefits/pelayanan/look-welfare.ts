@@ -3,9 +3,10 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import { PELAYANAN_READERS } from './look-pelayanan.ts'
-import { namePenyedia, PELAYANAN_WORDS } from './penyedia-store.ts'
+import { namePenyedia } from './penyedia-store.ts'
 import { findReferrals } from './request-store.ts'
 import { pelayanan } from './steps.ts'
 import { type Fact, findAidFacts, findListFacts, findRanks, findVisits, type Whose } from './welfare-store.ts'
@@ -96,7 +97,10 @@ async function findServices(
     const step = STEPS[ke] ?? STEPS[tindakan]
     if (!referral || !step) return []
     const to = referral.sent.findLast((one) => one.urutan <= urutan)
-    const what = to && ke !== 'tidak_terlayani' ? namePenyedia(to) : PELAYANAN_WORDS[referral.jenis_pelayanan]
+    const what =
+      to && ke !== 'tidak_terlayani'
+        ? namePenyedia(to)
+        : textOf('id', `kantor.macam_pelayanan.${referral.jenis_pelayanan}`)
     const nama = names.get(individu_id ?? '')?.nama_lengkap ?? referral.nama_lengkap
     const isi = { text: `${what} untuk ${nama}: ${step[0]}`, href: `/petugas/kasus/${perkara_id}` }
     return [{ hari, hal: 'Layanan', isi, sumber: step[1] }]

@@ -5,14 +5,6 @@ import type { Act } from '../../platform/audit/act.ts'
 export const JENIS_PELAYANAN = ['alat_bantu', 'tempat_aman', 'rehabilitasi', 'pelatihan', 'modal'] as const
 export type JenisPelayanan = (typeof JENIS_PELAYANAN)[number]
 
-export const PELAYANAN_WORDS: Readonly<Record<JenisPelayanan, string>> = {
-  alat_bantu: 'Alat bantu',
-  tempat_aman: 'Tempat tinggal yang aman',
-  rehabilitasi: 'Perawatan atau pemulihan',
-  pelatihan: 'Pelatihan kerja',
-  modal: 'Modal usaha',
-}
-
 /** One service of one provider, in its newest version. */
 export interface Penyedia {
   penyedia_id: string

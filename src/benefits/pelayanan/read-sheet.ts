@@ -8,18 +8,11 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
 import { findFamilyRank } from '../../records/perubahan/family-rank.ts'
 import { isAtPenyedia, sealLink } from './penyedia-link.ts'
 import { getReferral, type Referral, type Shareable } from './request-store.ts'
-
-export const SHARED_WORDS: Readonly<Record<Shareable, string>> = {
-  telepon: 'Nomor telepon',
-  alamat: 'Alamat',
-  lahir: 'Tanggal lahir atau umur',
-  nik: 'NIK',
-  desil: 'Desil keluarga',
-}
 
 /** All that a provider is given. */
 export interface Sheet {
@@ -48,7 +41,9 @@ export async function readSheet(act: Act, perkara_id: string, wilayah: WilayahLi
       ['Layanan', to.nama_pelayanan],
       ['Nama', nama_lengkap],
       ['Kebutuhan', kebutuhan],
-      ...boleh_dibagi.map((one) => [SHARED_WORDS[one], known[one] || 'tidak tercatat'] as const),
+      ...boleh_dibagi.map(
+        (one) => [textOf('id', `kantor.boleh_dibagi.${one}`), known[one] || 'tidak tercatat'] as const,
+      ),
     ],
     kode: sealLink(act.keystore, { ...perkara, urutan: to.urutan }),
   }

@@ -5,6 +5,7 @@ import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
@@ -94,7 +95,7 @@ export async function findAidFacts({ tx }: Act, whose: Whose): Promise<Fact[]> {
 }
 
 function nameProgram(program: string): string {
-  return isProgramBantuan(program) ? PROGRAM_BANTUAN[program].nama : nameOfProgram(program)
+  return isProgramBantuan(program) ? textOf('id', `kantor.nama_bantuan.${program}`) : nameOfProgram(program)
 }
 
 interface List {

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { bahasaShown, phrase } from '../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { NEIGHBOURS } from '../../records/individu/case-team.ts'
 import type { Person } from '../../records/individu/open-person.ts'
@@ -31,14 +31,14 @@ export function formatPayments(found: readonly Payment[]): Section[] {
     ])
   return [
     {
-      title: phrase('Kabar pembayaran'),
+      title: say('lihat_pembayaran.kabar_pembayaran'),
       columns: [
-        phrase('Program'),
-        phrase('Keadaan'),
-        phrase('Untuk'),
-        phrase('Jumlah'),
-        phrase('Lewat'),
-        phrase('Pada'),
+        say('label.program'),
+        say('label.keadaan'),
+        say('label.untuk'),
+        say('lihat_pembayaran.jumlah'),
+        say('lihat_pembayaran.lewat'),
+        say('label.pada'),
       ],
       rows,
     },

@@ -6,9 +6,9 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { NASIONAL as EVERY } from '../../platform/audit/entry.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Dasar, KodeKabkota, Periode } from '../../core/perkara/fields.ts'
 import type { FindChoices } from '../../core/perkara/look.ts'
@@ -147,6 +147,6 @@ export const chooseList: FindChoices = async (act) => {
     where kode in (select kode_kabkota from penetapan_kabkota where left(periode, 7) = ${await findLastDecided(act)})
     order by nama`.execute(act.tx)
   return rows.length > 1
-    ? [{ value: EVERY, text: phrase('Semua {jumlah} kabupaten dan kota', { jumlah: rows.length }) }, ...rows]
+    ? [{ value: EVERY, text: say('lihat_penetapan.semua_kabkota', { jumlah: rows.length }) }, ...rows]
     : rows
 }

@@ -40,16 +40,16 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   menu: [
     {
       path: '/petugas/penetapan#halaman',
-      nama: 'Penetapan bulan ini',
-      keterangan: 'Sesudah masa pengesahan: buka benih undian, lalu usulkan penetapannya kepada Menteri.',
+      nama: 'menu.penetapan',
+      keterangan: 'menu.penetapan.petunjuk',
       peran: ['pusdatin'],
       count: countDueMonth,
     },
     DAERAH_SECTION,
     {
       path: '/petugas/mutu',
-      nama: 'Hasil wawancara ulang',
-      keterangan: 'Seberapa sering wawancara dan kunjungan petugas memberi jawaban yang sama.',
+      nama: 'menu.mutu',
+      keterangan: 'menu.mutu.petunjuk',
       peran: AGREEMENT_READERS,
       count: null,
     },

@@ -1,8 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
@@ -31,7 +31,7 @@ export async function lookAgreement({ tx }: Act): Promise<Section[]> {
     const answers = rows.flatMap(({ jawaban }) => jawaban[kode] ?? [])
     const { both, same } = count(answers)
     return [
-      KRITERIA_WORDS[kode],
+      textOf('id', `kantor.isi_kolom.${kode}`),
       String(both),
       both === 0 ? 'belum ada' : `${Math.round((same / both) * 100)}%`,
       tellKappa(answers),
@@ -45,7 +45,7 @@ export async function lookAgreement({ tx }: Act): Promise<Section[]> {
       dateOf(waktu),
       hasil === 'lolos' ? 'sesuai' : 'dikunjungi lagi',
       `${same} dari ${both}`,
-      other.map((kode) => KRITERIA_WORDS[kode]).join('\n'),
+      other.map((kode) => textOf('id', `kantor.isi_kolom.${kode}`)).join('\n'),
     ]
   })
   return [

@@ -28,8 +28,8 @@ const MOST = 36
 export const DAERAH_SECTION: OfficeSection = {
   path: DAERAH_PAGE,
   isDerived: true,
-  nama: 'Program daerah',
-  keterangan: 'Kepala dinas mengusulkan daftar penerimanya tiap bulan, bupati atau wali kota menetapkannya.',
+  nama: 'menu.daerah',
+  keterangan: 'menu.daerah.petunjuk',
   peran: ['kepala_opd', 'penandatangan', 'verifikator'],
   count: countDaerahWork,
 }

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { lookKepesertaan } from '../../records/individu/look-kepesertaan.ts'
 import { MEMBER_COLUMNS, readMembers } from '../../records/individu/read-members.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
@@ -22,12 +22,12 @@ export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[
   )
   const aid =
     programs.length === 0
-      ? phrase('belum menerima bantuan')
-      : phrase('menerima {program}', { program: [...new Set(programs)].join(', ') })
+      ? say('lihat_penetapan.belum_menerima_bantuan')
+      : say('lihat_penetapan.menerima', { program: [...new Set(programs)].join(', ') })
   return [
     {
-      title: phrase('Keluarga: {jumlah} orang, {aid}', { jumlah: rows.length, aid }),
-      columns: MEMBER_COLUMNS.map((name) => phrase(name)),
+      title: say('lihat_penetapan.keluarga', { jumlah: rows.length, aid }),
+      columns: MEMBER_COLUMNS.map((name) => say(name)),
       rows,
     },
     ...(await lookKepesertaan(act, { records, keluarga_id, serumah: [], kode_kabkota })),

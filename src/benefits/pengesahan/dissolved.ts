@@ -1,31 +1,27 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import type { PengesahanRow, SebabBubar } from './pengesahan-store.ts'
 
 /** Why a dissolved batch is gone, and that its letter is void. */
 export async function formatDissolved(act: Act, batch: PengesahanRow): Promise<string> {
   const why = formatReason(batch.sebab_bubar ?? (await findFormerReason(act, batch)))
   const { nomor_surat: nomor } = batch
-  return nomor === null
-    ? why
-    : `${why} ${phrase('Surat {nomor} tidak berlaku, juga bila sudah ditandatangani.', { nomor })}`
+  return nomor === null ? why : `${why} ${say('lihat_pengesahan.surat_batal', { nomor })}`
 }
 
 function formatReason(sebab: SebabBubar): string {
   switch (sebab) {
     case 'terlambat':
-      return phrase(
-        'Dibubarkan karena suratnya belum disahkan saat masanya ditutup. Isinya ikut bulan berikutnya.',
-      )
+      return say('lihat_pengesahan.bubar_lewat')
     case 'kurang':
-      return phrase('Dibubarkan kepala dinas karena masih ada yang harus ikut.')
+      return say('lihat_pengesahan.bubar_kurang')
     case 'keliru':
-      return phrase('Dibubarkan kepala dinas karena ada yang tidak boleh ikut.')
+      return say('lihat_pengesahan.bubar_lebih')
     case 'tidak_ditandatangani':
-      return phrase('Dibubarkan kepala dinas karena suratnya tidak ditandatangani.')
+      return say('lihat_pengesahan.bubar_tanpa_tanda_tangan')
     case 'tanpa_sebab':
-      return phrase('Dibubarkan kepala dinas, tanpa menyebut sebabnya.')
+      return say('lihat_pengesahan.bubar_tanpa_sebab')
   }
 }
 

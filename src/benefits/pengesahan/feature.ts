@@ -32,22 +32,22 @@ export const feature: Feature = {
   menu: [
     {
       path: '/petugas/pengesahan#halaman',
-      nama: 'Surat untuk ditandatangani',
-      keterangan: 'Yang menunggu tanda tangan, dan yang sedang disiapkan: apa isinya, dan suratnya.',
+      nama: 'menu.tanda_tangan',
+      keterangan: 'menu.tanda_tangan.petunjuk',
       peran: ['penandatangan'],
       count: countLetters,
     },
     {
       path: '/petugas/pengesahan#halaman',
-      nama: 'Daftar yang perlu disahkan',
-      keterangan: 'Bekukan daftarnya, cetak suratnya, dan mintakan tanda tangan sebelum masanya ditutup.',
+      nama: 'menu.pengesahan',
+      keterangan: 'menu.pengesahan.petunjuk',
       peran: ['kepala_opd'],
       count: countLetters,
     },
     {
       path: '/petugas/pengesahan#halaman',
-      nama: 'Surat yang ditunggu tanda tangannya',
-      keterangan: 'Setelah ditandatangani, unggah di sini. Kepala dinas yang mengesahkannya.',
+      nama: 'menu.unggah_surat',
+      keterangan: 'menu.unggah_surat.petunjuk',
       peran: ['verifikator'],
       count: countPrinted,
     },

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { countFamilies, groupFamilies, linkFamily, readMembers, recordShown } from '../verifikasi/families.ts'
@@ -22,9 +22,7 @@ export async function lookHeld(act: Act): Promise<Section[]> {
     held.push(...(await findRefusalsIn(act, kode_kabkota, ['layak', 'lolos_daerah'])))
     held.push(...(await findFamilyRefusals(act, returned)))
   }
-  return lookRefused(act, new Map(held), (jumlah) =>
-    phrase('Ditahan sampai verifikator melihatnya lagi, dan tidak ikut dibekukan: {jumlah}', { jumlah }),
-  )
+  return lookRefused(act, new Map(held), (jumlah) => say('lihat_pengesahan.ditahan', { jumlah }))
 }
 
 /** For who endorses: the families of a frozen list in which somebody was refused for a household reason since. */
@@ -35,12 +33,7 @@ export async function lookRefusedSince(act: Act, listed: readonly Listed[]): Pro
     act,
     frozen.map(({ perkara_id }) => perkara_id),
   )
-  return lookRefused(act, refusals, (jumlah) =>
-    phrase(
-      'Anggota keluarganya ditolak sesudah dibekukan: {jumlah}. Supaya tidak ikut, bubarkan lalu bekukan lagi',
-      { jumlah },
-    ),
-  )
+  return lookRefused(act, refusals, (jumlah) => say('lihat_pengesahan.ditolak_sesudah_beku', { jumlah }))
 }
 
 async function lookRefused(
@@ -61,6 +54,11 @@ async function lookRefused(
     const who = refused.find(({ perkara_id }) => perkara_id === refusal?.perkara_id)
     return [...linkFamily(family), who?.nama ?? '', refusal ? formatReason(refusal) : '']
   })
-  const columns = [phrase('Keluarga'), phrase('Bersama'), phrase('Yang ditolak'), phrase('Sebab')]
+  const columns = [
+    say('lihat_pengesahan.keluarga'),
+    say('lihat_pengesahan.bersama'),
+    say('lihat_pengesahan.yang_ditolak'),
+    say('label.sebab'),
+  ]
   return [{ title: titleOf(countFamilies(members)), columns, rows }]
 }

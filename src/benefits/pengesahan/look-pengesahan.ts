@@ -1,13 +1,14 @@
 import { X509Certificate } from 'node:crypto'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase, noteEnglish } from '../../platform/lib/language.ts'
+import { noteEnglish, say } from '../../platform/lib/language.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { lookLeaving } from '../kelayakan/look-leaving.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import { countFamilies } from '../verifikasi/families.ts'
-import { isInOffice, KEGIATAN, type Penandatangan } from './pengesahan.ts'
+import { isInOffice, nameOfKegiatan, type Penandatangan } from './pengesahan.ts'
 import { formatDissolved } from './dissolved.ts'
 import { findHandOver } from './hand-over-state.ts'
 import { lookHeld } from './look-held.ts'
@@ -52,7 +53,7 @@ export async function lookPengesahan(act: Act): Promise<Look> {
     const jumlah = countFamilies(await readListed(act, batch))
     rows.push([
       month,
-      KEGIATAN[kegiatan].nama,
+      nameOfKegiatan(kegiatan),
       jumlah,
       kode_cek,
       linkLetter(batch),
@@ -106,7 +107,7 @@ export async function choosePengesahan(act: Act): Promise<Choice[]> {
     const jumlah = countFamilies(await readListed(act, batch))
     choices.push({
       value: pengesahan_id,
-      text: noteEnglish(`${formatPeriode(periode)}: ${phrase(KEGIATAN[kegiatan].nama)}, ${jumlah}`),
+      text: noteEnglish(`${formatPeriode(periode)}: ${say(`nama_kegiatan.${kegiatan}`)}, ${jumlah}`),
     })
   }
   return choices
@@ -119,12 +120,6 @@ async function findSignatories(act: Act): Promise<Penandatangan[]> {
   return rows
 }
 
-const OFFICES: Readonly<Record<Penandatangan['jabatan'], string>> = {
-  kepala_daerah: 'Kepala daerah',
-  wakil: 'Wakil kepala daerah',
-  sekda_an: 'Sekretaris daerah, atas nama kepala daerah',
-}
-
 /** The signatories, with the end of their term. */
 export async function lookPenandatangan(act: Act): Promise<Look> {
   const mayEnd = endPenandatangan.oleh.some((peran) => peran === act.actor.peran)
@@ -132,7 +127,14 @@ export async function lookPenandatangan(act: Act): Promise<Look> {
     const { penandatangan_id, nama, jabatan, dasar, mulai, sampai, sertifikat } = one
     const href = `/petugas/penandatangan/endPenandatangan?penandatangan_id=${penandatangan_id}`
     const until = sampai ?? (mayEnd ? { text: 'Akhiri jabatan penandatangan', href } : 'seterusnya')
-    return [nama, OFFICES[jabatan], mulai, until, dasar, tellCertificate(sertifikat, act.now)]
+    return [
+      nama,
+      textOf('id', `kantor.nama_jabatan.${jabatan}`),
+      mulai,
+      until,
+      dasar,
+      tellCertificate(sertifikat, act.now),
+    ]
   })
   const columns = ['Nama', 'Jabatan', 'Mulai', 'Tidak lagi sejak', 'Dasar', 'Sertifikat elektronik']
   return { sections: [{ title: 'Penandatangan', columns, rows }] }
@@ -156,6 +158,6 @@ export async function choosePenandatangan(act: Act): Promise<Choice[]> {
   const inOffice = (await findSignatories(act)).filter((one) => isInOffice(one, today))
   return inOffice.map(({ penandatangan_id, nama, jabatan }) => ({
     value: penandatangan_id,
-    text: noteEnglish(`${nama}, ${phrase(OFFICES[jabatan])}`),
+    text: noteEnglish(`${nama}, ${say(`nama_jabatan.${jabatan}`)}`),
   }))
 }

@@ -8,7 +8,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { linkFamily } from '../verifikasi/families.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { lastSetuju, mayLeave } from './izin-store.ts'
-import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './pengesahan.ts'
+import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, nameOfKegiatan } from './pengesahan.ts'
 import { findLeftOut, hasReady } from './read-batch.ts'
 import { isSignatory } from './read-listed.ts'
 
@@ -44,7 +44,7 @@ function listsOf({ actor: { kabkota } }: Act): { kegiatan: KegiatanPengesahan; k
 
 async function lookList(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota: string): Promise<Section[]> {
   const isNow = await mayFreeze(act, kegiatan, kode_kabkota)
-  const title = `${isNow ? 'Siap dibekukan' : 'Siap, dan dibekukan bila masanya dibuka lagi'}: ${KEGIATAN[kegiatan].nama}`
+  const title = `${isNow ? 'Siap dibekukan' : 'Siap, dan dibekukan bila masanya dibuka lagi'}: ${nameOfKegiatan(kegiatan)}`
   // a count would tell the signatory, who can't tell them apart, how many protected people the annex leaves out
   if (isSignatory(act))
     return [{ title, rows: [['Nama dan jumlahnya', 'Tampil sesudah daftarnya dibekukan.']] }]
@@ -77,7 +77,7 @@ async function warnUnasked(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota:
   if (rows.length === 0) return []
   return [
     {
-      title: `Siap, tetapi belum ditanya izinnya: ${KEGIATAN[kegiatan].nama} (${rows.length})`,
+      title: `Siap, tetapi belum ditanya izinnya: ${nameOfKegiatan(kegiatan)} (${rows.length})`,
       rows: [['Bila dibekukan', 'Orang yang dilindungi ini tidak ikut, dan menunggu daftar berikutnya.']],
       next: { href: '/petugas/izin', text: 'Tanyakan dahulu' },
     },

@@ -2,21 +2,24 @@ import { checkCharacter, crockford, readChecked } from '../../platform/lib/crock
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { leafHash, merkleRoot } from '../../platform/lib/merkle.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { closeOf, type Place, type WindowedKegiatan } from '../../core/periode/periode.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 
 export const KEGIATAN_PENGESAHAN = ['usulan', 'usulan_kemensos', 'pbi', 'kelayakan'] as const
 export type KegiatanPengesahan = (typeof KEGIATAN_PENGESAHAN)[number]
 
-/** The purpose of a letter and what it counts, as printed on it. */
-export const KEGIATAN: Readonly<Record<KegiatanPengesahan, { nama: string; satuan: string }>> = {
-  usulan: { nama: 'Usulan data kesejahteraan sosial', satuan: 'usulan' },
-  usulan_kemensos: {
-    nama: 'Usulan Kementerian Sosial (bencana dan keadaan khusus)',
-    satuan: 'usulan',
-  },
-  pbi: { nama: 'Perubahan peserta jaminan kesehatan yang dibayar negara (PBI-JKN)', satuan: 'perubahan' },
-  kelayakan: { nama: 'Kelayakan: penerima yang tidak lagi memenuhi syarat', satuan: 'kasus' },
+/** What a letter counts, as printed on it. */
+export const KEGIATAN: Readonly<Record<KegiatanPengesahan, { satuan: string }>> = {
+  usulan: { satuan: 'usulan' },
+  usulan_kemensos: { satuan: 'usulan' },
+  pbi: { satuan: 'perubahan' },
+  kelayakan: { satuan: 'kasus' },
+}
+
+/** An activity's name in Indonesian, as letters and files have it. */
+export function nameOfKegiatan(kegiatan: KegiatanPengesahan): string {
+  return textOf('id', `kantor.nama_kegiatan.${kegiatan}`)
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { nameOfKegiatan } from './pengesahan.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, startOfDate } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -19,7 +20,6 @@ import {
   sortFamilies,
 } from '../verifikasi/families.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
-import { KEGIATAN } from './pengesahan.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import { type Listed, readListed, withoutProtected } from './read-listed.ts'
 
@@ -103,7 +103,7 @@ export async function readLampiran(act: Act, batch: PengesahanRow): Promise<Lamp
   const hasLeft = (one: Listed) => BATCH_KINDS[kegiatan].keluar.includes(one.status)
   return {
     judul: 'Lampiran nama untuk surat pengesahan',
-    keterangan: [`${KEGIATAN[kegiatan].nama}, ${formatPeriode(periode)}`, `${letter}. Kode cek ${kode_cek}`],
+    keterangan: [`${nameOfKegiatan(kegiatan)}, ${formatPeriode(periode)}`, `${letter}. Kode cek ${kode_cek}`],
     kode_kabkota,
     members: withoutProtected(await readListed(act, batch)),
     formatAsked(family) {

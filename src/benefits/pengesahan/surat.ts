@@ -4,7 +4,7 @@ import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { formatPeriode, formatPukul, formatTanggal } from '../../platform/lib/words/format.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
-import { KEGIATAN, type KegiatanPengesahan, type Penandatangan, qrOf } from './pengesahan.ts'
+import { KEGIATAN, type KegiatanPengesahan, nameOfKegiatan, type Penandatangan, qrOf } from './pengesahan.ts'
 
 /** All data on a letter. The only person's name is the signatory's. */
 export interface Surat {
@@ -67,7 +67,7 @@ function wordsOf(surat: Surat) {
     tanggal: formatTanggal('id', surat.tanggal_surat),
     wilayah: `${surat.nama_kabkota} (kode ${surat.kode_kabkota})`,
     periode: formatPeriode('id', surat.periode),
-    kegiatan: KEGIATAN[surat.kegiatan].nama,
+    kegiatan: nameOfKegiatan(surat.kegiatan),
     satuan: KEGIATAN[surat.kegiatan].satuan,
     jumlah: surat.keluarga,
     halaman: surat.halaman,

@@ -1,10 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
-import { phrase, bahasaShown } from '../../platform/lib/language.ts'
+import { bahasaShown, say, showIn } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { BATCH_KINDS } from '../pengesahan/batch-kinds.ts'
-import { KEGIATAN, KEGIATAN_PENGESAHAN } from '../pengesahan/pengesahan.ts'
+import { KEGIATAN_PENGESAHAN, nameOfKegiatan } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
@@ -29,7 +30,7 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
       href: `${PENYERAHAN}/preparePenyerahan?kegiatan=${kegiatan}`,
     }
     if (people.length > 0)
-      due.push([KEGIATAN[kegiatan].nama, countFamilies(people), mayTake ? prepare : 'Menunggu disiapkan'])
+      due.push([nameOfKegiatan(kegiatan), countFamilies(people), mayTake ? prepare : 'Menunggu disiapkan'])
   }
   const tell = (one: Penyerahan): Cell[] => [
     { text: formatPenyerahan(one), href: `${PENYERAHAN}/${one.penyerahan_id}` },
@@ -59,26 +60,35 @@ export async function lookPenyerahan(act: Act): Promise<Look> {
   }
 }
 
-const MUTASI = 'Laporan meninggal atau pindah'
-
 /** What a hand-over is called: by its activity, unless it holds only reports. */
-export function formatPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): string {
-  if (jumlah > 0) return KEGIATAN[kegiatan].nama
-  return mutasi > 0 ? MUTASI : 'Tanpa isi'
+function sayPenyerahan({ kegiatan, jumlah, mutasi }: Penyerahan): string {
+  if (jumlah > 0) return say(`nama_kegiatan.${kegiatan}`)
+  return mutasi > 0 ? say('lihat_penyerahan.mutasi') : say('lihat_penyerahan.tanpa_isi')
+}
+
+/** The same in Indonesian, for the pages that have no English. */
+export function formatPenyerahan(penyerahan: Penyerahan): string {
+  return showIn('id', () => sayPenyerahan(penyerahan))
 }
 
 /** "41 keluarga (123 orang), 2 laporan" */
 export function formatSize({ jumlah, keluarga, orang, mutasi }: Penyerahan): string {
   const count = (n: number) => formatAngka(bahasaShown(), n)
   const cases = jumlah > 0 || mutasi === 0 ? [formatFamilies(count(keluarga), count(orang))] : []
-  return [...cases, ...(mutasi > 0 ? [phrase('{jumlah} laporan', { jumlah: count(mutasi) })] : [])].join(', ')
+  return [...cases, ...(mutasi > 0 ? [say('lihat_penyerahan.jumlah_laporan', { jumlah: mutasi })] : [])].join(
+    ', ',
+  )
 }
 
 async function lookMutasi(act: Act, kode_kabkota: string, mayTake: boolean): Promise<Section[]> {
   const { length } = await findDueMutasi(act, kode_kabkota)
   if (length === 0) return []
   const prepare = { text: 'Siapkan sekarang', href: `${PENYERAHAN}/preparePenyerahan?kegiatan=kelayakan` }
-  const row = [MUTASI, formatAngka('id', length), mayTake ? prepare : 'Menunggu disiapkan']
+  const row = [
+    textOf('id', 'kantor.lihat_penyerahan.mutasi'),
+    formatAngka('id', length),
+    mayTake ? prepare : 'Menunggu disiapkan',
+  ]
   return [{ title: 'Ikut penyerahan berikutnya', columns: ['Daftar', 'Orang', 'Langkah'], rows: [row] }]
 }
 
@@ -118,8 +128,8 @@ export async function countPenyerahan(act: Act): Promise<number> {
 export async function choosePenyerahan(act: Act): Promise<Choice[]> {
   return (await findPrepared(act)).map((one) => ({
     value: one.penyerahan_id,
-    text: phrase('{daftar}: {jumlah}, disiapkan {hari}', {
-      daftar: phrase(formatPenyerahan(one)),
+    text: say('lihat_penyerahan.disiapkan', {
+      daftar: sayPenyerahan(one),
       jumlah: formatSize(one),
       hari: formatTanggal(dateOf(one.waktu)),
     }),

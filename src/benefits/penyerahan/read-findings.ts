@@ -2,8 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { readKelayakan } from '../kelayakan/details.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { SumberPbi } from '../pbi/details.ts'
-import { SUMBER } from '../pbi/look-pbi.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Kunjungan } from '../verifikasi/verifikasi.ts'
 import type { Column } from './columns.ts'
@@ -53,7 +53,11 @@ export async function readRequests(
     if (jenis === 'usulan')
       return { diminta: jenis_usulan === 'bansos' ? 'Program bantuan' : 'Masuk DTKS', program: program ?? '' }
     if (jalur === 'tambah')
-      return { diminta: 'Tambah peserta', program: 'PBI', alasan: sumber_pbi ? SUMBER[sumber_pbi] : '' }
+      return {
+        diminta: 'Tambah peserta',
+        program: 'PBI',
+        alasan: sumber_pbi ? textOf('id', `kantor.sebab_pbi.${sumber_pbi}`) : '',
+      }
     if (jenis === 'pbi') return { diminta: 'Hapus peserta', program: 'PBI', alasan: inWords(alasan) }
     const rinci = leaving.get(perkara_id)
     const diminta = rinci?.komponen ? `Hentikan komponen ${inWords(rinci.komponen)}` : 'Hentikan'

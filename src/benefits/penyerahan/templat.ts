@@ -8,7 +8,7 @@ import { explainFault } from '../../platform/lib/formats/table-fault.ts'
 import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
 import { readFirstRecords } from '../../platform/lib/formats/table-head.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { KEGIATAN, KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../pengesahan/pengesahan.ts'
+import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, nameOfKegiatan } from '../pengesahan/pengesahan.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, KodeKabkota, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
@@ -132,7 +132,7 @@ export async function lookTemplat(act: Act, kode_kabkota: string): Promise<Secti
       for (const [name, value] of Object.entries(column)) query.set(`kolom_templat.${n}.${name}`, value)
     const text = templat.dipetakan ? 'Ubah isi kolomnya' : 'Tentukan isi kolomnya'
     rows.push([
-      KEGIATAN[kegiatan].nama,
+      nameOfKegiatan(kegiatan),
       {
         text: '',
         tag: templat.dipetakan ? 'dipakai' : 'belum dipakai',

@@ -9,7 +9,7 @@ import { scanType } from '../../platform/lib/formats/scan.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { writeZip } from '../../platform/lib/formats/zip-write.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { KEGIATAN } from '../pengesahan/pengesahan.ts'
+import { nameOfKegiatan } from '../pengesahan/pengesahan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
@@ -140,7 +140,7 @@ async function printAnnex(
   })
   const isi = {
     daerah: wilayah.nama(penyerahan.kode_kabkota),
-    kegiatan: KEGIATAN[penyerahan.kegiatan].nama,
+    kegiatan: nameOfKegiatan(penyerahan.kegiatan),
     groups,
     mutasi: (await readMutasiRows(act, penyerahan))
       .map(asLeavingRow)

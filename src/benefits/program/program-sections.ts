@@ -7,23 +7,23 @@ import { publishProgram } from './publish-program.ts'
 export const PROGRAM_SECTIONS: readonly OfficeSection[] = [
   {
     path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Siapa yang dilayani tiap program, berapa, dan menurut aturan mana.',
+    nama: 'menu.program',
+    keterangan: 'menu.program.petunjuk',
     peran: ['pusdatin', 'provinsi', 'admin_kabkota', 'kepala_opd', 'verifikator', 'operator_desa'],
     count: null,
   },
   {
     path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Perubahan angka yang menunggu Anda terbitkan, dan aturan tiap program.',
+    nama: 'menu.program',
+    keterangan: 'menu.program.petunjuk_rancangan',
     peran: publishProgram.oleh,
     count: async (act) =>
       (await findWaitingUsul(act)).filter(({ noun }) => noun === publishProgram.noun).length,
   },
   {
     path: PROGRAM_PAGE,
-    nama: 'Program bantuan',
-    keterangan: 'Aturan program Anda: siapa yang dilayani, berapa, dan menurut dasar apa.',
+    nama: 'menu.program',
+    keterangan: 'menu.program.petunjuk_pemilik',
     peran: ['pemilik_program'],
     count: null,
   },

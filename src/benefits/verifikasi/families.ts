@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { bahasaShown, phrase } from '../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { familyOfCaseSql, formatFamilies } from '../../core/perkara/bundle.ts'
@@ -113,6 +113,8 @@ export function formatOthers([first, ...others]: Family<Member>): string {
 export function linkFamily(family: Family<CaseMember>): Cell[] {
   const [first] = family
   const text =
-    first.nama === null ? phrase('Kasus {kode}', { kode: kodeOf(first.perkara_id) }) : formatMember(first)
+    first.nama === null
+      ? say('lihat_verifikasi.kasus', { kode: kodeOf(first.perkara_id) })
+      : formatMember(first)
   return [{ text, href: `/petugas/kasus/${first.perkara_id}` }, formatOthers(family)]
 }

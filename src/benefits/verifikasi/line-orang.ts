@@ -4,7 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import { findListed } from '../../core/penduduk/list-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
@@ -12,13 +12,13 @@ import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findMarks, type Mark } from './marks.ts'
 
 /** How a list tells a mark. The special path is not told: who reads over a shoulder need not know it. */
-export const TAGS: Readonly<Record<Exclude<Mark, 'khusus'>, { text: string; tag: string; tone: Tone }>> = {
-  disabilitas: { text: '', tag: 'disabilitas', tone: 'info' },
-  hamil: { text: '', tag: 'hamil', tone: 'info' },
-  lansia: { text: '', tag: 'lansia', tone: 'info' },
-  tanpa_rumah: { text: '', tag: 'tanpa tempat tinggal', tone: 'info' },
-  tanpa_nik: { text: '', tag: 'tanpa NIK', tone: 'warn' },
-  anomali: { text: '', tag: 'data perlu dicek', tone: 'warn' },
+const TONES: Readonly<Record<Exclude<Mark, 'khusus'>, Tone>> = {
+  disabilitas: 'info',
+  hamil: 'info',
+  lansia: 'info',
+  tanpa_rumah: 'info',
+  tanpa_nik: 'warn',
+  anomali: 'warn',
 }
 
 /** Roles that decide nothing, but meet the people whose cases wait for them. */
@@ -52,21 +52,24 @@ export async function readLines(
     const person = people.get(individu_id)
     if (!person) return []
     const { nama_lengkap: title, jenis_kelamin, tanggal_lahir, status_hidup } = person
-    const age = tanggal_lahir && phrase('{umur} th', { umur: yearsBetween(fromIso(tanggal_lahir), today) })
+    const age =
+      tanggal_lahir && say('lihat_verifikasi.umur', { umur: yearsBetween(fromIso(tanggal_lahir), today) })
     const own = marks.get(perkara_id)
-    const cells = Object.entries(TAGS).flatMap(([mark, cell]) =>
-      own?.has(mark as Mark) ? [{ ...cell, tag: phrase(cell.tag) }] : [],
+    const cells = Object.entries(TONES).flatMap(([mark, tone]) =>
+      own?.has(mark as Mark) ? [{ text: '', tag: say(`tanda_daftar.${mark}`), tone }] : [],
     )
-    const note = [jenis_kelamin && phrase(jenis_kelamin), age].filter(Boolean).join(', ')
+    const note = [jenis_kelamin && sayCode(jenis_kelamin), age].filter(Boolean).join(', ')
     return [[perkara_id, { title, note, cells: isDecider ? [cells] : [], doubts: formatGone(status_hidup) }]]
   })
-  return { columns: isDecider ? [phrase('Perlu dilihat')] : [], lines: new Map(lines) }
+  return { columns: isDecider ? [say('label.perlu_dilihat')] : [], lines: new Map(lines) }
 }
 
 function formatGone(status_hidup: string): Cell[] {
   if (status_hidup === 'hidup') return []
   const tag =
-    status_hidup === 'meninggal' ? phrase('tercatat meninggal') : phrase('tidak lagi tercatat di sini')
+    status_hidup === 'meninggal'
+      ? say('lihat_verifikasi.tercatat_meninggal')
+      : say('lihat_verifikasi.sudah_pergi')
   return [{ text: '', tag, tone: 'bad' }]
 }
 

@@ -2,14 +2,14 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
-import { noteEnglish, phrase } from '../../platform/lib/language.ts'
+import { noteEnglish, say } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
-import { readLines, TAGS } from './line-orang.ts'
+import { readLines } from './line-orang.ts'
 import { findAdvice } from './temuan-store.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
@@ -33,7 +33,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
   const people = await readLines(act, perkara_ids, 'daftar_usulan', mayName)
   if (people.lines.size === 0 || peran === 'petugas_lapangan') return people
   if (!DECIDERS.includes(peran)) return withRefusals(act, people)
-  const homeless = phrase(TAGS.tanpa_rumah.tag)
+  const homeless = say('tanda_daftar.tanpa_rumah')
   const rows = await readRows(act, [...people.lines.keys()])
   const advice = await findAdvice(
     act,
@@ -47,21 +47,26 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     const advised = advice.get(row.perkara_id)
     const visit = [
       ...tellVisit(row),
-      ...(advised?.rekomendasi === 'layak' ? [tagOf(phrase('saran: layak'), 'good')] : []),
+      ...(advised?.rekomendasi === 'layak' ? [tagOf(say('lihat_verifikasi.saran_layak'), 'good')] : []),
     ]
     const programs = Object.values(splitPrograms(row.program)).flat()
     const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
     return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
   })
-  const columns = [phrase('Diusulkan'), phrase('Kunjungan'), phrase('Kriteria'), ...people.columns]
+  const columns = [
+    say('label.diusulkan'),
+    say('lihat_verifikasi.kunjungan'),
+    say('lihat_verifikasi.kriteria'),
+    ...people.columns,
+  ]
   return withRefusals(act, { columns, lines: new Map(lines) })
 }
 
 /** Adds a doubt to the cases whose relative was refused for a reason that concerns the household. */
 async function withRefusals(act: Act, read: Lines): Promise<Lines> {
   const lines = new Map(read.lines)
-  const doubt = tagOf(phrase('anggota keluarganya ditolak'), 'bad')
+  const doubt = tagOf(say('lihat_verifikasi.anggota_keluarganya_ditolak'), 'bad')
   for (const perkara_id of (await findFamilyRefusals(act, [...lines.keys()])).keys()) {
     const line = lines.get(perkara_id)
     if (line) lines.set(perkara_id, { ...line, doubts: [...(line.doubts ?? []), doubt] })
@@ -73,10 +78,12 @@ async function withRefusals(act: Act, read: Lines): Promise<Lines> {
 function listDoubts({ hasil, ada_kembaran }: Row, advised?: { rekomendasi: string; alasan: string }): Cell[] {
   const doubts: Cell[] = []
   if (advised?.rekomendasi === 'tidak_layak')
-    doubts.push(tagOf(phrase('saran: tidak layak'), 'bad', advised.alasan))
-  if (advised?.rekomendasi === 'ragu') doubts.push(tagOf(phrase('saran: ragu'), 'warn', advised.alasan))
-  if (hasil !== null && hasil !== 'ditemui') doubts.push(tagOf(phrase('tidak ditemukan'), 'warn'))
-  if (ada_kembaran) doubts.push(tagOf(phrase('mungkin sudah ada'), 'warn'))
+    doubts.push(tagOf(say('lihat_verifikasi.saran_tidak_layak'), 'bad', advised.alasan))
+  if (advised?.rekomendasi === 'ragu')
+    doubts.push(tagOf(say('lihat_verifikasi.saran_ragu'), 'warn', advised.alasan))
+  if (hasil !== null && hasil !== 'ditemui')
+    doubts.push(tagOf(say('lihat_verifikasi.tidak_ditemukan'), 'warn'))
+  if (ada_kembaran) doubts.push(tagOf(say('lihat_verifikasi.mungkin_sudah_ada'), 'warn'))
   return doubts
 }
 
@@ -123,20 +130,22 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
 
 function tellFamily({ anggota }: Row): string {
   if (anggota === 0) return ''
-  return anggota === 1 ? phrase('sendirian') : phrase('{jumlah} orang', { jumlah: anggota })
+  return anggota === 1
+    ? say('lihat_verifikasi.sendirian')
+    : say('lihat_verifikasi.jumlah_orang', { jumlah: anggota })
 }
 
 function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
-  if (hasil === null) return [phrase('belum')]
-  const met = hasil === 'ditemui' ? [tagOf(phrase('ditemui'), 'good')] : []
+  if (hasil === null) return [say('sebutan.belum')]
+  const met = hasil === 'ditemui' ? [tagOf(say('lihat_verifikasi.ditemui'), 'good')] : []
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
   return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), ...met]
 }
 
 function tellCriteria({ tanpa_rumah, kriteria }: Row): string {
-  if (tanpa_rumah) return phrase('tanpa rumah')
+  if (tanpa_rumah) return say('lihat_verifikasi.tanpa_rumah')
   return kriteria === null
-    ? phrase('belum')
-    : phrase('{jumlah} dari {semua}', { jumlah: kriteria, semua: KRITERIA_262.length })
+    ? say('sebutan.belum')
+    : say('label.bagian_dari', { jumlah: kriteria, semua: KRITERIA_262.length })
 }

@@ -1,9 +1,9 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { linkCases } from '../../core/perkara/case-names.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { getAlasan } from '../../intake/usulan/alasan.ts'
+import { getAlasan, sayReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findFamilyRefusals, type FamilyRefusal, wasHeld } from './family-refusals.ts'
 
@@ -14,26 +14,28 @@ export async function lookFamilyRefusal(act: Act, { perkara_id, status }: Perkar
   if (!refusal) return []
   const caseOf = await linkCases(act, [refusal], 'keluarga')
   const next = (await wasHeld(act, perkara_id))
-    ? phrase('Tolak juga, atau nyatakan layak dan tulis di Bukti mengapa sebab itu tidak berlaku.')
+    ? say('lihat_verifikasi.tolak_juga')
     : status === 'menunggu_pengesahan'
-      ? phrase('Daftarnya sudah dibekukan. Kepala dinas bisa membubarkannya sebelum suratnya disahkan.')
-      : phrase('Bila dinyatakan layak, usulan ini ditahan dan kembali ke verifikator untuk dilihat lagi.')
+      ? say('lihat_verifikasi.sudah_beku')
+      : say('lihat_verifikasi.akan_ditahan')
   const rows = [
-    [phrase('Siapa'), caseOf(refusal.perkara_id)],
+    [say('lihat_verifikasi.siapa'), caseOf(refusal.perkara_id)],
     [
-      phrase('Sebab'),
+      say('label.sebab'),
       { text: `${formatReason(refusal)} `, tag: formatStage(refusal), tone: 'warn' as const },
     ],
-    [phrase('Berikutnya'), next],
+    [say('lihat_verifikasi.berikutnya'), next],
   ]
-  return [{ title: phrase('Ada penolakan yang menyangkut seluruh keluarga'), rows }]
+  return [{ title: say('lihat_verifikasi.penolakan_keluarga'), rows }]
 }
 
 export function formatReason({ alasan }: FamilyRefusal): string {
-  return phrase(getAlasan(alasan).kata)
+  return sayReason(getAlasan(alasan))
 }
 
 function formatStage({ status }: FamilyRefusal): string {
-  if (status === 'tidak_disepakati') return phrase('oleh musyawarah')
-  return status === 'tidak_layak' ? phrase('sudah ditegaskan') : phrase('belum ditegaskan')
+  if (status === 'tidak_disepakati') return say('lihat_verifikasi.oleh_musyawarah')
+  return status === 'tidak_layak'
+    ? say('lihat_verifikasi.sudah_ditegaskan')
+    : say('lihat_verifikasi.belum_ditegaskan')
 }

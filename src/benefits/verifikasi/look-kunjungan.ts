@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
@@ -40,12 +40,12 @@ export async function chooseVisitVillages(act: Act): Promise<Choice[]> {
       value: kode_desa,
       text:
         pengunjung === null
-          ? phrase('{nama}, {kecamatan}: {jumlah} menunggu', {
+          ? say('lihat_verifikasi.desa_menunggu', {
               nama,
               kecamatan,
               jumlah: formatFamilies(keluarga, orang),
             })
-          : phrase('{nama}, {kecamatan}: {jumlah} menunggu, sekarang {pengunjung}', {
+          : say('lihat_verifikasi.desa_dibagikan', {
               nama,
               kecamatan,
               jumlah: formatFamilies(keluarga, orang),

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
@@ -137,7 +137,7 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
       nomor,
       formatTanggal(tanggal),
       desa,
-      ...(isWaiting ? [phrase('menunggu izin camat')] : []),
+      ...(isWaiting ? [say('lihat_verifikasi.menunggu_izin_camat')] : []),
     ].join(', ')
     return [{ value: musyawarah_id, text }]
   })

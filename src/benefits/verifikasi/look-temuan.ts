@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
@@ -23,7 +24,7 @@ export async function lookTemuan(
       ...(isi.anggota[about.individu_id ?? ''] ?? []),
       ...isi.rincian,
     ]
-    sections.push({ title: `${phrase(isi.judul)}, ${formatTanggal(tanggal)}`, rows })
+    sections.push({ title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`, rows })
   }
   return sections
 }
@@ -40,26 +41,26 @@ export async function lookFotoKiriman(
   const pictures = rows.map(({ foto_id, label, rusak, isAda }): Cell[] => {
     const href = `/petugas/kiriman/foto/${foto_id}`
     if (isAda) return [label, { text: label, href, image: `${href}?kecil=ya` }]
-    return [label, rusak ? phrase('yang sampai bukan gambar') : phrase('gambarnya sudah dihapus')]
+    return [label, rusak ? say('lihat_verifikasi.bukan_gambar') : say('sebutan.gambarnya_sudah_dihapus')]
   })
   return announced === 0
     ? pictures
     : [
         [
-          phrase('Foto'),
-          phrase('{jumlah} dari {semua} sudah sampai', { jumlah: rows.length, semua: announced }),
+          say('lihat_verifikasi.foto'),
+          say('lihat_verifikasi.foto_sampai', { jumlah: rows.length, semua: announced }),
         ],
         ...pictures,
       ]
 }
 
 function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Cell[][] {
-  const rows: Cell[][] = [[phrase('Oleh'), oleh]]
-  if (lampiran !== null) rows.push([phrase('Ditahan, lalu dilampirkan'), lampiran])
+  const rows: Cell[][] = [[say('label.oleh'), oleh]]
+  if (lampiran !== null) rows.push([say('lihat_verifikasi.ditahan_lalu_dilampirkan'), lampiran])
   if (rekomendasi !== null)
     rows.push([
-      phrase('Rekomendasi'),
-      { text: '', tag: phrase(rekomendasi.replace('_', ' ')), tone: TONES[rekomendasi] ?? 'info' },
+      say('lihat_verifikasi.rekomendasi'),
+      { text: '', tag: sayCode(rekomendasi), tone: TONES[rekomendasi] ?? 'info' },
     ])
   if (titik !== null) rows.push(tellTitik(titik))
   return rows
@@ -68,7 +69,14 @@ function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Ce
 function tellTitik({ lintang, bujur, akurasi_m, isTepat }: TitikRumah): Cell[] {
   const accuracy = isTepat && akurasi_m !== undefined ? ` (± ${Math.round(akurasi_m)} m)` : ''
   return [
-    isTepat ? phrase('Letak tepat, dengan persetujuan') : phrase('Letak, sampai sekitar 100 m'),
+    isTepat ? say('lihat_verifikasi.letak_tepat') : say('lihat_verifikasi.letak_kasar'),
     { text: `${lintang}, ${bujur}${accuracy}`, href: `geo:${lintang},${bujur}` },
   ]
+}
+
+/** A finding stores the purpose of its visit as an Indonesian text. */
+function sayJudul(judul: string): string {
+  const purposes = ['kunjungan', 'wawancara', 'cacah', 'bencana'] as const
+  const tujuan = purposes.find((one) => textOf('id', `kantor.tujuan_kiriman.${one}`) === judul)
+  return tujuan ? say(`tujuan_kiriman.${tujuan}`) : judul
 }

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { lookHunian } from '../../records/individu/look-hunian.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { findWords, say, sayCode } from '../../platform/lib/language.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
@@ -12,12 +12,6 @@ import { findDissent } from './dissent.ts'
 import type { Kunjungan } from './verifikasi.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
-const JENIS: Readonly<Record<string, string>> = {
-  lapangan: 'Kunjungan',
-  meja: 'Verifikasi',
-  penegasan: 'Penegasan kedua',
-  mutu: 'Pemeriksaan mutu',
-}
 const TONES: Readonly<Record<string, Tone>> = {
   ditemui: 'good',
   layak: 'good',
@@ -25,11 +19,6 @@ const TONES: Readonly<Record<string, Tone>> = {
   tidak_ditemukan: 'warn',
   usul_tidak_layak: 'bad',
   tidak_layak: 'bad',
-}
-const WAYS: Readonly<Record<Kunjungan['cara'], string>> = {
-  kunjungan: 'Datang ke rumah',
-  telepon: 'Menelepon',
-  tetangga: 'Bertanya kepada tetangga',
 }
 
 interface Row {
@@ -64,19 +53,19 @@ export async function lookVerifikasi(
         ? act.keystore.decryptField(key, { table: 'verifikasi', column, id: verifikasi_id }, text)
         : ''
     })
-    const visits = kunjungan.map(({ tanggal, cara }) => [phrase(WAYS[cara]), tanggal])
+    const visits = kunjungan.map(({ tanggal, cara }) => [say(`cara.${cara}`), tanggal])
     const said: Cell[][] = [
-      [phrase('Hasil'), { text: '', tag: phrase(hasil.replaceAll('_', ' ')), tone: TONES[hasil] ?? 'info' }],
-      ...(oleh ? [[phrase('Oleh'), oleh]] : []),
+      [say('lihat_verifikasi.hasil'), { text: '', tag: sayCode(hasil), tone: TONES[hasil] ?? 'info' }],
+      ...(oleh ? [[say('label.oleh'), oleh]] : []),
       ...visits,
-      ...(bukti ? [[phrase('Bukti'), bukti]] : []),
-      ...(titik ? [[phrase('Di sekitar'), { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
+      ...(bukti ? [[say('label.bukti'), bukti]] : []),
+      ...(titik ? [[say('label.di_sekitar'), { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
     ]
-    return { title: phrase(JENIS[jenis] ?? jenis), rows: said }
+    return { title: findWords(`jenis_verifikasi.${jenis}`) ?? jenis, rows: said }
   })
   const beda = (await findDissent(act, [perkara])).get(perkara_id) ?? []
   const meeting = {
-    title: phrase('Tidak setuju dengan musyawarah'),
+    title: say('lihat_verifikasi.beda_musyawarah'),
     rows: beda.map((one) => [one.siapa, one.pendapat]),
   }
   return [...looks, ...(beda.length > 0 ? [meeting] : []), ...(await lookHunian(act, perkara))]

@@ -1,11 +1,12 @@
 import { say } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { Shown } from '../office/frame/add-page.tsx'
 import type { Frame } from '../office/frame/frame.tsx'
 import { Sections } from '../office/frame/sections.tsx'
 import { FOTO_SOAL } from './kiriman-foto.ts'
 import { INBOX } from './look-kiriman.ts'
-import { TUJUAN_WORDS, WALKERS } from './roles.ts'
+import { WALKERS } from './roles.ts'
 import type { KirimanView } from './view-kiriman.ts'
 
 interface KirimanPageProps {
@@ -18,7 +19,7 @@ interface KirimanPageProps {
 
 export function showKiriman({ frame, view, foto, peristiwa_id }: KirimanPageProps): Shown {
   const { row, sections, putusan, mayAddFoto } = view
-  const title = `${row.tujuan ? TUJUAN_WORDS[row.tujuan] : 'Kiriman'} ${kodeOf(row.kiriman_id)}`
+  const title = `${row.tujuan ? textOf('id', `kantor.tujuan_kiriman.${row.tujuan}`) : 'Kiriman'} ${kodeOf(row.kiriman_id)}`
   const body = (
     <>
       <div class="row">

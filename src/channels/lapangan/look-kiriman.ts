@@ -2,13 +2,14 @@ import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section, Tone } from '../../core/perkara/look.ts'
 import { type KirimanRow, listKiriman } from './kiriman-store.ts'
 import { tellTanda } from './mark-visit.ts'
 import type { StatusKiriman } from './protocol.ts'
 import { KEPT_DAYS, statusOf, tellHeld } from './receive-kiriman.ts'
-import { RESCUERS, SENDERS, SUPERVISORS, TUJUAN_WORDS } from './roles.ts'
+import { RESCUERS, SENDERS, SUPERVISORS } from './roles.ts'
 import { supervisedSql } from './settle-kiriman.ts'
 
 export const INBOX = '/petugas/kiriman'
@@ -71,7 +72,7 @@ export function tellStatus(row: KirimanRow): Cell {
 
 export function linkTo({ terima_id, kiriman_id, tujuan }: KirimanRow): Cell {
   return {
-    text: `${tujuan ? TUJUAN_WORDS[tujuan] : 'Kiriman'} ${kodeOf(kiriman_id)}`,
+    text: `${tujuan ? textOf('id', `kantor.tujuan_kiriman.${tujuan}`) : 'Kiriman'} ${kodeOf(kiriman_id)}`,
     href: `${INBOX}/lihat/${terima_id}`,
   }
 }

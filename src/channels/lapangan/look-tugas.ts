@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { readFamilies, tugasIdOf } from './find-families.ts'
@@ -10,6 +10,6 @@ export async function lookTugas(act: Act, perkara: Perkara): Promise<Section[]> 
   if (!hasTujuan(act, 'kunjungan') && !hasTujuan(act, 'wawancara')) return []
   const [family] = await readFamilies(act, [tugasIdOf(perkara)])
   if (!family?.cases.some(({ perkara_id }) => perkara_id === perkara.perkara_id)) return []
-  const next = { href: `/petugas/rute/${family.tugas_id}`, text: phrase('Isi formulir keluarga') }
-  return [{ title: phrase('Satu formulir untuk seluruh keluarga'), rows: [], next }]
+  const next = { href: `/petugas/rute/${family.tugas_id}`, text: say('lihat_tugas.isi_formulir') }
+  return [{ title: say('lihat_tugas.satu_formulir'), rows: [], next }]
 }

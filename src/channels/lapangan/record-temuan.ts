@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { insertTemuan, type TitikRumah } from '../../benefits/verifikasi/temuan-store.ts'
 import { isTitik, tellAnswer } from './check-answers.ts'
@@ -6,7 +7,6 @@ import type { About } from './find-about.ts'
 import type { Jawaban, Soal } from './instrumen.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import { type Read, textOf } from './read-kiriman.ts'
-import { TUJUAN_WORDS } from './roles.ts'
 
 /** These have rows of their own. */
 const APART = ['rekomendasi', 'setuju_titik', 'titik']
@@ -29,7 +29,7 @@ export async function recordTemuan(
     return individu_id === undefined ? [] : [[individu_id, tellAll(questions(true), one)] as const]
   })
   const isi = {
-    judul: TUJUAN_WORDS[sasaran.tujuan],
+    judul: formatText('id', `kantor.tujuan_kiriman.${sasaran.tujuan}`),
     rekomendasi: textOf(jawaban, 'rekomendasi') ?? null,
     titik: about.isSpecial ? null : titikOf(jawaban),
     rincian: tellAll(

@@ -20,13 +20,6 @@ export const SUPERVISORS: readonly string[] = [...SETTLERS, 'kepala_opd']
 /** Who may upload a colleague's rescue file. The village office may not: they are neighbours. */
 export const RESCUERS: readonly string[] = ['petugas_lapangan', ...SUPERVISORS]
 
-export const TUJUAN_WORDS: Readonly<Record<Tujuan, string>> = {
-  kunjungan: 'Kunjungan keluarga',
-  wawancara: 'Wawancara ulang',
-  cacah: 'Pencacahan',
-  bencana: 'Pendataan kejadian',
-}
-
 export function hasTujuan({ actor }: Pick<Act, 'actor'>, tujuan: Tujuan): boolean {
   return TUJUAN_OF[actor.peran]?.includes(tujuan) ?? false
 }

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import sharp from 'sharp'
+import { textOf } from '../../platform/lib/words/words.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { readCase, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { beginCase } from '../../../test/support/first-case.ts'
@@ -10,7 +12,6 @@ import { createRegency, DESA, type OfficerName } from '../../../test/support/reg
 import type { Step } from '../../core/perkara/steps.ts'
 import { kejadian } from '../../intake/kejadian/steps.ts'
 import { DWELLING_WORDS } from '../../intake/impor/read/dwelling-words.ts'
-import { KRITERIA_WORDS } from '../../records/individu/look-hunian.ts'
 import { blocksFor } from './check-answers.ts'
 import { INSTRUMEN } from './instrumen.ts'
 
@@ -123,7 +124,7 @@ test('the paper sheet has every question, and the instrument has the register’
   const sheet = await read('asep', '/petugas/rute?lembar=ya')
   for (const { teks } of QUESTIONS) assert.ok(sheet.includes(teks), teks)
   const soalOf = (name: string) => QUESTIONS.find(({ nama }) => nama === name)
-  for (const [nama, teks] of Object.entries(KRITERIA_WORDS)) assert.equal(soalOf(nama)?.teks, teks)
+  for (const nama of KRITERIA_262) assert.equal(soalOf(nama)?.teks, textOf('id', `kantor.isi_kolom.${nama}`))
   for (const [nama, words] of Object.entries(DWELLING_WORDS))
     assert.equal(soalOf(nama)?.pilihan?.length, words.length, nama)
 })

@@ -14,8 +14,8 @@ export const feature: Feature<unknown, OpenDeps> = {
   menu: [
     {
       path: '/petugas/daftar#halaman',
-      nama: 'Daftar yang baru ditetapkan',
-      keterangan: 'Penerima program Anda di tiap kabupaten dan kota, menurut penetapan terbaru.',
+      nama: 'menu.daftar',
+      keterangan: 'menu.daftar.petunjuk',
       peran: ['pemilik_program'],
       count: countNewLists,
     },

@@ -9,8 +9,8 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
   menu: [
     {
       path: '/petugas/panggilan',
-      nama: 'Panggilan balik',
-      keterangan: 'Warga yang mengusulkan lewat pendamping, untuk ditelepon atau dikunjungi.',
+      nama: 'menu.panggilan',
+      keterangan: 'menu.panggilan.petunjuk',
       peran: [PERAN_PANGGILAN],
       count: countPanggilan,
     },

@@ -3,11 +3,12 @@ import type { FastifyInstance } from 'fastify'
 import { sql } from 'kysely'
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
-import { READERS, SAID_TITLE } from '../../oversight/keberatan/look-keberatan.ts'
+import { READERS } from '../../oversight/keberatan/look-keberatan.ts'
 import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
 import { readCase } from '../office/case/case-store.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
@@ -76,7 +77,7 @@ async function listOpen(act: Act): Promise<object[]> {
 async function readSaid(act: Act, deps: OfficeDeps, nomor: string): Promise<object> {
   const { perkara_id } = await openOfKind(act, deps, 'keberatan', nomor)
   const { look } = await readCase(act, deps, perkara_id)
-  const isi = look.sections.find(({ title }) => title === SAID_TITLE)?.rows[0]?.[0]
+  const isi = look.sections.find(({ title }) => title === say('lihat_keberatan.disampaikan'))?.rows[0]?.[0]
   if (isi === undefined) throw new Problem('perkara.tidak_ada')
   return { isi }
 }

@@ -1,4 +1,4 @@
-import { phrase } from '../../platform/lib/language.ts'
+import { sayCode } from '../../platform/lib/language.ts'
 import type { Sumber } from './individu.ts'
 
 /** SIAK relation codes. */
@@ -19,13 +19,10 @@ export const HUBUNGAN = {
 /** SIAK codes of the marital status. */
 export const MARITAL = { belum_kawin: 1, kawin: 2, cerai_hidup: 3, cerai_mati: 4 } as const
 
-const HUBUNGAN_WORDS = new Map<number | null, string>(
-  Object.entries(HUBUNGAN).map(([name, kode]) => [kode, name.replaceAll('_', ' ')]),
-)
-
 /** A relation in words, as on the family card; '' when it is unknown. */
 export function tellHubungan(hubungan_keluarga: number | null): string {
-  return phrase(HUBUNGAN_WORDS.get(hubungan_keluarga) ?? '')
+  const [name] = Object.entries(HUBUNGAN).find(([, kode]) => kode === hubungan_keluarga) ?? []
+  return name ? sayCode(name) : ''
 }
 
 /**

@@ -1,5 +1,5 @@
 import { isDate } from '../../platform/lib/date.ts'
-import { bahasaShown, noteEnglish, phrase } from '../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
 import { formatPeriode as formatMonth } from '../../platform/lib/words/format.ts'
 import { type Jendela, jendelaOf, type WindowedKegiatan, type Perpanjangan, type Place } from './periode.ts'
 import { NAMA_KEGIATAN } from './rezim.ts'
@@ -52,7 +52,7 @@ function stateOf(jendela: Jendela, at: Date, perpanjangan: readonly Perpanjangan
 export function formatPeriode(periode: string): string {
   const bulan = isDate(`${monthOf(periode)}-01`) ? formatMonth(bahasaShown(), periode) : periode
   return isCorrection(periode)
-    ? phrase('{bulan}, perbaikan {nomor}', { bulan, nomor: periode.slice(8) })
+    ? say('label.bulan_perbaikan', { bulan, nomor: periode.slice(8) })
     : noteEnglish(bulan)
 }
 

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { fence, inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import type { Perkara, PerkaraRow } from './perkara-store.ts'
 import { TAKE_BACK } from './standing.ts'
 import type { Kind } from './steps.ts'
@@ -22,9 +22,9 @@ export function familyOfCaseSql(tx: Act['tx'], p = 'p'): RawBuilder<string> {
       and ${inRegency(tx, 'ba')} and ${inRegency(tx, 'bi')}), ${column('perkara_id')})`
 }
 
-/** "41 keluarga (123 orang)", in the language of the page. */
+/** "41 keluarga (123 orang)", in the language of the page. A count may be text, such as "400+". */
 export function formatFamilies(keluarga: number | string, orang: number | string): string {
-  return phrase('{keluarga} keluarga ({orang} orang)', { keluarga, orang })
+  return say('label.jumlah_keluarga', { keluarga, orang })
 }
 
 /** A case of a bundle. */

@@ -1,11 +1,13 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
+import type { OfficeKey } from '../../platform/lib/language.ts'
 
 /** A kind of work for officers, with the page where it is done. */
 export interface OfficeSection {
   path: string
-  nama: string
-  keterangan: string
+  /** The keys of its name and of the line that explains it. */
+  nama: OfficeKey
+  keterangan: OfficeKey
   /** The roles that may open the page. */
   peran: readonly string[]
   /** Counts the items that wait for this officer, within the officer's scope; null for work that is not counted. */

@@ -19,8 +19,8 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
   menu: [
     {
       path: '/petugas/impor',
-      nama: 'Impor usulan',
-      keterangan: 'Daftar usulan dari berkas .xlsx atau CSV, dan hasilnya per baris.',
+      nama: 'menu.impor',
+      keterangan: 'menu.impor.petunjuk',
       peran: ['operator_desa', 'verifikator', 'pusdatin', 'admin_kabkota'],
       count: async (act) =>
         (await findLeftImpor(act)).length +
@@ -29,8 +29,8 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
     },
     {
       path: '/petugas/impor/register',
-      nama: 'Register yang sudah ada',
-      keterangan: 'Masukkan penduduk dari SIKS-NG, OpenSID, atau daftar DTKS lama, dan desil keluarga.',
+      nama: 'menu.register',
+      keterangan: 'menu.register.petunjuk',
       peran: REGISTER_ROLES,
       count: null,
     },

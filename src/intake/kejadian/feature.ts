@@ -17,8 +17,8 @@ export const feature: Feature = {
     {
       path: '/petugas/pendataan',
       isDerived: true,
-      nama: 'Data orang karena kejadian',
-      keterangan: 'Bencana, tanpa tempat tinggal, adat terpencil: nama saja cukup. Lembarnya bisa dicetak.',
+      nama: 'menu.pendataan',
+      keterangan: 'menu.pendataan.petunjuk',
       peran: ['petugas_lapangan', 'operator_desa', 'pusdatin'],
       count: null,
     },

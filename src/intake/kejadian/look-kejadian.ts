@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Choice, Look, LookLines, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -14,12 +14,6 @@ const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
 /** Who may take an event's list into the field app. */
 const LISTERS: readonly string[] = ['operator_desa', 'petugas_lapangan', 'verifikator']
 
-const KINDS: Readonly<Record<Kejadian['jenis_kejadian'], string>> = {
-  bencana: 'Bencana',
-  tanpa_tempat_tinggal: 'Orang tanpa tempat tinggal',
-  adat_terpencil: 'Masyarakat adat di tempat terpencil',
-}
-
 /** The event, its decree, and how far its people are. Names are on the people's own cases. */
 export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahList): Promise<Look> {
   const { nama, jenis_kejadian, nomor_kejadian, dasar, berlaku_sampai, jumlah } = perkara.rinci as Kejadian
@@ -30,15 +24,15 @@ export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahL
     title: nama,
     sections: [
       {
-        title: phrase('Kejadian'),
+        title: say('lihat_kejadian.kejadian'),
         rows: [
-          [phrase('Jenis'), phrase(KINDS[jenis_kejadian])],
-          [phrase('Di'), wilayah.nama(kode_kabkota)],
-          [phrase('Nomor'), nomor_kejadian],
-          [phrase('Dasar'), dasar],
-          [phrase('Berlaku sampai'), berlaku_sampai],
-          [phrase('Orang terdata'), String(jumlah)],
-          [phrase('Terdaftar hanya karena kejadian ini'), String(listed.size)],
+          [say('lihat_kejadian.jenis'), say(`jenis_kejadian.${jenis_kejadian}`)],
+          [say('lihat_kejadian.di'), wilayah.nama(kode_kabkota)],
+          [say('lihat_kejadian.nomor'), nomor_kejadian],
+          [say('lihat_kejadian.dasar'), dasar],
+          [say('lihat_kejadian.berlaku_sampai'), berlaku_sampai],
+          [say('lihat_kejadian.orang_terdata'), String(jumlah)],
+          [say('lihat_kejadian.hanya_kejadian'), String(listed.size)],
         ],
       },
       ...(people ? [people] : []),
@@ -52,7 +46,7 @@ export const lineKejadian: LookLines = async (act, perkara_ids) => {
   const lines = events.map(([perkara_id, { nama, jumlah }]) => {
     return [
       perkara_id,
-      { title: nama, note: phrase('{jumlah} orang terdata', { jumlah }), cells: [] },
+      { title: nama, note: say('lihat_kejadian.jumlah_terdata', { jumlah }), cells: [] },
     ] as const
   })
   return { columns: [], lines: new Map(lines) }
@@ -66,13 +60,13 @@ async function lookPeople(act: Act, kejadian_id: string, wilayah: WilayahList): 
     where o.kejadian_id = ${kejadian_id} group by 1, 2 order by 1, 3 desc`.execute(act.tx)
   const list = rows.map((row) => [
     wilayah.path(row.kode_desa).slice(-2).toReversed().join(', '),
-    phrase(row.status.replaceAll('_', ' ')),
+    sayCode(row.status),
     String(row.jumlah),
   ])
   if (list.length === 0) return null
   return {
-    title: phrase('Sampai mana orangnya'),
-    columns: [phrase('Desa'), phrase('Keadaan'), phrase('Orang')],
+    title: say('lihat_kejadian.sampai_mana_orangnya'),
+    columns: [say('label.desa'), say('label.keadaan'), say('lihat_kejadian.orang')],
     rows: list,
   }
 }
@@ -110,6 +104,6 @@ export async function chooseKejadian(act: Act): Promise<Choice[]> {
   )
   return rows.map(({ perkara_id: value, nama, berlaku_sampai }) => ({
     value,
-    text: phrase('{nama}, berlaku sampai {hari}', { nama, hari: formatTanggal(berlaku_sampai) }),
+    text: say('lihat_kejadian.pilihan', { nama, hari: formatTanggal(berlaku_sampai) }),
   }))
 }

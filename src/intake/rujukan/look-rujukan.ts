@@ -1,13 +1,12 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { birthOf } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import type { Bukti } from './bukti.ts'
 import type { Rujukan } from './details.ts'
 import { hasUsableNik } from './open-rujukan.ts'
 import { rujukan } from './steps.ts'
@@ -15,71 +14,56 @@ import { rujukan } from './steps.ts'
 /** The purpose for opening the data, as the person can read it. */
 const PURPOSE: Keperluan = 'perbaikan'
 
-const PAPERS: Readonly<Record<Bukti, string>> = {
-  kk: 'Kartu Keluarga',
-  akta_lahir: 'akta lahir',
-  surat_pengganti: 'surat pengganti tanda identitas',
-  surat_lain: 'surat lain',
-  surat_lembaga: 'surat lembaga',
-  dua_saksi: 'dua saksi',
-  belum_ada: 'belum ada',
-}
-
 /** What the civil registry needs to find or register the person, and who helps. */
 export async function lookRujukan(act: Act, perkara: Perkara, wilayah: WilayahList): Promise<Look> {
   const fakta = await openIndividu(act, subjectOf(rujukan, perkara), PURPOSE, perkara.perkara_id)
   const { bukti_kode, tingkat_bukti } = perkara.rinci as Rujukan
-  const unknown = phrase('belum diketahui')
+  const unknown = say('sebutan.belum_diketahui')
   const isKnown = await hasUsableNik(act, perkara.individu_id)
   return {
     title: fakta.nama_lengkap,
     sections: [
       {
-        title: isKnown ? phrase('Orang yang tidak ingat NIK-nya') : phrase('Orang tanpa NIK'),
+        title: isKnown ? say('lihat_rujukan.lupa_nik') : say('lihat_rujukan.orang_tanpa_nik'),
         rows: [
-          [phrase('Nama'), fakta.nama_lengkap],
-          [phrase('Lahir'), birthOf(fakta) ?? unknown],
+          [say('label.nama'), fakta.nama_lengkap],
+          [say('label.lahir'), birthOf(fakta) ?? unknown],
           [
-            phrase('Jenis kelamin'),
-            { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
+            say('label.jenis_kelamin'),
+            { L: say('label.laki_laki'), P: say('label.perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
           ],
-          [phrase('Nama ibu kandung'), fakta.nama_ibu_kandung ?? unknown],
+          [say('label.nama_ibu_kandung'), fakta.nama_ibu_kandung ?? unknown],
           [
-            phrase('Tinggal di'),
+            say('lihat_rujukan.tinggal_di'),
             [fakta.alamat, ...wilayah.path(perkara.kode_desa).slice(-2).toReversed()]
               .filter(Boolean)
               .join(', '),
           ],
-          [phrase('Telepon'), fakta.telepon ?? unknown],
-          [isKnown ? phrase('NIK') : phrase('NIK yang pernah disebut'), fakta.nik ?? phrase('tidak ada')],
+          [say('label.telepon'), fakta.telepon ?? unknown],
           [
-            phrase('Bukti'),
-            `${bukti_kode.map((one) => phrase(PAPERS[one])).join(', ') || phrase(PAPERS.belum_ada)} (${tingkat_bukti})`,
+            isKnown ? say('label.nik') : say('lihat_rujukan.nik_disebut'),
+            fakta.nik ?? say('sebutan.tidak_ada'),
+          ],
+          [
+            say('label.bukti'),
+            `${bukti_kode.map((one) => say(`surat_bukti.${one}`)).join(', ') || say('surat_bukti.belum_ada')} (${tingkat_bukti})`,
           ],
         ],
       },
       {
-        title: phrase('Yang dilakukan'),
+        title: say('lihat_rujukan.yang_dilakukan'),
         rows: (isKnown ? KNOWN : [perkara.jalur === 'khusus' ? QUIETLY : BY_VILLAGE, ...STEPS]).map(
-          (text, n) => [String(n + 1), phrase(text)],
+          (text, n) => [String(n + 1), say(text)],
         ),
       },
     ],
   }
 }
 
-const BY_VILLAGE =
-  'Kantor desa mengantar berkasnya ke Dukcapil. Yang sakit, tua, atau jauh didatangi Dukcapil.'
-const QUIETLY =
-  'Kantor desa tidak tahu tentang rujukan ini. Dukcapil menemui orangnya di tempat yang ia pilih, dan tidak menghubungi keluarga atau alamat lamanya.'
+const BY_VILLAGE = 'lihat_rujukan.diantar_desa'
+const QUIETLY = 'lihat_rujukan.tanpa_desa'
 
-const STEPS = [
-  'Tanpa akta atau KK pun bisa: Dukcapil memakai pernyataan dan dua saksi (Permendagri 96/2019).',
-  'NIK yang terbit dicatat di sini. Usulan yang menunggu langsung berjalan lagi.',
-]
+const STEPS = ['lihat_rujukan.tanpa_akta', 'lihat_rujukan.nik_terbit']
 
 /** Who has forgotten the number gets a referral too: the maker must not learn what the register knows. */
-const KNOWN = [
-  'Tidak perlu ke Dukcapil: NIK orang ini sudah tercatat.',
-  'Pastikan orangnya sama, lalu pilih "NIK sudah terbit, catat" dan salin nomornya.',
-]
+const KNOWN = ['lihat_rujukan.sudah_ada_nik', 'lihat_rujukan.salin_nik']

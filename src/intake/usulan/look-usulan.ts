@@ -2,9 +2,9 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
+import { say } from '../../platform/lib/language.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk, findFaktaRiwayat, openIndividu } from '../../core/penduduk/open-individu.ts'
@@ -69,23 +69,21 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
  * bring the two together.
  */
 const tellNikElsewhere = (): Cell[] => [
-  phrase('NIK ini dipakai juga di catatan lain'),
+  say('lihat_usulan.nik_ganda'),
   {
-    text: phrase(
-      'Cari NIK-nya. Orang yang sama, dan namanya perlu dirahasiakan? Lindungi juga nama di catatan itu.',
-    ),
+    text: say('lihat_usulan.periksa_nik'),
     href: '/petugas/cari',
-    tag: phrase('Periksa'),
+    tag: say('lihat_usulan.periksa'),
     tone: 'warn',
   },
 ]
 
 /** The register may have the telephone of somebody from whom the person hides. */
 const tellReach = (): Cell[] => [
-  phrase('Menghubunginya'),
+  say('lihat_usulan.menghubunginya'),
   {
-    text: phrase('Hanya dengan nomor dan cara pada formulirnya. Nomor di atas bisa milik keluarganya.'),
-    tag: phrase('Jalur khusus'),
+    text: say('lihat_usulan.cara_menghubungi'),
+    tag: say('lihat_usulan.jalur_khusus'),
     tone: 'warn',
   },
 ]
@@ -119,11 +117,6 @@ export const WORDS = Object.fromEntries(
   Object.entries(ALASAN_TIDAK_LAYAK).map(([kode, { kata }]) => [kode, kata]),
 )
 
-const JENIS: Readonly<Record<Usulan['jenis_usulan'], string>> = {
-  masuk_dtks: 'Masuk DTKS',
-  bansos: 'Program bantuan',
-}
-
 /** The month since which the person is listed, perhaps under the record that theirs was merged into; null if they are not. */
 async function findListed({ tx }: Act, { individu_id, kode_kabkota }: Perkara): Promise<string | null> {
   const { rows } = await sql<{ sejak: string | null }>`
@@ -145,46 +138,51 @@ function tellPerson(
   { jenis_usulan, program, kembaran }: Usulan,
   { isCompared, listed }: { isCompared: boolean; listed: string | null },
 ): Section & { rows: (readonly Cell[])[] } {
-  const unknown = phrase('belum diketahui')
+  const unknown = say('sebutan.belum_diketahui')
   const twin = {
-    text: phrase('Buka {kode}', { kode: kodeOf(kembaran ?? '') }),
+    text: say('lihat_usulan.buka', { kode: kodeOf(kembaran ?? '') }),
     href: `/petugas/kasus/${kembaran}`,
   }
   const who = [
-    [phrase('NIK'), tellNik(fakta.nik)],
-    [phrase('Lahir'), birthOf(fakta) ?? unknown],
+    [say('label.nik'), tellNik(fakta.nik)],
+    [say('label.lahir'), birthOf(fakta) ?? unknown],
     [
-      phrase('Jenis kelamin'),
-      { L: phrase('Laki-laki'), P: phrase('Perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
+      say('label.jenis_kelamin'),
+      { L: say('label.laki_laki'), P: say('label.perempuan'), '': unknown }[fakta.jenis_kelamin ?? ''],
     ],
   ]
   return {
-    title: phrase('Orangnya'),
+    title: say('label.orangnya'),
     rows: [
       [
-        phrase('Diusulkan'),
-        [phrase(JENIS[jenis_usulan]), formatPrograms(program)].filter(Boolean).join(': '),
+        say('label.diusulkan'),
+        [say(`macam_usulan.${jenis_usulan}`), formatPrograms(program)].filter(Boolean).join(': '),
       ],
       ...(listed === null
         ? []
-        : [[phrase('Sudah terdaftar'), phrase('sejak {kapan}', { kapan: formatPeriode(monthOf(listed)) })]]),
+        : [
+            [
+              say('lihat_usulan.sudah_terdaftar'),
+              say('lihat_usulan.sejak', { kapan: formatPeriode(monthOf(listed)) }),
+            ],
+          ]),
       ...(isCompared ? [] : who),
-      [phrase('Alamat'), fakta.alamat ?? unknown],
-      [phrase('Telepon'), fakta.telepon ?? unknown],
-      ...(kembaran === null ? [] : [[phrase('Usulan lain yang sama dan masih terbuka'), twin]]),
+      [say('label.alamat'), fakta.alamat ?? unknown],
+      [say('label.telepon'), fakta.telepon ?? unknown],
+      ...(kembaran === null ? [] : [[say('lihat_usulan.usulan_sama'), twin]]),
     ],
   }
 }
 
 function formatPrograms(named: string | null): string {
   const { family, own } = splitPrograms(named)
-  return [...own, ...family.map((program) => phrase('{program} untuk keluarganya', { program }))].join(', ')
+  return [...own, ...family.map((program) => say('lihat_usulan.untuk_keluarga', { program }))].join(', ')
 }
 
 /** A NIK that can't be one was stored as it was written. */
 function tellNik(nik: string | null): string {
-  if (nik === null) return phrase('belum ada')
-  return isWellFormed(nik) ? nik : phrase('belum ada; tertulis {nik}', { nik })
+  if (nik === null) return say('sebutan.belum_ada')
+  return isWellFormed(nik) ? nik : say('lihat_usulan.nik_tertulis', { nik })
 }
 
 async function readSaid(
@@ -195,23 +193,29 @@ async function readSaid(
 ): Promise<Section[]> {
   const pesan = await readMessage(act, perkara)
   const said: Cell[][] = [
-    ...(pesan === null ? [] : [[phrase('Pesan'), pesan]]),
+    ...(pesan === null ? [] : [[say('lihat_usulan.pesan'), pesan]]),
     ...catatan.flatMap((one) => tellCatatan(one, tell)),
   ]
   const foto = await listFoto(act, perkara.perkara_id)
   return [
     {
-      title: phrase('Yang disampaikan'),
+      title: say('label.yang_disampaikan'),
       rows: [...said, ...foto.filter((one) => !one.isByPetugas).map(tellFoto)],
     },
-    { title: phrase('Foto dari petugas'), rows: foto.filter((one) => one.isByPetugas).map(tellFoto) },
+    {
+      title: say('lihat_usulan.foto_dari_petugas'),
+      rows: foto.filter((one) => one.isByPetugas).map(tellFoto),
+    },
   ].filter(({ rows }) => rows.length > 0)
 }
 
 function tellFoto({ foto_id, isAda, hasSmall }: Foto, n: number): Cell[] {
   const href = `/petugas/foto/${foto_id}`
-  const link = { text: phrase('Lihat'), href, ...(hasSmall && { image: `${href}?kecil=ya` }) }
-  return [phrase('Foto {nomor}', { nomor: n + 1 }), isAda ? link : phrase('gambarnya sudah dihapus')]
+  const link = { text: say('lihat_usulan.lihat'), href, ...(hasSmall && { image: `${href}?kecil=ya` }) }
+  return [
+    say('lihat_usulan.foto_ke', { nomor: n + 1 }),
+    isAda ? link : say('sebutan.gambarnya_sudah_dihapus'),
+  ]
 }
 
 async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {
@@ -225,14 +229,7 @@ async function readMessage(act: Act, perkara: Perkara): Promise<string | null> {
   return pesan_enc ? act.keystore.decryptField(key, messageCell(perkara_id), pesan_enc) : null
 }
 
-const JENIS_CATATAN: Readonly<Record<Catatan['jenis'], string>> = {
-  pernyataan: 'Formulir',
-  jawaban: 'Jawaban atas yang ditanyakan',
-  bukti: 'Keterangan tambahan',
-  belum_selesai: 'Menurut pengusul, ini belum selesai',
-}
-
 function tellCatatan({ jenis, isi }: Catatan, tell: ReadPernyataan['tell']): Cell[][] {
-  if (jenis !== 'pernyataan') return [[phrase(JENIS_CATATAN[jenis]), isi]]
+  if (jenis !== 'pernyataan') return [[say(`catatan_usulan.${jenis}`), isi]]
   return tell(isi).map(({ tanya, jawab }) => [tanya, jawab])
 }

@@ -21,11 +21,11 @@ interface PracticeLinks {
 }
 
 const PRACTICE_LINK = {
-  nama: 'Latihan',
-  keterangan: 'Coba semua pekerjaan dengan orang buatan. Di sini tidak ada yang berubah.',
+  nama: 'menu.latihan',
+  keterangan: 'menu.latihan.petunjuk',
   peran: PERAN_PETUGAS,
   count: null,
-}
+} as const
 
 /** Everything that the officers' pages and API are derived from. */
 export function createOfficeDeps(

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
@@ -26,15 +26,15 @@ export async function lookRumah(act: Act, perkara: PerkaraRow): Promise<Section[
   const { lintang, bujur, tanggal } = house.titik
   const batas = await findBatas(act, kode_desa)
   const href = `/petugas/peta/${kode_desa}`
-  const text = phrase('Peta kunjungan di desa ini')
+  const text = say('lihat_peta.peta_desa')
   return [
     {
-      title: phrase('Letak rumah'),
+      title: say('lihat_peta.letak_rumah'),
       peta: { batas: batas?.bentuk ?? null, titik: [{ lintang, bujur, text, href, isDue: false }] },
       rows: [
-        [phrase('Di sekitar'), tellTitik(house.titik, batas)],
-        [phrase('Dicatat'), tanggal],
-        [phrase('Batas desa'), tellBatas(batas)],
+        [say('label.di_sekitar'), tellTitik(house.titik, batas)],
+        [say('lihat_peta.dicatat'), tanggal],
+        [say('lihat_peta.batas_desa'), tellBatas(batas)],
       ],
       next: { href, text },
     },
@@ -80,7 +80,7 @@ export async function lookVisits(act: Act, kode_desa: string): Promise<Section[]
       ...(found.length > MOST_HOUSES
         ? [['Tidak semua', `Hanya ${MOST_HOUSES} rumah pertama, yang menunggu dahulu.`]]
         : []),
-      [phrase('Batas desa'), tellBatas(batas)],
+      [say('lihat_peta.batas_desa'), tellBatas(batas)],
     ],
   }
   const rows = placed.map((one): Cell[] => [
@@ -120,12 +120,10 @@ function tellTitik(titik: Titik, batas: Batas | null): Cell {
   const cell = { text: place.join(', '), href: `geo:${place.join()}` }
   return findMetresOutside(batas, titik) === null
     ? cell
-    : { ...cell, tag: phrase('mungkin di luar desa'), tone: 'warn' }
+    : { ...cell, tag: say('lihat_peta.di_luar_desa'), tone: 'warn' }
 }
 
 function tellBatas(batas: Batas | null): string {
-  if (batas === null) return phrase('Belum dimuat oleh admin.')
-  return batas.buatan
-    ? phrase('Bentuk buatan, bukan batas yang sebenarnya.')
-    : phrase('Dari {sumber}; bukan batas hukum.', { sumber: batas.sumber })
+  if (batas === null) return say('lihat_peta.belum_dimuat')
+  return batas.buatan ? say('lihat_peta.bentuk_buatan') : say('lihat_peta.sumber', { sumber: batas.sumber })
 }

@@ -12,24 +12,23 @@ export const feature: Feature = {
   menu: [
     {
       path: '/petugas/papan',
-      nama: 'Papan daerah',
-      keterangan: 'Daerah yang melaporkan hambatan, laju pemutakhiran, dan pelaksanaan kebijakan.',
+      nama: 'menu.papan',
+      keterangan: 'menu.papan.petunjuk',
       peran: BOARD_READERS,
       count: countBlocked,
     },
     {
       path: '/petugas/papan#kebijakan',
-      nama: 'Kebijakan yang belum dijawab',
-      keterangan: 'Kemendagri atau provinsi bertanya: sudah dilaksanakan, atau apa yang menghambat?',
+      nama: 'menu.kebijakan',
+      keterangan: 'menu.kebijakan.petunjuk',
       peran: PLANNERS,
       count: countUnanswered,
       isRare: true,
     },
     {
       path: '/petugas/rencana',
-      nama: 'Rencana dan anggaran',
-      keterangan:
-        'Petugas, perangkat, pelatihan, dan rupiah yang diperlukan; laporan untuk provinsi dan Kemendagri.',
+      nama: 'menu.rencana',
+      keterangan: 'menu.rencana.petunjuk',
       peran: PLANNERS,
       count: null,
     },

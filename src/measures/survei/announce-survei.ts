@@ -4,7 +4,8 @@ import { Type } from 'typebox'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { isServed } from '../../platform/db/layanan.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
+import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -55,7 +56,9 @@ function listPrograms(regencies: readonly string[]): Choice[] {
   const isHere = (kode: string) => regencies.some((one) => one.startsWith(kode.slice(0, 4)))
   const served = SERVED.filter(({ file }) => file.bentuk !== 'daftar' && (file.wilayah?.some(isHere) ?? true))
   const names = new Map<string, string>([
-    ...Object.entries(PROGRAM_BANTUAN).map(([program, { nama }]) => [program, nama] as const),
+    ...Object.keys(PROGRAM_BANTUAN)
+      .filter(isProgramBantuan)
+      .map((program) => [program, textOf('id', `kantor.nama_bantuan.${program}`)] as const),
     ...served.map(({ program, nama }) => [program, nama] as const),
   ])
   return [...names].map(([value, text]) => ({ value, text }))

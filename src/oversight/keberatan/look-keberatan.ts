@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
+import { sayReason } from '../../intake/usulan/alasan.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look, Section } from '../../core/perkara/look.ts'
 import { getRow, type Perkara } from '../../core/perkara/perkara-store.ts'
@@ -29,9 +30,6 @@ const PURPOSE: Keperluan = 'keberatan'
  */
 export const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
 
-/** The section with the person's own words. */
-export const SAID_TITLE = 'Yang disampaikan orangnya'
-
 /**
  * What a reviewer sees: the person's own words, the decision with the reason and the text that the person got, and the
  * evidence that it was based on.
@@ -52,7 +50,11 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: nama_lengkap,
-    sections: [{ title: phrase(SAID_TITLE), rows: said }, ...advice, ...(await readDecision(act, perkara))],
+    sections: [
+      { title: say('lihat_keberatan.disampaikan'), rows: said },
+      ...advice,
+      ...(await readDecision(act, perkara)),
+    ],
   }
 }
 
@@ -63,9 +65,11 @@ async function readAdvice(act: Act, perkara: Perkara): Promise<Section[]> {
     .filter(({ tindakan }) => tindakan === 'reviewKeberatan')
     .map(({ waktu, alasan }) => [
       formatTanggal(dateOf(waktu)),
-      alasan === 'kabul' ? phrase('sarannya dikabulkan') : phrase('sarannya ditolak'),
+      alasan === 'kabul'
+        ? say('lihat_keberatan.sarannya_dikabulkan')
+        : say('lihat_keberatan.sarannya_ditolak'),
     ])
-  return rows.length > 0 ? [{ title: phrase('Hasil telaah'), rows }] : []
+  return rows.length > 0 ? [{ title: say('lihat_keberatan.hasil_telaah'), rows }] : []
 }
 
 async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
@@ -75,17 +79,19 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
   const steps = await readSteps(act, kindOfDecided(decided), decided)
   const decision = steps.find((step) => step.urutan === atas_urutan)
   const href = `/petugas/kasus/${perkara.akar_id}`
-  const text = `${phrase(atas.replaceAll('_', ' '))}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
+  const text = `${sayCode(atas)}, ${decision ? formatTanggal(dateOf(decision.waktu)) : ''}`
   const rows = [
-    [phrase('Keputusannya'), act.actor.ditelaah ? text : { text, href }],
+    [say('lihat_keberatan.keputusannya'), act.actor.ditelaah ? text : { text, href }],
     ...(decided.urutan > atas_urutan
-      ? [[phrase('Kasusnya sekarang'), phrase(decided.status.replaceAll('_', ' '))]]
+      ? [[say('lihat_keberatan.kasusnya_sekarang'), sayCode(decided.status)]]
       : []),
-    ...(decision?.alasan ? [[phrase('Alasan waktu itu'), phrase(findAlasan(decision.alasan).kata)]] : []),
-    ...(decision?.kata ? [[phrase('Penjelasan waktu itu'), decision.kata]] : []),
+    ...(decision?.alasan
+      ? [[say('lihat_keberatan.alasan_waktu_itu'), sayReason(findAlasan(decision.alasan))]]
+      : []),
+    ...(decision?.kata ? [[say('lihat_keberatan.penjelasan_waktu_itu'), decision.kata]] : []),
   ]
   const evidence = decided.jenis === usulan.jenis ? await lookVerifikasi(act, usulan, decided) : []
-  return [{ title: phrase('Keputusan yang dilawan'), rows }, ...evidence]
+  return [{ title: say('lihat_keberatan.keputusan_yang_dilawan'), rows }, ...evidence]
 }
 
 /** What a month decided about a programme for the person or their family. The person's page explains it from today's data. */
@@ -105,13 +111,16 @@ async function readMonth(
     tx,
   )
   const alasan = rows[0]?.alasan
-  const decision = `${nameOfProgram(program)}, ${formatPeriode(periode)}: ${phrase('tidak menerima')}`
+  const decision = say('lihat_keberatan.tidak_menerima', {
+    program: nameOfProgram(program),
+    bulan: formatPeriode(periode),
+  })
   const href = `/petugas/individu/${individu_id}`
   return {
-    title: phrase('Keputusan yang dilawan'),
+    title: say('lihat_keberatan.keputusan_yang_dilawan'),
     rows: [
-      [phrase('Keputusannya'), actor.ditelaah ? decision : { text: decision, href }],
-      ...(alasan ? [[phrase('Alasan waktu itu'), phrase(findAlasan(alasan, program).kata)]] : []),
+      [say('lihat_keberatan.keputusannya'), actor.ditelaah ? decision : { text: decision, href }],
+      ...(alasan ? [[say('lihat_keberatan.alasan_waktu_itu'), sayReason(findAlasan(alasan, program))]] : []),
     ],
   }
 }

@@ -3,8 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { findByTicket } from '../../core/perkara/find-by-number.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import type { Look, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
@@ -12,13 +12,6 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { JenisPengaduan } from './details.ts'
 import { pengaduan } from './steps.ts'
 import { textCell } from './submit-pengaduan.ts'
-
-const SUBJECTS: Readonly<Record<JenisPengaduan, string>> = {
-  suap: 'Ada yang meminta uang',
-  potongan: 'Bantuan dipotong',
-  perilaku: 'Perilaku petugas',
-  lainnya: 'Hal lain',
-}
 
 /**
  * What an inspector sees: the complaint in the words of the person who made it, and the answers. The name of that
@@ -46,14 +39,14 @@ export async function lookPengaduan(act: Act, perkara: Perkara): Promise<Look> {
   return {
     sections: [
       {
-        title: phrase('Yang disampaikan'),
+        title: say('label.yang_disampaikan'),
         rows: [
-          [phrase('Tentang'), phrase(SUBJECTS[row.jenis_pengaduan])],
-          [phrase('Kata-katanya'), isi],
+          [say('lihat_pengaduan.tentang'), say(`macam_pengaduan.${row.jenis_pengaduan}`)],
+          [say('lihat_pengaduan.kata_katanya'), isi],
         ],
       },
       ...named,
-      ...(written.length > 0 ? [{ title: phrase('Yang sudah ditulis'), rows: written }] : []),
+      ...(written.length > 0 ? [{ title: say('lihat_pengaduan.yang_sudah_ditulis'), rows: written }] : []),
     ],
   }
 }
@@ -86,11 +79,11 @@ async function lookNamed(act: Act, isi: string): Promise<Section[]> {
       },
     })
     sections.push({
-      title: phrase('Kasus yang disebut: tiket {tiket}', { tiket: tiket.toUpperCase() }),
-      columns: [phrase('Tanggal'), phrase('Menjadi'), phrase('Oleh')],
+      title: say('lihat_pengaduan.kasus_disebut', { tiket: tiket.toUpperCase() }),
+      columns: [say('lihat_pengaduan.tanggal'), say('lihat_pengaduan.menjadi'), say('label.oleh')],
       rows: rows.map(({ waktu, ke, peran, nama }) => [
-        ...[dateOf(waktu), phrase(ke.replaceAll('_', ' '))],
-        [nama, phrase(peran.replaceAll('_', ' '))].filter(Boolean).join(', '),
+        ...[dateOf(waktu), sayCode(ke)],
+        [nama, sayCode(peran)].filter(Boolean).join(', '),
       ]),
     })
   }

@@ -3,12 +3,11 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { recordShown } from '../../records/ganda/search/search-candidates.ts'
+import { say } from '../../platform/lib/language.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { alasanOf } from './alasan.ts'
 import type { Sanggahan } from './details.ts'
 import { type Told, readTexts } from './isi.ts'
 import { SERIES_DAYS, SERIES_COUNT } from './limits.ts'
@@ -37,13 +36,13 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
   })
   if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE)
   const alsoSaid = others.flatMap(({ cerita }) =>
-    cerita?.trim() ? [[phrase('Disampaikan orang lain'), cerita]] : [],
+    cerita?.trim() ? [[say('lihat_sanggahan.disampaikan_orang_lain'), cerita]] : [],
   )
   return {
     title: isi.sasaran.nama_lengkap,
     sections: [
       {
-        title: phrase('Yang disampaikan'),
+        title: say('label.yang_disampaikan'),
         rows: [...sayText(perkara, isi), ...alsoSaid, ...(await warnOfMany(act, perkara))],
       },
     ],
@@ -55,11 +54,14 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
 function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told): Cell[][] {
   const { alasan_sanggahan, jawab_sampai } = rinci as Sanggahan
   return [
-    [phrase('Sebab'), phrase(alasanOf(alasan_sanggahan).nama)],
-    [phrase('Lahir'), sasaran.tanggal_lahir ?? phrase('tidak disebut')],
-    [phrase('Dikenali dalam data'), individu_id === null ? phrase('belum') : phrase('ya')],
-    [phrase('Cerita'), cerita.trim() === '' ? phrase('Hanya sebabnya yang dipilih.') : cerita],
-    ...(jawab_sampai === null ? [] : [[phrase('Boleh menjawab sampai'), jawab_sampai]]),
+    [say('label.sebab'), say(`sebab_sanggahan.${alasan_sanggahan}`)],
+    [say('label.lahir'), sasaran.tanggal_lahir ?? say('sebutan.tidak_disebut')],
+    [
+      say('lihat_sanggahan.dikenali_dalam_data'),
+      individu_id === null ? say('sebutan.belum') : say('lihat_sanggahan.ya'),
+    ],
+    [say('lihat_sanggahan.cerita'), cerita.trim() === '' ? say('lihat_sanggahan.tanpa_cerita') : cerita],
+    ...(jawab_sampai === null ? [] : [[say('label.boleh_menjawab_sampai'), jawab_sampai]]),
   ]
 }
 
@@ -83,11 +85,8 @@ async function warnOfMany(act: Act, { individu_id }: Perkara): Promise<Cell[][]>
     where individu_id = ${individu_id}::uuid and jenis = 'sanggahan'
       and created_at > jam() - make_interval(days => ${SERIES_DAYS}::int)`.execute(act.tx)
   if ((rows[0]?.n ?? 0) < SERIES_COUNT) return []
-  const text = phrase(
-    'Orang ini disanggah {kali} kali atau lebih dalam {hari} hari. Banyaknya bukan bukti.',
-    { kali: SERIES_COUNT, hari: SERIES_DAYS },
-  )
-  return [[phrase('Perhatian'), { text, tag: phrase('beruntun'), tone: 'warn' }]]
+  const text = say('lihat_sanggahan.sering_disanggah', { kali: SERIES_COUNT, hari: SERIES_DAYS })
+  return [[say('lihat_sanggahan.perhatian'), { text, tag: say('lihat_sanggahan.beruntun'), tone: 'warn' }]]
 }
 
 const MOST_CHOICES = 8
@@ -106,9 +105,9 @@ async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasara
   )
   return rows.map((row) => ({
     value: row.individu_id,
-    text: phrase('{nama}, lahir {lahir}', {
+    text: say('label.nama_lahir', {
       nama: row.nama_lengkap,
-      lahir: row.tanggal_lahir ?? phrase('tidak diketahui'),
+      lahir: row.tanggal_lahir ?? say('sebutan.tidak_diketahui'),
     }),
   }))
 }

@@ -8,7 +8,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import { alasanOf, KODE_SANGGAHAN } from './alasan.ts'
+import { ALASAN_SANGGAHAN, KODE_SANGGAHAN } from './alasan.ts'
 import { sealText } from './isi.ts'
 import { findInduk, findNomor, type OpenSanggahan } from './limits.ts'
 import { enqueueFollow, findOpen } from './open-store.ts'
@@ -48,7 +48,7 @@ export const submitSanggahan = defineAct(sanggahan, 'submitSanggahan', {
     const found = await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir })
     return {
       ...{
-        jalur: alasanOf(alasan_sanggahan).arah,
+        jalur: ALASAN_SANGGAHAN[alasan_sanggahan].arah,
         individu_id: found?.individu_id ?? null,
         keluarga_id: null,
       },

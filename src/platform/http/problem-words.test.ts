@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { general } from '../lib/problems/general.ts'
 import { PROBLEMS, Problem, type ProblemCode } from '../lib/problem.ts'
 import { BAHASA } from '../lib/words/words.ts'
 import { sayProblem } from './problem-words.ts'
@@ -24,6 +23,15 @@ test('each problem is shown in the requested language or, marked as such, in Ind
 
 test('problems that citizens may meet are translated into every language; those of officers are not', () => {
   const isSaid = (code: ProblemCode) => sayProblem('su', new Problem(code)).bahasa === 'su'
-  assert.ok((Object.keys(general) as ProblemCode[]).every(isSaid))
+  const general: ProblemCode[] = [
+    'masukan.tidak_sah',
+    'masukan.terlalu_besar',
+    'masukan.ramai',
+    'halaman.tidak_ada',
+    'batas.terlalu_sering',
+    'isian.terganggu',
+    'gangguan',
+  ]
+  assert.ok(general.every(isSaid))
   assert.ok(!isSaid('perkara.tanpa_paraf'))
 })

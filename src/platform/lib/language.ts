@@ -1,5 +1,4 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import ENGLISH from './english.json' with { type: 'json' }
 import type { Values } from './words/message.ts'
 import { formatText, hasText, type TextKey } from './words/words.ts'
 
@@ -8,14 +7,6 @@ export type OfficeBahasa = 'id' | 'en'
 
 /** Only while a page is shown in English: the texts that were translated for it. */
 const translated = new AsyncLocalStorage<Set<string> | undefined>()
-
-/** English for the texts that stand in the code, by their Indonesian words. */
-const PHRASES = new Map<string, string>(Object.entries(ENGLISH))
-
-/** Adds texts that another catalogue has translated already. */
-export function addPhrases(pairs: readonly (readonly [indonesian: string, english: string])[]): void {
-  for (const [text, english] of pairs) if (!PHRASES.has(text)) PHRASES.set(text, english)
-}
 
 /**
  * Reads and renders a page in a language. Never take an act inside: what it stores, prints or sends is Indonesian, whoever
@@ -37,7 +28,7 @@ export type OfficeKey = TextKey extends infer K ? (K extends `kantor.${infer Res
 /** Refuses a literal that names no text. A key that is made at run time (`string`, `status.${string}`) passes. */
 type Checked<K extends string> = K extends OfficeKey
   ? K
-  : Record<string, never> extends Record<K, true>
+  : { [key: string]: never } extends Record<K, true>
     ? K
     : never
 
@@ -60,7 +51,7 @@ export function findWords(keys: string | readonly string[], values?: Values): st
 const CODED: readonly string[] = ['peran', 'pihak', 'jendela', 'status']
 
 /** A text of any group, by its whole key. A missing value prints nothing: a page must not fail for it. */
-function sayText(key: TextKey, values: Values = {}): string {
+export function sayText(key: TextKey, values: Values = {}): string {
   const filled = new Proxy(values, {
     has: () => true,
     get: (_, name: string) =>
@@ -70,25 +61,9 @@ function sayText(key: TextKey, values: Values = {}): string {
   return hasText('en', key) ? noteEnglish(text) : text
 }
 
-/**
- * One of the program's own Indonesian texts in the language of the page, or unchanged when english.json lacks it. What
- * people wrote goes into `values`, never into `text`.
- */
-export function phrase(text: string, values?: Values): string {
-  const english = translated.getStore() && PHRASES.get(text)
-  if (!english) return values ? fillText(text, (name) => values[name]) : text
-  return noteEnglish(values ? fillText(english, (name) => values[name]) : english)
-}
-
-/** Fills `{nama}`. For English plurals, `{hari|day|days}` is the first word when the value is 1, else the second. */
-function fillText(text: string, valueOf: (name: string) => string | number | undefined): string {
-  return text.replace(
-    /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g,
-    (_, name: string, one?: string, many?: string) => {
-      const value = String(valueOf(name) ?? '')
-      return (value === '1' ? one : many) ?? value
-    },
-  )
+/** A code of the program as words: `menunggu_nik` is "menunggu nik", or "waiting for a NIK". */
+export function sayCode(code: string): string {
+  return findWords(`kode.${code.replaceAll(/\W+/g, '_')}`) ?? code.replaceAll('_', ' ')
 }
 
 /** Notes that a text is in the language of the page, so that `langOf` does not mark it. */

@@ -1,67 +1,46 @@
 import type { FieldFaults } from './field-fault.ts'
-import { impor } from './problems/impor.ts'
-import { pbi } from './problems/pbi.ts'
-import { kabar } from './problems/kabar.ts'
-import { kelayakan } from './problems/kelayakan.ts'
-import { pendamping } from './problems/pendamping.ts'
-import { penduduk } from './problems/penduduk.ts'
-import { penetapan } from './problems/penetapan.ts'
-import { jawaban } from './problems/jawaban.ts'
-import { kejadian } from './problems/kejadian.ts'
-import { lapangan } from './problems/lapangan.ts'
-import { kelompok } from './problems/kelompok.ts'
-import { mitra } from './problems/mitra.ts'
-import { pengaduan } from './problems/pengaduan.ts'
-import { pengesahan } from './problems/pengesahan.ts'
-import { penyerahan } from './problems/penyerahan.ts'
-import { perubahan } from './problems/perubahan.ts'
-import { petugas } from './problems/petugas.ts'
-import { released } from './problems/released.ts'
-import { rencana } from './problems/rencana.ts'
-import { peta } from './problems/peta.ts'
-import { salinan } from './problems/salinan.ts'
-import { sanggahan } from './problems/sanggahan.ts'
-import { survei } from './problems/survei.ts'
-import { telaah } from './problems/telaah.ts'
-import { general } from './problems/general.ts'
-import { perkara } from './problems/perkara.ts'
-import { usulan } from './problems/usulan.ts'
+import { sayText } from './language.ts'
+import { RENAMED, STATUS } from './problem-status.ts'
+import { listTextKeys, textOf, type TextKey } from './words/words.ts'
 
-/**
- * Catalogue of every failure that a caller may see (src/platform/lib/problems, one file per part of the law). Codes are never
- * reused. The text says what happened (`pesan`), what to do next (`langkah`), and that nothing was lost.
- */
-export const PROBLEMS = {
-  ...general,
-  ...petugas,
-  ...penduduk,
-  ...perkara,
-  ...usulan,
-  ...pengesahan,
-  ...penyerahan,
-  ...penetapan,
-  ...impor,
-  ...pendamping,
-  ...salinan,
-  ...sanggahan,
-  ...survei,
-  ...jawaban,
-  ...kejadian,
-  ...lapangan,
-  ...kelompok,
-  ...pengaduan,
-  ...released,
-  ...rencana,
-  ...peta,
-  ...perubahan,
-  ...pbi,
-  ...kabar,
-  ...kelayakan,
-  ...mitra,
-  ...telaah,
+type CodeOf<Key> = Key extends `masalah.${infer Code}.pesan` ? Code : never
+
+/** A failure that a caller may see. Codes are never reused. */
+export type ProblemCode = CodeOf<TextKey> | keyof typeof STATUS
+
+/** What happened, and what to do next. Write full sentences, blame nobody, and say that nothing was lost. */
+export interface ProblemTexts {
+  pesan: string
+  langkah: string
 }
 
-export type ProblemCode = keyof typeof PROBLEMS
+const statuses: Readonly<Record<string, number>> = STATUS
+const codes = new Set([
+  ...Object.keys(STATUS),
+  ...listTextKeys().flatMap((key) => /^masalah\.(.+)\.pesan$/.exec(key)?.[1] ?? []),
+])
+
+/** Every problem, with its status and its Indonesian texts: `masalah.<code>.pesan` and `.langkah` of id.json. */
+export const PROBLEMS = Object.fromEntries(
+  [...codes].map((code) => [
+    code,
+    { status: statuses[code] ?? 409, ...readTexts(code, (key) => textOf('id', key)) },
+  ]),
+) as Readonly<Record<ProblemCode, ProblemTexts & { status: number }>>
+
+export function isProblemCode(code: string): code is ProblemCode {
+  return codes.has(code)
+}
+
+/** The texts of a problem in the language of an officer's page. */
+export function describeProblem(code: ProblemCode): ProblemTexts {
+  return readTexts(code, sayText)
+}
+
+function readTexts(code: string, read: (key: TextKey) => string): ProblemTexts {
+  const keyOf = (part: keyof ProblemTexts) => `masalah.${RENAMED[code] ?? code}.${part}` as TextKey
+  return { pesan: read(keyOf('pesan')), langkah: read(keyOf('langkah')) }
+}
 
 /** A failure from the catalogue. `data` holds codes and counts for the caller, never personal data. */
 export class Problem extends Error {

@@ -18,22 +18,22 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
   menu: [
     {
       path: '/petugas/telaah',
-      nama: 'Catatan yang mungkin satu orang',
-      keterangan: 'Dua catatan bisa jadi satu orang yang tercatat dua kali.',
+      nama: 'menu.telaah',
+      keterangan: 'menu.telaah.petunjuk',
       peran: PERAN_TELAAH,
       count: countPasangan,
     },
     {
       path: '/petugas/lintas',
-      nama: 'Mungkin tercatat juga di daerah lain',
-      keterangan: 'Orang yang bisa jadi pindah, atau NIK-nya juga dipakai di kabupaten atau kota lain.',
+      nama: 'menu.lintas',
+      keterangan: 'menu.lintas.petunjuk',
       peran: PERAN_LINTAS,
       count: countTugasLintas,
     },
     {
       path: '/petugas/cari',
-      nama: 'Cari orang',
-      keterangan: 'Menurut nama seperti didengar atau dibaca, di wilayah Anda.',
+      nama: 'menu.cari',
+      keterangan: 'menu.cari.petunjuk',
       peran: PERAN_CARI,
       count: null,
     },

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { PERAN_TELAAH } from './telaah.ts'
@@ -18,8 +18,8 @@ export async function lookGanda(act: Act, { individu_id, kode_kabkota }: Perkara
     order by bobot desc, pasangan_id`.execute(act.tx)
   if (rows.length === 0) return []
   const links = rows.map(({ pasangan_id }, n) => [
-    phrase('Catatan {nomor}', { nomor: n + 1 }),
-    { text: phrase('Bandingkan'), href: `/petugas/telaah/${pasangan_id}` },
+    say('lihat_ganda.catatan_ke', { nomor: n + 1 }),
+    { text: say('lihat_ganda.bandingkan'), href: `/petugas/telaah/${pasangan_id}` },
   ])
-  return [{ title: phrase('Mungkin sudah tercatat'), rows: links }]
+  return [{ title: say('lihat_ganda.mungkin_sudah_tercatat'), rows: links }]
 }

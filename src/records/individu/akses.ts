@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { findCatatan, recordCatatan } from '../../core/perkara/catatan.ts'
@@ -67,8 +67,8 @@ export async function lookAkses(act: Act, perkara: Perkara): Promise<Look> {
   const { nama_lengkap: title } = await findFakta(act, individu_id)
   const said = await findCatatan(act, akses, perkara)
   const rows = [
-    [{ text: phrase('Buka halaman orangnya'), href: `/petugas/individu/${individu_id}` }],
-    ...said.map(({ isi }) => [phrase('Dikenali karena'), isi]),
+    [{ text: say('lihat_individu.buka_halaman_orangnya'), href: `/petugas/individu/${individu_id}` }],
+    ...said.map(({ isi }) => [say('lihat_individu.dikenali_karena'), isi]),
   ]
-  return { title, sections: [{ title: phrase('Tiket untuk melihat data sendiri'), rows }] }
+  return { title, sections: [{ title: say('lihat_individu.tiket_akses'), rows }] }
 }

@@ -1,6 +1,6 @@
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { lockKeluarga } from '../../core/penduduk/head-keluarga.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -39,7 +39,8 @@ export function chooseMembers(find: (act: Act, family: Family) => Promise<Member
     const members = await find(act, await getFamily(act, String(individu_id)))
     await recordOpened(act, members, 'keluarga')
     return members.map(({ individu_id: value, fakta, terdaftar_sejak }) => {
-      const listing = terdaftar_sejak === null ? phrase('belum terdaftar') : phrase('terdaftar')
+      const listing =
+        terdaftar_sejak === null ? say('lihat_individu.belum_terdaftar') : say('lihat_individu.terdaftar')
       const about = [fakta.tanggal_lahir?.slice(0, 4) ?? [], listing].flat()
       return { value, text: `${fakta.nama_lengkap} (${about.join(', ')})` }
     })

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { mayBeMother } from '../../core/penduduk/kehamilan.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -7,7 +7,7 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import { correctIndividu } from './correct-individu.ts'
 import { recordDisabilitas, recordKehamilan } from './life-events.ts'
 import { findRecord } from './open-person.ts'
-import { FACTS, findMissing } from './tell-facts.ts'
+import { findMissing } from './tell-facts.ts'
 
 /**
  * What a visitor asks somebody who was in the register before they were proposed. What a form says about a known person changes nothing
@@ -20,20 +20,20 @@ export async function lookHealth(act: Act, asked: string | null): Promise<Sectio
   const { individu_id } = person
   const fakta = await findFakta(act, individu_id)
   const { disabilitas, hamil_sampai } = fakta
-  const missing = findMissing(fakta).map((name) => phrase(FACTS[name]))
+  const missing = findMissing(fakta).map((name) => say(`nama_fakta.${name}`))
   const today = dateOf(act.now)
   const link = ({ tindakan }: { tindakan: string }, more = ''): Cell => ({
-    text: phrase('Tanyakan, lalu catat'),
+    text: say('lihat_individu.tanyakan_lalu_catat'),
     href: `/petugas/individu/${tindakan}?individu_id=${individu_id}${more}`,
   })
   const rows = [
     ...(missing.length > 0
       ? [[missing.join(', '), link(correctIndividu, `&menurut=kunjungan&mulai=${today}`)]]
       : []),
-    ...(disabilitas === null ? [[phrase('Apa yang sulit dilakukan'), link(recordDisabilitas)]] : []),
+    ...(disabilitas === null ? [[say('lihat_individu.tanya_kesulitan'), link(recordDisabilitas)]] : []),
     ...(mayBeMother(person, today) && (hamil_sampai ?? '') < today
-      ? [[phrase('Bila sedang hamil'), link(recordKehamilan)]]
+      ? [[say('lihat_individu.bila_sedang_hamil'), link(recordKehamilan)]]
       : []),
   ]
-  return rows.length > 0 ? [{ title: phrase('Belum tercatat tentang orangnya'), rows }] : []
+  return rows.length > 0 ? [{ title: say('lihat_individu.belum_tercatat'), rows }] : []
 }

@@ -1,20 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Section } from '../../core/perkara/look.ts'
-
-export const KRITERIA_WORDS: Readonly<Record<keyof Kriteria262, string>> = {
-  tanpa_tempat_tinggal: 'Tidak punya tempat tinggal tetap',
-  kepala_tidak_bekerja: 'Kepala keluarga tidak bekerja',
-  khawatir_makan: 'Pernah khawatir tidak bisa makan',
-  pangan_lebih_separuh: 'Belanja makanan lebih dari separuh',
-  tanpa_belanja_pakaian: 'Tidak membeli pakaian setahun terakhir',
-  lantai_tanah: 'Lantai tanah atau plesteran',
-  dinding_bambu: 'Dinding bambu, kawat, atau kayu rendah',
-  tanpa_jamban: 'Tidak punya jamban sendiri',
-  listrik_450: 'Listrik 450 watt atau tanpa meteran',
-}
 
 interface Home {
   keluarga_id: string | null
@@ -38,17 +26,17 @@ export async function lookHunian(
   const [seen] = rows
   if (!seen) return []
   const tell = (answer: boolean | null) =>
-    KRITERIA_262.filter((kode) => seen[kode] === answer).map((kode) => phrase(KRITERIA_WORDS[kode]))
+    KRITERIA_262.filter((kode) => seen[kode] === answer).map((kode) => say(`isi_kolom.${kode}`))
   const met = tell(true)
   const answers = [
-    [phrase('Ya'), met.join('\n')],
-    [phrase('Tidak'), tell(false).join('\n')],
-    [phrase('Belum ditanyakan'), tell(null).join('\n')],
-    [phrase('Dilihat'), seen.tanggal_sumber],
+    [say('lihat_individu.ya'), met.join('\n')],
+    [say('lihat_individu.tidak'), tell(false).join('\n')],
+    [say('lihat_individu.belum_ditanyakan'), tell(null).join('\n')],
+    [say('lihat_individu.dilihat'), seen.tanggal_sumber],
   ]
   return [
     {
-      title: phrase('Kriteria Kepmensos 262: {jumlah} dari {semua}', {
+      title: say('lihat_individu.kriteria', {
         jumlah: met.length,
         semua: KRITERIA_262.length,
       }),

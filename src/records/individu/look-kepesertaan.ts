@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -16,11 +16,11 @@ interface Recipients {
   kode_kabkota: string
 }
 
-const COLUMNS = ['Program', 'Untuk', 'Keadaan', 'Menurut', 'Pada']
-export const AID_STATUS: Readonly<Record<Receives['status'], { text: string; tone: Tone }>> = {
-  ikut: { text: 'menerima', tone: 'good' },
-  berhenti: { text: 'berhenti', tone: 'info' },
-  menolak: { text: 'tidak mau menerima', tone: 'info' },
+const COLUMNS = ['label.program', 'label.untuk', 'label.keadaan', 'label.menurut', 'label.pada']
+export const AID_TONES: Readonly<Record<Receives['status'], Tone>> = {
+  ikut: 'good',
+  berhenti: 'info',
+  menolak: 'info',
 }
 
 /**
@@ -43,14 +43,14 @@ export async function lookKepesertaan(
   const facts = await findFaktaBulk(act, members)
   const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
     if (individu_id === null)
-      return of === keluarga_id ? phrase('keluarganya') : phrase('keluarga lain di rumahnya')
-    if (records.includes(individu_id)) return phrase('orangnya')
-    return facts.get(individu_id)?.nama_lengkap ?? phrase('keluarga lain di rumahnya')
+      return of === keluarga_id ? say('sebutan.keluarganya') : say('lihat_individu.keluarga_serumah')
+    if (records.includes(individu_id)) return say('lihat_individu.orangnya')
+    return facts.get(individu_id)?.nama_lengkap ?? say('lihat_individu.keluarga_serumah')
   }
   return [
     {
-      title: phrase('Bantuan menurut catatan'),
-      columns: COLUMNS.map((name) => phrase(name)),
+      title: say('lihat_individu.bantuan_menurut_catatan'),
+      columns: COLUMNS.map((name) => say(name)),
       rows: found.map((row) => tellRow(row, whoOf(row))),
     },
   ]
@@ -71,15 +71,14 @@ async function findOthers(
 }
 
 function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
-  const { text, tone } = AID_STATUS[status]
   return [
-    isProgramBantuan(program) ? phrase(PROGRAM_BANTUAN[program].nama) : program,
+    isProgramBantuan(program) ? say(`nama_bantuan.${program}`) : program,
     who,
-    { text: '', tag: phrase(text), tone },
+    { text: '', tag: say(`keadaan_bantuan.${status}`), tone: AID_TONES[status] },
     tellSource(sumber),
-    tanggal_sumber ?? phrase('belum dipastikan'),
+    tanggal_sumber ?? say('lihat_individu.belum_dipastikan'),
   ]
 }
 
 export const chooseProgram: FindChoices = async () =>
-  Object.entries(PROGRAM_BANTUAN).map(([value, { nama }]) => ({ value, text: phrase(nama) }))
+  Object.keys(PROGRAM_BANTUAN).map((value) => ({ value, text: say(`nama_bantuan.${value}`) }))

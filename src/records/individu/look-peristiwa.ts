@@ -1,31 +1,17 @@
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { Cell, FindChoices, Section } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from './case-team.ts'
 import { findPerson, type Person } from './open-person.ts'
 import { findShared, findWords } from './other-events.ts'
-import { findAway, findPeristiwa, type JenisPeristiwa, mayRead, type Peristiwa } from './peristiwa-penting.ts'
+import { findAway, findPeristiwa, mayRead, type Peristiwa } from './peristiwa-penting.ts'
 import { classOn, sayClass } from './sekolah.ts'
 import { undoPeristiwa } from './undo-peristiwa.ts'
 
-const WORDS: Readonly<Record<JenisPeristiwa, string>> = {
-  kelahiran: 'Kelahiran anak',
-  perkawinan: 'Perkawinan',
-  perceraian: 'Perceraian',
-  gabung: 'Masuk keluarga lain',
-  pisah: 'Berpisah keluarga',
-  pindah_desa: 'Pindah desa',
-  perbaikan: 'Data diperbaiki',
-  kepergian: 'Pergi lama',
-  kepulangan: 'Pulang',
-  sekolah: 'Sekolah',
-  kehamilan: 'Kehamilan',
-  disabilitas: 'Disabilitas dicatat',
-  pembatalan: 'Dibatalkan',
-}
 const AWAY: Readonly<Record<string, string>> = {
   pekerja_migran: 'bekerja di luar negeri',
   tahanan: 'ditahan',
@@ -83,7 +69,7 @@ function tellEvent({ actor }: Act, { individu_id }: Pick<Person, 'individu_id'>,
   const undo = { text: 'Batalkan', href: `/petugas/individu/undoPeristiwa?${ids}` }
   const mayUndo = jenis !== 'pembatalan' && undoPeristiwa.oleh.some((peran) => peran === actor.peran)
   const last = dibatalkan ? { text: '', tag: 'dibatalkan', tone: 'info' as const } : mayUndo && undo
-  return [mulai, WORDS[jenis], bukti, last || '']
+  return [mulai, textOf('id', `kantor.macam_peristiwa.${jenis}`), bukti, last || '']
 }
 
 /** The events of the person whose page the form came from: nobody knows one by its code. */
@@ -93,6 +79,6 @@ export const choosePeristiwa: FindChoices = async (act, _chosen, { individu_id }
   return events
     .filter((one) => one.jenis !== 'pembatalan' && !one.dibatalkan && mayRead(act, one))
     .map(({ peristiwa_penting_id: value, jenis, mulai }) => {
-      return { value, text: `${phrase(WORDS[jenis])}, ${formatTanggal(mulai)}` }
+      return { value, text: `${say(`macam_peristiwa.${jenis}`)}, ${formatTanggal(mulai)}` }
     })
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { endOfDate } from '../../core/periode/wib.ts'
@@ -11,7 +12,7 @@ import { lookKepesertaan } from './look-kepesertaan.ts'
 import type { Person } from './open-person.ts'
 import { lookPeristiwa } from './look-peristiwa.ts'
 import { MEMBER_COLUMNS, readMembers } from './read-members.ts'
-import { type FactName, FACTS, tellFact, tellSource } from './tell-facts.ts'
+import { FACT_NAMES, type FactName, tellFact, tellSource } from './tell-facts.ts'
 
 /**
  * What the register held about a person at the end of a day: each fact with who said it first and when it was true. For an
@@ -32,7 +33,7 @@ export async function lookPerson(
   const family = before <= act.now ? await lookFamily(act, person, hari, before) : []
   const events = await lookPeristiwa(act, person, hari, before)
   const isPregnant = (held[0]?.hamil_sampai ?? '') >= hari
-  const names = (Object.keys(FACTS) as FactName[]).filter(
+  const names = FACT_NAMES.filter(
     (name) =>
       (!NEIGHBOURS.includes(act.actor.peran) || !PRIVATE.includes(name)) &&
       (name !== 'hamil_sampai' || isPregnant),
@@ -64,9 +65,11 @@ function lookFacts(
     const isAsAbove = above === sumber + tanggal_sumber
     above = sumber + tanggal_sumber
     const source = isAsAbove ? ['seperti di atas', ''] : [tellSource(sumber), tanggal_sumber]
-    return [[FACTS[name], tell(newest), ...source]]
+    return [[textOf('id', `kantor.nama_fakta.${name}`), tell(newest), ...source]]
   })
-  const rest = unknown.map((name) => FACTS[name].toLowerCase().replace('nik', 'NIK')).join(', ')
+  const rest = unknown
+    .map((name) => textOf('id', `kantor.nama_fakta.${name}`).toLowerCase().replace('nik', 'NIK'))
+    .join(', ')
   const last = unknown.length > 0 ? [['Belum diketahui', rest, '', '']] : []
   return { title: 'Data orangnya', columns: ['Data', 'Isi', 'Menurut', 'Sejak'], rows: [...rows, ...last] }
 }
@@ -89,8 +92,14 @@ async function lookFamily(act: Act, person: Person, hari: string, before: Date):
   if (keluarga_id === undefined)
     return [{ title: 'Pada hari itu belum tercatat dalam keluarga', rows: [] }, ...aid]
   const members = await readMembers(act, { keluarga_id, individu_id, kode_kabkota }, hari)
-  const columns = isNeighbour ? MEMBER_COLUMNS.filter((one) => one !== 'Disabilitas') : MEMBER_COLUMNS
-  const family = { title: `Keluarga: ${members.length} orang`, columns, rows: members }
+  const columns = isNeighbour
+    ? MEMBER_COLUMNS.filter((one) => one !== 'lihat_individu.disabilitas')
+    : MEMBER_COLUMNS
+  const family = {
+    title: `Keluarga: ${members.length} orang`,
+    columns: columns.map((key) => textOf('id', `kantor.${key}`)),
+    rows: members,
+  }
   if (isNeighbour) return [family]
   return [family, ...aid, ...(await lookHunian(act, { keluarga_id, kode_kabkota }, before))]
 }

@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findAlike } from '../../core/penduduk/find-alike.ts'
 import type { Choice, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -21,12 +21,12 @@ export async function lookUnknown(
   const found = await findAlike(act, { kode_desa, nama_lengkap, tanggal_lahir })
   const next =
     found.length > 0
-      ? phrase('Pilih orangnya di samping.')
-      : { text: phrase('Belum ada yang mirip di desanya. Cari orangnya.'), href: '/petugas/cari' }
+      ? say('lihat_individu.pilih_orang')
+      : { text: say('lihat_individu.tanpa_mirip'), href: '/petugas/cari' }
   const rows = [
-    [phrase('Nama'), nama_lengkap],
-    [phrase('Lahir'), tanggal_lahir ?? phrase('tidak disebut')],
-    [phrase('Selanjutnya'), next],
+    [say('label.nama'), nama_lengkap],
+    [say('label.lahir'), tanggal_lahir ?? say('sebutan.tidak_disebut')],
+    [say('label.selanjutnya'), next],
   ]
-  return { section: { title: phrase('Belum dikenali dalam daftar'), rows }, choices: { individu_id: found } }
+  return { section: { title: say('lihat_individu.belum_dikenali'), rows }, choices: { individu_id: found } }
 }

@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -12,17 +12,17 @@ import { countUnranked, findFirstRankDue, findUnranked } from './unranked-store.
 
 const WORK = {
   path: '/petugas/desil#halaman',
-  nama: 'Keluarga terdaftar tanpa desil',
+  nama: 'menu.desil',
   count: countUnranked,
   due: findFirstRankDue,
-}
+} as const
 
 /** The ministry ranks. While it is not on the installation, the office asks it and records the answer. */
 export const UNRANKED_SECTIONS: readonly OfficeSection[] = [
-  { ...WORK, keterangan: 'Bantuan mereka menunggu desil.', peran: ['pusdatin'], dengan: 'kementerian' },
+  { ...WORK, keterangan: 'menu.desil.petunjuk', peran: ['pusdatin'], dengan: 'kementerian' },
   {
     ...WORK,
-    keterangan: 'Bantuan mereka menunggu desil. Tanyakan ke kementerian, lalu catat.',
+    keterangan: 'menu.desil.petunjuk_tanya',
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'kementerian',
   },
@@ -46,27 +46,29 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
       isi,
     })),
   )
-  const none = phrase('belum ada')
+  const none = say('sebutan.belum_ada')
   const rows = waiting.flatMap(({ individu_id, tenggat }): Cell[][] => {
     const fakta = facts.get(individu_id)
     if (!fakta) return []
     const due: Cell =
-      tenggat < dateOf(act.now) ? { text: tenggat, tag: phrase('terlambat'), tone: 'bad' } : tenggat
+      tenggat < dateOf(act.now)
+        ? { text: tenggat, tag: say('lihat_individu.terlambat'), tone: 'bad' }
+        : tenggat
     const next = {
-      text: phrase('Catat desil'),
+      text: say('lihat_individu.catat_desil'),
       href: `/petugas/desil/rankKeluarga?individu_id=${individu_id}`,
     }
     const desa = loadWilayah().nama(fakta.kode_desa)
     return [[fakta.nama_lengkap, due, next, fakta.nik ?? none, cards.get(individu_id) ?? none, desa]]
   })
-  const title = phrase('Terdaftar tanpa desil: {jumlah} keluarga', { jumlah: await countUnranked(act) })
+  const title = say('lihat_individu.tanpa_desil', { jumlah: await countUnranked(act) })
   const columns = [
-    phrase('Nama'),
-    phrase('Paling lambat'),
-    phrase('Langkah'),
+    say('label.nama'),
+    say('lihat_individu.paling_lambat'),
+    say('lihat_individu.langkah'),
     'NIK',
-    phrase('No. KK'),
-    phrase('Desa'),
+    say('label.no_kk'),
+    say('label.desa'),
   ]
   return [{ title, columns, rows }]
 }

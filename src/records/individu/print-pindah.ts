@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
 import type { Act } from '../../platform/audit/act.ts'
-import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
+import { isProgramBantuan } from '../../core/kepesertaan/program-bantuan.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { monthOf, startOfDate } from '../../core/periode/wib.ts'
@@ -60,7 +61,7 @@ async function tellPeople(act: Act, { orang }: Lembar): Promise<string[][]> {
 
 function tellAid(codes: readonly string[]): string {
   const names = codes.map((kode) =>
-    isProgramBantuan(kode) ? PROGRAM_BANTUAN[kode].nama : kode.replaceAll('_', ' '),
+    isProgramBantuan(kode) ? textOf('id', `kantor.nama_bantuan.${kode}`) : kode.replaceAll('_', ' '),
   )
   return [...new Set(names)].join(', ') || 'tidak ada yang tercatat'
 }

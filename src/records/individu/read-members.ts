@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -20,7 +20,13 @@ interface Member {
   isSealed: boolean
 }
 
-export const MEMBER_COLUMNS = ['Nama', 'Hubungan', 'Umur', 'Disabilitas', 'Terdaftar sejak'] as const
+export const MEMBER_COLUMNS = [
+  'label.nama',
+  'lihat_individu.hubungan',
+  'lihat_individu.umur',
+  'lihat_individu.disabilitas',
+  'label.terdaftar_sejak',
+] as const
 
 /**
  * Who was in a family on a day, in words: one row each, with the cells of MEMBER_COLUMNS. Neighbours get no cell for
@@ -60,7 +66,7 @@ export async function readMembers(
   return (isNeighbour || perkara_id === null ? shown : members).map((one): Cell[] => {
     const fakta = facts.get(one.individu_id)
     const rest = isNeighbour ? ['', ''] : ['', '', '']
-    if (!fakta) return [phrase('Data orang ini dilindungi'), tellRelation(one), ...rest]
+    if (!fakta) return [say('lihat_individu.dilindungi'), tellRelation(one), ...rest]
     const isOther = one.individu_id !== individu_id
     const name = {
       text: fakta.nama_lengkap,
@@ -71,7 +77,7 @@ export async function readMembers(
 }
 
 function tellRelation({ hubungan_keluarga }: Member): string {
-  return tellHubungan(hubungan_keluarga) || phrase('belum diketahui')
+  return tellHubungan(hubungan_keluarga) || say('sebutan.belum_diketahui')
 }
 
 function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighbour: boolean): Cell[] {
@@ -79,11 +85,11 @@ function tellMember(member: Member, fakta: IndividuVersi, hari: string, isNeighb
   const { terdaftar_sejak } = member
   return [
     tellRelation(member),
-    lahir === null ? phrase('belum diketahui') : String(ageOn(hari, lahir)),
+    lahir === null ? say('sebutan.belum_diketahui') : String(ageOn(hari, lahir)),
     ...(isNeighbour
       ? []
-      : [disabilitas?.map((one) => phrase(one.replaceAll('_', ' '))).join(', ') || phrase('tidak tercatat')]),
-    terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak),
+      : [disabilitas?.map((one) => sayCode(one)).join(', ') || say('lihat_individu.tidak_tercatat')]),
+    terdaftar_sejak === null ? say('sebutan.belum') : formatPeriode(terdaftar_sejak),
   ]
 }
 

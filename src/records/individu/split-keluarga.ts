@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { type FamilyMember, findMembers } from '../../core/penduduk/head-keluarga.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { relationsTo } from '../../core/penduduk/new-head.ts'
@@ -63,7 +63,7 @@ export const chooseFamily: FindChoices = async (act, _chosen, { individu_id } = 
       {
         value,
         text: tanggal_lahir
-          ? phrase('{nama}, lahir {lahir}', { nama: nama_lengkap, lahir: formatTanggal(tanggal_lahir) })
+          ? say('label.nama_lahir', { nama: nama_lengkap, lahir: formatTanggal(tanggal_lahir) })
           : nama_lengkap,
       },
     ]

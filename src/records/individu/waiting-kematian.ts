@@ -16,8 +16,8 @@ const KEMATIAN_PAGE = '/petugas/kematian'
 
 export const KEMATIAN_SECTION: OfficeSection = {
   path: KEMATIAN_PAGE,
-  nama: 'Kabar duka yang perlu dipastikan',
-  keterangan: 'Kematian baru berlaku sesudah petugas lain mencatat sumber kedua.',
+  nama: 'menu.kematian',
+  keterangan: 'menu.kematian.petunjuk',
   peran: tellKematian.oleh,
   count: countWaitingKematian,
 }

@@ -1,25 +1,16 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import type { PadanColumn, StatusPadan } from './pemadanan.ts'
 import { tellKematian } from './settle-kematian.ts'
-import { TUGAS_PADAN } from './tasks.ts'
 
 /**
  * Roles that need the answer for a repair or a decision. People who visit or interview must not be influenced by it.
  */
 const READERS: readonly string[] = ['operator_desa', 'verifikator', 'kepala_opd', 'pusdatin', 'dukcapil']
-
-export const COLUMN_NAMES: Readonly<Record<PadanColumn, string>> = {
-  nama_lengkap: 'Nama',
-  tanggal_lahir: 'Tanggal lahir',
-  jenis_kelamin: 'Jenis kelamin',
-  no_kk: 'Nomor KK',
-  nama_ibu_kandung: 'Nama ibu kandung',
-}
 
 interface Row {
   status: StatusPadan
@@ -28,10 +19,12 @@ interface Row {
 
 /** The task that follows from an answer of the civil registry, and the columns that differ. */
 export function tellAnswer({ status, kolom_beda }: Row): string[][] {
-  const tugas = TUGAS_PADAN[status]
-  if (tugas === null) return [[phrase('Jawaban'), phrase('Datanya sama dengan catatan Dukcapil.')]]
-  const beda = kolom_beda.map((kolom) => phrase(COLUMN_NAMES[kolom])).join(', ')
-  return [[phrase('Tugas'), phrase(tugas.tugas)], ...(beda ? [[phrase('Yang berbeda'), beda]] : [])]
+  if (status === 'padan') return [[say('lihat_padan.jawaban'), say('lihat_padan.sama')]]
+  const beda = kolom_beda.map((kolom) => say(`kolom_dibandingkan.${kolom}`)).join(', ')
+  return [
+    [say('label.tugas'), say(`tugas_padan.${status}`)],
+    ...(beda ? [[say('lihat_padan.yang_berbeda'), beda]] : []),
+  ]
 }
 
 /** The last answer of the civil registry about the person of a proposal, under the record that theirs was merged into. */
@@ -42,15 +35,15 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
     where individu_id = ${await findAkar(act, individu_id)} and kode_kabkota = ${kode_kabkota}
     order by waktu desc, pemadanan_id limit 1`.execute(act.tx)
   const tell = {
-    text: phrase('Catat kabarnya'),
+    text: say('lihat_padan.catat_kabarnya'),
     href: `/petugas/individu/tellKematian?individu_id=${individu_id}`,
   }
   const mayTell = tellKematian.oleh.some((peran) => peran === act.actor.peran)
   return rows.map((row) => ({
-    title: phrase('Catatan sipil'),
+    title: say('lihat_padan.catatan_sipil'),
     rows: [
       ...tellAnswer(row),
-      ...(row.status === 'meninggal' && mayTell ? [[phrase('Kabar duka'), tell]] : []),
+      ...(row.status === 'meninggal' && mayTell ? [[say('lihat_padan.kabar_duka'), tell]] : []),
     ],
   }))
 }

@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say, sayCode } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -19,21 +19,21 @@ export async function lookPerbaikan(act: Act, perkara: Perkara): Promise<Look> {
   const fakta = await openIndividu(act, subjectOf(perbaikan, perkara), PURPOSE, perkara.perkara_id)
   const jawaban = DIFFERING_ANSWERS.find((one) => one === perkara.jalur)
   const known = [
-    [phrase('NIK'), fakta.nik],
-    [phrase('Nama'), fakta.nama_lengkap],
-    [phrase('Tanggal lahir'), fakta.tanggal_lahir],
-    [phrase('Jenis kelamin'), fakta.jenis_kelamin && phrase(fakta.jenis_kelamin)],
-    [phrase('Nama ibu kandung'), fakta.nama_ibu_kandung],
+    [say('label.nik'), fakta.nik],
+    [say('label.nama'), fakta.nama_lengkap],
+    [say('lihat_padan.tanggal_lahir'), fakta.tanggal_lahir],
+    [say('label.jenis_kelamin'), fakta.jenis_kelamin && sayCode(fakta.jenis_kelamin)],
+    [say('label.nama_ibu_kandung'), fakta.nama_ibu_kandung],
   ] as const
   return {
     sections: [
       {
-        title: phrase('Yang perlu dilakukan'),
+        title: say('lihat_padan.yang_perlu_dilakukan'),
         rows: jawaban ? tellAnswer({ status: jawaban, kolom_beda }) : [],
       },
       {
-        title: phrase('Data di sini'),
-        rows: known.map(([nama, isi]) => [nama, isi ?? phrase('tidak diketahui')]),
+        title: say('lihat_padan.data_di_sini'),
+        rows: known.map(([nama, isi]) => [nama, isi ?? say('sebutan.tidak_diketahui')]),
       },
     ],
   }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { findText, textOf } from '../../platform/lib/words/words.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { KELOMPOK_OF } from './report.ts'
 import { nextStatus, type StatusPadan } from './pemadanan.ts'
@@ -17,7 +18,7 @@ test('every status is a match or has a task, with a role, a deadline and a text'
       const isHuman = PERAN_PETUGAS.some((peran) => peran === tugas.peran)
       assert.ok(isHuman || tugas.peran === 'sistem', status)
       assert.ok(tugas.batas_hari >= 1 && tugas.batas_hari <= 30, status)
-      assert.match(tugas.tugas, /^\p{Lu}.*\.$/u, status)
+      assert.match(textOf('id', `kantor.tugas_padan.${status}`), /^\p{Lu}.*\.$/u, status)
     }
   }
 })
@@ -29,7 +30,11 @@ test('the system’s own tasks are only to ask again: decisions are for humans',
 
 test('no task removes or refuses anybody, and no answer refuses a case', () => {
   for (const status of STATUS) {
-    assert.doesNotMatch(TUGAS_PADAN[status]?.tugas ?? '', /keluarkan|hapus|tolak|coret|nonaktifkan/i, status)
+    assert.doesNotMatch(
+      findText('id', `kantor.tugas_padan.${status}`) ?? '',
+      /keluarkan|hapus|tolak|coret|nonaktifkan/i,
+      status,
+    )
     assert.doesNotMatch(nextStatus(status), /tidak|ditarik|duplikat/, status)
     assert.ok(KELOMPOK_OF[status], `${status} is counted in the report`)
   }

@@ -8,12 +8,11 @@ export const DIFFERING_ANSWERS = [
 ] as const satisfies readonly StatusPadan[]
 export type DifferingAnswer = (typeof DIFFERING_ANSWERS)[number]
 
-/** The task that follows from an answer: the role, the deadline and the text. */
+/** The task that follows from an answer: the role and the deadline. Its text is `kantor.tugas_padan.<answer>`. */
 export interface TugasPadan {
   peran: Peran
   /** Days after the answer. After that the task is shown as late, without other consequences. */
   batas_hari: number
-  tugas: string
 }
 
 /**
@@ -25,54 +24,43 @@ export const TUGAS_PADAN: Readonly<Record<Exclude<StatusPadan, 'padan'>, TugasPa
   padan_sebagian: {
     peran: 'operator_desa',
     batas_hari: 14,
-    tugas:
-      'Bandingkan dengan KTP dan KK. Perbaiki yang keliru di sini, atau minta dua petugas menerima bedanya.',
   },
   tidak_padan: {
     peran: 'operator_desa',
     batas_hari: 14,
-    tugas: 'Temui orangnya. Periksa NIK, nama, dan tanggal lahir pada KTP atau KK, lalu perbaiki.',
   },
   nik_tidak_ditemukan: {
     peran: 'operator_desa',
     batas_hari: 14,
-    tugas: 'Baca ulang NIK pada KTP atau KK. Bila sudah benar, antar ke Dukcapil.',
   },
   nik_nonaktif: {
     peran: 'dukcapil',
     batas_hari: 30,
-    tugas: 'Aktifkan kembali NIK, atau jelaskan sebabnya kepada kantor desa.',
   },
   belum_rekam: {
     peran: 'operator_desa',
     batas_hari: 30,
-    tugas: 'Bantu orangnya merekam KTP-el. Yang sakit atau tua bisa direkam di rumah.',
   },
   ganda: {
     peran: 'dukcapil',
     batas_hari: 30,
-    tugas: 'Tentukan NIK ini milik siapa, lalu perbaiki catatan yang satunya.',
   },
   meninggal: {
     peran: 'operator_desa',
     batas_hari: 14,
-    tugas: 'Tanya keluarganya. Catat kabar duka dari keluarga, atau catat bahwa orangnya masih hidup.',
   },
   pindah_ln: {
     peran: 'operator_desa',
     batas_hari: 30,
-    tugas: 'Tanya keluarganya di mana orangnya tinggal sekarang.',
   },
   tanpa_dokumen: {
     peran: 'operator_desa',
     batas_hari: 30,
-    tugas: 'Bantu mengurus NIK lewat rujukan ke Dukcapil.',
   },
-  belum_dicek: { peran: 'sistem', batas_hari: 1, tugas: 'Tanyakan kepada Dukcapil malam ini.' },
+  belum_dicek: { peran: 'sistem', batas_hari: 1 },
   layanan_gangguan: {
     peran: 'sistem',
     batas_hari: 1,
-    tugas: 'Tanyakan lagi kepada Dukcapil. Gangguan tidak dihitung melawan siapa pun.',
   },
 }
 

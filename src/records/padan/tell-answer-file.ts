@@ -1,5 +1,5 @@
+import { textOf } from '../../platform/lib/words/words.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
-import { COLUMN_NAMES } from './look-pemadanan.ts'
 import type { StatusPadan } from './pemadanan.ts'
 import type { PlacedRow, Refusal } from './place-answers.ts'
 import type { AnswerSheet } from './read-answer-file.ts'
@@ -129,6 +129,6 @@ function tellColumn({ role, isMark }: AnswerColumn): string {
   if (role === 'hasil') return 'Jawaban Disdukcapil'
   if (role === 'nik') return isMark ? 'Tanda sesuai: NIK' : 'NIK orangnya'
   if (role === 'lain') return 'Tidak dibaca; kata yang meragukan di sini membatalkan cocok'
-  if (isMark) return `Tanda sesuai: ${COLUMN_NAMES[role]}`
+  if (isMark) return `Tanda sesuai: ${textOf('id', `kantor.kolom_dibandingkan.${role}`)}`
   return role === 'nama_lengkap' ? 'Untuk memastikan orangnya' : 'Tidak dibaca'
 }

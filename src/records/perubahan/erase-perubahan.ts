@@ -1,8 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { phrase } from '../../platform/lib/language.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
@@ -77,8 +77,8 @@ export async function findObstacles(act: Act, request: Request): Promise<string[
     select from perkara where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and tenggat is not null and perkara_id <> ${request.perkara_id} limit 1`.execute(act.tx)
   return [
-    ...(person.terdaftar_sejak === null ? [] : [phrase('Masih terdaftar di DTKS')]),
-    ...own.map(({ program }) => phrase('Masih menerima {program}', { program })),
-    ...(open.length === 0 ? [] : [phrase('Masih ada kasus lain yang terbuka')]),
+    ...(person.terdaftar_sejak === null ? [] : [say('lihat_perubahan.masih_terdaftar')]),
+    ...own.map(({ program }) => say('lihat_perubahan.masih_menerima', { program })),
+    ...(open.length === 0 ? [] : [say('lihat_perubahan.masih_terbuka')]),
   ]
 }

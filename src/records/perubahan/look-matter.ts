@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
-import { phrase } from '../../platform/lib/language.ts'
+import { say } from '../../platform/lib/language.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { tellDesil } from '../../core/penduduk/desil.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
@@ -12,7 +13,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, LookNoun, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { findKeluarga } from '../individu/enter-keluarga.ts'
-import { KRITERIA_WORDS, lookHunian } from '../individu/look-hunian.ts'
+import { lookHunian } from '../individu/look-hunian.ts'
 import { lookListedUnranked } from '../individu/look-unranked.ts'
 import { findOpenPindah } from '../individu/move-regency.ts'
 import { findRecord, mayOpen, type Person } from '../individu/open-person.ts'
@@ -30,7 +31,7 @@ export async function lookMatter(act: Act, perkara: Perkara, person: Person): Pr
   if (perkara.jalur !== 'pindah_khusus') return { sections: [] }
   const anggota_ikut = await chooseFamily(act, undefined, { individu_id: person.individu_id })
   const rows = anggota_ikut.map(({ text }) => [text])
-  const family = rows.length > 0 ? [{ title: phrase('Anggota keluarganya'), rows }] : []
+  const family = rows.length > 0 ? [{ title: say('lihat_perubahan.anggota_keluarganya'), rows }] : []
   const waiting = perkara.status === 'menunggu_pindah' ? [await lookWaiting(act, person)] : []
   return { sections: [...waiting, ...family], choices: { anggota_ikut } }
 }
@@ -51,39 +52,38 @@ async function lookWaiting(act: Act, { individu_id, records }: Person): Promise<
   const isStarted = (await findOpenPindah(act)).flat().some((one) => records.includes(one.individu_id))
   const href = `/petugas/individu/recordPindahKeluar?individu_id=${individu_id}`
   const next: Cell = isStarted
-    ? phrase('Menunggu jawaban daerah tujuan, atau selesainya kasus lain orang ini.')
-    : { text: phrase('Catat surat pindahnya'), href }
-  return { title: phrase('Pindah ke daerah lain'), rows: [[phrase('Selanjutnya'), next]] }
+    ? say('lihat_perubahan.menunggu_pindah')
+    : { text: say('lihat_perubahan.catat_surat_pindahnya'), href }
+  return { title: say('lihat_perubahan.pindah_keluar'), rows: [[say('label.selanjutnya'), next]] }
 }
 
 async function lookErasure(act: Act, perkara: Perkara, { individu_id }: Person): Promise<Section> {
   const obstacles = await findObstacles(act, perkara)
   const link = {
-    text: phrase('Buka halaman orangnya untuk mengakhirinya'),
+    text: say('lihat_perubahan.akhiri'),
     href: `/petugas/individu/${individu_id}`,
   }
-  const cells: Cell[] =
-    obstacles.length > 0 ? [...obstacles, link] : [phrase('Tidak ada. Datanya bisa dihapus.')]
-  return { title: phrase('Yang harus berakhir sebelum dihapus'), rows: cells.map((cell) => [cell]) }
+  const cells: Cell[] = obstacles.length > 0 ? [...obstacles, link] : [say('lihat_perubahan.bisa_dihapus')]
+  return { title: say('lihat_perubahan.harus_berakhir'), rows: cells.map((cell) => [cell]) }
 }
 
 /** All that whoever ranks needs to find the family. */
 async function lookRank(act: Act, person: Person): Promise<Section[]> {
   const { rank } = await findFamilyRank(act, person)
-  const [no_kk = phrase('belum ada')] = (await findNoKkBulk(act, person.records)).values()
+  const [no_kk = say('sebutan.belum_ada')] = (await findNoKkBulk(act, person.records)).values()
   const told = rank?.desil
-    ? phrase('{desil}, menurut {sumber}, {hari}', {
+    ? say('lihat_perubahan.desil', {
         desil: tellDesil(rank),
         sumber: tellSource(rank.sumber),
         hari: formatTanggal(rank.tanggal),
       })
-    : phrase('belum ada')
+    : say('sebutan.belum_ada')
   const home = { keluarga_id: await findKeluarga(act, person), kode_kabkota: person.kode_kabkota }
   const rows = [
-    [phrase('Desil'), told],
-    [phrase('No. KK'), no_kk],
+    [say('label.desil'), told],
+    [say('label.no_kk'), no_kk],
   ]
-  return [{ title: phrase('Peringkat keluarganya'), rows }, ...(await lookHunian(act, home))]
+  return [{ title: say('lihat_perubahan.peringkat_keluarganya'), rows }, ...(await lookHunian(act, home))]
 }
 
 /** Whose record holds a NIK, if this officer may open it. That person can read that they were named. */
@@ -103,9 +103,9 @@ export async function findHolder(
   const { nama_lengkap, tanggal_lahir } = await findFakta(act, value)
   return {
     value,
-    text: phrase('{nama}, lahir {lahir}', {
+    text: say('label.nama_lahir', {
       nama: nama_lengkap,
-      lahir: tanggal_lahir ?? phrase('tidak diketahui'),
+      lahir: tanggal_lahir ?? say('sebutan.tidak_diketahui'),
     }),
   }
 }
@@ -124,8 +124,10 @@ export const lookUnranked: LookNoun = async (act) => {
   for (const { individu_id, perkara_id } of cases) {
     const person = await findRecord(act, individu_id)
     const { rank, hunian } = await findFamilyRank(act, person)
-    const [no_kk = phrase('belum ada')] = (await findNoKkBulk(act, person.records)).values()
-    const seen = KRITERIA_262.filter((kode) => hunian?.[kode]).map((kode) => KRITERIA_WORDS[kode])
+    const [no_kk = say('sebutan.belum_ada')] = (await findNoKkBulk(act, person.records)).values()
+    const seen = KRITERIA_262.filter((kode) => hunian?.[kode]).map((kode) =>
+      textOf('id', `kantor.isi_kolom.${kode}`),
+    )
     const { kode_kabkota, kode_desa } = person
     const isi = { keperluan: 'perubahan' }
     await recordAuditBulk(act, [

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFakta, findFaktaBulk, findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { findKematian } from '../../core/penduduk/record-kematian.ts'
@@ -8,7 +9,7 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 import { findKeluarga } from '../individu/enter-keluarga.ts'
 import type { Person } from '../individu/open-person.ts'
 import { findPeristiwa, isSamePlace } from '../individu/peristiwa-penting.ts'
-import { type FactName, FACTS, tellFact } from '../individu/tell-facts.ts'
+import { FACT_NAMES, type FactName, tellFact } from '../individu/tell-facts.ts'
 import type { KolomLaporan } from './kolom.ts'
 
 type Reader = (act: Act, person: Person, since: Date) => Promise<string[]>
@@ -19,7 +20,7 @@ const READERS: Readonly<Partial<Record<KolomLaporan, readonly Reader[]>>> = {
   pembayaran: [readPayment, readFacts(['nama_lengkap', 'nik', 'tanggal_lahir', 'pekerjaan']), readAlive],
   nik_dipakai: [readFacts(['nik'])],
   ditandai: [readAlive, readKept, readPayment, readFacts(['nik', 'pekerjaan'])],
-  lainnya: [readFacts(Object.keys(FACTS) as FactName[]), readFamily, readAlive],
+  lainnya: [readFacts(FACT_NAMES), readFamily, readAlive],
 }
 
 /** What the register says now about each part of a matter that has changed since a moment. Empty: nothing has. */
@@ -62,7 +63,7 @@ function readFacts(names: readonly FactName[]): Reader {
     const place = await namePlace(act, kode_desa)
     return names
       .filter((name) => tellFact(name, now, String) !== tellFact(name, before, String))
-      .map((name) => `${FACTS[name]}: ${tellFact(name, now, () => place)}`)
+      .map((name) => `${textOf('id', `kantor.nama_fakta.${name}`)}: ${tellFact(name, now, () => place)}`)
   }
 }
 

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ALASAN_SANGGAHAN, KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
+import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
 import { ALASAN, getAlasan } from '../../../intake/usulan/alasan.ts'
 import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { sayAlasan, sayAlasanSanggahan } from './reason-words.ts'
 
-test('every reason of a decision has a text in each language; the Indonesian one is equal to the text of the rule', () => {
-  for (const [kode, { kata, ubah }] of Object.entries(ALASAN)) {
+test('every reason of a decision has a text in each language', () => {
+  for (const kode of Object.keys(ALASAN)) {
     const said = BAHASA.map((bahasa) => sayAlasan(bahasa, getAlasan(kode)))
-    assert.deepEqual([said[0]?.kata, said[0]?.ubah], [kata, ubah], kode)
     for (const key of ['kata', 'ubah'] as const)
       assert.equal(new Set(said.map((words) => words[key].trim()).filter(Boolean)).size, BAHASA.length, kode)
   }
@@ -17,7 +16,6 @@ test('every reason of a decision has a text in each language; the Indonesian one
 test('every reason of a sanggahan has a text too', () => {
   for (const kode of KODE_SANGGAHAN) {
     const said = BAHASA.map((bahasa) => sayAlasanSanggahan(bahasa, kode))
-    assert.equal(said[0], ALASAN_SANGGAHAN[kode].kata)
     assert.equal(new Set(said.map((words) => words.trim()).filter(Boolean)).size, BAHASA.length, kode)
   }
 })

@@ -1,4 +1,4 @@
-import { phrase, bahasaShown, noteEnglish } from '../../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -34,7 +34,7 @@ export function tellStatement(isi: string, wilayah: WilayahList): StatementLine[
 function tellIn(bahasa: Bahasa, isi: string, wilayah: WilayahList): StatementLine[] {
   const read = readStatement(isi)
   if (read && 'usul' in read) return tellUsul(bahasa, read.usul, wilayah)
-  return read ? tellPaper(bahasa, read.kertas, wilayah) : [{ tanya: phrase('Isi'), jawab: isi }]
+  return read ? tellPaper(bahasa, read.kertas, wilayah) : [{ tanya: say('label.isi'), jawab: isi }]
 }
 
 function tellUsul(bahasa: Bahasa, jawaban: Answers, wilayah: WilayahList): StatementLine[] {

@@ -33,8 +33,8 @@ const MOST = 200
 /** On the home page of its owner and of those who watch, while a finding is open. */
 export const TEMUAN_SECTION: OfficeSection = {
   path: PAGE,
-  nama: say('noun.temuan_bukaan'),
-  keterangan: say('noun.temuan_bukaan.petunjuk'),
+  nama: 'noun.temuan_bukaan',
+  keterangan: 'noun.temuan_bukaan.petunjuk',
   peran: [...closeTemuanBukaan.oleh, 'auditor'],
   count: async (act) => (await findTemuan(act)).filter(({ hasil }) => hasil === null).length,
   isDerived: true,

@@ -1,4 +1,3 @@
-import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { countFamilies, type Member } from '../../../benefits/verifikasi/families.ts'
@@ -6,8 +5,8 @@ import { countFamilies, type Member } from '../../../benefits/verifikasi/familie
 /** The head's page of the month. */
 export const BULAN_SECTION: OfficeSection = {
   path: '/petugas/bulan',
-  nama: say('bulan.judul'),
-  keterangan: say('bulan.keterangan'),
+  nama: 'bulan.judul',
+  keterangan: 'bulan.keterangan',
   peran: ['kepala_opd'],
   count: null,
 }

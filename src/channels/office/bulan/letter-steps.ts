@@ -25,7 +25,7 @@ interface List {
   batch: PengesahanRow | null
   /** Who is in it, or else ready for it. */
   people: People
-  freezing: Keadaan
+  freezing: Exclude<Keadaan, 'ditunggu'>
   freezeBy: Date | null
   letterBy: Date | null
 }

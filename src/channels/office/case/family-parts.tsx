@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { findWords, phrase, say } from '../../../platform/lib/language.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { describeProblem } from '../../../platform/lib/problem.ts'
 import { isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
 import type { Cell, Lines } from '../../../core/perkara/look.ts'
@@ -95,10 +96,10 @@ function MemberRow(props: {
       <td>
         <Cells cells={line.cells.at(-1) ?? []} />
         <Doubts doubts={line.doubts.filter((cell) => !isShared(cell))} />
-        {leftOut && <Note text={say(`keluarga.tidak_ikut.${leftOut}`)} />}
+        {leftOut && leftOut !== 'lama' && <Note text={say(`keluarga.tidak_ikut.${leftOut}`)} />}
         {problem && (
           <strong class="galat">
-            {findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.pesan)}
+            {findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem.code).pesan}
           </strong>
         )}
       </td>

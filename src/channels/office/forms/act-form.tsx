@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
-import { phrase, findWords, say } from '../../../platform/lib/language.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { describeProblem } from '../../../platform/lib/problem.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
 import type { Option } from '../../../core/perkara/options.ts'
@@ -217,7 +218,7 @@ function tellClosed(options: CaseRow['options']) {
       ? [
           {
             text: say([langkah, step.tindakan]),
-            why: findWords(`halangan.${problem.code}`, problem.data) ?? phrase(problem.message),
+            why: findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem.code).pesan,
           },
         ]
       : [],

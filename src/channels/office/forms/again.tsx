@@ -1,5 +1,5 @@
-import type { Problem } from '../../../platform/lib/problem.ts'
-import { findWords, phrase, say } from '../../../platform/lib/language.ts'
+import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
@@ -50,10 +50,10 @@ function Said({ problem, more }: { problem: Problem; more: readonly Problem[] })
   return (
     <p>
       <strong>
-        <Marked text={phrase(problem.pesan)} />
+        <Marked text={describeProblem(problem.code).pesan} />
       </strong>{' '}
       {more.length > 0 && `(${more.length + 1}) `}
-      <Marked text={phrase(problem.langkah)} />
+      <Marked text={describeProblem(problem.code).langkah} />
     </p>
   )
 }

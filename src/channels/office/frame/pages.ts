@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { INBOX } from '../queue/queue-address.ts'
 import type { MenuLink } from './frame.tsx'
 import {
@@ -27,11 +27,11 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
   const pages = [
     ...sections
       .filter(({ path }) => !path.includes('#'))
-      .map(({ path, nama }) => ({ href: path, text: phrase(nama) })),
+      .map(({ path, nama }) => ({ href: path, text: say(nama) })),
     ...(hasInbox ? [{ href: INBOX, text: say('kotak_tugas') }] : []),
     ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
     // a section with a fragment names some work on a page, and the page itself only for those who just read it
-    ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: phrase(nama) })),
+    ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: say(nama) })),
   ]
   return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
 }

@@ -1,15 +1,7 @@
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
-import { addPhrases, phrase, findWords, say } from '../../../platform/lib/language.ts'
-import { PROBLEMS } from '../../../platform/lib/problem.ts'
-import { listWordKeys, textOf } from '../../../platform/lib/words/words.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { describeProblem, isProblemCode } from '../../../platform/lib/problem.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
-
-// the reasons and problems that citizens read too are translated once, for them
-addPhrases(
-  listWordKeys()
-    .filter((key) => /^(alasan|masalah)\./.test(key))
-    .map((key) => [textOf('id', key), textOf('en', key)]),
-)
 
 /** The text of a field's option. A programme is named by its own file, not by the catalogue. */
 export function findOption(name: string, value: string): string | undefined {
@@ -32,11 +24,9 @@ export function sayValue(name: string, value: string): string {
   return findOption(name, value) ?? (CODE.test(value) ? say(value) : value)
 }
 
-const said: Readonly<Record<string, { pesan: string }>> = PROBLEMS
-
 /** The error text of a field: `galat.<keyword of its schema>`, or `masalah.<code>` when a rule refused it. */
 export function sayFault(fault: FieldFault): string {
   const { key, tertulis, maksud = '' } = typeof fault === 'string' ? { key: fault, tertulis: '' } : fault
-  const problem = said[key.replace(/^masalah\./, '')]
-  return problem ? phrase(problem.pesan) : say(key, { tertulis, maksud })
+  const code = key.replace(/^masalah\./, '')
+  return isProblemCode(code) ? describeProblem(code).pesan : say(key, { tertulis, maksud })
 }

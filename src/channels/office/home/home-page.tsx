@@ -1,4 +1,4 @@
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
@@ -108,8 +108,8 @@ function Steps({ steps }: Pick<HomePageProps, 'steps'>) {
 function Pages({ sections }: Pick<HomePageProps, 'sections'>) {
   return sections.map(({ path, nama, jumlah, keterangan, due }) => (
     <p>
-      <a href={path}>{phrase(nama)}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
-      <span class="dim">{phrase(keterangan)}</span>{' '}
+      <a href={path}>{say(nama)}</a> <span class="tag warn">{tellCount(jumlah ?? 0)}</span>{' '}
+      <span class="dim">{say(keterangan)}</span>{' '}
       {due && (
         <span class={due.isLate ? 'tag bad' : 'dim'}>
           {say(due.isLate ? 'tenggat_lewat' : 'tenggat_pertama', { hari: formatTanggal(due.hari) })}

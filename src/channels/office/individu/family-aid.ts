@@ -1,13 +1,13 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
+import { isProgramBantuan } from '../../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
-import { AID_STATUS } from '../../../records/individu/look-kepesertaan.ts'
+import { AID_TONES } from '../../../records/individu/look-kepesertaan.ts'
 import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
@@ -62,11 +62,10 @@ export function lookAid(family: Family, { receives, payments }: Aid): Section {
   const rows = [...groups.values()].flatMap((group): Cell[][] => {
     const [first] = group
     if (!first) return []
-    const { text, tone } = AID_STATUS[first.status]
     const isPending = group.every(({ tanggal_sumber }) => tanggal_sumber === null)
     const state: Cell = isPending
-      ? { text: '', tag: phrase('sedang didaftarkan'), tone: 'info' }
-      : { text: '', tag: phrase(text), tone }
+      ? { text: '', tag: say('sebutan.sedang_didaftarkan'), tone: 'info' }
+      : { text: '', tag: say(`keadaan_bantuan.${first.status}`), tone: AID_TONES[first.status] }
     const own = payments.filter(
       ({ program, individu_id }) =>
         program === first.program &&
@@ -74,12 +73,12 @@ export function lookAid(family: Family, { receives, payments }: Aid): Section {
     )
     return [[formatProgram(first.program), formatHolders(family, group), state, formatLastPayment(own)]]
   })
-  const columns = [phrase('Program'), phrase('Untuk'), phrase('Keadaan'), say('keluarga.dibayar')]
+  const columns = [say('label.program'), say('label.untuk'), say('label.keadaan'), say('keluarga.dibayar')]
   return { title: say('keluarga.bantuan'), columns, rows }
 }
 
 export function formatProgram(program: string): string {
-  return isProgramBantuan(program) ? phrase(PROGRAM_BANTUAN[program].nama) : nameOfProgram(program)
+  return isProgramBantuan(program) ? say(`nama_bantuan.${program}`) : nameOfProgram(program)
 }
 
 /** The person whose aid it is; null for that of a family. A local programme names its person as the recipient. */
@@ -91,7 +90,7 @@ function formatHolders(family: Family, group: readonly Receives[]): string {
   const holders = peopleOf(family).filter(({ records }) =>
     group.some((one) => records.includes(holderOf(one) ?? '')),
   )
-  return holders.map(({ fakta }) => fakta.nama_lengkap).join(', ') || phrase('keluarganya')
+  return holders.map(({ fakta }) => fakta.nama_lengkap).join(', ') || say('sebutan.keluarganya')
 }
 
 /** The last payment, and newer news if there is any: why the next one has not come. */

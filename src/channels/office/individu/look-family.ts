@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
@@ -62,16 +62,22 @@ async function lookRank({ tx }: Act, { keluarga_id, kode_kabkota }: Family): Pro
 /** Each member, with the way to their own page under the same purpose. */
 export function lookMembers(act: Act, { members }: Family, keperluan: KeperluanOrang): Section {
   const today = dateOf(act.now)
-  const unknown = phrase('belum diketahui')
+  const unknown = say('sebutan.belum_diketahui')
   return {
     title: say('kolom.keluarga'),
-    columns: ['Nama', 'Hubungan', 'Umur', 'NIK', 'Terdaftar sejak'].map((name) => phrase(name)),
+    columns: [
+      say('label.nama'),
+      say('lihat_individu.hubungan'),
+      say('lihat_individu.umur'),
+      say('label.nik'),
+      say('label.terdaftar_sejak'),
+    ],
     rows: members.map(({ individu_id, fakta, hubungan_keluarga, terdaftar_sejak }) => [
       { text: fakta.nama_lengkap, href: personHref(individu_id, keperluan) },
       tellHubungan(hubungan_keluarga),
       fakta.tanggal_lahir === null ? unknown : String(ageOn(today, fakta.tanggal_lahir)),
-      fakta.nik ?? phrase('belum ada'),
-      terdaftar_sejak === null ? phrase('belum') : formatPeriode(terdaftar_sejak),
+      fakta.nik ?? say('sebutan.belum_ada'),
+      terdaftar_sejak === null ? say('sebutan.belum') : formatPeriode(terdaftar_sejak),
     ]),
   }
 }

@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { nameOfKegiatan } from '../../../benefits/pengesahan/pengesahan.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
@@ -7,7 +8,6 @@ import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
 import { formatDissolved } from '../../../benefits/pengesahan/dissolved.ts'
 import { findHandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { lookRefusedSince } from '../../../benefits/pengesahan/look-held.ts'
-import { KEGIATAN } from '../../../benefits/pengesahan/pengesahan.ts'
 import { LETTER_READERS } from '../../../benefits/pengesahan/pengesahan-routes.ts'
 import { getPengesahan, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import {
@@ -58,7 +58,10 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const isByHand = act.luar.includes('kementerian') && batch.berkas !== null
       const isOffice = !isSignatory(act)
       const warnings = kegiatan === 'pbi' && isOffice ? await warnKuota(act, kode_kabkota) : []
-      const title = say('batch', { kegiatan: KEGIATAN[kegiatan].nama, bulan: formatPeriode(batch.periode) })
+      const title = say('batch', {
+        kegiatan: nameOfKegiatan(kegiatan),
+        bulan: formatPeriode(batch.periode),
+      })
       const body = (
         <BatchPage
           title={title}

@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { bahasaShown, noteEnglish, phrase, say } from '../../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
@@ -98,7 +98,7 @@ async function readNilai(act: Act, typed: string, asked: Static<typeof Asked>): 
 function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
   const { periode, kode_wilayah, program, kelompok } = nilai
   const time = isTriwulan(periode)
-    ? phrase('Triwulan {nomor} {tahun}', { nomor: periode.slice(-1), tahun: periode.slice(0, 4) })
+    ? say('label.triwulan', { nomor: periode.slice(-1), tahun: periode.slice(0, 4) })
     : formatPeriode(bahasaShown(), periode)
   const place = kode_wilayah === '' ? say('indikator.semua_daerah') : wilayah.nama(kode_wilayah)
   const rows = [
@@ -113,7 +113,7 @@ function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
   const bahasa = bahasaShown()
   if (keadaan === 'tidak_diketahui') return noteEnglish(sayLabel(bahasa, keadaan))
   const part = bagian ? formatAngka(bahasa, bagian) : sayLabel(bahasa, 'di_bawah')
-  const counts = phrase('{jumlah} dari {semua}', { jumlah: part, semua: formatAngka(bahasa, dari) })
+  const counts = say('label.bagian_dari', { jumlah: part, semua: formatAngka(bahasa, dari) })
   return `${counts}${keadaan === 'ada' ? ` (${formatAngka(bahasa, persen ?? 0)}%)` : ''}`
 }
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { readPage } from '../../../platform/http/page-number.ts'
-import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { listKabkota } from '../../../core/wilayah/scope.ts'
 import { DaftarLintas } from '../../../records/ganda/lintas-pages.tsx'
 import { listTugasLintas, PERAN_LINTAS } from '../../../records/ganda/lintas-tasks.ts'
@@ -66,7 +66,7 @@ export function lintasPart({ wilayah }: OfficeDeps): Part {
       const found = await listTugasLintas(act, halaman)
       const namaWilayah = (kode: string): string => wilayah.nama(kode)
       const list = <DaftarLintas {...found} halaman={halaman} now={act.now} namaWilayah={namaWilayah} />
-      return { title: phrase('Mungkin tercatat juga di daerah lain'), body: inIndonesian(list) }
+      return { title: say('menu.lintas'), body: inIndonesian(list) }
     },
   }
 }

@@ -11,12 +11,12 @@ import {
 import { isReal } from '../../../core/petugas/tanda-kunci.ts'
 import { formatMinute } from '../frame/clock.ts'
 
-const PAGE = { path: '/petugas/pengakuan', nama: say('noun.pengakuan'), isDerived: true } as const
+const PAGE = { path: '/petugas/pengakuan', nama: 'noun.pengakuan', isDerived: true } as const
 
 /** The heads confirm; those who watch the office get the alarms. */
 export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
-  { ...PAGE, keterangan: say('pengakuan.untuk_kepala'), peran: ['kepala_opd'], count: countUnconfirmed },
-  { ...PAGE, keterangan: say('pengakuan.untuk_dpo'), peran: ['dpo', 'auditor'], count: countAlarms },
+  { ...PAGE, keterangan: 'pengakuan.untuk_kepala', peran: ['kepala_opd'], count: countUnconfirmed },
+  { ...PAGE, keterangan: 'pengakuan.untuk_dpo', peran: ['dpo', 'auditor'], count: countAlarms },
 ]
 
 /** The accounts that nobody has confirmed, and an alarm for each that is used all the same. */

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findExceptions } from '../../../core/perkara/catatan.ts'
 import type { Cell, Line, Lines } from '../../../core/perkara/look.ts'
@@ -36,7 +36,7 @@ export async function readBundleLines(
   for (const { kind } of kindsOf(deps.acts).filter((of) => byKind.has(of.kind.jenis))) {
     const rows = (byKind.get(kind.jenis) ?? []).map(({ members }) => members.map((one) => one.perkara_id))
     const read = await readCaseLines(act, deps, kind, rows.flat(), isOwnWork)
-    if (read.columns.length > 0) columns = isMixed ? [phrase('Perlu dilihat')] : read.columns
+    if (read.columns.length > 0) columns = isMixed ? [say('label.perlu_dilihat')] : read.columns
     for (const ids of rows) {
       const line = joinLines(ids, read)
       lines.set(ids[0] ?? '', isMixed ? { ...line, cells: [line.cells.flat().filter(isNotable)] } : line)

@@ -4,7 +4,7 @@ import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -107,7 +107,7 @@ function listBeginnings(
 ): MenuLink[] {
   const own = jenis === undefined ? [] : acts.filter((one) => one.begin && isTypable(one, deps))
   const papers = sectionsOf(act, deps).filter(({ begins }) => begins && begins === (jenis ?? begins))
-  return [...own.map(linkOfAct), ...papers.map(({ path, nama }) => ({ href: path, text: phrase(nama) }))]
+  return [...own.map(linkOfAct), ...papers.map(({ path, nama }) => ({ href: path, text: say(nama) }))]
 }
 
 /** Whether cases of this kind can wait for the officer, or the officer can begin one here. */

@@ -10,8 +10,8 @@ import { compareSides, type Side } from '../../../records/padan/compare-sides.ts
 import { findLastAnswer } from '../../../records/padan/last-answer.ts'
 import { findOrangById } from '../../../records/padan/pemadanan-store.ts'
 import type { DukcapilAnswer } from '../../../records/padan/pemadanan.ts'
-import { TUGAS_PADAN } from '../../../records/padan/tasks.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { findText } from '../../../platform/lib/words/words.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormBody } from '../forms/take-form.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -96,9 +96,9 @@ async function findCodes(act: Act, records: readonly string[]): Promise<string[]
 }
 
 function tellTask({ jenis, jalur, status }: Repair): string {
-  const answers: Readonly<Record<string, { tugas: string } | null>> = TUGAS_PADAN
   return (
-    (jenis === 'perbaikan' && answers[jalur]?.tugas) || say([`perbaiki.tugas.${status}`, `status.${status}`])
+    (jenis === 'perbaikan' && findText('id', `kantor.tugas_padan.${jalur}`)) ||
+    say([`perbaiki.tugas.${status}`, `status.${status}`])
   )
 }
 

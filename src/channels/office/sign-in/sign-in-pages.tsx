@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
-import type { Problem } from '../../../platform/lib/problem.ts'
-import { bahasaShown, phrase, say } from '../../../platform/lib/language.ts'
+import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import type { Typed } from '../../../core/petugas/sign-in.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -34,7 +34,10 @@ export function DoorPage(props: {
       kembali={addressOf(context.bahasa, kembali)}
     >
       {problem && (
-        <ErrorSummary title={phrase(problem.pesan)} list={[{ text: phrase(problem.langkah), href }]} />
+        <ErrorSummary
+          title={describeProblem(problem.code).pesan}
+          list={[{ text: describeProblem(problem.code).langkah, href }]}
+        />
       )}
       <h1 class="govuk-heading-l">{judul}</h1>
       {children}
@@ -128,7 +131,9 @@ export function PasswordPage(props: FieldsProps & { context: PageContext }) {
 export function PasswordFields(props: FieldsProps & { autocomplete: 'current-password' | 'new-password' }) {
   const { problem, typed = {}, autocomplete } = props
   const errorOf = (name: string) =>
-    problem?.data.isian === name ? { text: phrase(problem.pesan), prefix: say('masuk.galat') } : undefined
+    problem?.data.isian === name
+      ? { text: describeProblem(problem.code).pesan, prefix: say('masuk.galat') }
+      : undefined
   const isNew = autocomplete === 'new-password'
   return (
     <>

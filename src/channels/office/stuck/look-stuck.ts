@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { phrase, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
@@ -33,7 +33,7 @@ export async function lookStuck(
     tellCases(one),
     wilayah.nama(one.kode_desa),
     say('buntu.perlu', {
-      siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${phrase('atau')} `),
+      siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${say('sebutan.atau')} `),
     }),
     tellRemedy(
       one,

@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findWords, phrase, say } from '../../../platform/lib/language.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
@@ -53,9 +53,9 @@ export function listTasks(act: Act, deps: OfficeDeps): Task[] {
     // the practice register has an address of its own
     key: path.startsWith('/petugas/') ? keyOf(path) : 'latihan',
     href: path,
-    text: phrase(nama),
-    hint: phrase(keterangan),
-    about: phrase(keterangan),
+    text: say(nama),
+    hint: say(keterangan),
+    about: say(keterangan),
   }))
   const others = pages
     .filter(({ href, text }) => !sections.some((one) => one.key === keyOf(href) && one.text === text))

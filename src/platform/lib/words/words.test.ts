@@ -28,6 +28,8 @@ const read = (bahasa: Bahasa): Readonly<Record<string, string>> =>
 const ID = read('id')
 const JV = read('jv')
 const PUBLIC = Object.entries(ID).filter(([key]) => key in JV)
+const isOfficersProblem = (key: string) =>
+  /^masalah\..+\.(pesan|langkah)$/.test(key) && !(key.replace(/langkah$/, 'pesan') in JV)
 const firstPartOf = (key: string) => key.split('.')[0]
 
 type Elements = ReturnType<IntlMessageFormat['getAst']>
@@ -61,7 +63,8 @@ test('a group of texts that the public reads is whole in every language, and Eng
   for (const bahasa of BAHASA) {
     const catalogue = read(bahasa)
     const isDue = (key: string) =>
-      (bahasa === 'en' && !INDONESIAN_ONLY.test(key)) || groups.has(firstPartOf(key))
+      (bahasa === 'en' && !INDONESIAN_ONLY.test(key)) ||
+      (groups.has(firstPartOf(key)) && !isOfficersProblem(key))
     const missing = Object.keys(ID).filter((key) => isDue(key) && !(key in catalogue))
     assert.deepEqual(missing, [], bahasa)
   }

@@ -62,6 +62,10 @@ export function wordsIn(bahasa: Bahasa): Words {
   return (trees[bahasa] ??= growTree(bahasa))
 }
 
+export function listTextKeys(): TextKey[] {
+  return Object.keys(ID) as TextKey[]
+}
+
 export function listWordKeys(): WordKey[] {
   return Object.keys(JV) as WordKey[]
 }

@@ -1,3 +1,4 @@
+import type { OfficeKey } from '../../../platform/lib/language.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import type { CariInput } from './search-individu.ts'
 
@@ -10,7 +11,7 @@ export interface CariIsian {
   tempat: string
 }
 
-export type SearchErrors = Partial<Record<keyof CariIsian, string>>
+export type SearchErrors = Partial<Record<keyof CariIsian, OfficeKey>>
 
 /** Roles that may search for people by name: officers who meet, visit or check them. */
 export const PERAN_CARI: readonly string[] = [
@@ -37,16 +38,16 @@ export interface CariDaerah {
   findWithin(kode_kabkota: string, typed: string): readonly string[]
 }
 
-/** Validates the search form. Returns the search, or an error message for each wrong field. */
+/** Validates the search form. Returns the search, or the key of an error message for each wrong field. */
 export function readCari(isian: CariIsian, daerah: CariDaerah): CariInput | { galat: SearchErrors } {
   const lahir = readLahir(isian.lahir.trim())
   const letters = normalizeNama(isian.nama).norm.replace(/[^a-z]/g, '').length
   const wilayah = daerah.kabkota.find(({ kode }) => kode === isian.wilayah)
   const tempat = wilayah && readPlace(isian.tempat.trim(), wilayah.kode, daerah)
   const galat: SearchErrors = {
-    ...(letters < 2 && { nama: 'Tulis nama, paling sedikit dua huruf, atau NIK orang di wilayah Anda' }),
-    ...(lahir === undefined && { lahir: 'Tulis tahun seperti 1961, atau tanggal seperti 17-8-1961' }),
-    ...(!wilayah && { wilayah: 'Pilih satu kabupaten atau kota' }),
+    ...(letters < 2 && { nama: 'pencarian.galat_nama' }),
+    ...(lahir === undefined && { lahir: 'pencarian.galat_lahir' }),
+    ...(!wilayah && { wilayah: 'pencarian.galat_wilayah' }),
     ...(tempat && 'galat' in tempat && { tempat: tempat.galat }),
   }
   if (Object.keys(galat).length > 0 || !tempat || 'galat' in tempat || lahir === undefined) return { galat }
@@ -58,12 +59,12 @@ function readPlace(
   typed: string,
   kode_kabkota: string,
   { ownOf, findWithin }: CariDaerah,
-): { desa: readonly string[] } | { galat: string } {
+): { desa: readonly string[] } | { galat: OfficeKey } {
   const own = ownOf(kode_kabkota)
   if (typed === '') return { desa: own.length <= MAX_VILLAGES ? own : [] }
   const meant = findWithin(kode_kabkota, typed).filter((kode) => own.length === 0 || own.includes(kode))
-  if (meant.length === 0) return { galat: 'Di wilayah Anda belum ada desa atau kecamatan dengan nama itu' }
-  if (meant.length > MAX_VILLAGES) return { galat: 'Tulis nama desa atau kecamatan lebih lengkap' }
+  if (meant.length === 0) return { galat: 'pencarian.galat_tempat' }
+  if (meant.length > MAX_VILLAGES) return { galat: 'pencarian.galat_tempat_banyak' }
   return { desa: meant }
 }
 

@@ -1,4 +1,4 @@
-import { phrase } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
@@ -34,26 +34,20 @@ interface CariProps {
  */
 export function CariPage(props: CariProps) {
   const { context, galat = {}, hasil, tasks = [] } = props
-  const judul = tasks.length > 0 ? phrase('Hasil pencarian') : phrase('Cari orang')
+  const judul = tasks.length > 0 ? say('pencarian.hasil_pencarian') : say('menu.cari')
   const isTaskOnly = tasks.length > 0 && !hasil?.temuan.length
-  const list = Object.entries(galat).map(([name, text]) => ({ text: phrase(text), href: `#${name}` }))
+  const list = Object.entries(galat).map(([name, text]) => ({ text: say(text), href: `#${name}` }))
   return (
     <Page context={context} judul={judul} kembali="/petugas" hasError={list.length > 0}>
-      {list.length > 0 && <ErrorSummary title={phrase('Ada yang perlu diperbaiki')} list={list} />}
+      {list.length > 0 && <ErrorSummary title={say('pencarian.ada_galat')} list={list} />}
       <h1 class="govuk-heading-l">{judul}</h1>
       {tasks.length > 0 && <Tasks tasks={tasks} />}
       <Places {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
       {hasil && !isTaskOnly && props.mayEnter && <NotFound />}
-      {isTaskOnly && <h2 class="govuk-heading-m">{phrase('Cari orang')}</h2>}
-      {isTaskOnly && hasil && (
-        <p class="govuk-body">{phrase('Tidak ditemukan orang dengan nama yang mirip.')}</p>
-      )}
-      <p class="govuk-body">
-        {phrase(
-          'Tulis nama seperti Anda dengar atau baca. Ejaan lama, singkatan, nama panggilan, dan urutan lain tidak apa-apa. Setiap nama yang tampil dicatat, dan orangnya boleh tahu.',
-        )}
-      </p>
+      {isTaskOnly && <h2 class="govuk-heading-m">{say('menu.cari')}</h2>}
+      {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
+      <p class="govuk-body">{say('pencarian.cara_menulis')}</p>
       <CariForm {...props} />
     </Page>
   )
@@ -62,17 +56,9 @@ export function CariPage(props: CariProps) {
 /** What the search box answers to a role that searches for no people. */
 export function TasksPage({ context, tasks }: { context: PageContext; tasks: readonly FoundTask[] }) {
   return (
-    <Page context={context} judul={phrase('Hasil pencarian')} kembali="/petugas">
-      <h1 class="govuk-heading-l">{phrase('Hasil pencarian')}</h1>
-      {tasks.length > 0 ? (
-        <Tasks tasks={tasks} />
-      ) : (
-        <p class="govuk-body">
-          {phrase(
-            'Tidak ada tugas peran Anda yang cocok. Coba kata lain, atau pilih dari menu. Dengan peran ini, orang dan tiket tidak dicari.',
-          )}
-        </p>
-      )}
+    <Page context={context} judul={say('pencarian.hasil_pencarian')} kembali="/petugas">
+      <h1 class="govuk-heading-l">{say('pencarian.hasil_pencarian')}</h1>
+      {tasks.length > 0 ? <Tasks tasks={tasks} /> : <p class="govuk-body">{say('pencarian.tanpa_tugas')}</p>}
     </Page>
   )
 }
@@ -80,7 +66,7 @@ export function TasksPage({ context, tasks }: { context: PageContext; tasks: rea
 function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   return (
     <section id="tugas">
-      <h2 class="govuk-heading-m">{phrase('Tugas')}</h2>
+      <h2 class="govuk-heading-m">{say('label.tugas')}</h2>
       <ul class="govuk-list">
         {tasks.map(({ href, text, hint }) => (
           <li>
@@ -98,14 +84,14 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
 export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kabkota' | 'galat'>) {
   const errorOf = (name: keyof CariIsian) => {
     const text = galat[name]
-    return text === undefined ? undefined : { text: phrase(text), prefix: phrase('Kesalahan') }
+    return text === undefined ? undefined : { text: say(text), prefix: say('pencarian.kesalahan') }
   }
   return (
     <form method="post" action={CARI} novalidate autocomplete="off">
       <Input
         name="nama"
         label={{
-          children: phrase('Nama atau sebagian nama, NIK, atau nomor sementara'),
+          children: say('pencarian.isian_nama'),
           classes: 'govuk-label--m',
         }}
         value={isian.nama}
@@ -114,9 +100,9 @@ export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian'
       />
       <Input
         name="lahir"
-        label={{ children: phrase('Tahun atau tanggal lahir (boleh kosong)'), classes: 'govuk-label--m' }}
+        label={{ children: say('pencarian.isian_lahir'), classes: 'govuk-label--m' }}
         hint={{
-          text: phrase('Misalnya: 1961, atau 17-8-1961. Dengan tanggal lahir, hasilnya jauh lebih tepat.'),
+          text: say('pencarian.contoh_lahir'),
         }}
         value={isian.lahir}
         classes="govuk-input--width-10"
@@ -127,9 +113,9 @@ export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian'
       ) : (
         <Select
           name="wilayah"
-          label={{ children: phrase('Kabupaten atau kota'), classes: 'govuk-label--m' }}
+          label={{ children: say('pencarian.kabupaten_atau_kota'), classes: 'govuk-label--m' }}
           items={[
-            { value: '', text: phrase('Pilih satu') },
+            { value: '', text: say('pencarian.pilih_satu') },
             ...kabkota.map(({ kode, nama }) => ({
               value: kode,
               text: nama,
@@ -142,15 +128,15 @@ export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian'
       <Input
         name="tempat"
         label={{
-          children: phrase('Desa, kelurahan, atau kecamatan (boleh kosong)'),
+          children: say('pencarian.isian_tempat'),
           classes: 'govuk-label--m',
         }}
-        hint={{ text: phrase('Bila tidak tahu tanggal lahirnya, ini yang paling membantu.') }}
+        hint={{ text: say('pencarian.guna_tempat') }}
         value={isian.tempat}
         spellcheck={false}
         error={errorOf('tempat')}
       />
-      <Button>{phrase('Cari')}</Button>
+      <Button>{say('pencarian.tombol')}</Button>
     </form>
   )
 }
@@ -159,7 +145,7 @@ function Places({ places = [], namaDesa }: CariProps) {
   return places.map((kode) => (
     <p class="govuk-body">
       <a class="govuk-link" href={`/petugas/tugas?jenis=usulan&wilayah=${kode}`}>
-        {phrase('Usulan dari {desa}', { desa: namaDesa(kode) })}
+        {say('pencarian.usulan_dari', { desa: namaDesa(kode) })}
       </a>
     </p>
   ))
@@ -170,33 +156,21 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
   if (temuan.length === 0)
     return (
       <section id="hasil">
-        <h2 class="govuk-heading-m">{phrase('Belum ditemukan')}</h2>
-        <p class="govuk-body">{phrase('Di wilayah Anda belum ada orang dengan nama yang mirip. Coba:')}</p>
+        <h2 class="govuk-heading-m">{say('pencarian.belum_ditemukan')}</h2>
+        <p class="govuk-body">{say('pencarian.coba_lain')}</p>
         <ul class="govuk-list govuk-list--bullet">
-          <li>{phrase('satu kata saja dari namanya, yang paling jarang dipakai orang;')}</li>
-          <li>{phrase('nama panggilan, atau nama seperti di kartu;')}</li>
-          <li>{phrase('tahun lahir yang lain, atau tanpa tahun lahir;')}</li>
-          <li>{phrase('tanpa nama desa: orangnya mungkin tercatat di desa lain.')}</li>
+          <li>{say('pencarian.coba_satu_kata')}</li>
+          <li>{say('pencarian.coba_panggilan')}</li>
+          <li>{say('pencarian.coba_tahun')}</li>
+          <li>{say('pencarian.coba_tanpa_desa')}</li>
         </ul>
-        <p class="govuk-body">
-          {phrase(
-            'Tidak ditemukan bukan berarti tidak berhak. Orang yang datanya disegel tidak tampil di sini.',
-          )}
-        </p>
+        <p class="govuk-body">{say('pencarian.tetap_berhak')}</p>
       </section>
     )
   return (
     <section id="hasil">
-      <h2 class="govuk-heading-m">
-        {phrase('Yang paling mirip: {jumlah} orang', { jumlah: temuan.length })}
-      </h2>
-      {isTooMany && (
-        <InsetText>
-          {phrase(
-            'Banyak orang bernama mirip. Tambahkan kata lain dari namanya, tahun lahirnya, atau desanya.',
-          )}
-        </InsetText>
-      )}
+      <h2 class="govuk-heading-m">{say('pencarian.jumlah_mirip', { jumlah: temuan.length })}</h2>
+      {isTooMany && <InsetText>{say('pencarian.terlalu_banyak')}</InsetText>}
       <FoundTable temuan={temuan} namaDesa={namaDesa} />
     </section>
   )
@@ -205,13 +179,13 @@ function ResultSection({ hasil, namaDesa }: CariProps & { hasil: SearchResult })
 function NotFound() {
   return (
     <p class="govuk-body">
-      {phrase('Belum tercatat?')}{' '}
+      {say('pencarian.belum_tercatat')}{' '}
       <a class="govuk-link" href="/petugas/individu/startKeluarga">
-        {phrase('Masukkan keluarga baru')}
+        {say('pencarian.masukkan_keluarga_baru')}
       </a>
       {' · '}
       <a class="govuk-link" href="/petugas/formulir">
-        {phrase('Masukkan formulir kertas')}
+        {say('menu.formulir')}
       </a>
     </p>
   )
@@ -219,10 +193,10 @@ function NotFound() {
 
 function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: (kode: string) => string }) {
   return (
-    <section class="geser" tabIndex={0} aria-label={phrase('Hasil pencarian, bisa digeser')}>
+    <section class="geser" tabIndex={0} aria-label={say('pencarian.tabel_hasil')}>
       <Table
-        caption={phrase('Yang paling mirip lebih dulu')}
-        head={[phrase('Nama'), phrase('Desa'), phrase('Lahir')].map((text) => ({ text }))}
+        caption={say('pencarian.urutan')}
+        head={[say('label.nama'), say('label.desa'), say('label.lahir')].map((text) => ({ text }))}
         firstCellIsHeader
         rows={temuan.map(({ individu_id, nama_lengkap, kode_desa, tanggal_lahir, presisi_tanggal }) => [
           {
@@ -245,7 +219,7 @@ function FoundTable({ temuan, namaDesa }: { temuan: readonly Found[]; namaDesa: 
  * date.
  */
 function sayLahir(tanggal_lahir: string | null, presisi_tanggal: string): string {
-  if (tanggal_lahir === null) return phrase('tidak diketahui')
+  if (tanggal_lahir === null) return say('sebutan.tidak_diketahui')
   const tahun = tanggal_lahir.slice(0, 4)
-  return presisi_tanggal === 'perkiraan' ? phrase('sekitar {tahun}', { tahun }) : tahun
+  return presisi_tanggal === 'perkiraan' ? say('pencarian.sekitar', { tahun }) : tahun
 }
