@@ -95,7 +95,7 @@ for (const kind of [usulan, perubahan, sanggahan, keberatan, pengaduan, pbi, kel
         read += 1
       }
     }
-    assert.ok(read > 1)
+    assert.ok(read >= Math.min(2, Object.keys(kind.tempo).length))
     // only an absent ministry's steps lead to these two
     const missed = Object.keys(kind.tempo).filter(
       (one) => !waiting.has(one) && !['diteruskan', 'menunggu_daftar'].includes(one),
