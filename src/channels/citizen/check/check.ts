@@ -1,3 +1,4 @@
+import { MAX_NAMA } from '../../../platform/lib/form/read-fields.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
 
@@ -33,8 +34,6 @@ export type CheckFaults = {
   tanggal_lahir?: 'lahirKosong' | 'lahirKurang' | 'lahirTahun' | 'lahirGalat' | 'lahirDepan'
 }
 
-const MAX_NAME_CHARACTERS = 100
-
 /**
  * Parses the form: returns the question, or the errors by field (keys of the word list). `today` is YYYY-MM-DD in
  * WIB. The caller has already checked the village.
@@ -58,7 +57,7 @@ export function readCheck(
 }
 
 function nameFault(typed: string, norm: string): CheckFaults['nama_lengkap'] {
-  if (typed.length > MAX_NAME_CHARACTERS) return 'namaPanjangGalat'
+  if (typed.length > MAX_NAMA) return 'namaPanjangGalat'
   return norm === '' ? 'namaGalat' : undefined
 }
 

@@ -36,7 +36,7 @@ import {
   stepOf,
   typedOn,
   walkQuestions,
-} from './journey.ts'
+} from '../../../platform/lib/form/journey.ts'
 import type { ReadOut } from '../help/voice.tsx'
 import { readOut } from './read-out.ts'
 import { sayAnswer } from './say-answer.ts'

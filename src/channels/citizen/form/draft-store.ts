@@ -6,7 +6,7 @@ import { KEEP_PLANS } from '../../../platform/db/plan-once.ts'
 import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
-import type { Answers } from './journey.ts'
+import type { Answers } from '../../../platform/lib/form/journey.ts'
 
 export type FormKind = 'usul' | 'sanggah' | 'aduan' | 'berhenti'
 

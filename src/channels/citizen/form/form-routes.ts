@@ -5,7 +5,7 @@ import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { SearchBody } from '../place/choose-place.tsx'
 import { FormPages } from './draft-session.tsx'
 import type { FormDeps } from './form-deps.ts'
-import type { GivenAnswer } from './journey.ts'
+import type { GivenAnswer } from '../../../platform/lib/form/journey.ts'
 import { turnAway, turnCheckAway, turnDraftAway } from './turn-away.ts'
 
 const FieldText = Type.String({ maxLength: 4_000 })

@@ -18,7 +18,7 @@ import {
   saveReceipts,
 } from './draft-store.ts'
 import { BatchSender } from './batch-sender.ts'
-import { appliedOf, type Answers, type Question, walkQuestions } from './journey.ts'
+import { appliedOf, type Answers, type Question, walkQuestions } from '../../../platform/lib/form/journey.ts'
 
 /** A complete form that will become a case. `perkara_id` stays the same when the form is sent again. */
 export interface FilledForm {

@@ -10,7 +10,7 @@ import { type ReadOut, Voice } from '../help/voice.tsx'
 import { ServedNote } from '../place/outside-pages.tsx'
 import { anchorOf, ControlField } from './controls.tsx'
 import { type FormWords, sayFault, wordsOfQuestion } from './question-words.ts'
-import type { GivenAnswer, Question } from './journey.ts'
+import type { GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
 
 /** What each page of a form knows: its texts, and its base URL. */
 export interface FormContext {

@@ -1,7 +1,7 @@
 import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { QuestionWords } from './question-words.ts'
-import type { GivenAnswer, FieldControl, Question } from './journey.ts'
+import type { GivenAnswer, FieldControl, Question } from '../../../platform/lib/form/journey.ts'
 
 interface SayInput {
   bahasa: Bahasa

@@ -1,8 +1,14 @@
 import { PROGRAM_KELAYAKAN } from '../../../benefits/kelayakan/details.ts'
 import type { requestKelayakan } from '../../../benefits/kelayakan/open-kelayakan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import type { Answers, Question } from '../form/journey.ts'
-import { lahirOf, readLahir, readNama, readPhone, readPicked } from '../form/read-fields.ts'
+import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
+import {
+  lahirOf,
+  readLahir,
+  readNama,
+  readPhone,
+  readPicked,
+} from '../../../platform/lib/form/read-fields.ts'
 
 const always = () => true
 /** The smaller step first. */

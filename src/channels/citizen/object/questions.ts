@@ -1,8 +1,16 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
 import type { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
-import { lahirOf, readLahir, readNama, readPicked, readPhone, readTyped } from '../form/read-fields.ts'
-import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
+import {
+  lahirOf,
+  readLahir,
+  readNama,
+  readPicked,
+  readPhone,
+  readTyped,
+} from '../../../platform/lib/form/read-fields.ts'
+import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
+import { ASK_NAMA } from '../../../platform/lib/form/person-questions.ts'
 
 const MAX_STORY = 2_000
 const always = () => true
@@ -24,13 +32,7 @@ export const SANGGAHAN_FORM: readonly Question[] = [
     isAsked: always,
     read: readPlace,
   },
-  {
-    nama: 'nama',
-    isBeside: true,
-    kendali: [{ kendali: 'teks', isian: 'nama_lengkap', autocomplete: 'off' }],
-    isAsked: always,
-    read: (typed) => readNama(typed, 'nama_lengkap'),
-  },
+  ASK_NAMA,
   {
     nama: 'lahir',
     isBeside: true,

@@ -1,17 +1,16 @@
-import { isWellFormed, readDigits } from '../../../platform/lib/nik.ts'
+import { readPerson } from '../../../platform/lib/form/person-questions.ts'
+import { readMonth } from '../../../platform/lib/form/read-fields.ts'
+import { readDigits } from '../../../platform/lib/nik.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { NOT_ASKED } from '../../../core/penduduk/individu.ts'
 import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
-import { readCheck } from '../check/check.ts'
 import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import type { Koreksi } from '../../../records/perubahan/submit-perubahan.ts'
 import type { Declared } from '../propose/declare-usulan.ts'
 import { tellHealth } from '../propose/read-answers.ts'
 import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
 import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
-import { isNone } from '../../../platform/lib/text/everyday.ts'
-import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
 import { WAYS, FOR_WHOM } from '../propose/questions.ts'
 
 /** The fields of the page in the order of the paper; a tick is 'ya'. */
@@ -61,37 +60,34 @@ export function readEntry(
 ): { pernyataan: Declared; koreksi: Koreksi | null } | { galat: EntryFaults } {
   const nomor = readNomorFormulir(isian.nomor)
   const kode_desa = readDigits(isian.kode_desa.trim())
-  const lahir = readTypedBirth(isian, tahu.today)
-  const nik = isian.tanpa_nik === YA && isian.nik.trim() === '' ? null : readDigits(isian.nik.trim())
-  const telepon = readPhoneNumber(isian.telepon)
+  const { person, wrong } = readPerson(isian, tahu.today, 'hari')
   const untuk = FOR_WHOM.find((kode) => kode === isian.untuk)
   const keliru = KOLOM_PERUBAHAN.find((kode) => kode === isian.keliru)
   const galat: EntryFaults = {
     ...(nomor === null && { nomor: true }),
     ...(untuk === undefined && { untuk: true }),
     ...(!tahu.isDesa(kode_desa) && { desa: true }),
-    ...(!isNama(isian.nama_lengkap, tahu.today) && { nama: true }),
-    ...(lahir === null && { lahir: true }),
-    ...(nik !== null && !isWellFormed(nik) && { nik: true }),
-    ...(!/^[1-9]?$/.test(isian.hamil_bulan.trim()) && { hamil: true }),
-    ...(telepon === null && !isNone(isian.telepon) && { telepon: true }),
+    ...(wrong.includes('nama_lengkap') && { nama: true }),
+    ...((wrong.includes('hari') || (!person.tanggal_lahir && isian.lahir_tidak_tahu !== YA)) && {
+      lahir: true,
+    }),
+    ...((wrong.includes('nik') || (!person.nik && isian.tanpa_nik !== YA)) && { nik: true }),
+    ...('galat' in readMonth(isian, 'hamil_bulan') && { hamil: true }),
+    ...(wrong.includes('telepon') && { telepon: true }),
     ...(keliru === undefined && (isian.benar + isian.salah).trim() !== '' && { keliru: true }),
     ...(isian.setuju !== YA && { setuju: true }),
   }
-  if (nomor === null || lahir === null || untuk === undefined || Object.keys(galat).length > 0)
-    return { galat }
+  if (nomor === null || untuk === undefined || Object.keys(galat).length > 0) return { galat }
   const cara = WAYS.filter((kode) => isian[kode] === YA)
   const ranah = RANAH.filter((kode) => isian[kode] === YA)
   const pernyataan: Declared = {
     perkara_id: caseOfFormulir(nomor),
     kanal: 'kertas',
     kode_desa,
-    nama_lengkap: isian.nama_lengkap.trim(),
-    ...lahir,
-    nik,
+    ...person,
     nama_ibu_kandung: isian.nama_ibu_kandung.trim() || null,
     alamat: isian.alamat.trim() || null,
-    telepon,
+    telepon: readPhoneNumber(isian.telepon),
     // only the neighbour may say it, as on the site
     ...(untuk === 'lain' ? {} : tellHealth(ranah, isian.hamil_bulan.trim() || null, tahu.today)),
     kriteria: kriteriaOf(isian),
@@ -138,23 +134,6 @@ export const YA = 'ya'
 export function isScanned(isian: TypedSheet): boolean {
   const others = SHEET_FIELDS.filter((name) => name !== 'nomor' && name !== 'kode_desa')
   return readNomorFormulir(isian.nomor) !== null && others.every((name) => isian[name] === '')
-}
-
-function isNama(nama_lengkap: string, today: string): boolean {
-  return 'tanya' in readCheck({ kode_desa: '', nama_lengkap, hari: '1', bulan: '1', tahun: '1990' }, today)
-}
-
-type Lahir = Pick<Declared, 'tanggal_lahir' | 'presisi_tanggal'>
-
-/** A date as far as it is known, or no date when the paper says that it is unknown. Null when the input is invalid. */
-export function readTypedBirth(
-  { hari, bulan, tahun, lahir_tidak_tahu }: Pick<TypedSheet, 'hari' | 'bulan' | 'tahun' | 'lahir_tidak_tahu'>,
-  today: string,
-): Lahir | null {
-  const birth = readBirthBoxes({ hari, bulan, tahun }, today)
-  if (birth === 'kosong' && lahir_tidak_tahu === YA) return { tanggal_lahir: null, presisi_tanggal: 'hari' }
-  if (typeof birth === 'string') return null
-  return { tanggal_lahir: birth.tanggal_lahir, presisi_tanggal: birth.presisi_tanggal }
 }
 
 /** Null when no box was ticked. */

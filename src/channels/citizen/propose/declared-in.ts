@@ -1,6 +1,6 @@
-import { readDigits } from '../../../platform/lib/nik.ts'
+import { readPerson } from '../../../platform/lib/form/person-questions.ts'
 import type { Identity } from '../../../core/perkara/look.ts'
-import { readTypedBirth, type TypedSheet } from '../paper/entry.ts'
+import type { TypedSheet } from '../paper/entry.ts'
 import { identityOf } from './read-answers.ts'
 import { readStatement } from './read-statement.ts'
 
@@ -15,12 +15,6 @@ export function declaredIn(isi: string, today: string): Identity | null {
 }
 
 function onPaper(sheet: Partial<TypedSheet>, today: string): Identity {
-  const { nama_lengkap = '', nik = '', nama_ibu_kandung = '' } = sheet
-  const { hari = '', bulan = '', tahun = '', lahir_tidak_tahu = '' } = sheet
-  const lahir = readTypedBirth({ hari, bulan, tahun, lahir_tidak_tahu }, today)
-  return {
-    ...{ nama_lengkap, nik: readDigits(nik.trim()) || null, nama_ibu_kandung: nama_ibu_kandung || null },
-    ...(lahir ?? { tanggal_lahir: null, presisi_tanggal: 'hari' as const }),
-    ...{ jenis_kelamin: null, no_kk: null },
-  }
+  const { person } = readPerson(sheet, today, 'hari')
+  return { ...person, nama_ibu_kandung: sheet.nama_ibu_kandung || null, jenis_kelamin: null, no_kk: null }
 }

@@ -8,7 +8,7 @@ import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts
 import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { Form } from '../form/form.ts'
-import type { Answers } from '../form/journey.ts'
+import type { Answers } from '../../../platform/lib/form/journey.ts'
 import type { FormLimits } from '../form/form-deps.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'

@@ -10,14 +10,12 @@ import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
   readTicks,
   readSixteen,
-  readLahir,
   readMonth,
-  readNama,
   readPicked,
-  readPhone,
   readTyped,
-} from '../form/read-fields.ts'
-import type { Reading, Answers, GivenAnswer, Question } from '../form/journey.ts'
+} from '../../../platform/lib/form/read-fields.ts'
+import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
+import { ASK_LAHIR, ASK_NAMA, ASK_TELEPON } from '../../../platform/lib/form/person-questions.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
@@ -107,23 +105,8 @@ const WHO: readonly Question[] = [
     isAsked: always,
     read: readPlace,
   },
-  {
-    nama: 'nama',
-    isBeside: true,
-    kendali: [{ kendali: 'teks', isian: 'nama_lengkap', autocomplete: 'off' }],
-    isAsked: always,
-    read: (typed) => readNama(typed, 'nama_lengkap'),
-  },
-  {
-    nama: 'lahir',
-    isBeside: true,
-    kendali: [
-      { kendali: 'tanggal', isian: 'hari', bagian: ['hari', 'bulan', 'tahun'] },
-      { kendali: 'teks', isian: 'umur', angka: true, pendek: true },
-    ],
-    isAsked: always,
-    read: readLahir,
-  },
+  ASK_NAMA,
+  ASK_LAHIR,
 ]
 
 const DETAILS: readonly Question[] = [
@@ -206,13 +189,7 @@ const DETAILS: readonly Question[] = [
       isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban) && !isErasure(jawaban),
     read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
   },
-  {
-    nama: 'kabar',
-    isBeside: true,
-    kendali: [{ kendali: 'teks', isian: 'telepon', angka: true, autocomplete: 'tel' }],
-    isAsked: always,
-    read: (typed) => readPhone(typed, 'telepon'),
-  },
+  ASK_TELEPON,
 ]
 
 /** Every question, whatever the month. */

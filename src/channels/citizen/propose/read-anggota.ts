@@ -10,7 +10,7 @@ import {
 import { checkAge } from '../../../platform/lib/text/typed-age.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 import type { Anggota } from '../../../intake/usulan/enter-individu.ts'
-import { MAX_NAMA } from '../form/read-fields.ts'
+import { MAX_NAMA } from '../../../platform/lib/form/read-fields.ts'
 import { type NamedRelation, splitRelation } from './relation-words.ts'
 
 /** What a line leaves open: whether the person lives, how old they are, or who is meant. */

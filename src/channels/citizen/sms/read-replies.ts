@@ -1,6 +1,6 @@
 import { isNone, isUnknown } from '../../../platform/lib/text/everyday.ts'
 import { type Birth, readBirth } from '../../../platform/lib/text/typed-birth.ts'
-import { readNama } from '../form/read-fields.ts'
+import { readNama } from '../../../platform/lib/form/read-fields.ts'
 import { isTalk, readIntent } from './read-intent.ts'
 
 const ME = '(?:saya|sy|sya|aku|kula|kulo|abdi)'

@@ -1,6 +1,6 @@
 import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-search.ts'
-import { type Answers, leaveRest, type Question } from '../form/journey.ts'
-import { readNama, readPhone, readTyped } from '../form/read-fields.ts'
+import { type Answers, leaveRest, type Question } from '../../../platform/lib/form/journey.ts'
+import { readNama, readPhone, readTyped } from '../../../platform/lib/form/read-fields.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 
 /** The fields of the page, as they were typed. */

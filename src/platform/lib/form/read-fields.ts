@@ -1,7 +1,7 @@
-import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { readDigits } from '../../../platform/lib/nik.ts'
-import { readTypedPhone } from '../../../platform/lib/phone-number.ts'
-import { checkAge } from '../../../platform/lib/text/typed-age.ts'
+import { normalizeNama } from '../text/name.ts'
+import { readDigits } from '../nik.ts'
+import { readTypedPhone } from '../phone-number.ts'
+import { checkAge } from '../text/typed-age.ts'
 import {
   type Birth,
   type BirthFault,
@@ -9,8 +9,7 @@ import {
   boxesOf,
   readBirth,
   readBirthBoxes,
-} from '../../../platform/lib/text/typed-birth.ts'
-import type { PresisiTanggal } from '../../../core/penduduk/individu.ts'
+} from '../text/typed-birth.ts'
 import type { Reading, GivenAnswer } from './journey.ts'
 
 export const MAX_NAMA = 100
@@ -110,7 +109,7 @@ function birthOfAge(umur: string, today: string): Birth | null {
 export function lahirOf(
   jawaban: GivenAnswer,
   today: string,
-): { tanggal_lahir: string | null; presisi_tanggal: PresisiTanggal } {
+): { tanggal_lahir: string | null; presisi_tanggal: Birth['presisi_tanggal'] } {
   const estimate = jawaban['umur'] ? birthOfAge(jawaban['umur'], today) : null
   if (estimate) return { tanggal_lahir: estimate.tanggal_lahir, presisi_tanggal: 'perkiraan' }
   if (!jawaban['tahun']) return { tanggal_lahir: null, presisi_tanggal: 'perkiraan' }
@@ -122,6 +121,6 @@ function isoOf({ hari = '', bulan = '', tahun = '' }: GivenAnswer): string {
   return `${tahun}-${(bulan || '1').padStart(2, '0')}-${(hari || '1').padStart(2, '0')}`
 }
 
-function squeeze(value: string | undefined): string {
+export function squeeze(value: string | undefined): string {
   return (value ?? '').trim().replace(/\s+/g, ' ')
 }

@@ -1,5 +1,5 @@
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
-import type { Bahasa } from '../../../platform/lib/words/words.ts'
+import type { FieldFaults } from '../field-fault.ts'
+import type { Bahasa } from '../words/words.ts'
 
 /** The answers to one question, by field, in parsed form. */
 export type GivenAnswer = Readonly<Record<string, string>>

@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { readPerson } from './person-questions.ts'
+
+const read = (typed: Record<string, string>) =>
+  readPerson({ nama_lengkap: ' Bu  Sariyem', ...typed }, '2026-11-10', 'hari')
+
+test('a name is enough, and an estimated year stays an estimate', () => {
+  const person = { nama_lengkap: 'Bu Sariyem', nik: null, tanggal_lahir: null, presisi_tanggal: 'hari' }
+  assert.deepEqual(read({}), { person, wrong: [] })
+  assert.equal(read({ tahun: 'sekitar 1960' }).person.presisi_tanggal, 'perkiraan')
+})
+
+test('every wrong field is named', () => {
+  const { wrong } = read({ nama_lengkap: '', tahun: '2030', nik: '1'.repeat(16), telepon: 'besok' })
+  assert.deepEqual(wrong.toSorted(), ['hari', 'nama_lengkap', 'nik', 'telepon'])
+})
