@@ -9,18 +9,10 @@ import {
   createAccount,
   tellAccount,
 } from '../../platform/lib/formats/table-account.ts'
-import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
-import {
-  findHead,
-  type Head,
-  HEAD_WITHIN,
-  isBlankRecord,
-  readFirstRecords,
-} from '../../platform/lib/formats/table-head.ts'
+import { type Head, HEAD_WITHIN } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
-import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
+import { openTable, walkSheets } from '../../platform/lib/formats/table-walk.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
-import { sum } from '../../platform/lib/sum.ts'
 import { isForFamily, type Jawaban, type Layout } from './jawaban.ts'
 import {
   type Columns,
@@ -60,21 +52,13 @@ const LONG_NUMBER = /(\d\D?){6}/
  */
 export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): AsyncGenerator<Row[]> {
   try {
-    const file = await openTableFile(
-      sourceOf(bytes),
-      (cells) => cells.filter((cell) => nameOfHeading(cell) !== '').length,
-    )
+    const file = await openTable(bytes, nameOfHeading)
     const account = createAccount(file.format)
-    for (const sheet of file.sheets) {
-      const head = findHead(await readFirstRecords(sheet), nameOfHeading, 1)
-      const isTable = head !== null && head.names.some((name) => name === 'nik' || name === 'no_kk')
-      const isRead = isTable && !sheet.isHidden && account.sheets.every((one) => !one.isRead)
-      const entry = { nama: sheet.nama, rows: 0, isHidden: sheet.isHidden, isRead }
-      const before = countAll(account)
-      if (isRead) yield* readSheet(sheet, head, { scope, layout, account })
-      else if ((await skipSheet(sheet, account)) || head !== null) layout.lembar.push(sheet.nama)
-      account.sheets.push({ ...entry, rows: countAll(account) - before })
-    }
+    const isWanted = ({ names }: Head) =>
+      (names.includes('nik') || names.includes('no_kk')) && account.sheets.every(({ isRead }) => !isRead)
+    for await (const one of walkSheets(file, account, { nameOf: nameOfHeading, least: 1, isWanted }))
+      if (one.isRead) yield* readSheet(one.batches, one.head, { scope, layout, account })
+      else if ((await mayListPeople(one.batches)) || one.head !== null) layout.lembar.push(one.sheet.nama)
     if (account.sheets.every(({ isRead }) => !isRead)) throw wrongFile('galat.jawaban_tanpa_judul')
     layout.rincian = tellAccount(account)
   } catch (error) {
@@ -84,12 +68,8 @@ export async function* readRows(bytes: Buffer, scope: Scope, layout: Layout): As
   }
 }
 
-function countAll({ rows }: Account): number {
-  return sum(Object.values(rows))
-}
-
 async function* readSheet(
-  sheet: TableSheet,
+  batches: AsyncIterable<FileRecord[]>,
   head: Head,
   { scope, layout, account }: { scope: Scope; layout: Layout; account: Account },
 ): AsyncGenerator<Row[]> {
@@ -98,7 +78,7 @@ async function* readSheet(
   const headings = head.headings.map((text, n) => (nameOfHeading(text) === '' && head.names[n]) || text)
   const readRow = readerOf(headings, scope, layout)
   const unheaded = new Set<number>()
-  for await (const records of sheet.read())
+  for await (const records of batches)
     yield records.flatMap((record) => {
       const kind = judge(record)
       if (kind === 'kosong') return []
@@ -113,16 +93,14 @@ async function* readSheet(
   layout.tidak_dibaca.push(...[...unheaded].map((n) => `kolom ke-${n + 1} (tanpa judul)`))
 }
 
-/** Counts the rows of a sheet that is not read. True when they may be about people; a short cover without numbers is not. */
-async function skipSheet(sheet: TableSheet, account: Account): Promise<boolean> {
+/** A short cover without numbers is not about people. */
+async function mayListPeople(batches: AsyncIterable<FileRecord[]>): Promise<boolean> {
   let rows = 0
   let hasNumber = false
-  for await (const records of sheet.read())
-    for (const record of records.filter((one) => !isBlankRecord(one))) {
-      countRow(account, 'lembar_lain', record)
-      rows += 1
-      hasNumber ||= record.cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell))
-    }
+  for await (const records of batches) {
+    rows += records.length
+    hasNumber ||= records.some(({ cells }) => cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell)))
+  }
   return hasNumber || rows > HEAD_WITHIN
 }
 

@@ -5,8 +5,8 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findKolom } from '../../intake/impor/read/column-names.ts'
 import { explainFault } from '../../platform/lib/formats/table-fault.ts'
-import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
 import { readFirstRecords } from '../../platform/lib/formats/table-head.ts'
+import { openTable } from '../../platform/lib/formats/table-walk.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, nameOfKegiatan } from '../pengesahan/pengesahan.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -79,10 +79,7 @@ async function readHeadings(bytes: Buffer | null): Promise<string[]> {
 }
 
 async function readStart(bytes: Buffer) {
-  const { sheets } = await openTableFile(
-    sourceOf(bytes),
-    (cells) => cells.filter((cell) => findKolom(cell) !== '').length,
-  )
+  const { sheets } = await openTable(bytes, findKolom)
   const sheet = sheets.find(({ isHidden }) => !isHidden)
   return sheet ? readFirstRecords(sheet) : []
 }

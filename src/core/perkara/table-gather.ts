@@ -1,16 +1,10 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { type Account, countRow, createAccount } from '../../platform/lib/formats/table-account.ts'
-import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
-import {
-  findHead,
-  type Head,
-  headingKey,
-  isBlankRecord,
-  readFirstRecords,
-} from '../../platform/lib/formats/table-head.ts'
+import { type Head, headingKey } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
+import { openTable, walkSheets } from '../../platform/lib/formats/table-walk.ts'
 import { checkLimit } from '../../platform/lib/limits.ts'
 
 /** The columns of a kind of table, in any order. */
@@ -50,29 +44,18 @@ export async function gatherRows<C extends string>(
   wanted: Columns<C>,
 ): Promise<{ found: FoundRow<C>[]; account: Account }> {
   const nameOf = namer(wanted)
-  const file = await openTableFile(
-    sourceOf(bytes),
-    (cells) => cells.filter((cell) => nameOf(cell) !== '').length,
-  )
+  const file = await openTable(bytes, nameOf)
   const account = createAccount(file.format)
   const found: FoundRow<C>[] = []
+  const isWanted = ({ names }: Head<C>) => wanted.columns.every((column) => names.includes(column))
   let total = 0
-  for (const sheet of file.sheets) {
-    const { nama, isHidden } = sheet
-    const head = isHidden ? null : findHead(await readFirstRecords(sheet), nameOf, wanted.columns.length)
-    const isRead = head !== null && wanted.columns.every((column) => head.names.includes(column))
-    const take = isRead ? rowTaker(sheet, head, wanted, account) : null
-    const entry = { nama, rows: 0, isHidden, isRead }
-    account.sheets.push(entry)
-    for await (const batch of sheet.read())
-      for (const record of batch) {
-        if (isBlankRecord(record)) continue
-        entry.rows += 1
-        total += 1
-        checkLimit('formRows', total)
-        const row = take ? take(record) : countRow(account, 'lembar_lain', record)
-        if (row) found.push(row)
-      }
+  for await (const one of walkSheets(file, account, { nameOf, least: wanted.columns.length, isWanted })) {
+    const take = one.isRead ? rowTaker(one.sheet, one.head, wanted, account) : null
+    for await (const batch of one.batches) {
+      total += batch.length
+      checkLimit('formRows', total)
+      if (take) for (const record of batch) found.push(...take(record))
+    }
   }
   return { found, account }
 }
@@ -109,10 +92,10 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
     return entry
   }
   for (const [n, heading] of head.headings.entries()) if (heading !== '') entries[n] = entryOf(n)
-  return (record: FileRecord): FoundRow<C> | undefined => {
+  return (record: FileRecord): FoundRow<C>[] => {
     const kind = judge(record)
     countRow(account, kind === 'kosong' ? 'catatan' : kind, record)
-    if (kind !== 'isi') return undefined
+    if (kind !== 'isi') return []
     const { baris, cells, isCut } = record
     for (const [n, cell] of cells.entries()) if (cell.trim() !== '') (entries[n] ??= entryOf(n)).filled += 1
     if (isCut)
@@ -135,7 +118,7 @@ function rowTaker<C extends string>(sheet: TableSheet, head: Head<C>, wanted: Co
       if (account.format === 'csv' && isSplitNumber(cells, first, head))
         addFault(row, column, 'galat.angka_terbelah')
     }
-    return row
+    return [row]
   }
 }
 

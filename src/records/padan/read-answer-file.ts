@@ -2,9 +2,9 @@ import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
-import { openTableFile, sourceOf } from '../../platform/lib/formats/table-file.ts'
-import { findHead, isBlankRecord } from '../../platform/lib/formats/table-head.ts'
+import { findHead } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
+import { openTable, readFilled } from '../../platform/lib/formats/table-walk.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
 import { galatOfFile, wrongTable } from '../../core/perkara/read-table.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
@@ -55,25 +55,17 @@ export function wrongFile(galat: FieldFault): Problem {
 
 async function openSheets(bytes: Buffer): Promise<RawSheet[]> {
   let count = 0
-  const collect = async (batches: AsyncIterable<FileRecord[]>) => {
-    const records: FileRecord[] = []
-    for await (const batch of batches)
-      for (const record of batch) {
-        if (isBlankRecord(record)) continue
-        count += 1
-        if (count > ROWS_MAX) throw wrongFile('galat.padan_besar')
-        records.push(record)
-      }
-    return records
-  }
   const sheets: RawSheet[] = []
-  for (const { nama, isHidden, read } of (await openTableFile(sourceOf(bytes), countKnown)).sheets)
-    sheets.push({ nama, isHidden, records: await collect(read()) })
+  for (const sheet of (await openTable(bytes, knownRole)).sheets) {
+    const records: FileRecord[] = []
+    for await (const batch of readFilled(sheet)) {
+      count += batch.length
+      if (count > ROWS_MAX) throw wrongFile('galat.padan_besar')
+      for (const record of batch) records.push(record)
+    }
+    sheets.push({ nama: sheet.nama, isHidden: sheet.isHidden, records })
+  }
   return sheets
-}
-
-function countKnown(cells: readonly string[]): number {
-  return cells.filter((cell) => roleOf(cell) !== 'lain').length
 }
 
 function readSheet({ nama, isHidden, records }: RawSheet): AnswerSheet {

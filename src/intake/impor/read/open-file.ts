@@ -1,4 +1,5 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -168,7 +169,6 @@ function addOrigin(cells: string[], at: number, origin: string): void {
 }
 
 async function countUnread({ sheet }: SheetLayout, tally: Tally): Promise<void> {
-  for await (const batch of sheet.read())
-    for (const { baris, cells } of batch)
-      if (cells.some((cell) => cell.trim() !== '')) tally.count('lembar_lain', baris)
+  for await (const batch of readFilled(sheet))
+    for (const { baris } of batch) tally.count('lembar_lain', baris)
 }

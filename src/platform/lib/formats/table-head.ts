@@ -15,7 +15,7 @@ export interface Head<C extends string = string> {
   names: (C | '')[]
 }
 
-type NameOf<C> = (heading: string) => C | ''
+export type NameOf<C> = (heading: string) => C | ''
 
 const HEAD_ROWS_MAX = 3
 const HEADING_CHARS_MAX = 200
