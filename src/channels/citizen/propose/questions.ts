@@ -15,7 +15,7 @@ import {
   readTyped,
 } from '../../../platform/lib/form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
-import { ASK_LAHIR, ASK_NAMA, ASK_TELEPON } from '../../../platform/lib/form/person-questions.ts'
+import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../platform/lib/form/person-questions.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
@@ -189,7 +189,7 @@ const DETAILS: readonly Question[] = [
       isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban) && !isErasure(jawaban),
     read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
   },
-  ASK_TELEPON,
+  ASK_PHONE,
 ]
 
 /** Every question, whatever the month. */

@@ -8,7 +8,7 @@ const read = (typed: Record<string, string>) =>
 test('a name is enough, and an estimated year stays an estimate', () => {
   const person = { nama_lengkap: 'Bu Sariyem', nik: null, tanggal_lahir: null, presisi_tanggal: 'hari' }
   assert.deepEqual(read({}), { person, wrong: [] })
-  assert.equal(read({ tahun: 'sekitar 1960' }).person.presisi_tanggal, 'perkiraan')
+  assert.equal(read({ tahun: '1960-an' }).person.presisi_tanggal, 'perkiraan')
 })
 
 test('every wrong field is named', () => {

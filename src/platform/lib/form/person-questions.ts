@@ -22,7 +22,7 @@ export const ASK_LAHIR: Question = {
   read: readLahir,
 }
 
-export const ASK_TELEPON: Question = {
+export const ASK_PHONE: Question = {
   nama: 'kabar',
   isBeside: true,
   kendali: [{ kendali: 'teks', isian: 'telepon', angka: true, autocomplete: 'tel' }],
@@ -48,7 +48,7 @@ export function readPerson(
 ): { person: TypedPerson; wrong: readonly string[] } {
   const birth = readBirthBoxes(typed, today)
   const nik = readDigits(typed['nik']?.trim() ?? '') || null
-  const read = readPage([ASK_NAMA, ASK_TELEPON, ...(birth === 'kosong' ? [] : [ASK_LAHIR])], typed, today)
+  const read = readPage([ASK_NAMA, ASK_PHONE, ...(birth === 'kosong' ? [] : [ASK_LAHIR])], typed, today)
   const wrong = 'galat' in read ? Object.keys(read.galat) : []
   if (nik !== null && !isWellFormed(nik)) wrong.push('nik')
   const { tanggal_lahir = null, presisi_tanggal = unknown } = typeof birth === 'string' ? {} : birth
