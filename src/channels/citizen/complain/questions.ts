@@ -2,7 +2,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { JENIS_PENGADUAN } from '../../../oversight/pengaduan/details.ts'
 import type { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
 import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
-import { readPicked, readTyped } from '../../../platform/lib/form/read-fields.ts'
+import { readPicked, readTyped, readVillage } from '../../../platform/lib/form/read-fields.ts'
 
 const always = () => true
 const MOST_CHARACTERS = 8_000
@@ -17,15 +17,7 @@ export const PENGADUAN_FORM: readonly Question[] = [
     isAsked: always,
     read: (typed) => readPicked(typed, 'jenis', JENIS_PENGADUAN),
   },
-  {
-    nama: 'tempat',
-    kendali: [],
-    isAsked: always,
-    read: (typed) => {
-      const kode_desa = typed['kode_desa'] ?? ''
-      return /^\d{10}$/.test(kode_desa) ? { jawaban: { kode_desa } } : { galat: { kode_desa: 'desa' } }
-    },
-  },
+  { nama: 'tempat', kendali: [], isAsked: always, read: readVillage },
   {
     nama: 'cerita',
     kendali: [{ kendali: 'panjang', isian: 'cerita' }],

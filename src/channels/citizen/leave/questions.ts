@@ -8,6 +8,7 @@ import {
   readNama,
   readPhone,
   readPicked,
+  readVillage,
 } from '../../../platform/lib/form/read-fields.ts'
 
 const always = () => true
@@ -22,15 +23,7 @@ export const LEAVE_FORM: readonly Question[] = [
     isAsked: always,
     read: (typed) => readPicked(typed, 'program', PROGRAM),
   },
-  {
-    nama: 'tempat',
-    kendali: [],
-    isAsked: always,
-    read: (typed) => {
-      const kode_desa = typed['kode_desa'] ?? ''
-      return /^\d{10}$/.test(kode_desa) ? { jawaban: { kode_desa } } : { galat: { kode_desa: 'desa' } }
-    },
-  },
+  { nama: 'tempat', kendali: [], isAsked: always, read: readVillage },
   {
     nama: 'nama',
     kendali: [{ kendali: 'teks', isian: 'nama_lengkap', autocomplete: 'name' }],

@@ -5,9 +5,10 @@ import {
   lahirOf,
   readLahir,
   readNama,
-  readPicked,
   readPhone,
+  readPicked,
   readTyped,
+  readVillage,
 } from '../../../platform/lib/form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
 import { ASK_NAMA } from '../../../platform/lib/form/person-questions.ts'
@@ -59,10 +60,10 @@ export const SANGGAHAN_FORM: readonly Question[] = [
 ]
 
 function readPlace(typed: GivenAnswer): Reading {
-  const kode_desa = typed['kode_desa'] ?? ''
-  if (!/^\d{10}$/.test(kode_desa)) return { galat: { kode_desa: 'desa' } }
+  const desa = readVillage(typed)
+  if ('galat' in desa) return desa
   const alamat = readTyped(typed, 'alamat', 200)
-  return 'galat' in alamat ? alamat : { jawaban: { kode_desa, ...alamat.jawaban } }
+  return 'galat' in alamat ? alamat : { jawaban: { ...desa.jawaban, ...alamat.jawaban } }
 }
 
 /** A neighbour rarely knows the birth day: a year, or nothing, is a valid answer. */

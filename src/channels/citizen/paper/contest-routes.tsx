@@ -75,26 +75,32 @@ function showSanggahan(
 ): VNode {
   const desa = villagesOf(deps.wilayah, requireRole(request, CLERKS))
   const shown = { context: pageContext(request), faults }
-  const { formulir, kertas } = wordsIn(shown.context.bahasa)
-  const { pembuka, setuju, tombol } = formulir.entri
+  const { kertas } = wordsIn(shown.context.bahasa)
+  return (
+    <SheetPage {...shown} judul={kertas.sanggahan.masuk} path={SANGGAHAN_PATH} typed={typed}>
+      <SanggahanFields {...shown} typed={typed} desa={desa} />
+    </SheetPage>
+  )
+}
+
+type SheetProps = Pick<
+  Parameters<typeof ContestPage>[0],
+  'context' | 'faults' | 'judul' | 'path' | 'children'
+>
+
+/** What both sheets have: their number first, the consent last. */
+function SheetPage({ typed, children, ...page }: SheetProps & { typed: { nomor: string; setuju: string } }) {
+  const { nomor, nomorPetunjuk, entri } = wordsIn(page.context.bahasa).formulir
   return (
     <ContestPage
-      {...shown}
-      judul={kertas.sanggahan.masuk}
-      pembuka={pembuka}
-      path={SANGGAHAN_PATH}
+      {...page}
+      pembuka={entri.pembuka}
       kembali="/petugas"
-      setuju={[setuju, typed.setuju === 'ya']}
-      tombol={tombol}
+      setuju={[entri.setuju, typed.setuju === 'ya']}
+      tombol={entri.tombol}
     >
-      <Line
-        {...shown}
-        name="nomor"
-        label={formulir.nomor}
-        hint={formulir.nomorPetunjuk}
-        value={typed.nomor}
-      />
-      <SanggahanFields {...shown} typed={typed} desa={desa} />
+      <Line {...page} name="nomor" label={nomor} hint={nomorPetunjuk} value={typed.nomor} />
+      {children}
     </ContestPage>
   )
 }
@@ -131,24 +137,8 @@ function showKeberatan(
   const choices = [DECISION, ...programsToContest(requireRole(request, CLERKS).kabkota)]
   const shown = { context: pageContext(request), faults }
   const { formulir, kertas } = wordsIn(shown.context.bahasa)
-  const { pembuka, setuju, tombol } = formulir.entri
   return (
-    <ContestPage
-      {...shown}
-      judul={kertas.keberatan.masuk}
-      pembuka={pembuka}
-      path={KEBERATAN_PATH}
-      kembali="/petugas"
-      setuju={[setuju, typed.setuju === 'ya']}
-      tombol={tombol}
-    >
-      <Line
-        {...shown}
-        name="nomor"
-        label={formulir.nomor}
-        hint={formulir.nomorPetunjuk}
-        value={typed.nomor}
-      />
+    <SheetPage {...shown} judul={kertas.keberatan.masuk} path={KEBERATAN_PATH} typed={typed}>
       <Line
         {...shown}
         name="tiket"
@@ -157,7 +147,7 @@ function showKeberatan(
         value={typed.tiket}
       />
       <KeberatanFields {...shown} typed={typed} choices={choices} />
-    </ContestPage>
+    </SheetPage>
   )
 }
 

@@ -8,11 +8,12 @@ import { isDecidedMonthly, programsOf, SERVED } from '../../../benefits/program/
 import type { Program } from '../../../benefits/program/program.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
-  readTicks,
-  readSixteen,
   readMonth,
   readPicked,
+  readSixteen,
+  readTicks,
   readTyped,
+  readVillage,
 } from '../../../platform/lib/form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
 import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../platform/lib/form/person-questions.ts'
@@ -237,10 +238,10 @@ function kesulitan(more: Question['kendali'], isFor: Question['isAsked']): Quest
 
 /** The page has already checked the village. A place without an address is only as exact as its description. */
 function readPlace(typed: GivenAnswer): Reading {
-  const kode_desa = typed['kode_desa'] ?? ''
-  if (!/^\d{10}$/.test(kode_desa)) return { galat: { kode_desa: 'desa' } }
+  const desa = readVillage(typed)
+  if ('galat' in desa) return desa
   return together(
-    { jawaban: { kode_desa } },
+    desa,
     readPicked(typed, 'alamat_jenis', ADDRESS_KINDS),
     readTyped(typed, 'alamat', MAX_ADDRESS),
   )

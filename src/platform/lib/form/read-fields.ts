@@ -32,6 +32,11 @@ export function readTicks(typed: GivenAnswer, isian: string, pilihan: readonly s
   return { [isian]: pilihan.filter((value) => chosen.includes(value)).join(',') }
 }
 
+/** The code of the village that was picked. */
+export function readVillage({ kode_desa = '' }: GivenAnswer): Reading {
+  return /^\d{10}$/.test(kode_desa) ? { jawaban: { kode_desa } } : { galat: { kode_desa: 'desa' } }
+}
+
 /** A name: at least one letter, at most 100 characters. One word is enough. */
 export function readNama(typed: GivenAnswer, isian: string): Reading {
   const value = squeeze(typed[isian])
