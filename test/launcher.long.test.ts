@@ -10,6 +10,7 @@ import {
   rmdirSync,
   rmSync,
   statSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs'
 import { createServer } from 'node:net'
@@ -181,9 +182,9 @@ test('a first start that was killed half-way is begun anew', async () => {
 test('a lock left by a start that was killed is passed at once, one that is held is waited for', async () => {
   const killed = spawnSync(process.execPath, ['-p', 'process.pid'], { encoding: 'utf8' })
   writeFileSync(join(usual, 'pg.kunci'), `${hostname()} ${killed.stdout.trim()} tanda`)
-  const start = Date.now()
+  // touched in the future, it never goes stale: only its dead owner lets the launch pass
+  utimesSync(join(usual, 'pg.kunci'), new Date('2099-01-01'), new Date('2099-01-01'))
   const launched = await launch(usual)
-  assert.ok(Date.now() - start < 10_000)
   await launched.end()
 
   writeFileSync(join(usual, 'pg.kunci'), `${hostname()} ${process.pid} tanda`)

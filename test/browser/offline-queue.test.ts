@@ -6,6 +6,7 @@ import { openChromium } from '../support/chromium.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
+import { waitForEmptyQueue } from './states.ts'
 
 const testDb = await createTestDatabase()
 const app = createSampleApp({ setara: (await createRegency(testDb)).setara })
@@ -67,13 +68,6 @@ test('a kept form that the server refuses stays, with its text, until the reader
     assert.match((await refused.textContent()) ?? '', /Saya merawat dua cucu\./)
   }
   await refused.getByRole('button', { name: 'Delete from this telephone' }).click()
-  await page.evaluate(`new Promise((resolve) => {
-    const opening = indexedDB.open('setara')
-    const count = () => {
-      const asked = opening.result.transaction('antrean').objectStore('antrean').count()
-      asked.onsuccess = () => (asked.result === 0 ? resolve(true) : setTimeout(count, 20))
-    }
-    opening.onsuccess = count
-  })`)
+  await waitForEmptyQueue(page)
   await page.context().close()
 })

@@ -8,7 +8,7 @@ import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
 import { Reader } from '../support/browser.ts'
-import { submit, USUL_UJI, useCookies } from './states.ts'
+import { submit, USUL_UJI, useCookies, waitForEmptyQueue } from './states.ts'
 
 let testDb: TestDatabase
 let app: FastifyInstance
@@ -91,7 +91,7 @@ test('a form sent offline waits on the telephone, is sent once when the connecti
   await page.context().setOffline(false)
   for (let at = 0; at < 3; at++) {
     await page.goto(`${base}/bantuan`)
-    await page.waitForTimeout(700)
+    await waitForEmptyQueue(page)
   }
   assert.equal(await countUsulan(), earlier + 1)
   await page.goto(`${base}/usul/tanda-terima`)

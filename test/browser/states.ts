@@ -235,3 +235,15 @@ export const PAGE_STATES: Readonly<Record<string, Visit>> = {
 export const SENT_PAGE_STATES: Readonly<Record<string, Visit>> = {
   'usul-terima': at('/usul/tanda-terima'),
 }
+
+/** Until the service worker keeps no form. */
+export async function waitForEmptyQueue(page: Page): Promise<void> {
+  await page.evaluate(`new Promise((resolve) => {
+    const opening = indexedDB.open('setara')
+    const count = () => {
+      const asked = opening.result.transaction('antrean').objectStore('antrean').count()
+      asked.onsuccess = () => (asked.result === 0 ? resolve(true) : setTimeout(count, 20))
+    }
+    opening.onsuccess = count
+  })`)
+}

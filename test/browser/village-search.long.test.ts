@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, Page, Route } from 'playwright-core'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
@@ -26,11 +26,24 @@ async function type(page: Page, text: string): Promise<void> {
   await page.locator('#cari').pressSequentially(text)
 }
 
+/** Does something, and waits until the script has written its list of villages. */
+async function afterUpdate(page: Page, act: () => Promise<unknown>): Promise<void> {
+  await page.evaluate(`{
+    const list = document.querySelector('#cari ~ ul')
+    list.append('')
+    window.updated = new Promise((done) => new MutationObserver(() => done()).observe(list, { childList: true }))
+    null
+  }`)
+  await act()
+  await page.evaluate('window.updated')
+}
+
 test('villages are suggested while typing, announced to screen readers, and can be chosen by keyboard', async () => {
   const page = await browser.newPage({ viewport: { width: 320, height: 640 }, bypassCSP: true })
   await page.goto(`${base}/cek`)
-  await type(page, 'su')
-  await page.waitForTimeout(600)
+  await type(page, 'sukamaju')
+  await page.locator(RESULTS).first().waitFor()
+  await afterUpdate(page, () => page.locator('#cari').fill('su'))
   assert.equal(await page.locator(RESULTS).count(), 0, 'two letters are nothing to look for')
   await type(page, 'sukamaju jonggol')
   await page.locator(RESULTS).waitFor()
@@ -57,21 +70,22 @@ test('too many results, none, and an old village code have messages in the pageâ
   await type(page, 'xyzxyz')
   await status.filter({ hasText: /have not found/ }).waitFor()
   assert.equal(await page.locator(RESULTS).count(), 0)
-  let slow = true
-  await page.route('**/desa', async (route) => {
-    if (slow) {
-      slow = false
-      await new Promise((resolve) => {
-        setTimeout(resolve, 1_500)
-      })
-    }
-    await route.continue()
-  })
-  await type(page, 'sukamaju')
-  await page.waitForTimeout(500)
+  const held = Promise.withResolvers<Route>()
+  await page.route('**/desa', held.resolve, { times: 1 })
+  await page.locator('#cari').fill('sukamaju')
+  const late = await held.promise
   await type(page, 'sukamaju jonggol')
   await status.filter({ hasText: /^Villages that match: 1/ }).waitFor()
-  await page.waitForTimeout(1_500)
+  // the script has dealt with an answer in the task in which it was parsed
+  await page.evaluate(`{
+    const { json } = Response.prototype
+    window.parsed = new Promise((done) => {
+      Response.prototype.json = function () { return json.call(this).finally(() => setTimeout(done)) }
+    })
+    null
+  }`)
+  await late.continue()
+  await page.evaluate('window.parsed')
   assert.equal(await page.locator(RESULTS).count(), 1)
   await page.close()
 })
@@ -82,8 +96,7 @@ test('offline the page stays as it is, and its button still works', async () => 
   await page.route('**/desa', (route) =>
     route.request().resourceType() === 'fetch' ? route.abort() : route.continue(),
   )
-  await type(page, 'sukamaju jonggol')
-  await page.waitForTimeout(800)
+  await afterUpdate(page, () => page.locator('#cari').fill('sukamaju jonggol'))
   assert.equal(await page.locator(RESULTS).count(), 0)
   await page.keyboard.press('Enter')
   await page.locator('input[type=radio]').waitFor()

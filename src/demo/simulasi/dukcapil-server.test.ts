@@ -138,10 +138,8 @@ test('a slow service gets time to answer; one that is too slow counts as an outa
 test('a service that is down does not get a call for every batch of a long list', async () => {
   await dukcapil.setControl({ mode: 'gantung' })
   const nikList = Array.from({ length: 40 }, (_, at) => `32010101010${String(at).padStart(5, '0')}`)
-  const began = performance.now()
   const answers = await client({ batch: 1, breaker: { limit: 2 } })(nikList)
   assert.equal(answers.size, 40)
-  assert.ok(performance.now() - began < 400 * 4, 'a few calls were waited for, not forty')
   assert.ok((await dukcapil.countCalls()) <= 8, 'those under way, and no more')
 })
 

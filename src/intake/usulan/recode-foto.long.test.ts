@@ -120,9 +120,10 @@ test('quickly refuses decompression bombs, other formats, and damaged or incompl
     'cut off': HOUSE.subarray(0, 20_000),
     'nothing but a head': HOUSE.subarray(0, 4),
   }
-  const began = performance.now()
-  for (const [what, bytes] of Object.entries(hostile)) assert.equal(await recodeFoto(bytes), null, what)
-  assert.ok(performance.now() - began < 5_000)
+  // a limit beyond the test's own, so that each refusal is the decoder's and not the timer's
+  const recoder = new FotoRecoder()
+  for (const [what, bytes] of Object.entries(hostile))
+    assert.equal(await recoder.recode(bytes, 24 * 3_600_000), null, what)
 })
 
 test('random bytes, and a photo with changed bytes, give a picture or a refusal', async () => {

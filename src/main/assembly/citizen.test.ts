@@ -9,6 +9,7 @@ import { wordsIn } from '../../platform/lib/words/words.ts'
 import { readConfig } from '../settings/config.ts'
 import { createLog } from '../adapters/log.ts'
 import { createSetaraApp } from '../server/public-app.ts'
+import { createPublicParts } from './citizen.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -34,7 +35,8 @@ function createServer() {
   const log = createLog('silent')
   const config = readConfig({ SETARA_DATA })
   const setara = { ...regency.setara, config, log, urls, purpose: 'nyata' as const, close: async () => {} }
-  const app = createSetaraApp(setara)
+  const publik = createPublicParts(setara)
+  const app = createSetaraApp(setara, publik)
   const ask = async () => {
     const tanya = { kode_desa: DESA, nama_lengkap: 'Sariyem', hari: '17', bulan: '8', tahun: '1961' }
     const { body } = await app.inject({
@@ -43,20 +45,17 @@ function createServer() {
     })
     return body.includes(wordsIn('id').cek.jawaban.coba_lagi.judul)
   }
-  return { app, ask }
+  return { app, ask, counts: publik.sharedCounts }
 }
 
 test('parallel servers, and one that starts after they stopped, share the count of questions', async () => {
   const [one, two] = [createServer(), createServer()]
+  await two.app.ready()
   for (let at = 0; at < 5; at += 1) assert.equal(await one.ask(), false)
   assert.equal(await one.ask(), true, 'five times a day')
-  await two.app.ready()
-  const began = Date.now()
-  while (!(await two.ask()) && Date.now() - began < 10_000) await new Promise((go) => setTimeout(go, 1_100))
-  assert.ok(
-    Date.now() - began < 5_000,
-    'the other knows within seconds, without ever five questions of its own',
-  )
+  await one.counts.exchange()
+  await two.counts.exchange()
+  assert.equal(await two.ask(), true, 'the other knows, without a question of its own')
   await one.app.close()
   await two.app.close()
   const later = createServer()

@@ -226,3 +226,16 @@ test('refuses a second limit with the same name, because they would share their 
   limitOf(proses, 1)
   assert.throws(() => limitOf(proses, 1), /uji/)
 })
+
+test('a running server exchanges its counts every second', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const exchange = t.mock.fn(async () => [])
+  const counts = new SharedCounts({ secret: 'rahasia', exchange, onEvent: () => assert.fail() })
+  await counts.start()
+  for (const expected of [2, 3]) {
+    t.mock.timers.tick(1_000)
+    await new Promise(setImmediate)
+    assert.equal(exchange.mock.callCount(), expected)
+  }
+  await counts.stop()
+})
