@@ -55,7 +55,7 @@ export function createApp(deps: AppDeps): FastifyInstance {
     frameworkErrors: answerBadAddress,
     return503OnClosing: true,
   }).withTypeProvider<TypeBoxTypeProvider>()
-  app.setValidatorCompiler(TypeBoxValidatorCompiler)
+  app.setValidatorCompiler(compileOnFirstUse)
   app.decorate('isDemo', deps.isDemo)
   app.decorate('isPractice', deps.isPractice ?? false)
   app.decorate('demoDay', deps.demoDay ?? (() => null))
@@ -73,6 +73,12 @@ export function createApp(deps: AppDeps): FastifyInstance {
   addStyleRoute(app)
   for (const route of deps.routes) route(app)
   return app
+}
+
+/** Compiling the schemas of all routes would slow down every start. */
+const compileOnFirstUse: typeof TypeBoxValidatorCompiler = (route) => {
+  let validate: ReturnType<typeof TypeBoxValidatorCompiler> | undefined
+  return (value: unknown) => (validate ??= TypeBoxValidatorCompiler(route))(value)
 }
 
 /** Fastify's own parser, after a look at the limits. */

@@ -48,6 +48,9 @@ const CheckBody = Type.Object({
   ulang: Type.Optional(Short),
 })
 
+/** They depend on nothing but their key, so all servers of a process share them. */
+const ANSWERS = new AnswerList()
+
 /** GET and POST /cek, POST /cek/desa, in each language. Personal data is never part of a URL. */
 export function addCheckRoutes(app: FastifyInstance, deps: CheckDeps): void {
   const cek = new Cek(deps)
@@ -64,7 +67,6 @@ interface Sent {
 class Cek {
   readonly #deps: CheckDeps
   readonly #tempat: PlaceChooser
-  readonly #jawaban = new AnswerList()
   readonly #kerja: ProofOfWork
 
   constructor(deps: CheckDeps) {
@@ -77,7 +79,7 @@ class Cek {
     app.addHook('onReady', async () => {
       const { isDemo, isPractice, demoDay, service } = app
       const shown = { isDemo, isPractice, demoDay: demoDay(), service: service() }
-      this.#jawaban.prepare({ bahasa, path: '/cek', hasStyle: true, ...shown })
+      ANSWERS.prepare({ bahasa, path: '/cek', hasStyle: true, ...shown })
     })
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(addressOf(bahasa, '/cek'), { schema: { querystring: PlaceQuery } }, (request, reply) =>
@@ -128,7 +130,7 @@ class Cek {
     const found = weighed === 'boleh' ? await this.#ask(request, read.tanya) : 'coba_lagi'
     const tempat = wilayah.path(desa.kode).toReversed().join(', ')
     const asked = renderAsked(context.bahasa, isian, tempat, read.tanya.tanggal_lahir)
-    return sendAnswer(reply, this.#jawaban.get(context, found, acceptsGzip(request), asked))
+    return sendAnswer(reply, ANSWERS.get(context, found, acceptsGzip(request), asked))
   }
 
   /** Returns whether the question is allowed now, or the proof-of-work page. */
