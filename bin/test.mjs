@@ -1,3 +1,4 @@
+// @ts-check
 // `npm test`: types, lint, format, unused code, migrations, then the quick tests. It needs no preparation. With `--long`
 // it runs only the long tests, and with files only those (docs/manual/testing.md).
 import { readdirSync } from 'node:fs'

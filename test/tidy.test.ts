@@ -240,6 +240,29 @@ test('types are not silenced', () => {
   assertNone(found, 'silenced types')
 })
 
+/** Written before scripts were checked. This list only gets shorter. */
+const UNCHECKED_SCRIPTS = [
+  /^bin\/(help|serve|setara|setup|tsx-hook)\.mjs$/,
+  /^src\/platform\/db\/(find-postgres|install-advice)\.mjs$/,
+  /^src\/platform\/web\/client\/(office|offline|passkey|peta|proof-of-work|read-aloud|surat|sw|village-search)\.js$/,
+  /^src\/(channels\/lapangan\/app\/sw|oversight\/log\/check-receipt)\.js$/,
+]
+
+test('new browser and launcher scripts are type-checked', () => {
+  assertNone(
+    files
+      .filter((path) => /^(bin|src)\/.*\.[cm]?js$/.test(path))
+      .filter((path) => !UNCHECKED_SCRIPTS.some((old) => old.test(path)))
+      .filter((path) => !/^\/\/ @ts-check$/m.test(readSource(path).text)),
+    'scripts without the line "// @ts-check"',
+  )
+})
+
+test('no browser test waits for a fixed time', () => {
+  const waiting = sources.filter(({ text }) => /\.waitForTimeout\(/.test(text)).map(({ path }) => path)
+  assertNone(waiting, 'wait for what the page shows instead')
+})
+
 test('no file names a place outside the project', () => {
   const slash = '/'
   const places = new RegExp(

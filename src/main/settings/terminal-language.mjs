@@ -1,3 +1,4 @@
+// @ts-check
 // The language of --help and of the start messages. bin/ needs it before anything is installed, so it is plain
 // JavaScript for Node 18.
 import { readFileSync } from 'node:fs'
