@@ -31,10 +31,12 @@ export async function countWork(
     for (let call = 0; call < warmUp; call += 1) await run(call)
   })
   const clients = [...new Set(warm)]
-  // Changes to other databases of the server can make it drop all plans once.
+  // What happens beside a call only adds: the server drops all plans once for a change in another database, an idle
+  // connection reports its earlier reads late, or the pool opens a new one.
   const first = await countOnce(owner, clients, () => run(warmUp))
   const second = await countOnce(owner, clients, () => run(warmUp + 1))
-  return first.plans < second.plans ? first : second
+  const least = (name: keyof Work) => Math.min(first[name], second[name])
+  return { statements: least('statements'), plans: least('plans'), buffers: least('buffers') }
 }
 
 async function countOnce(
