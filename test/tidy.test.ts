@@ -153,6 +153,36 @@ test('lib knows neither database nor network, and the environment is read in mai
   )
 })
 
+/** Pages and replies that serve the tickets of every kind of case. They read the kind's `citizen` entry. */
+const FOR_ALL_KINDS = [
+  'citizen/case/',
+  'citizen/pelayanan/',
+  'citizen/sms/',
+  'citizen/paper/give-pin',
+  'citizen/paper/enter-contest',
+  'pendamping/',
+].map((path) => `src/channels/${path}`)
+
+test('no page for the tickets of all kinds asks for a kind by its name', () => {
+  const kinds = program.flatMap(({ text }) => text.match(/(?<=defineKind\(')\w+/g) ?? []).join('|')
+  const name = String.raw`('(${kinds})'|(${kinds})\.jenis)`
+  const asks = new RegExp(
+    [
+      String.raw`\bjenis ([!=]==|=|<>|in|not in) \(?${name}`,
+      String.raw`case ${name}`,
+      String.raw`\.includes\([\w.?]*\bjenis\)`,
+    ].join('|'),
+  )
+  for (const sample of ["own.jenis !== 'akses'", "jenis in ('pbi')", 'NAMELESS.includes(own.jenis)'])
+    assert.match(sample, asks)
+  assertNone(
+    program
+      .filter(({ path }) => FOR_ALL_KINDS.some((start) => path.startsWith(start)))
+      .flatMap(({ path, text }) => asks.exec(text)?.map((found) => `${path}: ${found}`)[0] ?? []),
+    'declare it in the `citizen` entry of the kind',
+  )
+})
+
 test('functions fit on a screen', () => {
   const tall = program.flatMap((file) =>
     functionsOf(file.text)

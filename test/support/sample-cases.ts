@@ -12,6 +12,8 @@ import type { Surat } from '../../src/records/individu/surat-terdaftar.ts'
 import type { Payment } from '../../src/benefits/pembayaran/payment-store.ts'
 import { PROGRAMS } from '../../src/benefits/program/load-programs.ts'
 import type { Program } from '../../src/benefits/program/program.ts'
+import { audienceOf } from '../../src/core/perkara/audience.ts'
+import { usulan } from '../../src/intake/usulan/steps.ts'
 import { getAlasan } from '../../src/intake/usulan/alasan.ts'
 
 export const SAMPLE_PIN = '246810'
@@ -72,13 +74,14 @@ export const KANTOR_DESA = {
 
 const DAY_MS = 86_400_000
 const at = (day: number) => new Date(Date.UTC(2026, 10, 1, 3) + (day - 1) * DAY_MS)
+const step = (tindakan: string, day: number) => ({ jenis: usulan.jenis, tindakan, waktu: at(day) })
 
 const UNTIL_VERIFIED = [
-  { tindakan: 'submitUsulan', waktu: at(2) },
-  { tindakan: 'listUsulan', waktu: at(4) },
-  { tindakan: 'decideMusyawarah', waktu: at(6) },
-  { tindakan: 'recordVerifikasiLapangan', waktu: at(9) },
-  { tindakan: 'verifyUsulan', waktu: at(11) },
+  step('submitUsulan', 2),
+  step('listUsulan', 4),
+  step('decideMusyawarah', 6),
+  step('recordVerifikasiLapangan', 9),
+  step('verifyUsulan', 11),
 ]
 
 const SURAT: Surat = {
@@ -94,10 +97,12 @@ const form = (tindakan: string, fields: HolderForm['fields'] = {}): HolderForm =
   ...{ tindakan, fields, perkara_id: '00000000-0000-4000-8000-000000000000' },
 })
 const PLAIN = {
-  ...{ jenis: 'usulan', sebagai: 'pembuat', isBrief: false, periode: '2026-11', created_at: at(2) },
-  ...{ due: null, isLate: false, notes: [], reason: null, words: null, related: null, sanggahan: null },
+  audience: audienceOf(usulan.jenis, { sebagai: 'pembuat', pengusul: 'diri' }),
+  part: {},
+  ...{ jenis: usulan.jenis, isBrief: false, periode: '2026-11', created_at: at(2) },
+  ...{ due: null, isLate: false, notes: [], reason: null, words: null, related: null },
   ...{ kantor: KANTOR, kantorDesa: KANTOR_DESA, hasSurat: false },
-  ...{ perubahan: null, kelayakan: null, bantuan: null, contestUntil: null },
+  ...{ bantuan: null, contestUntil: null },
   openings: [
     { hari: '2026-11-11', peran: 'verifikator', keperluan: 'usulan' },
     { hari: '2026-11-09', peran: 'petugas_lapangan', keperluan: 'kunjungan' },
@@ -156,7 +161,7 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
     {
       ...PLAIN,
       status: 'tidak_layak',
-      steps: [...UNTIL_VERIFIED, { tindakan: 'confirmTidakLayak', waktu: at(12) }],
+      steps: [...UNTIL_VERIFIED, step('confirmTidakLayak', 12)],
       reason: getAlasan('mampu'),
       contestUntil: '2026-12-23',
       forms: [form('submitKeberatan', WORDS), form('sayUnfinished', WORDS), form('changePin', PIN)],
@@ -168,7 +173,7 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
     {
       ...PLAIN,
       ...{ status: 'ditetapkan', hasSurat: true },
-      steps: [...UNTIL_VERIFIED, { tindakan: 'determine', waktu: at(20) }],
+      steps: [...UNTIL_VERIFIED, step('determine', 20)],
       forms: [
         ...[form('sayUnfinished', WORDS), form('changePin', PIN)],
         ...contestForm('00000000-0000-4000-8000-000000000000', ['BLT_DESA']),
@@ -182,7 +187,7 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
     {
       ...PLAIN,
       status: 'perlu_dilengkapi',
-      steps: [{ tindakan: 'submitUsulan', waktu: at(2) }],
+      steps: [step('submitUsulan', 2)],
       due: at(26),
       words: 'Nama ibu kandung belum terbaca. Datang atau titip pesan di kantor desa.',
       notes: [{ jenis: 'bukti', waktu: at(5) }],

@@ -1,5 +1,6 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { readKelayakan } from './details.ts'
+import { citizen } from './citizen.ts'
 
 const CITIZEN = { pembuat: 'pengisi', subjek: 'pengisi' } as const
 const VERIFIKATOR = { verifikator: 'verifikator' } as const
@@ -41,6 +42,7 @@ export const kelayakan = defineKind('kelayakan', {
     dihentikan: 'kelayakan.dihentikan',
     dilanjutkan: 'kelayakan.dilanjutkan',
   },
+  citizen,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'openKelayakan', oleh: { verifikator: 'pengisi', operator_desa: 'pengisi' }, ke: { diperiksa: '' }, jalur: EXAMINED },

@@ -1,5 +1,6 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { readPbi, REAKTIVASI } from './details.ts'
+import { citizen } from './citizen.ts'
 
 const SISTEM = { sistem: 'sistem' } as const
 const MAKER = { subjek: 'pengisi', operator_desa: 'pengisi' } as const
@@ -36,6 +37,7 @@ export const pbi = defineKind('pbi', {
     perlu_perbaikan: 7,
   },
   kabar: { aktif: 'pbi.aktif', nonaktif: 'pbi.berakhir', ditolak: 'pbi.ditolak' },
+  citizen,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'startPbi', oleh: { ...MAKER, verifikator: 'pengisi' }, ke: { calon: '' }, jalur: ['tambah'] },

@@ -1,4 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
+import { person } from '../../core/perkara/audience.ts'
 
 const ASKER = { pembuat: 'pengisi' } as const
 const OWNER = { verifikator: 'pengurus' } as const
@@ -33,6 +34,13 @@ export const pelayanan = defineKind('pelayanan', {
     tidak_terlayani: 'perubahan.kabar',
     ditarik: 'perubahan.kabar',
     ditutup: 'perubahan.kabar',
+  },
+  citizen: {
+    title: 'pelayanan.kasusJudul',
+    statusTexts: ['pelayanan.status'],
+    historyTexts: 'bulan.langkahKata',
+    audiences: { pembuat: person(['related', 'notes', 'referral', 'services']) },
+    hasCounterPin: true,
   },
   // biome-ignore format: one row of the table, one line
   table: [

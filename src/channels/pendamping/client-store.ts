@@ -14,6 +14,7 @@ import { standsSql } from '../../core/perkara/standing.ts'
 /** A client's case as its companion may see it: without PIN, NIK and texts that were written only for the client. */
 export interface ClientCase extends Due {
   tiket: string
+  jenis: string
   nama: string
   /** As the client reads it. */
   status: string
@@ -27,7 +28,6 @@ interface Row extends Omit<ClientCase, 'nama' | keyof Due> {
   tenggat: Date | null
   perkara_id: string
   individu_id: string
-  jenis: string
   kode_kabkota: string
   urutan: number
   keperluan: string[]
@@ -107,11 +107,11 @@ async function nameRows(act: Act, rows: readonly Row[]): Promise<ClientCase[]> {
   )
   const cases: ClientCase[] = []
   for (const row of rows) {
-    const { tiket, periode, waktu, sampai, cara } = row
+    const { tiket, jenis, periode, waktu, sampai, cara } = row
     const nama = facts.get(row.individu_id)?.nama_lengkap ?? ''
     const { status, hasDue } = await findShown(act, row, [])
     const due = readDue(act.now, hasDue && takesCases(act, row.kode_kabkota) ? row.tenggat : null)
-    cases.push({ tiket, status, periode, waktu, sampai, cara, ...due, nama })
+    cases.push({ tiket, jenis, status, periode, waktu, sampai, cara, ...due, nama })
   }
   return cases
 }

@@ -8,12 +8,13 @@ import { Table } from '../../platform/web/components/table/table.tsx'
 import { Tag } from '../../platform/web/components/tag/tag.tsx'
 import { Deadline } from '../../platform/web/deadline.tsx'
 import { formatTanggalOf, formatTanggal } from '../../platform/lib/words/format.ts'
-import { addressOf, type Bahasa, fill, wordsIn } from '../../platform/lib/words/words.ts'
+import { addressOf, fill, wordsIn } from '../../platform/lib/words/words.ts'
 import { LinkList } from '../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { AnswerSection, sayFault, type TypedAnswer } from './answer-section.tsx'
 import type { ClientCase, OpenClientCase } from './client-store.ts'
 import { MOST_A_DAY, MOST_OPEN, type Pendamping } from './pendamping.ts'
+import { wordsOfStatus, wordsOfStep } from '../../core/perkara/citizen-texts.ts'
 
 /** Start page of a signed-in companion. */
 export function FrontPage({ context, pendamping }: { context: PageContext; pendamping: Pendamping }) {
@@ -138,7 +139,7 @@ export function ClientListPage({ context, list }: { context: PageContext; list: 
                 </a>
               ),
             },
-            { text: statusOf(context.bahasa, kasus).nama },
+            { text: wordsOfStatus(context.bahasa, kasus).nama },
             { text: formatTanggal(context.bahasa, lastDayOf(kasus.sampai)) },
           ])}
         />
@@ -156,8 +157,7 @@ export function ClientCasePage(props: {
   const { context, kasus, answer } = props
   const fault = sayFault(context, answer)
   const { pendamping: kata, kasus: umum, bulan } = wordsIn(context.bahasa)
-  const words: Readonly<Record<string, string>> = bulan.langkahKata
-  const status = statusOf(context.bahasa, kasus)
+  const status = wordsOfStatus(context.bahasa, kasus)
   const requests = [
     [`/pendamping/kasus/${kasus.tiket}/perbaikan`, kata.kasus.koreksi],
     [`/pendamping/kasus/${kasus.tiket}/pelayanan`, wordsIn(context.bahasa).pelayanan.tautan],
@@ -191,7 +191,7 @@ export function ClientCasePage(props: {
         head={[{ text: bulan.tanggal }, { text: bulan.kegiatan }]}
         rows={kasus.langkah.map(({ tindakan, waktu }) => [
           { text: formatTanggalOf(context.bahasa, waktu) },
-          { text: words[tindakan] ?? bulan.langkahKata.lain },
+          { text: wordsOfStep(context.bahasa, kasus.jenis, tindakan) },
         ])}
       />
       {kasus.mayComplete && <LinkList context={context} links={requests} />}
@@ -214,7 +214,7 @@ function NextStep({ context, kasus, answer, mayContest }: Parameters<typeof Clie
   return (
     <>
       <h2 class="govuk-heading-m">{umum.berikutnya}</h2>
-      <p class="govuk-body">{statusOf(context.bahasa, kasus).berikutnya}</p>
+      <p class="govuk-body">{wordsOfStatus(context.bahasa, kasus).berikutnya}</p>
       <Deadline bahasa={context.bahasa} of={kasus} />
       {mayContest && (
         <Button href={addressOf(context.bahasa, `/pendamping/kasus/${kasus.tiket}/keberatan`)}>
@@ -234,12 +234,6 @@ function NextStep({ context, kasus, answer, mayContest }: Parameters<typeof Clie
 }
 
 /** The texts of a status; a test checks that all exist. */
-function statusOf(bahasa: Bahasa, { status }: Pick<ClientCase, 'status'>) {
-  const { penyerahan, statusKata } = wordsIn(bahasa).kasus
-  const all: Readonly<Record<string, { nama: string; berikutnya: string }>> = { ...penyerahan, ...statusKata }
-  return all[status] ?? { nama: status, berikutnya: '' }
-}
-
 /** Shows the last day of the consent; the stored date is the day after it. */
 function lastDayOf(sampai: string): string {
   return addDays(sampai, -1)

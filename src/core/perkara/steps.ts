@@ -4,6 +4,7 @@ import type { Pihak } from '../../platform/db/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'
+import type { CitizenPage } from './citizen.ts'
 import type { DueRule } from './due.ts'
 
 /**
@@ -85,6 +86,8 @@ interface KindSpec<S extends StepTable, D> {
   passing?: readonly string[]
   /** Whose key encrypts the texts: the person's, or the case's own. */
   subject: 'individu' | 'perkara'
+  /** What a ticket opens; null for a kind without tickets. */
+  citizen: CitizenPage<NoInfer<D>> | null
   /** Reads the data that only this kind has, for all cases at once. */
   details(act: Act, perkara_ids: readonly string[]): Promise<ReadonlyMap<string, D>>
 }
@@ -105,7 +108,21 @@ export function defineKind<const S extends StepTable, D>(jenis: string, spec: Ki
   const byPlace = Map.groupBy(steps, (step) => `${step.tindakan} ${step.jalur} ${step.dari}`)
   const find = (tindakan: string, jalur: string, dari: string) =>
     byPlace.get(`${tindakan} ${jalur} ${dari}`) ?? []
-  return { ...spec, jenis, steps, find }
+  const kind = { ...spec, jenis, steps, find }
+  DEFINED.set(jenis, kind)
+  return kind
+}
+
+/** For shared code that knows only the `jenis` of a row, and comes before the kind in the import order. */
+const DEFINED = new Map<string, Kind>()
+
+export function findKind(jenis: string): Kind | undefined {
+  return DEFINED.get(jenis)
+}
+
+/** The `jenis` of each kind with a citizen's page that passes the test. */
+export function listCitizenKinds(test: (page: CitizenPage) => boolean): string[] {
+  return [...DEFINED.values()].filter(({ citizen }) => citizen && test(citizen)).map(({ jenis }) => jenis)
 }
 
 /** Every combination that a table allows. */

@@ -17,6 +17,7 @@ export const kejadian = defineKind('kejadian', {
   subject: 'perkara',
   details: readKejadian,
   tempo: { pendataan: 14, berlaku: UNTIL_REVIEW, ditinjau: 60 },
+  citizen: null,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'openKejadian', oleh: MINISTRY, ke: { pendataan: '' } },

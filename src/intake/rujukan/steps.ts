@@ -16,6 +16,7 @@ export const rujukan = defineKind('rujukan', {
   details: readRujukan,
   tempo: { dibuka: 7, diproses: 14 },
   kabar: { selesai: 'rujukan.selesai' },
+  citizen: null,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'openRujukan', oleh: { sistem: 'sistem', pembuat: 'pengisi', ...VILLAGE, petugas_lapangan: 'pengisi', verifikator: 'pengisi', pusdatin: 'pengisi' }, ke: { dibuka: '' } },

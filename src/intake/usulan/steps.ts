@@ -1,5 +1,6 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { readUsulan } from './details.ts'
+import { citizen } from './citizen.ts'
 
 const MAKER = { pembuat: 'pengisi', operator_desa: 'pengisi' } as const
 const HEADS = { kepala_opd: 'kepala_opd' } as const
@@ -77,6 +78,7 @@ export const usulan = defineKind('usulan', {
     ditarik: 'usulan.ditarik',
     duplikat: 'usulan.duplikat',
   },
+  citizen,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'submitUsulan', oleh: { ...MAKER, verifikator: 'pengisi', pusdatin: 'pengisi' }, ke: { diajukan: '' }, jalur: DAERAH },

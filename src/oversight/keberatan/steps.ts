@@ -1,4 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
+import { person } from '../../core/perkara/audience.ts'
 import { readKeberatan } from './details.ts'
 
 const MAKER = { pembuat: 'pengisi', subjek: 'pengisi' } as const
@@ -25,6 +26,14 @@ export const keberatan = defineKind('keberatan', {
     diteruskan: 'keberatan.diteruskan',
     dikabulkan: 'keberatan.dikabulkan',
     ditolak: 'keberatan.ditolak',
+  },
+  citizen: {
+    title: 'kasus.perkara.keberatanJudul',
+    statusTexts: ['kasus.perkara.keberatan'],
+    historyTexts: 'bulan.langkahKata',
+    // read on the page of the case that it contests, with that case's ticket
+    audiences: { pembuat: person([]), subjek: person([]) },
+    hasCounterPin: false,
   },
   // biome-ignore format: one row of the table, one line
   table: [

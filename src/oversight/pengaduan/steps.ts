@@ -1,5 +1,7 @@
 import { defineKind } from '../../core/perkara/steps.ts'
+import { person } from '../../core/perkara/audience.ts'
 import { readPengaduan } from './details.ts'
+import { hasPengawas } from './pengawas.ts'
 
 const COMPLAINANT = { pembuat: 'pengisi' } as const
 const SUPERVISOR = { pengawas: 'pemeriksa' } as const
@@ -13,6 +15,15 @@ export const pengaduan = defineKind('pengaduan', {
   subject: 'perkara',
   details: readPengaduan,
   tempo: { diterima: '3w', diperiksa: '14w', usul_tidak_terbukti: '5w', dijawab: 30 },
+  citizen: {
+    title: 'kasus.perkara.pengaduanJudul',
+    statusTexts: ['kasus.perkara.pengaduan'],
+    historyTexts: 'bulan.langkahKata',
+    audiences: { pembuat: person(['related', 'notes'], { usul_tidak_terbukti: 'diperiksa' }) },
+    hasCounterPin: false,
+    findStalled: async (act, status, kode_desa) =>
+      ['diterima', 'diperiksa'].includes(status) && !(await hasPengawas(act, kode_desa)) ? 'menunggu' : null,
+  },
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'submitPengaduan', oleh: { ...COMPLAINANT, verifikator: 'penyaring' }, ke: { diterima: '' } },

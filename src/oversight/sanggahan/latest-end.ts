@@ -1,5 +1,5 @@
 import { dueOf } from '../../core/perkara/due.ts'
-import { sanggahan } from './steps.ts'
+import type { Kind } from '../../core/perkara/steps.ts'
 
 /** The longest way of an objection. */
 const LONGEST = ['diajukan', 'disaring', 'menunggu_jawaban', 'menunggu_kunjungan', 'diverifikasi'] as const
@@ -8,9 +8,9 @@ const LONGEST = ['diajukan', 'disaring', 'menunggu_jawaban', 'menunggu_kunjungan
  * Until when an objection that was sent then has ended, if each step takes as long as it may. The same for all objections, so
  * that the day tells nothing about the other person.
  */
-export function latestEndOf(created_at: Date): Date {
+export function latestEndOf(rules: Kind['tempo'], created_at: Date): Date {
   return LONGEST.reduce((at, status) => {
-    const tempo = sanggahan.tempo[status]
+    const tempo = rules[status]
     const longest = typeof tempo === 'object' ? Object.values(tempo)[0] : tempo
     return longest === undefined ? at : dueOf(longest, at, '')
   }, created_at)

@@ -1,5 +1,6 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { readSanggahan } from './details.ts'
+import { citizen } from './citizen.ts'
 
 const SISTEM = { sistem: 'sistem' } as const
 const SCREENING = { verifikator: 'penyaring' } as const
@@ -24,6 +25,7 @@ export const sanggahan = defineKind('sanggahan', {
     menunggu_kunjungan: 7,
     diverifikasi: 7,
   },
+  citizen,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'submitSanggahan', oleh: { pembuat: 'pengisi', operator_desa: 'pengisi', verifikator: 'pengisi' }, ke: { diajukan: '' } },

@@ -9,6 +9,7 @@ import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { defineKind } from '../../core/perkara/steps.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
+import { person } from '../../core/perkara/audience.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { findKeluarga } from './enter-keluarga.ts'
 import { findPerson } from './open-person.ts'
@@ -22,6 +23,18 @@ export const akses = defineKind('akses', {
   subject: 'individu',
   details: async (_act, ids) => new Map(ids.map((id) => [id, null])),
   tempo: {},
+  citizen: {
+    title: 'kasus.perkara.aksesJudul',
+    statusTexts: ['kasus.perkara.akses'],
+    historyTexts: 'bulan.langkahKata',
+    audiences: {
+      subjek: {
+        ...person(['related', 'pastAid', 'contestAid', 'death', 'recorded', 'services']),
+        isKnown: () => true,
+      },
+    },
+    hasCounterPin: true,
+  },
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'openAkses', oleh: { operator_desa: 'pengisi', verifikator: 'pengisi' }, ke: { diserahkan: '' } },
@@ -38,9 +51,9 @@ export const openAkses = defineAct(akses, 'openAkses', {
   fields: { individu_id: Uuid, dikenal: Kata },
   hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
   async begin(act, { individu_id: asked }) {
-    const person = await findPerson(act, asked)
-    const { individu_id, kode_desa } = person
-    const keluarga_id = await findKeluarga(act, person)
+    const found = await findPerson(act, asked)
+    const { individu_id, kode_desa } = found
+    const keluarga_id = await findKeluarga(act, found)
     const periode = periodeOf(act.now)
     return { jalur: 'umum', kanal: 'loket', periode, individu_id, keluarga_id, kode_desa }
   },

@@ -21,6 +21,7 @@ export const perbaikan = defineKind('perbaikan', {
       DIFFERING_ANSWERS.map((jawaban) => [jawaban, TUGAS_PADAN[jawaban].batas_hari]),
     ),
   },
+  citizen: null,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'openPerbaikan', oleh: SISTEM, ke: { terbuka: '' } },

@@ -1,6 +1,7 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { BRANCHES, FACT_BRANCHES, REPORT_BRANCHES } from './branch.ts'
 import { readPerubahan } from './details.ts'
+import { citizen } from './citizen.ts'
 
 /** Job: corrections go on when the visit, the rank or the answer that they wait for is in the register. */
 export const FOLLOW_JOB = 'perubahan.ikuti'
@@ -49,6 +50,7 @@ export const perubahan = defineKind('perubahan', {
     menunggu_keluar: 'perubahan.kabar',
     usul_dihapus: 'perubahan.kabar',
   },
+  citizen,
   // biome-ignore format: one row of the table, one line
   table: [
     { dari: ['belum_ada'], tindakan: 'submitPerubahan', oleh: MAKER, ke: { diajukan: '' } },

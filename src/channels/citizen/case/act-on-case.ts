@@ -9,10 +9,10 @@ import { getPerkara } from '../../../core/perkara/perkara-store.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import { issuePin } from '../../../core/perkara/tiket.ts'
 import type { Holder } from './holder.ts'
-import { NEIGHBOUR_ACTS } from './audience.ts'
 import { WORDS } from './own-case.ts'
 import { claimAnswers } from '../../../core/perkara/same-answers.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
+import { audienceOf } from '../../../core/perkara/audience.ts'
 
 /** A form of the case page, as the browser sent it. */
 export interface SentForm {
@@ -75,13 +75,12 @@ export async function actOnCase(
       ])
       return {}
     }
-    case 'startPbi':
-    case 'startReaktivasi':
-      await askAgain(act, holder, acts, sent)
+    default: {
+      const again = acts.flatMap(({ kind }) => Object.values(kind.citizen?.askAgain ?? {}))
+      const isAgain = again.some((forms) => Object.hasOwn(forms, sent.tindakan))
+      await (isAgain ? askAgain(act, holder, acts, sent) : takeStep(act, perkara.jenis, holder, acts, sent))
       return {}
-    default:
-      await takeStep(act, holder, acts, sent)
-      return {}
+    }
   }
 }
 
@@ -103,12 +102,13 @@ async function askAgain(
 /** Takes a step of the step table. The kernel checks whether this holder may take it. */
 async function takeStep(
   act: Act,
-  { pengusul }: Holder,
+  jenis: string,
+  holder: Holder,
   acts: readonly CaseAct[],
   sent: SentForm,
 ): Promise<void> {
   const declared = acts.find(({ tindakan }) => tindakan === sent.tindakan)
-  if (!declared || (pengusul === 'lain' && !NEIGHBOUR_ACTS.includes(sent.tindakan)))
+  if (!declared || (holder.pengusul === 'lain' && !audienceOf(jenis, holder).takes?.includes(sent.tindakan)))
     throw new Problem('perkara.langkah_salah', { tindakan: sent.tindakan })
   const { perkara_id, id: peristiwa_id, ke } = sent
   const typed = typedOf({ ...declared.fields, ...declared.ke[ke] }, sent)

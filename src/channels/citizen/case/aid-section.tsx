@@ -10,7 +10,7 @@ import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { AidPart } from './own-case.ts'
 import { CONTEST, CORRECT, PaymentPart } from './payment-part.tsx'
-import { sayProgram } from './program-name.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { REPORT } from './report-section.tsx'
 import { sayAlasan, saySyarat } from './reason-words.ts'
 

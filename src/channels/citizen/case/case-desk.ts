@@ -7,12 +7,12 @@ import { revokePersetujuan } from '../../pendamping/revoke-persetujuan.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { audienceOf } from '../../../core/perkara/audience.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
 import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
 import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { readPelayananPart } from '../pelayanan/read-own.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
-import { isPerson } from './audience.ts'
 import { dropPromises } from './drop-promises.ts'
 import { readErased } from './erased-case.ts'
 import { followBahasa } from './follow-bahasa.ts'
@@ -58,7 +58,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
         const erased = await readErased(act, perkara, holder)
         if (erased) return erased
         // the page says the same as the notices, so they are marked as received
-        if (isPerson(perkara.jenis, holder)) {
+        if (audienceOf(perkara.jenis, holder).isPerson) {
           await reachKabar(act, [perkara])
           await recordDiberitahu(act, [perkara.perkara_id])
         }

@@ -7,7 +7,7 @@ import {
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
 import type { FotoGalat } from '../../../intake/usulan/foto.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
-import { addressOf, fill, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
+import { addressOf, fill, textOf, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
 import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'
@@ -21,21 +21,21 @@ import { PendampingSection } from './companion-section.tsx'
 import { ErasedPage, ErasureFacts } from './erasure-section.tsx'
 import type { OwnCase } from './own-case.ts'
 import { OpeningsSection } from './openings-section.tsx'
+import { OwnParagraphs } from './own-part.tsx'
 import { OutsideCase } from './outside-case.tsx'
 import { PenilaianBanner, type PenilaianOutcome, PenilaianSection } from './penilaian-section.tsx'
 import { FotoSection } from './photo-section.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
+import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
 import { RecordedSection } from './recorded-section.tsx'
 import { ReportBanner, type ReportOutcome, ReportSection } from './report-section.tsx'
 import { RujukanSection } from './referral-sheet.tsx'
 import { RelatedSection, StatusSection } from './status-section.tsx'
-import { titleOf, wordsOfStatus } from './status-words.ts'
 import { tellStep } from './step-words.ts'
 import { stepsAhead } from './steps-ahead.ts'
 import { SuratSection } from './surat-pages.tsx'
-import { SubjectSection } from './subject-section.tsx'
 
 export interface TicketFault {
   tiket?: boolean
@@ -149,7 +149,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   if (own.status === 'dihapus') return <ErasedPage context={context} />
   const { kasus: kata, bantuan } = wordsIn(context.bahasa)
   const { form, foto, penilaian } = outcome
-  const title = titleOf(context.bahasa, own)
+  const title = textOf(context.bahasa, own.part.title ?? pageOf(own.jenis).title)
   const shared = { context, session }
   return (
     <Page context={{ ...context, path: '/kasus' }} judul={title} hasError={isWrong(outcome)} isSave>
@@ -161,7 +161,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <State context={context} own={own} />
       {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
       <ReasonSection context={context} own={own} />
-      {own.perubahan?.kolom === 'hapus' && isWaiting(own) && <ErasureFacts context={context} />}
+      {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.hasSurat && <SuratSection {...shared} />}
       {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
       <PenilaianSection {...shared} own={own} outcome={penilaian} />
@@ -201,10 +201,11 @@ function canContestAid({ forms }: OwnCase): boolean {
 /** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */
 function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   if (own.outside) return <OutsideCase context={context} outside={own.outside} />
-  const [referral] = own.jenis === 'pelayanan' ? (own.pelayanan ?? []) : []
+  const { shows, hidesStatus } = own.audience
+  const [referral] = shows.includes('referral') ? (own.pelayanan ?? []) : []
   if (referral) return <ReferralState context={context} referral={referral} />
-  if (own.sanggahan) return <SubjectSection context={context} own={own} />
-  if (own.jenis !== 'akses') return <StatusSection context={context} own={own} />
+  if (hidesStatus) return <OwnParagraphs bahasa={context.bahasa} own={own} />
+  if (!shows.includes('recorded')) return <StatusSection context={context} own={own} />
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>
 }
 
@@ -241,7 +242,6 @@ function FotoBanner({ context, foto }: { context: PageContext; foto: FotoGalat |
 /** What was done and written, oldest first; while the case is open, where it stands and what is still to come. */
 function History({ context, own }: { context: PageContext; own: OwnCase }) {
   const { kasus: kata, bulan } = wordsIn(context.bahasa)
-  const said: Readonly<Record<string, string>> = kata.tindakan.catatan
   const dated = (waktu: Date) => <small>{formatTanggalOf(context.bahasa, waktu)}</small>
   const rows = [
     ...own.steps.map((step) => ({
@@ -250,7 +250,7 @@ function History({ context, own }: { context: PageContext; own: OwnCase }) {
     })),
     ...own.notes.map(({ jenis, waktu }) => ({
       waktu,
-      text: [said[jenis] ?? bulan.langkahKata.lain, ' ', dated(waktu)],
+      text: [kata.tindakan.catatan[jenis], ' ', dated(waktu)],
     })),
   ]
   const ahead = stepsAhead(own)
@@ -263,7 +263,7 @@ function History({ context, own }: { context: PageContext; own: OwnCase }) {
           .map(({ text }) => (
             <li>{text}</li>
           ))}
-        {isWaiting(own) && !own.sanggahan && (
+        {isWaiting(own) && !own.audience.hidesStatus && (
           <li class="jejak__kini">
             <strong>{wordsOfStatus(context.bahasa, own).nama}</strong>{' '}
             {own.due && (

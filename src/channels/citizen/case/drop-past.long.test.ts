@@ -9,17 +9,13 @@ import { act, createRegency } from '../../../../test/support/regency.ts'
 import { wordsOf } from '../../../../test/support/small-office.ts'
 import { walk, wayTo } from '../../../../test/support/walk.ts'
 import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
-import { pbi } from '../../../benefits/pbi/steps.ts'
-import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { type Kind, stepsOn } from '../../../core/perkara/steps.ts'
 import { handTiket, issuePin } from '../../../core/perkara/tiket.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { keberatan } from '../../../oversight/keberatan/steps.ts'
-import { pengaduan } from '../../../oversight/pengaduan/steps.ts'
-import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
-import { perubahan } from '../../../records/perubahan/steps.ts'
 import { sayStatus } from '../sms/sms.ts'
+import { KINDS } from '../../../main/assembly/features.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -71,7 +67,9 @@ async function giveTicket(perkara_id: string): Promise<void> {
   await act(regency, 'sistem', (a) => handTiket(a, [ticket]))
 }
 
-for (const kind of [usulan, perubahan, sanggahan, keberatan, pengaduan, pbi, kelayakan, pelayanan])
+for (const { kind } of KINDS.filter(
+  ({ kind: { citizen, tempo } }) => citizen && Object.keys(tempo).length > 0,
+))
   test(`half a year later, no page or SMS about a waiting ${kind.jenis} names a day or month that is over`, async () => {
     await testDb.setJam('2026-11-10T09:00:00+07:00')
     const waiting = await createWaiting(kind)

@@ -10,28 +10,15 @@ import { walk, wayTo } from '../../../../test/support/walk.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { act, actor, createRegency, DESA, type Regency } from '../../../../test/support/regency.ts'
 import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
-import { akses } from '../../../records/individu/akses.ts'
 import { stopKelayakan } from '../../../benefits/kelayakan/end-kelayakan.ts'
-import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
-import { keberatan } from '../../../oversight/keberatan/steps.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { answerPengaduan, examinePengaduan } from '../../../oversight/pengaduan/acts.ts'
-import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
 import { pbi } from '../../../benefits/pbi/steps.ts'
 import { releasePlaces } from '../../../benefits/pbi/tempat.ts'
-import { pengaduan } from '../../../oversight/pengaduan/steps.ts'
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
-import { perubahan } from '../../../records/perubahan/steps.ts'
-import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
-import { usulan } from '../../../intake/usulan/steps.ts'
-import { BAHASA, findText } from '../../../platform/lib/words/words.ts'
 import type { Step } from '../../../core/perkara/steps.ts'
 import { givePin } from '../paper/give-pin.ts'
-import { audienceOf } from './audience.ts'
-import { wordsOfAct } from './act-words.ts'
-import type { Holder } from './holder.ts'
-import { wordsOfStatus } from './status-words.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -44,41 +31,6 @@ before(async () => {
 after(async () => {
   await app.close()
   await testDb.close()
-})
-
-/** The possible holders of a ticket, for each kind of case. */
-const HOLDERS: readonly Pick<Holder, 'sebagai' | 'pengusul'>[] = [
-  { sebagai: 'pembuat', pengusul: 'diri' },
-  { sebagai: 'pembuat', pengusul: 'lain' },
-  { sebagai: 'subjek', pengusul: null },
-]
-
-test('for every case that a ticket can open, the page has texts for status, history and acts, in each language', () => {
-  for (const bahasa of BAHASA)
-    for (const { jenis, steps } of [
-      usulan,
-      perubahan,
-      sanggahan,
-      keberatan,
-      pengaduan,
-      pbi,
-      kelayakan,
-      pelayanan,
-      akses,
-    ])
-      for (const { ke, tindakan, peran, dari } of steps) {
-        for (const holder of HOLDERS) {
-          if (holder.pengusul === 'lain' && jenis !== 'usulan') continue
-          const audience = audienceOf(jenis, holder)
-          // the person objected to sees their own answer and the result, not the status of the case
-          if (jenis !== 'sanggahan' || holder.sebagai !== 'subjek')
-            assert.ok(wordsOfStatus(bahasa, { jenis, status: audience.status(ke) }).nama)
-          if (audience.hears({ tindakan, ke }))
-            assert.ok(findText(bahasa, `bulan.langkahKata.${tindakan}`), `${bahasa} ${tindakan}`)
-        }
-        if (dari !== 'belum_ada' && (peran === 'pembuat' || peran === 'subjek'))
-          assert.ok(wordsOfAct(bahasa, tindakan).judul)
-      }
 })
 
 const ISI = 'Rumah itu bukan milik saya.'

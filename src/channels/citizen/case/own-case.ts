@@ -1,23 +1,21 @@
 import { type TProperties, Type } from 'typebox'
-import type { Kelayakan } from '../../../benefits/kelayakan/details.ts'
 import { Kata } from '../../../core/perkara/fields.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
-import { REAKTIVASI, SUMBER_USULAN } from '../../../benefits/pbi/details.ts'
 import type { JenisCatatan } from '../../../core/perkara/catatan.ts'
+import type { Audience } from '../../../core/perkara/audience.ts'
+import type { OwnPart } from '../../../core/perkara/citizen.ts'
+import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { Aid, FamilyAid } from '../../../benefits/penetapan/find-aid.ts'
 import type { Criterion } from '../../../benefits/program/criterion.ts'
 import type { FamilyRank } from '../../../records/perubahan/family-rank.ts'
-import type { KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
-import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
 import type { Alasan } from '../../../intake/usulan/alasan.ts'
 import type { Foto } from '../../../intake/usulan/foto-store.ts'
 import type { OwnReferral } from '../pelayanan/read-own.ts'
-import { isPerson, NEIGHBOUR_ACTS } from './audience.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
 import type { LogReceipt } from '../../../oversight/log/receipt-store.ts'
@@ -27,7 +25,8 @@ import type { Recorded } from './read-recorded.ts'
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
   jenis: string
-  sebagai: 'pembuat' | 'subjek'
+  audience: Audience
+  part: OwnPart
   /**
    * For somebody who proposed another person: they see that the proposal came in and is being checked, but not the
    * result.
@@ -44,6 +43,8 @@ export interface OwnCase {
   end?: Date | null
   isLate: boolean
   steps: readonly {
+    /** Of the case that it was taken on: this one, or the related one. */
+    jenis: string
     tindakan: string
     waktu: Date
     /** For the step of a party that is not on this installation. */
@@ -51,7 +52,7 @@ export interface OwnCase {
   }[]
   /** The parties that are not on this installation: nobody here knows when they act. */
   luar?: readonly string[]
-  notes: readonly { jenis: JenisCatatan; waktu: Date }[]
+  notes: readonly { jenis: Exclude<JenisCatatan, 'pernyataan'>; waktu: Date }[]
   /** A ministry that is not on the installation has the last word: on this appeal, or on one against this decision. */
   isMinistrys?: boolean
   /** The reason for a refusal. */
@@ -80,8 +81,6 @@ export interface OwnCase {
   rankDue?: Due | null
   /** Referrals to services: this case itself, or those of its person. */
   pelayanan?: readonly OwnReferral[]
-  /** What a correction asks for, and what the register says since it was settled. */
-  perubahan: CorrectionPart | null
   /** The case is open in a region that is not served: its name, and what the office has answered. */
   outside?: { daerah: string; jawaban: string | null }
   /** Who else may know the PIN, and when the ticket was used. */
@@ -94,27 +93,14 @@ export interface OwnCase {
   kantor: Kantor | null
   /** The office of the village that a proposal named. Other cases may be in a village that the reader does not know. */
   kantorDesa: Kantor | null
-  /** Only set for the person objected to. */
-  sanggahan: Pick<Sanggahan, 'alasan_sanggahan' | 'jawab_sampai'> | null
-  /** What somebody may lose, and the last day for their answer. */
-  kelayakan: Pick<Kelayakan, 'program' | 'komponen' | 'jawab_sampai'> | null
 }
 
 /** A case that is shown on the page of another case. */
 export interface Related
   extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {
+  isKeberatan: boolean
   /** An appeal against a decision that was recorded by mistake, and taken back since. */
   isMoot?: boolean
-}
-
-/** Fields that only a correction has, in the words of whoever asked for it. */
-export interface CorrectionPart {
-  kolom: KolomPerubahan
-  benar: string
-  /** Null until it is settled, and for somebody who asked for another person. */
-  hasil: string | null
-  /** The village that they wrote for a move. */
-  tujuan?: string | undefined
 }
 
 /** The aid, with what each programme said about the money, newest first. */
@@ -173,12 +159,6 @@ export const BEFORE_LETTER: readonly string[] = ['layak', 'menunggu_pengesahan']
 export const PIN = { pin: Type.String({ pattern: '^[0-9]{6}$' }) }
 export const WORDS = { isi: Kata }
 
-/** What the person can ask for on the page of an ended case about their health insurance. */
-const ASK_AGAIN: Readonly<Record<string, readonly (readonly [string, TProperties])[]>> = {
-  nonaktif: [['startReaktivasi', { keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata }]],
-  ditarik: [['startPbi', { sumber_pbi: Type.Enum([...SUMBER_USULAN]) }]],
-}
-
 /** The form to contest that the month did not give some of these programmes. */
 export function contestForm(perkara_id: string, programs: readonly string[]): HolderForm[] {
   if (programs.length === 0) return []
@@ -187,7 +167,8 @@ export function contestForm(perkara_id: string, programs: readonly string[]): Ho
 
 /** What the holder can do now. `options` are the possible steps of the case and its appeal, from the step tables. */
 export function formsOf(
-  { sebagai, pengusul }: Pick<Holder, 'sebagai' | 'pengusul'>,
+  { pengusul }: Pick<Holder, 'pengusul'>,
+  { shows, takes = [] }: Audience,
   root: Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'status' | 'tenggat'>,
   options: readonly (Option & { perkara_id: string })[],
   mayContest: boolean,
@@ -195,21 +176,18 @@ export function formsOf(
   const isBrief = pengusul === 'lain'
   const steps = options
     .filter(({ problem, isParaf }) => problem === null && !isParaf)
-    .filter(({ act }) => !isBrief || NEIGHBOUR_ACTS.includes(act.tindakan))
+    .filter(({ act }) => !isBrief || takes.includes(act.tindakan))
     .map(({ act: { tindakan, fields, ke }, step, perkara_id }) => ({
       ...{ tindakan, perkara_id, ke: step.ke },
       fields: { ...fields, ...ke[step.ke] },
     }))
   const isOpen = root.tenggat !== null
-  // who was objected to, and who asked in somebody's name, can only take the steps of the table
-  const isMaker = ['kelayakan', 'pbi'].includes(root.jenis)
-    ? isPerson(root.jenis, { sebagai, pengusul })
-    : sebagai !== 'subjek' && root.jenis !== 'sanggahan'
+  const isMaker = shows.includes('notes')
   const isAlone = options.every(({ perkara_id }) => perkara_id === root.perkara_id)
   const beside = [
     ...(isMaker && (isOpen || isBrief) ? [['addBukti', WORDS] as const] : []),
     ...(isMaker && !isBrief && mayContest ? [['submitKeberatan', WORDS] as const] : []),
-    ...(root.jenis === 'pbi' && isMaker && isAlone ? (ASK_AGAIN[root.status] ?? []) : []),
+    ...(isMaker && isAlone ? Object.entries(pageOf(root.jenis).askAgain?.[root.status] ?? {}) : []),
     ...(isMaker && !isBrief && !isOpen ? [['sayUnfinished', WORDS] as const] : []),
     ['changePin', PIN] as const,
   ]

@@ -4,28 +4,20 @@ import type { CaseAct } from '../../../core/perkara/act.ts'
 import { findOptions } from '../../../core/perkara/options.ts'
 import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { readPencatatan } from '../../../core/perkara/read-pencatatan.ts'
-import type { Kind } from '../../../core/perkara/steps.ts'
+import { type Kind, listCitizenKinds } from '../../../core/perkara/steps.ts'
 import { wordsCell, subjectOf } from '../../../core/perkara/write-steps.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { currentKantor, type Kantor } from '../../../core/petugas/kantor-store.ts'
 import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
-import { openWish, type Perubahan } from '../../../records/perubahan/details.ts'
-import { isFakta } from '../../../records/perubahan/kolom.ts'
-import { namePlace } from '../../../records/perubahan/read-back.ts'
 import { findLastDay } from '../../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
-import { isForwarded } from '../../../oversight/keberatan/steps.ts'
 import { findTold } from '../../../oversight/keberatan/submit-keberatan.ts'
+import { type Contest, readContest } from '../../../oversight/keberatan/read-contest.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { findCriterion } from '../../../benefits/program/criterion.ts'
-import type { Keberatan } from '../../../oversight/keberatan/details.ts'
-import type { Kelayakan } from '../../../benefits/kelayakan/details.ts'
-import type { Sanggahan } from '../../../oversight/sanggahan/details.ts'
-import { latestEndOf } from '../../../oversight/sanggahan/latest-end.ts'
 import type { Usulan } from '../../../intake/usulan/details.ts'
-import { type Audience, audienceOf, isPerson } from './audience.ts'
 import type { Holder } from './holder.ts'
 import { BEFORE_LETTER, contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
 import { hasSurat } from './own-surat.ts'
@@ -36,8 +28,10 @@ import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
+import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
 
 interface Step {
+  jenis: string
   perkara_id: string
   urutan: number
   tindakan: string
@@ -52,71 +46,64 @@ interface Step {
   urutan_pulih: number | null
 }
 
-/** Kinds of case whose reasons are in the catalogue (src/intake/usulan/alasan.ts). */
-const WITH_REASONS: readonly string[] = ['usulan', 'pbi', 'kelayakan']
-/** The eligibility that was in doubt holds, or holds again. */
-const STAYS: readonly string[] = ['layak', 'dipulihkan', 'dilanjutkan', 'dibatalkan', 'menunggu_daftar']
 /** Steps whose text the person wrote themselves: they don't hide what an officer wrote before. */
 const OWN_WORDS: readonly string[] = ['answerPbi']
 
 /** The holder's own case, read in a session limited to it. `acts` are the acts of all kinds of case. */
 export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseAct[]): Promise<OwnCase> {
   const { perkara, of } = await getPerkara(act, acts, holder.akar_id)
-  const { jenis, periode, created_at } = perkara
-  const sebagai = holder.sebagai === 'subjek' ? 'subjek' : 'pembuat'
+  const { jenis, periode, created_at, kode_kabkota } = perkara
   const isBrief = holder.pengusul === 'lain'
-  const audience = audienceOf(perkara.jenis, holder)
-  const isForPerson = isOwnMatter(jenis, holder)
-  const child = isForPerson ? await findChild(act, perkara, acts, sebagai) : null
-  const rujukan = jenis === 'usulan' && !isBrief ? await readRujukan(act, perkara, acts) : null
+  const audience = audienceOf(jenis, holder)
+  const { shows } = audience
+  const hasUsulan = shows.includes('proposal')
+  const part = (await of.kind.citizen?.read?.(act, perkara, holder, of.kind)) ?? {}
+  const child = shows.includes('related') ? await findChild(act, perkara, acts, holder) : null
+  const rujukan = hasUsulan && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
-  const steps = history.filter(({ stands }) => stands)
-  const own = steps.filter((step) => step.perkara_id === perkara.perkara_id)
+  const own = history.filter((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
   const shown = await findShown(act, perkara, own)
-  const told = findTelling(perkara, own, last, audience)
-  const hasAid = ['usulan', 'akses'].includes(jenis) || (jenis === 'kelayakan' && isForPerson)
-  const bantuan = hasAid ? await readAid(act, perkara, isBrief) : null
-  // nobody else would tell somebody who lives that their aid has ended for this
-  const isLost = ['usulan', 'akses'].includes(jenis) && !isBrief && (await isDead(act, perkara.individu_id))
-  const contestUntil = mayContest(of.kind, perkara, child, last) ? await findContestEnd(act, perkara) : null
-  const options = [...family, ...(rujukan ? [rujukan.perkara] : [])].flatMap((one) =>
-    findOptions(act, one, actsOf(one, acts)).map((option) => ({ ...option, perkara_id: one.perkara_id })),
-  )
-  const contestable = jenis === 'kelayakan' ? [] : await findContestable(act, perkara, bantuan)
+  const said = part.keepsReason ? own.findLast(({ alasan }) => alasan !== null) : last
+  const told = said && audience.hears(said) ? said : null
+  const bantuan = await readAid(act, perkara, shows)
+  const contest = child && readContest(act, child.perkara, own)
+  const isContestable = mayContest(of.kind, perkara, child, contest, last)
+  const contestUntil = isContestable ? await findContestEnd(act, perkara) : null
+  const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
+  const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
+  const contestable = shows.includes('contestAid') ? await findContestable(act, perkara, bantuan) : []
+  const due = audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null
   return {
     jenis,
-    sebagai,
+    audience,
+    part,
     isBrief,
-    status: audience.status(shown.status),
+    status: audience.status(shown.status, of.kind),
     periode,
     created_at,
-    ...readDue(
-      act.now,
-      audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null,
-    ),
-    end: jenis === 'sanggahan' && sebagai === 'pembuat' && perkara.tenggat ? latestEndOf(created_at) : null,
+    ...readDue(act.now, due),
+    end: part.end ?? null,
     steps: findHeard(history, shown.untrue, (id) => (id === perkara.perkara_id ? audience : child?.audience)),
     luar: act.luar,
     notes: await findNotes(act, perkara),
-    ...(isLost ? { reason: findAlasan('meninggal') } : await readReason(act, perkara, told)),
+    ...(await readReason(act, perkara, audience, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
-    related: child && (await tellChild(act, child, steps, own)),
+    related: child && (await tellChild(act, child, history, contest)),
     forms: [
-      ...formsOf(holder, perkara, options, contestUntil !== null && contestUntil >= dateOf(act.now)),
+      ...formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest),
       ...contestForm(perkara.perkara_id, contestable),
     ],
     contestUntil,
-    isPastContest: contestUntil !== null && contestUntil < dateOf(act.now),
+    isPastContest,
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
-    openings: (await readOpenings(act, perkara, holder)) ?? (isUntold(jenis, holder) ? 'nanti' : null),
-    recorded: jenis === 'akses' && isForPerson ? await readRecorded(act, perkara) : null,
-    hasSurat: await hasSurat(act, perkara, holder),
-    ...(await findOffices(act, perkara)),
-    usulan: jenis === 'usulan' ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
+    ...(await readAboutPerson(act, perkara, holder, audience)),
+    kantor: await findKantor(act, kode_kabkota),
+    kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, perkara.kode_desa) : null,
+    usulan: hasUsulan ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
     bantuan,
-    ...(await readDetails(act, perkara, sebagai, isBrief)),
+    ...part.answer,
   }
 }
 
@@ -141,55 +128,14 @@ async function findContestEnd(act: Act, perkara: Perkara): Promise<string | null
   return findLastDay(act, perkara.kode_kabkota, (await findTold(act, perkara)) ?? act.now)
 }
 
-/** The step whose reason and words the holder reads. */
-function findTelling(
-  { jenis, status }: Perkara,
-  own: readonly Step[],
-  last: Step | undefined,
-  audience: Audience,
-): Step | null {
-  // the reason for which somebody may leave stays on the page until it is known that they stay
-  const isLeaving = jenis === 'kelayakan' && !STAYS.includes(status)
-  const said = isLeaving ? own.findLast(({ alasan }) => alasan !== null) : last
-  return said && audience.hears(said) ? said : null
-}
-
-/** What only one kind of case has. */
-async function readDetails(
-  act: Act,
-  perkara: Perkara,
-  sebagai: OwnCase['sebagai'],
-  isBrief: boolean,
-): Promise<Pick<OwnCase, 'perubahan' | 'kelayakan' | 'sanggahan'>> {
-  const { jenis, rinci } = perkara
-  return {
-    ...(jenis === 'perubahan' ? await readCorrection(act, perkara, isBrief) : { perubahan: null }),
-    kelayakan: jenis === 'kelayakan' ? (rinci as Kelayakan) : null,
-    sanggahan: jenis === 'sanggahan' && sebagai === 'subjek' ? (rinci as Sanggahan) : null,
-  }
-}
-
-function isOwnMatter(jenis: string, holder: Holder): boolean {
-  if (['kelayakan', 'pbi', 'akses'].includes(jenis)) return isPerson(jenis, holder)
-  return holder.sebagai !== 'subjek' && holder.pengusul !== 'lain'
-}
-
-async function findOffices(
-  act: Act,
-  { jenis, kode_kabkota, kode_desa }: Perkara,
-): Promise<Pick<OwnCase, 'kantor' | 'kantorDesa'>> {
-  return {
-    kantor: await findKantor(act, kode_kabkota),
-    kantorDesa: jenis === 'usulan' ? await findKantor(act, kode_kabkota, kode_desa) : null,
-  }
-}
-
 async function readReason(
   act: Act,
-  { jenis, rinci, perkara_id, kode_kabkota }: Perkara,
+  { rinci, perkara_id, individu_id, kode_kabkota }: Perkara,
+  { shows }: Audience,
   told: Step | null,
 ): Promise<Pick<OwnCase, 'reason' | 'criterion'>> {
-  if (!WITH_REASONS.includes(jenis) || !told?.alasan) return { reason: null }
+  if (shows.includes('death') && (await isDead(act, individu_id))) return { reason: findAlasan('meninggal') }
+  if (!shows.includes('reason') || !told?.alasan) return { reason: null }
   const { alasan, waktu } = told
   return {
     reason: findAlasan(alasan, (rinci as Partial<Usulan>).program ?? undefined),
@@ -197,32 +143,31 @@ async function readReason(
   }
 }
 
-/** Somebody who says that the proposal is their own, while no officer has made sure of it. */
-function isUntold(jenis: string, { sebagai, pengusul }: Holder): boolean {
-  return jenis === 'usulan' && sebagai === 'pembuat' && pengusul === 'diri'
+/** What the register holds about the person, beyond this case. */
+async function readAboutPerson(
+  act: Act,
+  perkara: Perkara,
+  holder: Holder,
+  { shows }: Audience,
+): Promise<Pick<OwnCase, 'openings' | 'recorded' | 'hasSurat'>> {
+  // they say that the proposal is their own, while no officer has made sure of it
+  const isUntold = shows.includes('proposal') && holder.sebagai === 'pembuat' && holder.pengusul === 'diri'
+  return {
+    openings: (await readOpenings(act, perkara, holder)) ?? (isUntold ? 'nanti' : null),
+    recorded: shows.includes('recorded') ? await readRecorded(act, perkara) : null,
+    hasSurat: await hasSurat(act, perkara, holder),
+  }
 }
 
 async function findKantor({ tx }: Act, ...place: Parameters<typeof currentKantor>): Promise<Kantor | null> {
   return (await currentKantor(...place).execute(tx)).rows[0] ?? null
 }
 
-async function readCorrection(
-  act: Act,
-  perkara: Perkara,
-  isBrief: boolean,
-): Promise<Pick<OwnCase, 'perubahan'> & Partial<Pick<OwnCase, 'status' | 'words'>>> {
-  const { kolom } = perkara.rinci as Perubahan
-  const { benar, hasil, isReadBack, tujuan, desa_lain } = await openWish(act, perkara.perkara_id)
-  const place = tujuan ? await namePlace(act, tujuan) : desa_lain
-  const perubahan = { kolom, benar, hasil: isBrief ? null : hasil, tujuan: place }
-  // an officer typed this result: it is an answer, and says nothing about the register
-  if (perubahan.hasil !== null && !isFakta(kolom) && !isReadBack)
-    return { perubahan: { ...perubahan, hasil: null }, status: 'dijawab', words: hasil }
-  return { perubahan }
-}
-
-function actsOf({ jenis }: Pick<Perkara, 'jenis'>, acts: readonly CaseAct[]): CaseAct[] {
-  return acts.filter(({ kind }) => kind.jenis === jenis)
+function listOptions(act: Act, cases: readonly Perkara[], acts: readonly CaseAct[]) {
+  return cases.flatMap((one) => {
+    const own = acts.filter(({ kind }) => kind.jenis === one.jenis)
+    return findOptions(act, one, own).map((option) => ({ ...option, perkara_id: one.perkara_id }))
+  })
 }
 
 interface Child {
@@ -239,16 +184,17 @@ async function findChild(
   act: Act,
   { akar_id, kode_kabkota }: Perkara,
   acts: readonly CaseAct[],
-  sebagai: OwnCase['sebagai'],
+  holder: Holder,
 ): Promise<Child | null> {
+  const readable = listCitizenKinds(({ audiences }) => relationOf(holder) in audiences)
   const { rows } = await sql<{ perkara_id: string }>`
     select perkara_id from perkara
-    where akar_id = ${akar_id} and akar_id <> perkara_id and kode_kabkota = ${kode_kabkota} and jenis <> 'rujukan'
+    where akar_id = ${akar_id} and akar_id <> perkara_id and kode_kabkota = ${kode_kabkota}
+      and jenis = any (${readable}::text[])
     order by status = 'ditarik', created_at desc limit 1`.execute(act.tx)
   if (!rows[0]) return null
   const { perkara, of } = await getPerkara(act, acts, rows[0].perkara_id)
-  const audience = audienceOf(perkara.jenis, { sebagai, pengusul: null })
-  return { perkara, kind: of.kind, audience }
+  return { perkara, kind: of.kind, audience: audienceOf(perkara.jenis, holder) }
 }
 
 /** Is there a decision that an appeal can change, and no appeal against it yet? */
@@ -256,36 +202,35 @@ function mayContest(
   kind: Kind,
   { jalur, status }: Perkara,
   keberatan: Child | null,
+  contest: Contest | null,
   decision: Step | undefined,
 ): boolean {
   if (kind.find('grantKeberatan', jalur, status).length === 0) return false
-  const isOther =
-    keberatan?.perkara.jenis === 'keberatan' && (keberatan.perkara.rinci as Keberatan).program !== null
-  const isOlder = keberatan === null || isOther || !decision || keberatan.perkara.created_at < decision.waktu
+  const isOlder =
+    keberatan === null || contest?.isAboutAid || !decision || keberatan.perkara.created_at < decision.waktu
   return isOlder || keberatan.perkara.status === 'ditarik'
 }
 
 async function tellChild(
   act: Act,
   { perkara, kind, audience }: Child,
-  steps: readonly Step[],
-  parent: readonly Step[],
+  history: readonly Step[],
+  contest: Contest | null,
 ): Promise<Related> {
-  const last = steps.findLast((step) => step.perkara_id === perkara.perkara_id)
+  const last = history.findLast((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
   const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
-  const isMinistrys = jenis === 'keberatan' && isForwarded(perkara, act.luar)
   // nobody here can promise when the ministry answers
-  const due = readDue(act.now, isMinistrys && status === 'diteruskan' ? null : tenggat)
-  const isMoot = jenis === 'keberatan' && isTakenBack(perkara.rinci as Keberatan, parent)
-  return { jenis, status: audience.status(status), ...due, created_at, words, isMinistrys, isMoot }
-}
-
-/** Was the contested decision taken back, and not made again? */
-function isTakenBack({ atas, atas_urutan, program }: Keberatan, steps: readonly Step[]): boolean {
-  const since = steps.filter(({ urutan }) => urutan > atas_urutan)
-  if (program !== null || since.some(({ ke }) => ke === atas)) return false
-  return since[0]?.tindakan === 'takeBackDecision' || since.at(-1)?.ke === 'dibatalkan'
+  const due = readDue(act.now, contest?.isMinistrys && status === 'diteruskan' ? null : tenggat)
+  return {
+    jenis,
+    status: audience.status(status, kind),
+    ...due,
+    created_at,
+    words,
+    isKeberatan: contest !== null,
+    ...contest,
+  }
 }
 
 /**
@@ -300,7 +245,7 @@ function letterDue({ now }: Act, { status, periode }: Perkara): Date | null {
 
 async function findSteps(act: Act, cases: readonly Perkara[]): Promise<Step[]> {
   const { rows } = await sql<Step>`
-    select perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc, pencatatan_id, urutan_pulih, ${standsSql()} as stands
+    select jenis, perkara_id, urutan, tindakan, ke, waktu, alasan, kata_enc, pencatatan_id, urutan_pulih, ${standsSql()} as stands
     from peristiwa e
     where perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[]) and kode_kabkota = ${cases[0]?.kode_kabkota}
     order by waktu, perkara_id <> akar_id, urutan`.execute(act.tx)

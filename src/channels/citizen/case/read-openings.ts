@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { audienceOf } from '../../../core/perkara/audience.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import {
   findOpeningEntries,
@@ -34,8 +35,9 @@ export async function readOpenings(
 ): Promise<Opening[] | null> {
   const { individu_id, kode_kabkota } = perkara
   if (individu_id === null || holder.pengusul === 'keluarga' || holder.pengusul === 'lain') return null
+  const hasUsulan = audienceOf(perkara.jenis, holder).shows.includes('proposal')
   // without a proposer, an officer has entered the proposal
-  const isFromOffice = perkara.jenis === 'usulan' && holder.sebagai === 'pembuat' && holder.pengusul === null
+  const isFromOffice = hasUsulan && holder.sebagai === 'pembuat' && holder.pengusul === null
   if (!isFromOffice && !(await isAskerKnown(act, perkara, holder))) return null
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   const seen = await findOpeningEntries(act, records, kode_kabkota)

@@ -5,6 +5,7 @@ import { findContested, findLastDay, isRefused } from '../../../oversight/kebera
 import { findPayments } from '../../../benefits/pembayaran/payment-store.ts'
 import { findAid } from '../../../benefits/penetapan/find-aid.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import type { Block } from '../../../core/perkara/audience.ts'
 import { dateOf, periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import { findProgramsOf } from '../../../benefits/program/daerah.ts'
 import type { Usulan } from '../../../intake/usulan/details.ts'
@@ -43,12 +44,13 @@ export async function readUsulanPart(
  * the ticket gives no right to earlier ones. Nothing while nobody has checked who the person is. Whoever was given a ticket to
  * see their own data, or because their aid may end, also sees the month before.
  */
-export async function readAid(act: Act, perkara: Perkara, isBrief: boolean): Promise<AidPart | null> {
-  const { individu_id, kode_kabkota, created_at, status, jenis } = perkara
-  const isAccess = jenis === 'akses' || jenis === 'kelayakan'
+export async function readAid(act: Act, perkara: Perkara, shows: readonly Block[]): Promise<AidPart | null> {
+  const { individu_id, kode_kabkota, created_at, status } = perkara
+  const isAccess = shows.includes('pastAid')
   // a ministry that decides elsewhere may list somebody at any time; who was endorsed has been checked
   const isAwaiting = act.luar.includes('kementerian') && ENDORSED.includes(status)
-  if (isBrief || individu_id === null || !(isAccess || isAwaiting || DETERMINED.includes(status))) return null
+  const isDecided = shows.includes('aid') && (isAwaiting || DETERMINED.includes(status))
+  if (individu_id === null || !(isAccess || isDecided)) return null
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   const since = isAccess ? previousPeriode(periodeOf(created_at)) : periodeOf(created_at)
   const aid = await findAid(act, { individu_id, records, kode_kabkota }, since)

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
 import { ALASAN, getAlasan } from '../../../intake/usulan/alasan.ts'
-import { BAHASA } from '../../../platform/lib/words/words.ts'
-import { sayAlasan, sayAlasanSanggahan } from './reason-words.ts'
+import { BAHASA, textOf } from '../../../platform/lib/words/words.ts'
+import { sayAlasan } from './reason-words.ts'
 
 test('every reason of a decision has a text in each language', () => {
   for (const kode of Object.keys(ALASAN)) {
@@ -15,7 +15,7 @@ test('every reason of a decision has a text in each language', () => {
 
 test('every reason of a sanggahan has a text too', () => {
   for (const kode of KODE_SANGGAHAN) {
-    const said = BAHASA.map((bahasa) => sayAlasanSanggahan(bahasa, kode))
+    const said = BAHASA.map((bahasa) => textOf(bahasa, `alasan_sanggahan.${kode}`))
     assert.equal(new Set(said.map((words) => words.trim()).filter(Boolean)).size, BAHASA.length, kode)
   }
 })

@@ -1,7 +1,6 @@
-import type { KodeAlasanSanggahan } from '../../../oversight/sanggahan/alasan.ts'
 import { type Criterion, sayCriterion } from '../../../benefits/program/criterion.ts'
 import type { Alasan } from '../../../intake/usulan/alasan.ts'
-import { type Bahasa, findText, textOf } from '../../../platform/lib/words/words.ts'
+import { type Bahasa, findText } from '../../../platform/lib/words/words.ts'
 
 /** The reason, and what would change the decision. */
 export interface ReasonWords {
@@ -22,9 +21,4 @@ export function sayAlasan(bahasa: Bahasa, { kode, kata, ubah }: Said): ReasonWor
 /** The criterion that a refusal found not met. */
 export function saySyarat(bahasa: Bahasa, criterion: Criterion): string {
   return sayCriterion(criterion, (key) => findText(bahasa, key))
-}
-
-/** The reason of an objection, as the person objected to sees it. */
-export function sayAlasanSanggahan(bahasa: Bahasa, kode: KodeAlasanSanggahan): string {
-  return textOf(bahasa, `alasan_sanggahan.${kode}`)
 }

@@ -2,16 +2,16 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatTanggalOf, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { isFakta } from '../../../records/perubahan/kolom.ts'
+import { formatTanggalOf, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { splitPrograms } from '../../../intake/usulan/family-program.ts'
 import { Deadline } from '../../../platform/web/deadline.tsx'
-import { Sentence } from '../../../platform/web/sentence.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
-import { sayProgram } from './program-name.ts'
-import { BEFORE_LETTER, type CorrectionPart, type OwnCase, type Related } from './own-case.ts'
-import { titleOf, toneOf, wordsOfStatus } from './status-words.ts'
+import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
+import { BEFORE_LETTER, type OwnCase, type Related } from './own-case.ts'
+import { listOwnRows, OwnParagraphs } from './own-part.tsx'
+import { toneOf } from './status-tone.ts'
 
 /** The status of the case, the next step with its due date, and what the reader has to do. */
 export function StatusSection({ context, own }: { context: PageContext; own: OwnCase }) {
@@ -39,15 +39,7 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
           usulan && !own.isPastMonth
             ? { key: kata.periode, value: formatPeriode(bahasa, own.periode) }
             : { key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) },
-          ...(own.perubahan ? tellCorrection(bahasa, own.perubahan) : []),
-          ...(own.kelayakan
-            ? [
-                {
-                  key: kata.perkara.kelayakanTentang,
-                  value: sayTarget(bahasa, own.kelayakan),
-                },
-              ]
-            : []),
+          ...listOwnRows(bahasa, own),
           ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
         ]}
       />
@@ -59,8 +51,7 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
         label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
       />
       <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
-      {isUninsured(own) && <InsetText>{kata.perkara.kelayakanBerobat}</InsetText>}
-      {own.kelayakan && <AnswerTime context={context} own={own} />}
+      <OwnParagraphs bahasa={bahasa} own={own} />
       {own.status === 'perlu_dilengkapi' && own.words !== null && (
         <InsetText>
           <strong>{kata.diminta}:</strong> <span lang="id">{own.words}</span>
@@ -77,58 +68,6 @@ function formatAsked(bahasa: Bahasa, asked: string): string {
   return family.length > 0 && own.length === 0
     ? fill(wordsIn(bahasa).kasus.untukKeluarga, { program })
     : program
-}
-
-/** The ministry has stopped their health insurance, and it does not work again yet. */
-function isUninsured({ kelayakan, bantuan }: OwnCase): boolean {
-  const insurance = bantuan?.list.find(({ program }) => program.program === 'PBI')
-  return kelayakan?.program === 'PBI' && insurance?.isReceiving === false
-}
-
-/** What somebody may lose: a programme, or one part of it. */
-function sayTarget(bahasa: Bahasa, { program, komponen }: NonNullable<OwnCase['kelayakan']>): string {
-  const { kelayakanProgram, kelayakanKomponen } = wordsIn(bahasa).kasus.perkara
-  const name = program === 'DTKS' ? kelayakanProgram.DTKS : sayProgram(bahasa, program)
-  return [name, ...(komponen ? [kelayakanKomponen[komponen]] : [])].join(': ')
-}
-
-/** What was asked to be corrected, and what is on record now. */
-function tellCorrection(bahasa: Bahasa, { kolom, benar, hasil, tujuan }: CorrectionPart) {
-  const { kasus, usul } = wordsIn(bahasa)
-  const { perkara: kata } = kasus
-  const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
-  const said = [right, tujuan].filter(Boolean).join(', ') || (isFakta(kolom) ? kata.perubahanKosong : '')
-  return [
-    {
-      key: kolom === 'hapus' ? kasus.hapus.diminta : kata.perubahanKeliru,
-      value: usul.pertanyaan.keliru.pilihan[kolom].teks,
-    },
-    ...(said === '' ? [] : [{ key: kata.perubahanBenar, value: said }]),
-    ...(isFakta(kolom) ? [] : [{ key: kata.perubahanOleh, value: kata.perubahanDinas }]),
-    ...(hasil === null ? [] : [{ key: kata.perubahanHasil, value: <strong lang="id">{hasil}</strong> }]),
-  ]
-}
-
-/** The aid goes on until the end, and the reader may answer until this day. */
-function AnswerTime({ context, own }: { context: PageContext; own: OwnCase }) {
-  const { perkara } = wordsIn(context.bahasa).kasus
-  const until = own.kelayakan?.jawab_sampai ?? null
-  if (own.forms.every(({ tindakan }) => tindakan !== 'answerKelayakan')) return null
-  return (
-    <>
-      <p class="govuk-body-l">{perkara.kelayakanJalan}</p>
-      {until !== null && (
-        <p class="govuk-body">
-          <Sentence
-            bahasa={context.bahasa}
-            text={perkara.kelayakanJawab}
-            values={{ tanggal: <strong>{formatTanggal(context.bahasa, until)}</strong> }}
-          />{' '}
-          {perkara.kelayakanCara}
-        </p>
-      )}
-    </>
-  )
 }
 
 /** Their next step is an appeal. */
@@ -152,10 +91,7 @@ function sayNext(bahasa: Bahasa, own: OwnCase): string {
 export function RelatedSection({ context, related }: { context: PageContext; related: Related }) {
   const { perkara } = wordsIn(context.bahasa).kasus
   const status = wordsOfStatus(context.bahasa, related)
-  const title =
-    related.jenis === 'keberatan'
-      ? perkara.keberatanJudul
-      : titleOf(context.bahasa, { jenis: related.jenis, sebagai: 'pembuat' })
+  const title = textOf(context.bahasa, pageOf(related.jenis).title)
   return (
     <section class="kartu">
       <h2 class="govuk-heading-m">{title}</h2>

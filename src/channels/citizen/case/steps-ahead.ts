@@ -15,10 +15,10 @@ interface StepAhead {
  * them. Nothing for other kinds, and for somebody who may not know how far it is.
  */
 export function stepsAhead(
-  own: Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar' | 'usulan'>,
+  own: Pick<OwnCase, 'status' | 'due' | 'isLate' | 'steps' | 'periode' | 'luar' | 'usulan'>,
 ): StepAhead[] {
-  const { jenis, due, steps } = own
-  if (jenis !== 'usulan' || !isWaiting(own)) return []
+  const { usulan, due, steps } = own
+  if (!usulan || !isWaiting(own)) return []
   const isOutside = own.luar?.includes('kementerian') === true
   // also when a month was decided without a place for them
   if (own.status === 'lolos') return [{ tindakan: 'determine', until: isOutside ? null : due }]
@@ -36,6 +36,6 @@ export function stepsAhead(
     { tindakan: 'determine', until: isOutside ? null : knownOf(startOfDate(`${nextPeriode(periode)}-01`)) },
   ]
   const daerah: StepAhead[] = [...national.slice(0, 2), { tindakan: 'determineDaerah', until: null }]
-  const all = own.usulan?.isDaerah ? daerah : national
+  const all = usulan.isDaerah ? daerah : national
   return all.slice(all.findLastIndex(({ tindakan }) => isDone(tindakan)) + 1)
 }

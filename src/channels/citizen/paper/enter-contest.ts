@@ -4,10 +4,10 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { audienceOf } from '../../../core/perkara/audience.ts'
 import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
 import type { ToldSanggahan } from '../../../oversight/sanggahan/typed-sanggahan.ts'
-import { isPerson } from '../case/audience.ts'
 import type { Holder } from '../case/holder.ts'
 
 /** This sheet was typed in before, or a copy of it. */
@@ -42,7 +42,7 @@ export async function enterKeberatan(
     from tiket t join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
     where t.tiket = ${tiket}`.execute(act.tx)
   const [holder] = rows
-  if (!holder || !isPerson(holder.jenis, holder)) throw new Problem('perkara.tidak_ada')
+  if (!holder || !audienceOf(holder.jenis, holder).isPerson) throw new Problem('perkara.tidak_ada')
   const about = { akar_id: holder.akar_id, ...(program && { program }) }
   await submitKeberatan.take(act, [{ ...ids, ...about, ke: 'diajukan', kanal: 'kertas', isi }])
   return getRow(act, ids.perkara_id)

@@ -1,20 +1,13 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { akses } from '../../../records/individu/akses.ts'
-import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
-import { pelayanan } from '../../../benefits/pelayanan/steps.ts'
 import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { pbi } from '../../../benefits/pbi/steps.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { issuePin, type Receipt } from '../../../core/perkara/tiket.ts'
-import { perubahan } from '../../../records/perubahan/steps.ts'
-import { usulan } from '../../../intake/usulan/steps.ts'
+import { findKind } from '../../../core/perkara/steps.ts'
 
-/** Kinds of case whose tickets belong to the person. */
-const KINDS = [usulan, kelayakan, pbi, perubahan, akses, pelayanan]
 const NOBODY = '00000000-0000-0000-0000-000000000000'
 
 /**
@@ -54,7 +47,7 @@ export async function renewPin(
   chosen: { tiket?: string } = {},
 ): Promise<Receipt & { pin: string }> {
   const perkara = await getRow(act, perkara_id)
-  const kind = KINDS.find(({ jenis }) => jenis === perkara.jenis)
-  if (!kind) throw new Problem('perkara.tidak_ada')
+  const kind = findKind(perkara.jenis)
+  if (!kind?.citizen?.hasCounterPin) throw new Problem('perkara.tidak_ada')
   return issuePin(act, kind, perkara, chosen)
 }

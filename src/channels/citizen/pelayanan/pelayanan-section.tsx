@@ -1,4 +1,4 @@
-import { WITHDRAWN } from '../../../benefits/pelayanan/steps.ts'
+import { pelayanan, WITHDRAWN } from '../../../benefits/pelayanan/steps.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
@@ -7,13 +7,10 @@ import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from '../case/own-case.ts'
-import { wordsOfStatus } from '../case/status-words.ts'
 import { Deadline } from '../../../platform/web/deadline.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
+import { wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import type { OwnReferral } from './read-own.ts'
-
-/** Their holders came about somebody else, or want no name. */
-const NAMELESS: readonly string[] = ['pengaduan', 'sanggahan']
 
 /** On a case's page: the person's referrals, and the way to ask for a service. */
 export function PelayananSection({
@@ -26,8 +23,9 @@ export function PelayananSection({
   session: string
 }) {
   const { pelayanan: kata } = wordsIn(context.bahasa)
-  if (own.outside || (NAMELESS.includes(own.jenis) && !own.mayReport)) return null
-  const others = own.jenis === 'pelayanan' ? [] : (own.pelayanan ?? [])
+  const { shows } = own.audience
+  if (own.outside || !(shows.includes('services') || own.mayReport)) return null
+  const others = shows.includes('referral') ? [] : (own.pelayanan ?? [])
   return (
     <section>
       <h2 class="govuk-heading-m">{kata.bagian}</h2>
@@ -55,7 +53,7 @@ export function ReferralState({ context, referral }: { context: PageContext; ref
   const { bahasa } = context
   const { pelayanan: kata, kasus } = wordsIn(bahasa)
   const { jenis_pelayanan, status, created_at, waktu, sent, boleh_dibagi, words } = referral
-  const { nama, berikutnya } = wordsOfStatus(bahasa, { jenis: 'pelayanan', status })
+  const { nama, berikutnya } = wordsOfStatus(bahasa, { jenis: pelayanan.jenis, status })
   const isWithdrawn = WITHDRAWN.includes(status)
   const shared = [kata.data.nama, ...boleh_dibagi.map((one) => kata.data[one])].join('; ')
   const tag = <Tag classes={status === 'diberikan' ? 'tanda--baik' : undefined}>{nama}</Tag>

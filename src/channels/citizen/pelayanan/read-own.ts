@@ -30,9 +30,9 @@ export interface OwnReferral {
 export async function readPelayananPart(
   act: Act,
   perkara: PerkaraRow,
-  own: Pick<OwnCase, 'mayReport' | 'notes' | 'forms'>,
+  own: Pick<OwnCase, 'audience' | 'mayReport' | 'notes' | 'forms'>,
 ): Promise<Partial<OwnCase>> {
-  if (perkara.jenis !== 'pelayanan')
+  if (!own.audience.shows.includes('referral'))
     return own.mayReport ? { pelayanan: await readOfPerson(act, perkara) } : {}
   return {
     pelayanan: await tellReferrals(act, [perkara]),

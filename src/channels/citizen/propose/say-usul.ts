@@ -1,7 +1,7 @@
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
-import { sayProgram } from '../case/program-name.ts'
 import type { Answers } from '../../../platform/lib/form/journey.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { isMove } from './move-questions.ts'

@@ -135,7 +135,7 @@ function chooseProgram(text: string, programs: readonly string[]): string | unde
 function sayNothing(bahasa: Bahasa, { related, contestUntil }: OwnCase): string {
   const { sudah, lewat, kosong } = wordsIn(bahasa).sms.keberatan
   if (contestUntil !== null) return lewat
-  return related?.jenis === 'keberatan' && related.status !== 'ditarik' ? sudah : kosong
+  return related?.isKeberatan && related.status !== 'ditarik' ? sudah : kosong
 }
 
 /**

@@ -3,14 +3,10 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { withCheck } from '../../../platform/lib/crockford.ts'
 import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
-import { keberatan } from '../../../oversight/keberatan/steps.ts'
-import { pengaduan } from '../../../oversight/pengaduan/steps.ts'
-import { sanggahan } from '../../../oversight/sanggahan/steps.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { audienceOf } from '../case/audience.ts'
 import { CHECK_ANSWERS } from '../check/check.ts'
 import { readCommand, readPin, readStatus } from './read-sms.ts'
 import {
@@ -55,10 +51,6 @@ test('every answer in every language fits in one SMS of 160 characters, and no n
     const texts = [
       ...everyText(wordsIn(bahasa).sms),
       ...CHECK_ANSWERS.map((jawaban) => sayAnswer(bahasa, jawaban)),
-      ...[usulan, sanggahan, keberatan, pengaduan].flatMap(({ jenis, steps }) => {
-        const { status } = audienceOf(jenis, { sebagai: 'pembuat', pengusul: 'diri' })
-        return steps.map(({ ke }) => sayStatus(bahasa, { jenis, status: status(ke) }))
-      }),
       sayStatus(bahasa, null),
       ...everyText(wordsIn(bahasa).kabar),
     ]
@@ -197,7 +189,12 @@ test('ticket and PIN in any grouping; when one is missing, the answer explains t
 })
 
 test('the status says until when the next step is due, when one SMS has room for it', () => {
-  const own = { jenis: 'usulan', status: 'diajukan', due: new Date('2027-01-03T16:59:59Z'), isLate: false }
+  const own = {
+    jenis: usulan.jenis,
+    status: 'diajukan',
+    due: new Date('2027-01-03T16:59:59Z'),
+    isLate: false,
+  }
   assert.match(sayStatus('id', own), /\. Langkah berikutnya paling lambat 3 Januari 2027\.$/)
   assert.doesNotMatch(sayStatus('id', { ...own, isLate: true }), /2027/)
 })

@@ -4,16 +4,16 @@ import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
 import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
-import { wordsOfStatus } from '../case/status-words.ts'
 import type { ContestDraft } from './contest-sms.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
 import { type Intent, isAboutAid, isErrand, isTalk, readIntent } from './read-intent.ts'
 import { readBirthReply, readNameReply, readPlaceReply } from './read-replies.ts'
 import { type ReadCommand, readIsian, readCommand, readPin, readStatus } from './read-sms.ts'
+import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 
 /**
  * The SMS conversation as a pure rule: from the message and the state of the conversation it computes the answer, the
@@ -285,7 +285,7 @@ export function sayStatus(
   bahasa: Bahasa,
   own:
     | (Pick<OwnCase, 'jenis' | 'status'> &
-        Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside' | 'recorded' | 'related' | 'perubahan'>>)
+        Partial<Pick<OwnCase, 'due' | 'isLate' | 'outside' | 'recorded' | 'related' | 'part'>>)
     | null,
 ): string {
   const { sms } = wordsIn(bahasa)
@@ -293,19 +293,16 @@ export function sayStatus(
   if (own.outside) return sms.desaLuar
   const { related } = own
   // an appeal that waits, or that has left the refusal as it was, is the latest news
-  if (
-    related?.jenis === 'keberatan' &&
-    !related.isMoot &&
-    !['ditarik', 'dikabulkan'].includes(related.status)
-  ) {
+  if (related?.isKeberatan && !related.isMoot && !['ditarik', 'dikabulkan'].includes(related.status)) {
     const { nama, berikutnya } = wordsOfStatus(bahasa, related)
     return toGsm7(`${wordsIn(bahasa).kasus.perkara.keberatanJudul}: ${nama}. ${berikutnya}`)
   }
   const { terdaftar, belumTerdaftar } = wordsIn(bahasa).kasus.perkara
   if (own.recorded) return toGsm7(`${own.recorded.isListed ? terdaftar : belumTerdaftar}.`)
-  const short: Readonly<Record<string, string>> = own.jenis === 'usulan' ? sms.status : {}
+  const { smsTexts } = pageOf(own.jenis)
+  const short = smsTexts === undefined ? undefined : findText(bahasa, `${smsTexts}.${own.status}`)
   const { nama, berikutnya } = wordsOfStatus(bahasa, own)
-  const text = short[own.status] ?? toGsm7(`${nama}. ${berikutnya}`)
+  const text = short ?? toGsm7(`${nama}. ${berikutnya}`)
   const { tenggatSingkat, terlambat } = wordsIn(bahasa).kasus.perkara
   const due = own.isLate
     ? terlambat

@@ -16,6 +16,7 @@ import {
   NOTICES,
   waitsFor,
 } from './waiting.ts'
+import { listCitizenKinds } from '../../../core/perkara/steps.ts'
 
 /** Maximum number of letters on a page and in one print. */
 export const MOST_LETTERS = 100
@@ -117,6 +118,8 @@ export async function readNotices(
   letterId: RawBuilder<unknown>,
 ): Promise<Surat[]> {
   if (ids.length === 0) return []
+  // in these kinds the maker's ticket is not the person's
+  const bySubjek = listCitizenKinds(({ audiences }) => !audiences.pembuat?.isPerson)
   const { rows } = await sql<Surat>`
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
       w.nama as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
@@ -129,7 +132,7 @@ export async function readNotices(
     left join lateral (
       select t.tiket, t.kiriman_id, t.pin_bi from tiket t
       where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
-        and t.sebagai = case when p.jenis in ('kelayakan', 'pbi', 'sanggahan') then 'subjek' else 'pembuat' end
+        and t.sebagai = case when p.jenis = any (${bySubjek}::text[]) then 'subjek' else 'pembuat' end
       order by t.created_at limit 1) t on true
     where k.kabar_id = any (${ids}::uuid[])
     order by k.created_at, k.kabar_id`.execute(act.tx)

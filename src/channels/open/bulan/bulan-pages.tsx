@@ -2,12 +2,13 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { wordsOfStatus } from '../../citizen/case/status-words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import type { BulanSummary } from './bulan.ts'
 import { BarChart } from './chart.tsx'
 import { ScheduleSection } from '../../citizen/front/schedule-pages.tsx'
+import { wordsOfStatus, wordsOfStep } from '../../../core/perkara/citizen-texts.ts'
+import { usulan } from '../../../intake/usulan/steps.ts'
 
 interface BulanProps {
   context: PageContext
@@ -49,7 +50,7 @@ function StatusSection({ context, bulan }: BulanProps) {
     ...(ditetapkan > 0 ? [fill(kata.temuanDitetapkan, { jumlah: ditetapkan })] : []),
   ].join(' ')
   const rows = bulan.per_status.map((row) => ({
-    nama: wordsOfStatus(context.bahasa, { jenis: 'usulan', status: row.status }).nama,
+    nama: wordsOfStatus(context.bahasa, { jenis: usulan.jenis, status: row.status }).nama,
     ...row,
   }))
   return (
@@ -93,7 +94,6 @@ function StatusSection({ context, bulan }: BulanProps) {
 function TindakanSection({ context, bulan }: BulanProps) {
   const { bulan: kata } = wordsIn(context.bahasa)
   if (bulan.tindakan.length === 0) return null
-  const words: Readonly<Record<string, string>> = kata.langkahKata
   return (
     <section>
       <h2 class="govuk-heading-m">{kata.terakhirJudul}</h2>
@@ -103,7 +103,7 @@ function TindakanSection({ context, bulan }: BulanProps) {
         head={[{ text: kata.tanggal }, { text: kata.kegiatan }, { text: kata.jumlah, format: 'numeric' }]}
         rows={bulan.tindakan.map(({ tanggal, tindakan, jumlah }) => [
           { text: formatTanggal(context.bahasa, tanggal) },
-          { text: words[tindakan] ?? kata.langkahKata.lain },
+          { text: wordsOfStep(context.bahasa, usulan.jenis, tindakan) },
           { text: formatAngka(context.bahasa, jumlah), format: 'numeric' },
         ])}
       />

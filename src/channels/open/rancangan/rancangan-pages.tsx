@@ -1,4 +1,4 @@
-import { sayProgram } from '../../citizen/case/program-name.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'

@@ -1,5 +1,5 @@
-import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
-import { type Bahasa, findText } from '../../../platform/lib/words/words.ts'
+import { nameOfProgram } from './load-programs.ts'
+import { type Bahasa, findText } from '../../platform/lib/words/words.ts'
 
 /** A programme's name in a language; a local one has only its own. */
 export function sayProgram(bahasa: Bahasa, program: string): string {

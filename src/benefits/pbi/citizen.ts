@@ -1,0 +1,27 @@
+import { Type } from 'typebox'
+import { outsider, person, receivedOrEnded } from '../../core/perkara/audience.ts'
+import type { CitizenPage } from '../../core/perkara/citizen.ts'
+import { Kata } from '../../core/perkara/fields.ts'
+import { REAKTIVASI, SUMBER_USULAN } from './details.ts'
+
+/** Until an officer has met or called the person, nobody knows who asked in their name. */
+const ASKING = outsider(['reason', 'services'], ['requestReaktivasi'], receivedOrEnded)
+
+export const citizen: CitizenPage = {
+  title: 'kasus.perkara.pbiJudul',
+  statusTexts: ['kasus.perkara.pbi', 'kasus.penyerahan'],
+  historyTexts: 'bulan.langkahKata',
+  audiences: {
+    pembuat: ASKING,
+    lain: ASKING,
+    subjek: {
+      ...person(['related', 'notes', 'reason', 'services'], { usul_ditolak: 'calon' }),
+      isKnown: () => true,
+    },
+  },
+  hasCounterPin: true,
+  askAgain: {
+    nonaktif: { startReaktivasi: { keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata } },
+    ditarik: { startPbi: { sumber_pbi: Type.Enum([...SUMBER_USULAN]) } },
+  },
+}

@@ -1,0 +1,70 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { formatTanggal } from '../../platform/lib/words/format.ts'
+import { type Bahasa, textOf } from '../../platform/lib/words/words.ts'
+import { outsider, person, type Reader } from '../../core/perkara/audience.ts'
+import type { CitizenPage, OwnPart, OwnRow } from '../../core/perkara/citizen.ts'
+import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { openWish, type Perubahan } from './details.ts'
+import { isFakta, type KolomPerubahan } from './kolom.ts'
+import { namePlace } from './read-back.ts'
+
+export const citizen: CitizenPage<Perubahan> = {
+  title: 'kasus.perkara.perubahanJudul',
+  statusTexts: ['kasus.perkara.perubahan'],
+  historyTexts: 'bulan.langkahKata',
+  audiences: {
+    pembuat: {
+      ...person(['related', 'notes', 'services'], { usul_ditolak: 'diperiksa' }),
+      isKnown: (_act, { status }) => status === 'diubah',
+    },
+    lain: outsider(['notes', 'services'], [], (status) => (status === 'ditarik' ? status : 'diajukan')),
+  },
+  hasCounterPin: true,
+  read: readCorrection,
+}
+
+const ERASURE: OwnPart = {
+  title: 'kasus.hapus.kasusJudul',
+  statusTexts: 'kasus.hapus.keadaan',
+  isErasure: true,
+}
+
+async function readCorrection(act: Act, perkara: Perkara<Perubahan>, { pengusul }: Reader): Promise<OwnPart> {
+  const { kolom } = perkara.rinci
+  const { benar, isReadBack, tujuan, desa_lain, ...wish } = await openWish(act, perkara.perkara_id)
+  const place = tujuan ? await namePlace(act, tujuan) : desa_lain
+  const hasil = pengusul === 'lain' ? null : wish.hasil
+  // an officer typed this result: it is an answer, and says nothing about the register
+  const isAnswer = hasil !== null && !isFakta(kolom) && !isReadBack
+  return {
+    ...(kolom === 'hapus' && ERASURE),
+    ...(isAnswer && { answer: { status: 'dijawab', words: hasil } }),
+    rows: (bahasa) => listRows(bahasa, { kolom, benar, place, hasil: isAnswer ? null : hasil }),
+  }
+}
+
+interface Correction {
+  kolom: KolomPerubahan
+  benar: string
+  /** The village that they wrote for a move. */
+  place: string | undefined
+  hasil: string | null
+}
+
+/** What was asked to be corrected, and what is on record now. */
+function listRows(bahasa: Bahasa, { kolom, benar, place, hasil }: Correction): OwnRow[] {
+  const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
+  const empty = isFakta(kolom) ? textOf(bahasa, 'kasus.perkara.perubahanKosong') : ''
+  const said = [right, place].filter(Boolean).join(', ') || empty
+  const rows: OwnRow[] = [
+    {
+      key: kolom === 'hapus' ? 'kasus.hapus.diminta' : 'kasus.perkara.perubahanKeliru',
+      value: textOf(bahasa, `usul.pertanyaan.keliru.pilihan.${kolom}.teks`),
+    },
+  ]
+  if (said !== '') rows.push({ key: 'kasus.perkara.perubahanBenar', value: said })
+  if (!isFakta(kolom))
+    rows.push({ key: 'kasus.perkara.perubahanOleh', value: textOf(bahasa, 'kasus.perkara.perubahanDinas') })
+  if (hasil !== null) rows.push({ key: 'kasus.perkara.perubahanHasil', value: hasil, isRecorded: true })
+  return rows
+}
