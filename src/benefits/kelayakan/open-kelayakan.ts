@@ -11,7 +11,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Catatan, Kata, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import type { Begun, Kanal } from '../../core/perkara/perkara-store.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiketAs, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import {
   hashKomponen,
@@ -110,7 +110,7 @@ export const requestKelayakan = defineAct(kelayakan, 'requestKelayakan', {
     }),
     cerita: Type.Optional(Catatan),
   },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   async begin(act, { kode_desa, siapa: { nama_lengkap, tanggal_lahir } }) {
     const found = await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir })
     const { individu_id, keluarga_id } = found ?? { individu_id: null, keluarga_id: null }
@@ -131,13 +131,7 @@ export const requestKelayakan = defineAct(kelayakan, 'requestKelayakan', {
     })
     await recordCatatan(act, kelayakan, said)
   },
-  hand: (act, cases) =>
-    handTiket(
-      act,
-      cases.map(({ perkara: { perkara_id, kode_kabkota }, input: { peristiwa_id } }) => {
-        return { perkara_id, kode_kabkota, kiriman_id: peristiwa_id, sebagai: 'pembuat' }
-      }),
-    ),
+  hand: handTiketAs('pembuat'),
 })
 
 async function beginFor(act: Act, individu_id: string, jalur: 'lain' | 'keinginan_sendiri'): Promise<Begun> {

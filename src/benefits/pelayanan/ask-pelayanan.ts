@@ -4,7 +4,7 @@ import { periodeOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import type { Begun } from '../../core/perkara/perkara-store.ts'
-import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
+import { handTiket, type Receipt, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -23,7 +23,6 @@ const ASKED = {
   telepon: Line,
   boleh_dibagi: Type.Array(Type.Enum([...SHAREABLE])),
 }
-const Ticket = Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) })
 
 /** Neighbours in the village office must not learn of these. */
 const PRIVATE: readonly JenisPelayanan[] = ['tempat_aman', 'rehabilitasi']
@@ -41,7 +40,7 @@ export const submitPelayanan = defineAct(pelayanan, 'submitPelayanan', {
     lahir: Line,
     alamat: Line,
   },
-  hands: Ticket,
+  hands: TiketAndPin,
   async begin(act, { individu_id, kode_desa, jenis_pelayanan }) {
     const person = individu_id === undefined ? null : await findRecord(act, individu_id)
     return {
@@ -69,7 +68,7 @@ export const askPelayanan = defineAct(pelayanan, 'askPelayanan', {
   correction: { by: 'withdrawPelayanan' },
   ke: { diajukan: {} },
   fields: { individu_id: Uuid, ...ASKED, cara_setuju: Type.Enum(['lisan', 'tertulis', 'wali']) },
-  hands: Ticket,
+  hands: TiketAndPin,
   async begin(act, { individu_id, jenis_pelayanan }) {
     const person = await findPerson(act, individu_id)
     if (person.status_hidup !== 'hidup') throw new Problem('individu.tidak_ada')

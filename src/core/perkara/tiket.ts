@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
@@ -8,6 +9,7 @@ import type { Keystore } from '../../platform/keys/keys.ts'
 import { takeRandom } from '../../platform/keys/random.ts'
 import { createTiket, isFormerTiket } from '../../platform/lib/crockford.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import type { Case } from './act.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import type { Kind } from './steps.ts'
 import { subjectOf } from './write-steps.ts'
@@ -34,6 +36,23 @@ export interface Receipt {
   tiket: string
   /** Null when no PIN was issued. */
   pin: string | null
+}
+
+/** The `hands` of an act that gives out a ticket. */
+export const TiketAndPin = Type.Object({
+  tiket: Type.String(),
+  pin: Type.Union([Type.String(), Type.Null()]),
+})
+
+/** The `hand` of an act that gives one ticket for each of its cases to this holder. */
+export function handTiketAs(sebagai: HolderKind): (act: Act, cases: readonly Case[]) => Promise<Receipt[]> {
+  return (act, cases) =>
+    handTiket(
+      act,
+      cases.map(({ perkara: { perkara_id, kode_kabkota }, input }) => {
+        return { perkara_id, kode_kabkota, kiriman_id: input.peristiwa_id, sebagai }
+      }),
+    )
 }
 
 /**

@@ -11,6 +11,7 @@ import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
+import { TiketAndPin } from '../../core/perkara/tiket.ts'
 import { proposeIndividu } from './propose-individu.ts'
 import { writeForm } from './write-form.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
@@ -41,7 +42,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     perkiraan_lahir: Type.Optional(Tanggal),
     pesan: Type.Optional(Catatan),
   },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   async run(
     act,
     { peristiwa_id, no_kk = null, telepon: typed, pesan, disabilitas = [], perkiraan_lahir, ...said },

@@ -4,7 +4,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-stor
 import { requirePlain } from '../../core/penduduk/open-individu.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { usulan } from './steps.ts'
 import { findTargetMonth } from './target-month.ts'
 
@@ -31,7 +31,7 @@ export const submitUsulan = defineAct(usulan, 'submitUsulan', {
     /** Six digits that the maker chose; null: no PIN is issued now. */
     pin: Type.Optional(Type.Union([Type.String(), Type.Null()])),
   },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   admit: requirePlain,
   begin: async (act, { individu_id, keluarga_id = null, kode_desa, kanal, jalur }) => ({
     ...{ individu_id, keluarga_id, kode_desa, kanal, jalur },

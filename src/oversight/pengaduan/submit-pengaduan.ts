@@ -4,7 +4,7 @@ import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Kata, Uuid } from '../../core/perkara/fields.ts'
-import { handTiket, type NewTiket } from '../../core/perkara/tiket.ts'
+import { handTiket, type NewTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { JENIS_PENGADUAN } from './details.ts'
 import { hasPengawas } from './pengawas.ts'
@@ -25,7 +25,7 @@ export const submitPengaduan = defineAct(pengaduan, 'submitPengaduan', {
     isi: Kata,
     akar_id: Type.Optional(Uuid),
   },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   begin: (act, { kanal, kode_desa, akar_id }) => ({
     ...{ jalur: 'umum', individu_id: null, keluarga_id: null, kode_desa, periode: periodeOf(act.now), kanal },
     ...(akar_id !== undefined && { akar_id }),

@@ -3,7 +3,7 @@ import { sql } from 'kysely'
 import { reachKabar } from '../../core/kabar/kabar-store.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiketAs, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { ANSWER_DAYS } from './limits.ts'
 import { sanggahan } from './steps.ts'
 
@@ -15,7 +15,7 @@ export const askAnswer = defineAct(sanggahan, 'askAnswer', {
   correction: { final: 'minta_jawaban' },
   ke: { menunggu_jawaban: {} },
   fields: { jawab_hari: Type.Optional(Type.Integer({ minimum: ANSWER_DAYS, maximum: 60 })) },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   kabar: 'sanggahan.jawab',
   blocked: ({ individu_id }) => (individu_id === null ? 'sanggahan.belum_dikenal' : null),
   async write(act, cases) {
@@ -23,13 +23,7 @@ export const askAnswer = defineAct(sanggahan, 'askAnswer', {
       await sql`update sanggahan set jawab_hari = ${hari}
         where perkara_id = any (${same.map(({ perkara }) => perkara.perkara_id)}::uuid[])`.execute(act.tx)
   },
-  hand: (act, cases) =>
-    handTiket(
-      act,
-      cases.map(({ perkara: { perkara_id, kode_kabkota }, input: { peristiwa_id } }) => {
-        return { perkara_id, kode_kabkota, kiriman_id: peristiwa_id, sebagai: 'subjek' }
-      }),
-    ),
+  hand: handTiketAs('subjek'),
 })
 
 /** The person has received the letter with the ticket: the time to answer starts today. */

@@ -6,7 +6,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findNamed } from '../../core/penduduk/find-same.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { ALASAN_SANGGAHAN, KODE_SANGGAHAN } from './alasan.ts'
 import { sealText } from './isi.ts'
@@ -42,7 +42,7 @@ export const submitSanggahan = defineAct(sanggahan, 'submitSanggahan', {
   correction: { by: 'closeSanggahan' },
   ke: { diajukan: {} },
   fields: FIELDS,
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   async begin(act, { kanal, alasan_sanggahan, sasaran }) {
     const { kode_desa, nama_lengkap, tanggal_lahir = null } = sasaran
     const found = await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir })

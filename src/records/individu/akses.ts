@@ -1,4 +1,3 @@
-import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
@@ -8,7 +7,7 @@ import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { defineKind } from '../../core/perkara/steps.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiketAs, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { person } from '../../core/perkara/audience.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { findKeluarga } from './enter-keluarga.ts'
@@ -49,7 +48,7 @@ export const openAkses = defineAct(akses, 'openAkses', {
   correction: { by: 'givePin' },
   ke: { diserahkan: {} },
   fields: { individu_id: Uuid, dikenal: Kata },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   async begin(act, { individu_id: asked }) {
     const found = await findPerson(act, asked)
     const { individu_id, kode_desa } = found
@@ -65,13 +64,7 @@ export const openAkses = defineAct(akses, 'openAkses', {
         return { catatan_id, perkara, jenis: 'pernyataan' as const, isi }
       }),
     ),
-  hand: (act, cases) =>
-    handTiket(
-      act,
-      cases.map(({ perkara: { perkara_id, kode_kabkota }, input: { peristiwa_id: kiriman_id } }) => {
-        return { perkara_id, kode_kabkota, kiriman_id, sebagai: 'subjek' }
-      }),
-    ),
+  hand: handTiketAs('subjek'),
 })
 
 /** To whom the ticket was given, and how the officer knew them. */

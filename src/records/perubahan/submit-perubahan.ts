@@ -10,7 +10,7 @@ import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
-import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
+import { handTiket, type Receipt, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { BRANCHES, branchOf } from './branch.ts'
 import { MATTER, type Matter, sealWish } from './details.ts'
 import { isFakta, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolom.ts'
@@ -44,7 +44,7 @@ export const submitPerubahan = defineAct(perubahan, 'submitPerubahan', {
   ke: { diajukan: {} },
   fields: FIELDS,
   through: 'individu/startPerubahan',
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   begin: ({ now }, { individu_id = null, jalur, kode_desa, kanal }) => ({
     ...{ individu_id, keluarga_id: null, jalur, kode_desa, kanal, periode: periodeOf(now) },
   }),
@@ -172,7 +172,7 @@ export const startPerubahan = defineOfficeAct('individu', 'startPerubahan', {
   correction: { by: 'perubahan/withdrawPerubahan' },
   oleh: ['operator_desa'],
   fields: { individu_id: Uuid, kanal: Type.Enum(['loket', 'kertas', 'suara']), ...WISH },
-  hands: Type.Object({ tiket: Type.String(), pin: Type.Union([Type.String(), Type.Null()]) }),
+  hands: TiketAndPin,
   async run(act, { peristiwa_id, individu_id, kanal, ...wish }) {
     const person = await findPerson(act, individu_id)
     const { nama_lengkap, tanggal_lahir } = await findFakta(act, person.individu_id)
