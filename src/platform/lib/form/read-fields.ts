@@ -88,14 +88,21 @@ export function readLahir(typed: GivenAnswer, today: string): Reading {
   const umur = squeeze(typed['umur'])
   if (birth === 'kosong' && umur !== '') return readAge(umur, today)
   if (typeof birth === 'string') return { galat: { hari: BIRTH_FAULTS[birth] } }
-  return { jawaban: { ...boxesOf(birth), umur: '' } }
+  return answerOfDate(birth, today)
+}
+
+/** A guessed year ("1960-an") is kept as an age, because the boxes of a date would make it exact. */
+function answerOfDate(birth: Birth, today: string): Reading {
+  if (birth.presisi_tanggal !== 'perkiraan') return { jawaban: { ...boxesOf(birth), umur: '' } }
+  const years = Number.parseInt(today, 10) - Number.parseInt(birth.tanggal_lahir, 10)
+  return { jawaban: { hari: '', bulan: '', tahun: '', umur: String(years) } }
 }
 
 /** An age in years is kept as its number, any other with its unit: "8 bulan". */
 function readAge(typed: string, today: string): Reading {
   const birth = birthOfAge(typed, today)
   if (birth === null) return { galat: { umur: 'umur' } }
-  if (!birth.age) return { jawaban: { ...boxesOf(birth), umur: '' } }
+  if (!birth.age) return answerOfDate(birth, today)
   const { count, unit } = birth.age
   return {
     jawaban: { hari: '', bulan: '', tahun: '', umur: unit === 'tahun' ? String(count) : `${count} ${unit}` },
