@@ -37,8 +37,18 @@ export interface CaseRow {
   waktu: Date
 }
 
-/** Objections and health stay closed to neighbours. */
-const CLOSED_KINDS: readonly string[] = ['sanggahan', 'keberatan', 'pelayanan']
+/** What neighbours may see. Objections and health stay closed to them, and so does a kind that is not named here. */
+const OPEN_KINDS: readonly string[] = [
+  'usulan',
+  'perbaikan',
+  'rujukan',
+  'perubahan',
+  'kelayakan',
+  'akses',
+  'pengaduan',
+  'pbi',
+  'kejadian',
+]
 
 /**
  * A person's open cases, and the decisions about them: the finished cases, the newest line of each programme, and what is owed.
@@ -106,7 +116,7 @@ export async function readCases(
     order by t.waktu desc, p.perkara_id`.execute(act.tx)
   if (!NEIGHBOURS.includes(act.actor.peran)) return rows
   return rows.filter(
-    ({ jenis, jalur }) => !CLOSED_KINDS.includes(jenis) && !REAKTIVASI.some((one) => one === jalur),
+    ({ jenis, jalur }) => OPEN_KINDS.includes(jenis) && !REAKTIVASI.some((one) => one === jalur),
   )
 }
 

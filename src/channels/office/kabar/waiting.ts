@@ -22,11 +22,12 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
 
 /**
  * A notice is also private by its case: health, an objection and what follows from it, somebody's own wish to leave, and a case
- * with an appeal, which its ticket would open to the household.
+ * with an appeal, which its ticket would open to the household. So is a kind that is not named here.
  */
 export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
   or k.perkara_id is not null and coalesce((
-    select c.jenis in ('pbi', 'keberatan', 'sanggahan', 'pengaduan', 'pelayanan') or c.jalur = 'keinginan_sendiri'
+    select c.jenis not in ('usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'kejadian')
+      or c.jalur = 'keinginan_sendiri'
       or c.jenis = 'kelayakan' and coalesce((
         select y.program = 'PBI' or y.komponen_bi is not null or y.sumber_kelayakan = 'sanggahan' from kelayakan y
         where y.perkara_id = c.perkara_id and y.kode_kabkota = c.kode_kabkota), true)
