@@ -97,7 +97,7 @@ export async function untilBack({ pools }: Database, end: AbortSignal): Promise<
  * can't: so a failure is told only after `untilAnswering`.
  */
 export function taskListOf(
-  jobs: Readonly<Record<string, Job>>,
+  jobs: Readonly<Record<string, Pick<Job, 'run'>>>,
   untilAnswering: () => Promise<void> = async () => {},
 ): TaskList {
   return Object.fromEntries(
