@@ -18,9 +18,9 @@ const source = globSync(['{bin,src}/**/*.{ts,tsx,js,mjs,typ}', 'program/*.yaml',
   .map((path) => (path.endsWith('.md') ? path : readFileSync(join(cwd, path), 'utf8')))
   .join('\n')
 const words = new Set([...(source.match(/\w+/g) ?? []), ...FORMER])
-/** `xlsx_` of `galat.xlsx_${fault}`, and `Pin` of `${name}Pin`. */
+/** `xlsx_` of `galat.xlsx_${fault}`, and `Pin` of `tiket${hasPin ? 'Pin' : ''}`. */
 const starts = source.match(/(?<=\.)[a-z]+_(?=\$\{)/g) ?? []
-const ends = source.match(/(?<=\})[A-Z][a-z]+(?=`)/g) ?? []
+const ends = source.match(/(?<=\? ')[A-Z][a-z]+(?=' : ''\}`)/g) ?? []
 
 function isNamed(part: string): boolean {
   if (/^\d+$/.test(part) || words.has(part)) return true
