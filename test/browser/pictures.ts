@@ -8,11 +8,6 @@ import { openChromium } from '../support/chromium.ts'
 import { root } from '../support/cluster.ts'
 
 const [alamat = 'http://127.0.0.1:8080', tiket, pin] = process.argv.slice(2)
-const SCREENS = [
-  { nama: '320', width: 320, height: 640, colorScheme: 'light' },
-  { nama: '320-gelap', width: 320, height: 640, colorScheme: 'dark' },
-  { nama: '1280', width: 1280, height: 1000, colorScheme: 'light' },
-] as const
 
 /** What somebody has typed into the form for a partner. */
 const IZIN = new URLSearchParams([
@@ -53,10 +48,10 @@ const DUTIES = [
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a'],
   ['perbaiki-papan', 'operator_desa', '/petugas/perbaiki', ''],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
-  ['program-1366', 'verifikator', '/petugas/program', 'td a'],
+  ['program-1366', 'verifikator', '/petugas/program', '[id=program] td a'],
   ['rujukan', 'operator_desa', '/petugas/tugas?jenis=rujukan', 'td a'],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
-  ['telaah-1366', 'verifikator', '/petugas/telaah', 'table a'],
+  ['telaah-1366', 'verifikator', '/petugas/telaah', '[id=telaah] table a'],
   ['verifikasi-1366', 'verifikator', '/petugas/tugas?jenis=usulan&status=terverifikasi_lapangan', 'td a'],
   ['wawancara-1366', 'perguruan_tinggi', '/petugas/tugas?jenis=usulan', 'td a|input[type=radio]'],
 ] as const
@@ -68,8 +63,9 @@ const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')
 if (isPractice) await takePractice(browser)
 else {
-  await takeFigures(browser)
-  for (const screen of SCREENS) await takePictures(browser, screen)
+  await takeFigures(browser, '/angka', 'angka-1280')
+  await takeFigures(browser, '/en/angka', 'angka-en-1280')
+  await takeCitizen(browser)
   await sendKeberatan(browser)
   await takeDuties(browser)
   await takeFieldApp(browser)
@@ -77,21 +73,11 @@ else {
 }
 await browser.close()
 
-async function takePictures(from: Browser, screen: (typeof SCREENS)[number]): Promise<void> {
-  const { width, height, colorScheme } = screen
-  const page = await from.newPage({ viewport: { width, height }, colorScheme })
-  await page.goto(alamat)
-  await save(page, `depan-${screen.nama}`)
-  await page.goto(`${alamat}/bulan`)
-  await save(page, `bulan-${screen.nama}`)
-  await page.goto(`${alamat}/cek?wilayah=3201011003`)
-  await page.click('main form button')
-  await save(page, `cek-galat-${screen.nama}`)
-  for (const nama of ['usul', 'sanggah', 'bantuan']) {
-    await page.goto(`${alamat}/${nama}`)
-    await save(page, `${nama}-${screen.nama}`)
-  }
-  if (await openCase(page)) await save(page, `kasus-${screen.nama}`)
+async function takeCitizen(from: Browser): Promise<void> {
+  const page = await from.newPage({ viewport: { width: 320, height: 640 } })
+  await page.goto(`${alamat}/usul`)
+  await save(page, 'usul-320')
+  if (await openCase(page)) await save(page, 'kasus-320')
   await page.close()
 }
 
@@ -117,13 +103,13 @@ async function sendKeberatan(from: Browser): Promise<void> {
   await page.close()
 }
 
-/** The five T and the funnel, for the README. */
-async function takeFigures(from: Browser): Promise<void> {
+/** The five T and the funnel, for the READMEs. */
+async function takeFigures(from: Browser, path: string, nama: string): Promise<void> {
   const page = await from.newPage({ viewport: { width: 1280, height: 1000 } })
-  await page.goto(`${alamat}/angka`)
+  await page.goto(alamat + path)
   const { y = 0, height = 0 } = (await page.locator('#corong').boundingBox()) ?? {}
   await page.setViewportSize({ width: 1280, height: Math.ceil(y + height) })
-  await save(page, 'angka-1280')
+  await save(page, nama)
   await page.close()
 }
 
