@@ -327,6 +327,20 @@ test('every relative link in the documents leads somewhere', () => {
   assertNone(dead, 'dead links')
 })
 
+test('every picture of the documents is shown in one', () => {
+  const shown = documents.flatMap((path) =>
+    [...readFileSync(join(root, path), 'utf8').matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) =>
+      join(dirname(path), link),
+    ),
+  )
+  const pictures = files.filter((path) => /^docs\/.*\.(png|jpe?g|svg|webp)$/.test(path))
+  assert.ok(pictures.length > 0)
+  assertNone(
+    pictures.filter((path) => !shown.includes(path)),
+    'pictures that no document shows; delete them, also in test/browser/pictures.ts',
+  )
+})
+
 /** The documents that a text names and that no file's path ends in. Addresses elsewhere are left out. */
 function findMissingDocuments(text: string): string[] {
   const named = text.replace(/[a-z]+:\/\/\S+/g, '').match(/(?<![\w$}*>./-])[\w./-]*\w\.md\b/g) ?? []

@@ -19,13 +19,13 @@ const ARTI: Readonly<Record<StatusPadan, string>> = {
 
 /** The table in docs/panduan/pemadanan.md, with one line for each answer. Made from the constant that the program uses. */
 export function renderPadan(): string {
-  const head = ['Jawaban', 'Artinya', 'Tugas siapa', 'Paling lama', 'Yang dilakukan']
+  const head = ['Jawaban', 'Tugas siapa', 'Paling lama', 'Yang dilakukan']
   const lines = (Object.keys(TUGAS_PADAN) as StatusPadan[]).map((status) => {
     const tugas = TUGAS_PADAN[status]
     const rest = tugas
       ? [say(`peran.${tugas.peran}`), `${tugas.batas_hari} hari`, say([`tugas_padan.${status}`])]
       : ['tidak ada', '', 'Selesai. Yang masih terbuka tentang orang ini ditutup.']
-    return [`\`${status}\``, ARTI[status], ...rest]
+    return [ARTI[status], ...rest]
   })
   return [head, head.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n')
 }

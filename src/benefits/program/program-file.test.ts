@@ -107,8 +107,8 @@ test('a reason of the catalogue needs no words; another one does, and keeps its 
   assert.match(read.syarat.at(-1)?.tidak?.kata ?? '', /belum ada di daftar calon penerima bantuan/)
 })
 
-test('docs/panduan/aturan-program.md names every fact that a rule can ask about, as its sentences say it', () => {
-  const page = readFileSync(new URL('../../../docs/panduan/aturan-program.md', import.meta.url), 'utf8')
+test('docs/operasi/program.md names every fact that a rule can ask about, as its sentences say it', () => {
+  const page = readFileSync(new URL('../../../docs/operasi/program.md', import.meta.url), 'utf8')
   for (const [subject, facts] of Object.entries(FACTS))
     for (const [name, fact] of Object.entries(facts)) {
       if (name === 'menolak') continue // every programme asks it by itself

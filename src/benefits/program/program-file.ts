@@ -105,7 +105,7 @@ const FILE = {
 }
 const Schema = object(FILE)
 
-/** A programme's file (docs/panduan/aturan-program.md), as it is written. */
+/** A programme's file (docs/operasi/program.md), as it is written. */
 export type ProgramFile = Static<typeof Schema>
 
 export function isProgramFile(value: unknown): value is ProgramFile {

@@ -7,7 +7,7 @@ const PICTURES = new URL('../../../../docs/panduan/gambar/', import.meta.url)
 
 /** The procedures of docs/panduan, by name. */
 export const GUIDES: readonly string[] = readdirSync(ALUR)
-  .filter((file) => file.endsWith('.md'))
+  .filter((file) => file.endsWith('.md') && file !== 'README.md')
   .map((file) => file.slice(0, -'.md'.length))
 
 /** Pages whose procedure has another name than the page. */
@@ -75,6 +75,11 @@ export function findGuide(path: string, peran: string): string {
   if (own !== 'usulan' && GUIDES.includes(own)) return own
   return OF_ROLE[peran as PeranPetugas] ?? 'usulan'
 }
+
+/** The procedures by role and task: the handbook's first page, without its title and introduction. */
+export const INDEX: readonly Block[] = readMarkdown(readFileSync(new URL('README.md', ALUR), 'utf8')).filter(
+  (block) => block.kind === 'list' || (block.kind === 'heading' && block.level > 1),
+)
 
 /** A procedure; null when there is none with this name. */
 export function readGuide(name: string): Block[] | null {

@@ -1,7 +1,7 @@
 import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
-import { findWords, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
-import { findLinkedGuide, GUIDES } from '../frame/guides.ts'
+import { findLinkedGuide, INDEX } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'
 
@@ -16,15 +16,9 @@ export function showGuide(name: string, blocks: readonly Block[]): Shown {
         </p>
         <Blocks blocks={blocks} />
       </article>
-      <details class="card">
+      <details class="card guides">
         <summary>{say('panduan.lain')}</summary>
-        <ul class="guides">
-          {GUIDES.map((one) => (
-            <li>
-              <a href={`${PANDUAN}/${one}`}>{say([`panduan.${one}`, one.replaceAll('-', ' ')])}</a>
-            </li>
-          ))}
-        </ul>
+        <Blocks blocks={INDEX} />
       </details>
     </>
   )
@@ -108,14 +102,10 @@ function Parts({ parts }: { parts: readonly Inline[] }) {
   })
 }
 
-/** An officers' page becomes a link to it; a status or an act is said in words. */
+/** An officers' page becomes a link to it. */
 function Code({ text }: { text: string }) {
   if (/^\/petugas(\/[a-z]+)?$/.test(text)) return <a href={text}>{text}</a>
-  return <code>{sayCode(text)}</code>
-}
-
-export function sayCode(text: string): string {
-  return findWords([`status.${text}`, text]) ?? text
+  return <code>{text}</code>
 }
 
 function tellText(parts: readonly Inline[]): string {

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { say } from '../../../platform/lib/language.ts'
 import { ACTS, OFFICE_SECTIONS } from '../../../main/assembly/features.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { kindsOf, officeActsOf } from '../frame/office.ts'
-import { findGuide, findLinkedGuide, GUIDES, readGuide, readPicture } from '../frame/guides.ts'
+import { findGuide, findLinkedGuide, GUIDES, INDEX, readGuide, readPicture } from '../frame/guides.ts'
 import { printGuide } from './print-guide.ts'
 
 const PATHS = [
@@ -27,6 +28,53 @@ test('officers read no file names of the program and no English, and find every 
     assert.doesNotMatch(text, /"(src|test)\/|\(English/, name)
     for (const [, picture = ''] of text.matchAll(/([\w-]+\.png)/g)) assert.ok(readPicture(picture), picture)
   }
+})
+
+/** Columns of the tables that officers upload. */
+// biome-ignore format: a list to read
+const COLUMNS = [
+  'acuan', 'alamat', 'blok', 'jatah', 'jatuh_tempo', 'jumlah', 'jumlah_bulan', 'jumlah_keluarga', 'keadaan', 'keterangan',
+  'kode_desa', 'kode_wilayah', 'lewat', 'nama_kepala', 'nik', 'nomor', 'periode', 'program', 'psu', 'status', 'strata',
+  'tanggal',
+]
+
+/** An officer types addresses, keys, words of an SMS, and a table's columns and cells. Other code is the program's own. */
+function findCodeNames(blocks: unknown): string[] {
+  const found: string[] = []
+  JSON.stringify(blocks, (key, value) => {
+    if (key === 'href' || key === 'src' || key === 'kind') return undefined
+    if (value?.kind === 'code') {
+      const isTyped = COLUMNS.includes(value.text) || /^(\/[a-z/]*(\.pdf)?|[A-Z\d>?][^_]*)$/.test(value.text)
+      if (!isTyped || /^(GET|POST) /.test(value.text)) found.push(value.text)
+      return undefined
+    }
+    if (typeof value === 'string')
+      found.push(...(value.match(/\b[a-z]+[A-Z]\w+|\w+_\w+|\w+\.(tsx?|md|yaml)\b/g) ?? []))
+    return value
+  })
+  return found
+}
+
+test('the handbook has no code names: no acts, statuses, tables, files, commands or settings', () => {
+  assert.deepEqual(findCodeNames([INDEX, ...GUIDES.map(readGuide)]), [])
+  for (const text of [
+    'verifyUsulan',
+    'layak',
+    'tidak_layak',
+    'SETARA_DATA',
+    'npm start',
+    'src/main',
+    'GET /panggilan',
+  ])
+    assert.deepEqual(findCodeNames({ kind: 'code', text }), [text])
+  assert.deepEqual(findCodeNames(['pilih verifyUsulan, lalu tidak_layak']), ['verifyUsulan', 'tidak_layak'])
+})
+
+test('the index has every role and every procedure', () => {
+  const headings = JSON.stringify(INDEX.filter(({ kind }) => kind === 'heading')).toLowerCase()
+  for (const peran of PERAN_PETUGAS) assert.ok(headings.includes(say(`peran.${peran}`).toLowerCase()), peran)
+  const listed = JSON.stringify(INDEX).match(/[\w-]+(?=\.md)/g)
+  assert.deepEqual(new Set(listed), new Set(GUIDES))
 })
 
 test('a link to another procedure opens it, also when it names a heading; other files are not linked', () => {

@@ -11,11 +11,9 @@ const JOINED = /^(perintah|kantor\.kode)\./
 const FORMER = ['comparePindaian']
 
 const cwd = join(import.meta.dirname, '../../../..')
-const source = globSync(['{bin,src}/**/*.{ts,tsx,js,mjs,typ}', 'program/*.yaml', 'docs/panduan/*.md'], {
-  cwd,
-})
+const source = globSync(['{bin,src}/**/*.{ts,tsx,js,mjs,typ}', 'program/*.yaml'], { cwd })
   .filter((path) => !path.includes('.test.'))
-  .map((path) => (path.endsWith('.md') ? path : readFileSync(join(cwd, path), 'utf8')))
+  .map((path) => readFileSync(join(cwd, path), 'utf8'))
   .join('\n')
 const words = new Set([...(source.match(/\w+/g) ?? []), ...FORMER])
 /** `xlsx_` of `galat.xlsx_${fault}`, and `Pin` of `tiket${hasPin ? 'Pin' : ''}`. */
