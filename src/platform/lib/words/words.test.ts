@@ -17,9 +17,8 @@ import {
 
 const MAX_WORDS = 15
 
-/** Texts of the API, of emails and of letters, which are always Indonesian, and one that only passes another on. */
-const INDONESIAN_ONLY =
-  /^kantor\.(api\.|surel\.(undangan|ingat|darurat|uji)|surat_(netral|tanya|untuk|mendiang|putusan)|galat\.berkas_ditolak)/
+/** Texts of the API and of emails, which are always Indonesian, and one that only passes another on. */
+const INDONESIAN_ONLY = /^kantor\.(api\.|surel\.(undangan|ingat|darurat|uji)|galat\.berkas_ditolak)/
 
 /** A catalogue as it is in its file, which is what a translator works on. */
 const read = (bahasa: Bahasa): Readonly<Record<string, string>> =>
