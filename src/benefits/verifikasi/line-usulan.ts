@@ -137,7 +137,7 @@ function tellFamily({ anggota }: Row): string {
 
 function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
   if (hasil === null) return [say('sebutan.belum')]
-  const met = hasil === 'ditemui' ? [tagOf(say('lihat_verifikasi.ditemui'), 'good')] : []
+  const met = hasil === 'ditemui' ? [tagOf(say('kode.ditemui'), 'good')] : []
   // the visitor's first name: the page of the case has the whole one
   const [nama = ''] = (oleh ?? '').split(' ')
   return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), ...met]

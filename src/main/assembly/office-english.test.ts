@@ -42,7 +42,7 @@ test('a problem, a reason and a code are English on an English page; what a Prob
   showIn('en', () => {
     const problem = new Problem('usulan.tidak_ada')
     assert.equal(problem.pesan, textOf('id', 'masalah.perkara.tidak_ada.pesan'))
-    assert.equal(describeProblem(problem.code).pesan, textOf('en', 'masalah.perkara.tidak_ada.pesan'))
+    assert.equal(describeProblem(problem).pesan, textOf('en', 'masalah.perkara.tidak_ada.pesan'))
     assert.equal(sayReason(getAlasan('mampu')), textOf('en', 'alasan.mampu.kata'))
     assert.equal(sayReason({ kode: 'mampu', kata: 'Kata program itu.' }), 'Kata program itu.')
     assert.deepEqual([sayCode('orang_tua'), sayCode('kode_baru')], ['parent', 'kode baru'])

@@ -15,7 +15,7 @@ export function sayProblem(bahasa: Bahasa, problem: Problem): ProblemTexts & { b
     : ''
   const isPublic = hasText('jv', `masalah.${problem.code}.pesan`)
   if (isPublic && pesan && langkah) return { pesan: pesan + limit, langkah, bahasa }
-  const said = describeProblem(problem.code)
+  const said = describeProblem(problem)
   if (said.pesan !== problem.pesan) return { ...said, bahasa }
   return { pesan: problem.pesan, langkah: problem.langkah, bahasa: 'id' }
 }

@@ -32,9 +32,20 @@ export function isProblemCode(code: string): code is ProblemCode {
   return codes.has(code)
 }
 
-/** The texts of a problem in the language of an officer's page. */
-export function describeProblem(code: ProblemCode): ProblemTexts {
-  return readTexts(code, sayText)
+/**
+ * The texts of a problem in the language of an officer's page. A text that says more than the catalogue's, such as the
+ * place in a file, stays as it is.
+ */
+export function describeProblem({
+  code,
+  pesan,
+  langkah,
+}: ProblemTexts & { code: ProblemCode }): ProblemTexts {
+  const said = readTexts(code, sayText)
+  return {
+    pesan: pesan === PROBLEMS[code].pesan ? said.pesan : pesan,
+    langkah: langkah === PROBLEMS[code].langkah ? said.langkah : langkah,
+  }
 }
 
 function readTexts(code: string, read: (key: TextKey) => string): ProblemTexts {

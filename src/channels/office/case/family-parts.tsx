@@ -99,7 +99,7 @@ function MemberRow(props: {
         {leftOut && leftOut !== 'lama' && <Note text={say(`keluarga.tidak_ikut.${leftOut}`)} />}
         {problem && (
           <strong class="galat">
-            {findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem.code).pesan}
+            {findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem).pesan}
           </strong>
         )}
       </td>

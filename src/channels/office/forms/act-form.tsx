@@ -218,7 +218,7 @@ function tellClosed(options: CaseRow['options']) {
       ? [
           {
             text: say([langkah, step.tindakan]),
-            why: findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem.code).pesan,
+            why: findWords(`halangan.${problem.code}`, problem.data) ?? describeProblem(problem).pesan,
           },
         ]
       : [],

@@ -50,10 +50,10 @@ function Said({ problem, more }: { problem: Problem; more: readonly Problem[] })
   return (
     <p>
       <strong>
-        <Marked text={describeProblem(problem.code).pesan} />
+        <Marked text={describeProblem(problem).pesan} />
       </strong>{' '}
       {more.length > 0 && `(${more.length + 1}) `}
-      <Marked text={describeProblem(problem.code).langkah} />
+      <Marked text={describeProblem(problem).langkah} />
     </p>
   )
 }

@@ -1,6 +1,6 @@
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
-import { describeProblem, isProblemCode } from '../../../platform/lib/problem.ts'
+import { describeProblem, isProblemCode, Problem } from '../../../platform/lib/problem.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 
 /** The text of a field's option. A programme is named by its own file, not by the catalogue. */
@@ -28,5 +28,5 @@ export function sayValue(name: string, value: string): string {
 export function sayFault(fault: FieldFault): string {
   const { key, tertulis, maksud = '' } = typeof fault === 'string' ? { key: fault, tertulis: '' } : fault
   const code = key.replace(/^masalah\./, '')
-  return isProblemCode(code) ? describeProblem(code).pesan : say(key, { tertulis, maksud })
+  return isProblemCode(code) ? describeProblem(new Problem(code)).pesan : say(key, { tertulis, maksud })
 }

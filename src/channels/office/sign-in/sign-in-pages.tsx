@@ -35,8 +35,8 @@ export function DoorPage(props: {
     >
       {problem && (
         <ErrorSummary
-          title={describeProblem(problem.code).pesan}
-          list={[{ text: describeProblem(problem.code).langkah, href }]}
+          title={describeProblem(problem).pesan}
+          list={[{ text: describeProblem(problem).langkah, href }]}
         />
       )}
       <h1 class="govuk-heading-l">{judul}</h1>
@@ -132,7 +132,7 @@ export function PasswordFields(props: FieldsProps & { autocomplete: 'current-pas
   const { problem, typed = {}, autocomplete } = props
   const errorOf = (name: string) =>
     problem?.data.isian === name
-      ? { text: describeProblem(problem.code).pesan, prefix: say('masuk.galat') }
+      ? { text: describeProblem(problem).pesan, prefix: say('masuk.galat') }
       : undefined
   const isNew = autocomplete === 'new-password'
   return (
