@@ -62,7 +62,7 @@ export interface Paragraph {
   style?: 'heading' | 'lead' | 'inset'
   texts: readonly WordKey[]
   /** The arguments of the texts. Those in `strong` are printed bold. */
-  values?: Readonly<Record<string, string>>
+  values?: Readonly<Record<string, string | number>>
   strong?: Readonly<Record<string, string>>
 }
 

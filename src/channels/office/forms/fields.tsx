@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
+import { Value } from 'typebox/value'
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
@@ -93,7 +94,9 @@ function plain(schema: TSchema): TSchema {
 function Field(props: FieldProps) {
   const { field, name, schema, form, label: told = field, shownFor = '' } = props
   const typed = form.body[name]
-  const isChosen = isUuid(schema) && !form.choices[field] && typeof typed === 'string' && typed !== ''
+  // an invalid id stays editable
+  const isChosen =
+    isUuid(schema) && !form.choices[field] && typeof typed === 'string' && Value.Check(schema, typed)
   const isGroup = Type.IsObject(schema) || Type.IsArray(schema)
   const missing = isUuid(schema) && form.choices[field]?.length === 0 && findWords(`${field}.kosong`)
   const mayStay = Type.IsOptional(schema) && !Type.IsBoolean(schema) && !isChosen

@@ -81,11 +81,8 @@ async function findIdleEvents(act: Act, person: Person): Promise<string[]> {
   ]
 }
 
-/** Acts on somebody's health insurance. */
-const INSURANCE: readonly string[] = ['startPbi', 'startReaktivasi', 'proposePenghapusan', 'recordPerawatan']
-
-/** These have buttons of their own on the family's page. */
-const OF_FAMILY: readonly string[] = ['proposeKeluarga', 'proposePbi']
+/** These have links of their own on the family's or the person's page; `proposePerson` stands for `submitUsulan`. */
+const LINKED_ELSEWHERE: readonly string[] = ['proposeKeluarga', 'proposePbi', 'askPelayanan', 'submitUsulan']
 
 /** Not on the page of a man or a child. */
 const MOTHERS: readonly string[] = ['recordKehamilan', 'reportKelahiran']
@@ -97,15 +94,15 @@ const ABOUT_DEAD: readonly string[] = ['tellKematian', 'openKelayakan', 'propose
 export const GONE: readonly string[] = ['pindah', 'batal']
 
 /** Acts that begin at a person. */
-function mayChange({ noun, tindakan, fields }: AnyAct, person: Person, today: string): boolean {
+function mayChange(declared: AnyAct, person: Person, today: string): boolean {
+  const { noun, tindakan, fields } = declared
   const { isSealed, status_hidup } = person
   if (!('individu_id' in fields) || GONE.includes(status_hidup)) return false
   if (status_hidup === 'meninggal') return ABOUT_DEAD.includes(tindakan)
-  if (INSURANCE.includes(tindakan)) return true
-  if (['openRujukan', 'openKelayakan', 'openAkses', 'typeJawaban'].includes(tindakan)) return true
+  if (LINKED_ELSEWHERE.includes(tindakan)) return false
+  if ('begin' in declared || ['recordPerawatan', 'typeJawaban'].includes(tindakan)) return true
   // one begins at the event that was a mistake, the other at a page that stays closed
   if (noun !== 'individu' || ['undoPeristiwa', 'openDarurat'].includes(tindakan)) return false
-  if (OF_FAMILY.includes(tindakan)) return false
   if (MOTHERS.includes(tindakan)) return mayBeMother(person, today)
   if (tindakan === 'createSuratTerdaftar') return !isSealed && person.terdaftar_sejak !== null
   return tindakan !== (isSealed ? 'sealIndividu' : 'unsealIndividu')

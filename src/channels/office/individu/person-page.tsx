@@ -41,7 +41,7 @@ const FIRST: readonly string[] = [
 ]
 const MOST_BUTTONS = 4
 
-/** The other acts, by what they are about. One that is not named here is about the data. */
+/** The other acts, by what they are about. One that is not named here is about the data, or about aid if it opens a case. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'orang.peristiwa': [
     'reportKelahiran',
@@ -63,16 +63,8 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'recordKepergian',
     'recordKepulangan',
   ],
-  'orang.bantuan': [
-    'startPbi',
-    'startReaktivasi',
-    'proposePenghapusan',
-    'recordPerawatan',
-    'recordKepesertaan',
-    'openKelayakan',
-    'typeJawaban',
-  ],
-  'orang.ubah': [],
+  'orang.bantuan': ['recordPerawatan', 'recordKepesertaan', 'typeJawaban'],
+  'orang.ubah': ['openAkses'],
 }
 
 /** A few buttons, and below them the rarer acts, folded by subject. `children` say whom they are about. */
@@ -89,7 +81,9 @@ export function Changes(props: {
   const titles = Object.keys(GROUPS)
   const groups = Map.groupBy(
     acts.filter((one) => !first.includes(one)),
-    ({ tindakan }) => titles.find((title) => GROUPS[title]?.includes(tindakan)) ?? 'orang.ubah',
+    ({ noun, tindakan }) =>
+      titles.find((title) => GROUPS[title]?.includes(tindakan)) ??
+      (noun === 'individu' ? 'orang.ubah' : 'orang.bantuan'),
   )
   const hrefOf = ({ noun, tindakan }: Startable) => `/petugas/${noun}/${tindakan}?individu_id=${individu_id}`
   return (
