@@ -11,7 +11,7 @@ updates:
     groups:
       advisories:
         applies-to: security-updates
-        patterns: ['*']
+        patterns: ["*"]
       development:
         dependency-type: development
         update-types: [minor, patch]
