@@ -95,6 +95,19 @@ async function findRegencies(act: Act, due: RawBuilder<unknown>): Promise<string
   return rows.map((row) => row.kode_kabkota)
 }
 
+/** Locks the oldest notices to send. In two statements, because Citus cannot lock rows in a query with subqueries. */
+async function lockDue({ tx }: Act, due: RawBuilder<unknown>, kode_kabkota: string): Promise<string[]> {
+  const oldest = await sql<{ kabar_id: string }>`
+    select kabar_id ${due} and kode_kabkota = ${kode_kabkota} order by p.created_at limit ${AT_ONCE}`.execute(
+    tx,
+  )
+  const { rows } = await sql<{ kabar_id: string }>`
+    select kabar_id from kabar
+    where kabar_id = any (${oldest.rows.map((row) => row.kabar_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
+    for update skip locked`.execute(tx)
+  return rows.map((row) => row.kabar_id)
+}
+
 /** Records the next try of the notices to send in a regency, so that no other process sends them at the same time. */
 async function claim(
   act: Act,
@@ -102,14 +115,16 @@ async function claim(
   kode_kabkota: string,
   lewat: Lewat,
 ): Promise<Claimed[]> {
+  const locked = await lockDue(act, due, kode_kabkota)
+  // read again under the lock, since another process may have claimed some just before
   const { rows } = await sql<Outgoing>`
     select kabar_id, individu_id, p.perkara_id, p.kode, kode_kabkota, t.nomor_enc,
       coalesce(k.percobaan, 0) + 1 as percobaan,
       exists (select from kabar p2 join sms_kirim k2 using (kabar_id, kode_kabkota)
-        where p2.individu_id = p.individu_id and p2.kode_kabkota = ${kode_kabkota}
+        where p2.individu_id = p.individu_id and p2.kode_kabkota = p.kode_kabkota
           and p2.kabar_id <> p.kabar_id and k2.diterima > jam() - interval '3 days') as ada_lain
-    ${due} and kode_kabkota = ${kode_kabkota}
-    order by p.created_at limit ${AT_ONCE} for update of p skip locked`.execute(act.tx)
+    ${due} and kode_kabkota = ${kode_kabkota} and kabar_id = any (${locked}::uuid[])
+    order by p.created_at`.execute(act.tx)
   await insertRows(
     act.tx,
     'sms_kirim',
