@@ -12,6 +12,7 @@ import type { Surat } from '../../src/records/individu/surat-terdaftar.ts'
 import type { Payment } from '../../src/benefits/pembayaran/payment-store.ts'
 import { PROGRAMS } from '../../src/benefits/program/load-programs.ts'
 import type { Program } from '../../src/benefits/program/program.ts'
+import { DAY_MS } from '../../src/platform/lib/duration.ts'
 import { audienceOf } from '../../src/core/perkara/audience.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { getAlasan } from '../../src/intake/usulan/alasan.ts'
@@ -72,7 +73,6 @@ export const KANTOR_DESA = {
   ...{ alamat_kantor: 'Jalan Balai Desa 1', nomor_telepon: '0218750001', whatsapp: null },
 }
 
-const DAY_MS = 86_400_000
 const at = (day: number) => new Date(Date.UTC(2026, 10, 1, 3) + (day - 1) * DAY_MS)
 const step = (tindakan: string, day: number) => ({ jenis: usulan.jenis, tindakan, waktu: at(day) })
 
@@ -99,10 +99,21 @@ const form = (tindakan: string, fields: HolderForm['fields'] = {}): HolderForm =
 const PLAIN = {
   audience: audienceOf(usulan.jenis, { sebagai: 'pembuat', pengusul: 'diri' }),
   part: {},
-  ...{ jenis: usulan.jenis, isBrief: false, periode: '2026-11', created_at: at(2) },
-  ...{ due: null, isLate: false, notes: [], reason: null, words: null, related: null },
-  ...{ kantor: KANTOR, kantorDesa: KANTOR_DESA, hasSurat: false },
-  ...{ bantuan: null, contestUntil: null },
+  jenis: usulan.jenis,
+  isBrief: false,
+  periode: '2026-11',
+  created_at: at(2),
+  due: null,
+  isLate: false,
+  notes: [],
+  reason: null,
+  words: null,
+  related: null,
+  kantor: KANTOR,
+  kantorDesa: KANTOR_DESA,
+  hasSurat: false,
+  bantuan: null,
+  contestUntil: null,
   openings: [
     { hari: '2026-11-11', peran: 'verifikator', keperluan: 'usulan' },
     { hari: '2026-11-09', peran: 'petugas_lapangan', keperluan: 'kunjungan' },
