@@ -4,7 +4,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { findChosenBulk, findSameBulk, type Same } from '../../core/penduduk/find-same.ts'
 import { createHunianBulk } from '../../core/penduduk/hunian-store.ts'
-import { type IndividuFakta, NOT_ASKED } from '../../core/penduduk/individu.ts'
+import { type IndividuFakta, NOT_ASKED, type ProtectionLevel } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import type { Kriteria262, NewKeluarga } from '../../core/penduduk/keluarga.ts'
 import {
@@ -45,6 +45,10 @@ export interface Described {
   joins?: { keluarga_id: string; hubungan_keluarga: number | null }
   /** The person asks not to appear in any list that others can read. */
   tersegel: boolean
+  /** The branch of their case. On the special path, somebody new is sealed without asking for it. */
+  jalur?: string
+  /** The protection does not cover the others whom the form names. */
+  isAlone?: boolean
   /** Where the facts come from. */
   sumber_usulan: string
   kenal: MatchBy
@@ -68,6 +72,7 @@ export type Entered<T extends Described = Described> = T & {
 
 /**
  * Finds each person in the register, or enters them with their family. Whoever typed the facts must not learn which.
+ * Only new records are sealed here: anybody can type a NIK, so a known person is sealed by an officer.
  * `taken`: the new people whose NIK already belongs to somebody else.
  */
 export async function enterIndividu<T extends Described>(
@@ -174,12 +179,20 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
 function createIndividu(act: Act, fresh: readonly Entered[]): Promise<ReadonlyMap<string, string>> {
   return createIndividuBulk(
     act,
-    fresh.map(({ fakta, individu_id, sumber_usulan, tersegel, bahasa }) => ({
-      ...{ ...fakta, individu_id, sumber: sumber_usulan, tanggal_sumber: dateOf(act.now) },
-      protection_level: tersegel ? 'tersegel' : 'biasa',
-      bahasa,
+    fresh.map((one) => ({
+      ...one.fakta,
+      individu_id: one.individu_id,
+      sumber: one.sumber_usulan,
+      tanggal_sumber: dateOf(act.now),
+      protection_level: protectionOf(one),
+      bahasa: one.bahasa,
     })),
   )
+}
+
+/** Whom the register first meets through the special path is sealed, whatever the door. */
+function protectionOf({ tersegel, jalur }: Pick<Described, 'tersegel' | 'jalur'>): ProtectionLevel {
+  return tersegel || jalur === 'khusus' ? 'tersegel' : 'biasa'
 }
 
 /** The other members that the forms name, each a person of their own. An officer sees them at the visit. */
@@ -192,12 +205,15 @@ async function createAnggota(act: Act, rows: readonly Entered[]) {
   if (others.length === 0) return []
   await createIndividuBulk(
     act,
-    others.map(({ individu_id, fakta, sumber_usulan, tersegel, ...own }) => ({
+    others.map(({ individu_id, fakta, sumber_usulan, isAlone, ...own }) => ({
       ...{ ...NOT_ASKED, nik: null, nama_ibu_kandung: null, jenis_kelamin: null, telepon: null },
-      ...{ kode_desa: fakta.kode_desa, alamat: fakta.alamat, nama_lengkap: own.nama_lengkap },
+      kode_desa: fakta.kode_desa,
+      // a member who is not covered must not lead to her door
+      alamat: isAlone ? null : fakta.alamat,
+      nama_lengkap: own.nama_lengkap,
       ...{ tanggal_lahir: own.tanggal_lahir, presisi_tanggal: own.presisi_tanggal, individu_id },
       ...{ sumber: sumber_usulan, tanggal_sumber: dateOf(act.now) },
-      protection_level: tersegel ? ('tersegel' as const) : ('biasa' as const),
+      protection_level: isAlone ? 'biasa' : protectionOf(own),
       bahasa: own.bahasa,
     })),
   )

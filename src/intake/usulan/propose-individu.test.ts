@@ -128,3 +128,41 @@ test('a NIK that belongs to somebody else marks the case for an officer to check
   ])
   assert.deepEqual(rows, [{ kode: 'NIK_DI_TEMPAT_LAIN', keras: false }])
 })
+
+const levelsOf = async ({ perkara_id }: UsulIndividu) => {
+  const { rows } = await testDb.owner.query<{ level: string }>(
+    `select i.protection_level as level from perkara p join anggota_keluarga a using (keluarga_id)
+     join individu i on i.individu_id = a.individu_id where p.perkara_id = $1 order by i.tanggal_lahir`,
+    [perkara_id],
+  )
+  return rows.map(({ level }) => level)
+}
+
+test('somebody new on the special path is sealed with the members named, unless she says otherwise', async () => {
+  const anggota = [
+    { nama_lengkap: 'Dewi', tanggal_lahir: '2019-01-01', presisi_tanggal: 'tahun', hubungan_keluarga: 4 },
+  ] as const
+  const doors = [
+    ['warga', 'web', 'semua'],
+    ['warga', 'sms', 'tidak'],
+    ['rina', 'kertas', 'nik_nama'],
+  ] as const
+  for (const [who, kanal, kenal] of doors) {
+    const sent = usul(`Wulan ${kanal}`, { jalur: 'khusus', kanal, kenal, anggota })
+    await propose(who, sent)
+    assert.deepEqual(await levelsOf(sent), ['tersegel', 'tersegel'], kanal)
+  }
+  const alone = usul('Wulan Sendiri', { jalur: 'khusus', tersegel: true, isAlone: true, anggota })
+  await propose('warga', alone)
+  assert.deepEqual(await levelsOf(alone), ['tersegel', 'biasa'])
+})
+
+test('a stranger who types a known person onto the special path does not hide her from her village', async () => {
+  const known = usul('Tuminah', {}, '3201015708610077')
+  await propose('warga', known)
+  for (const tersegel of [false, true]) {
+    const perkara_id = uuidFrom('asing', String(tersegel))
+    await propose('warga', { ...known, perkara_id, jalur: 'khusus', tersegel })
+    assert.deepEqual(await levelsOf(known), ['biasa'])
+  }
+})

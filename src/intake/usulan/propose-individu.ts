@@ -18,7 +18,7 @@ type Submitted = Parameters<typeof submitUsulan.take>[1][number]
 
 /** A proposal about a person, from any channel. */
 export interface UsulIndividu
-  extends Described,
+  extends Omit<Described, 'jalur'>,
     Pick<Submitted, 'kanal' | 'jalur' | 'jenis_usulan' | 'program' | 'pengusul' | 'pesan' | 'pin' | 'acuan'> {
   sumber_usulan: Submitted['sumber_usulan']
   /** Evidence of the person's identity when there is no NIK. */
@@ -116,8 +116,8 @@ async function proposeFirst(
  * Anybody can type the NIK of somebody who hides. The village then must not get a case without a name, which would tell that the person
  * is protected.
  */
-function pathOf({ actor }: Act, { isSealed, jalur }: Placed): Placed['jalur'] {
-  return isSealed && actor.petugas_id === null ? 'khusus' : jalur
+function pathOf({ actor }: Act, { isSealed, tersegel, jalur }: Placed): Placed['jalur'] {
+  return tersegel || (isSealed && actor.petugas_id === null) ? 'khusus' : jalur
 }
 
 function targetOf({ individu_id, kode_kabkota, nomor }: Placed): SmsTarget[] {

@@ -66,7 +66,6 @@ function paper(change: Record<string, string> = {}): Record<string, string> {
     tanpa_nik: 'ya',
     nama_ibu_kandung: 'Ponirah',
     lantai_tanah: 'ya',
-    isyarat: 'ya',
     telepon: '0800 000 0001',
     setuju: 'ya',
     ...change,
@@ -95,7 +94,7 @@ function receiptOf(body: string): { tiket: string; pin: string } {
 }
 
 test('a paper form becomes a normal case: its ticket and PIN open it', async () => {
-  const fields = paper()
+  const fields = paper({ isyarat: 'ya' })
   const answer = await post(fields)
   assert.equal(answer.statusCode, 200)
   assert.equal(answer.headers['cache-control'], 'no-store')
@@ -124,7 +123,7 @@ test('a paper form becomes a normal case: its ticket and PIN open it', async () 
       jalur: 'khusus',
       kanal: 'kertas',
       sumber_usulan: 'warga',
-      nama_lengkap: 'Sariyem',
+      nama_lengkap: null,
       sementara: true,
       lantai_tanah: true,
       tanpa_jamban: null,
@@ -151,7 +150,7 @@ test('the same sheet typed in twice is one case; its maker can get a new PIN', a
 })
 
 test("for a case on the special path the village office can't create a new PIN; the Dinas Sosial can", async () => {
-  const fields = paper({ nama_lengkap: 'Laras Kusuma' })
+  const fields = paper({ nama_lengkap: 'Laras Kusuma', isyarat: 'ya' })
   const { tiket, pin } = receiptOf((await post(fields)).body)
   const again = await post(fields)
   assert.match(again.body, /PIN baru dibuat di Dinas Sosial/)
