@@ -675,8 +675,10 @@ create policy buat on individu for insert with check (dalam_lingkup(kode_kabkota
       or (current_user <> 'setara_petugas')));
 create policy lingkup on individu for select using (dalam_lingkup(kode_kabkota, kode_desa)
     and ((not oleh_pendamping()) or (individu_id = any (individu_sesi())))
-      and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])) and ((protection_level = 'biasa')
-      or (peran_sesi() <> 'mitra')));
+      and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])) and ((protection_level <> 'tersegel')
+      or ((peran_sesi() <> 'mitra') and ((coalesce(current_setting('app.segel', true), '') <> all (array['0', '1']))
+      or (strpos(current_setting('app.individu', true), (individu_id)) > 0)))) and ((status_hidup <> 'pindah')
+      or (coalesce(current_setting('app.segel', true), '') <> '0')));
 create policy penelaah_baca on individu for select to setara_petugas using ditelaah_sesi(individu_id);
 create policy ubah on individu for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((not oleh_pendamping())
     or (individu_id = any (individu_sesi()))) and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])));
@@ -701,22 +703,25 @@ create table individu_versi (
   fakta_enc bytea not null,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (individu_id, versi, kode_kabkota),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index individu_versi_waktu on individu_versi
     using brin (created_at) with (pages_per_range='32', autosummarize='on');
 create policy lingkup on individu_versi using (dalam_lingkup(kode_kabkota, null) and ((not oleh_pendamping())
-    or (individu_id = any (individu_sesi()))) and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor'])));
+    or (individu_id = any (individu_sesi()))) and (peran_sesi() <> all (array['provinsi', 'penandatangan', 'auditor']))
+      and segel_tampak(segel));
 grant insert, select on individu_versi to setara_nasional, setara_pekerja, setara_petugas;
 
 create table nik_indeks (
   nik_bi bytea not null,
   individu_id uuid not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (nik_bi)
 );
-create policy baca on nik_indeks for select using dalam_kolom('nik');
+create policy baca on nik_indeks for select using (dalam_kolom('nik') and segel_tampak(segel));
 create policy buat on nik_indeks for insert with check dalam_lingkup(kode_kabkota, null);
 grant insert, select on nik_indeks to setara_nasional, setara_pekerja, setara_petugas;
 
@@ -729,6 +734,7 @@ create table keluarga (
   sumber text not null,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (keluarga_id, kode_kabkota),
   constraint keluarga_bukan_survei check ((not oleh_peneliti())) not valid,
   check ((kode_kabkota = left(kode_desa, 4))),
@@ -736,7 +742,7 @@ create table keluarga (
 );
 create index keluarga_no_kk on keluarga (no_kk_bi) where (no_kk_bi is not null);
 create index keluarga_serumah on keluarga (serumah_id) where (serumah_id is not null);
-create policy lingkup on keluarga using dalam_lingkup(kode_kabkota, kode_desa);
+create policy lingkup on keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel));
 grant insert, select, update (kode_desa, no_kk_bi, no_kk_enc, serumah_id) on keluarga to setara_nasional,
     setara_pekerja, setara_petugas;
 
@@ -747,6 +753,7 @@ create table anggota_keluarga (
   dari date not null,
   sampai date,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (individu_id, dari, kode_kabkota),
   constraint anggota_keluarga_bukan_survei check ((not oleh_peneliti())) not valid,
   check (sampai >= dari),
@@ -758,7 +765,7 @@ create index anggota_keluarga_kabkota on anggota_keluarga
     using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
 create index anggota_keluarga_keluarga on anggota_keluarga (keluarga_id) where (sampai is null);
 create unique index anggota_keluarga_satu on anggota_keluarga (individu_id, kode_kabkota) where (sampai is null);
-create policy lingkup on anggota_keluarga using dalam_lingkup(kode_kabkota, null);
+create policy lingkup on anggota_keluarga using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 grant insert, select, update (keluarga_id, hubungan_keluarga, sampai) on anggota_keluarga to setara_nasional,
     setara_pekerja, setara_petugas;
 
@@ -791,13 +798,15 @@ create table hunian (
   aset text[],
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (hunian_id, versi, kode_kabkota),
   unique (keluarga_id, versi, kode_kabkota),
   constraint hunian_bukan_survei check ((not oleh_peneliti())) not valid,
   foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
 );
 create index hunian_kabkota on hunian using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
-create policy lingkup on hunian using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra'));
+create policy lingkup on hunian using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra')
+    and segel_tampak(segel));
 create policy penelaah_baca on hunian for select to setara_petugas using ditelaah_sesi(keluarga_id);
 grant insert, select on hunian to setara_nasional, setara_pekerja, setara_petugas;
 
@@ -810,13 +819,15 @@ create table desil (
   kode_kabkota text not null,
   desil_sampai smallint,
   impor_id uuid,
+  segel smallint default 0 not null,
   primary key (keluarga_id, sumber, versi, kode_kabkota),
   check (((desil >= 1) and (desil <= 10))),
   constraint desil_rentang check (((desil_sampai is null) or ((desil is not null) and (desil_sampai > desil)
       and (desil_sampai <= 10)))) not valid
 );
 create index desil_kabkota on desil using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
-create policy baca on desil for select using (dalam_lingkup(kode_kabkota, null) and dalam_kolom('desil'));
+create policy baca on desil for select using (dalam_lingkup(kode_kabkota, null) and dalam_kolom('desil')
+    and segel_tampak(segel));
 create policy buat on desil for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem', 'kepala_opd'])));
 grant insert, select on desil to setara_nasional, setara_pekerja, setara_petugas;
@@ -837,6 +848,7 @@ create table kematian_keterangan (
   oleh text generated always as (coalesce((petugas_id), '')) stored not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (individu_id, urutan, kode_kabkota),
   constraint kematian_kata unique (individu_id, urutan, sumber, oleh, arah, kode_kabkota),
   constraint kematian_sekali unique (keterangan_id, kode_kabkota),
@@ -857,7 +869,7 @@ create table kematian_keterangan (
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index kematian_keterangan_kabkota on kematian_keterangan (kode_kabkota);
-create policy baca on kematian_keterangan for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on kematian_keterangan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on kematian_keterangan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu)
       and ((peran <> 'sistem') or (current_user = 'setara_pekerja')));
@@ -925,6 +937,7 @@ create table perkara (
   kode_kabkota text not null,
   kode_provinsi text generated always as (left(kode_desa, 2)) stored not null,
   layanan text default '0000',
+  segel smallint default 0 not null,
   primary key (perkara_id, kode_kabkota),
   constraint perkara_akar unique (perkara_id, akar_id, kode_kabkota),
   constraint perkara_salinan unique (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
@@ -957,7 +970,7 @@ create index perkara_paraf on perkara (jenis, status, tenggat) where ((paraf_uru
 create index perkara_provinsi on perkara (kode_provinsi, jenis, status, tenggat, perkara_id)
     where (tenggat is not null);
 create policy baca on perkara for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
-    and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur));
+    and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur) and segel_tampak(segel));
 create policy buat on perkara for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and perkara_tampak(akar_id) and (((layanan = '0000') or (layanan = kode_kabkota)) or (akar_id <> perkara_id)
       or (peran_sesi() = 'sistem')));
@@ -1057,6 +1070,7 @@ create table peristiwa (
   tenggat_sebelum timestamptz,
   mengenali boolean,
   urutan_pulih integer,
+  segel smallint default 0 not null,
   primary key (perkara_id, urutan, kode_kabkota),
   constraint peristiwa_sekali_kirim unique (peristiwa_id, kode_kabkota),
   constraint peristiwa_ujung unique (perkara_id, urutan, ke, kode_kabkota),
@@ -1111,7 +1125,7 @@ create index peristiwa_baru on peristiwa using brin (waktu) with (autosummarize=
 create unique index peristiwa_sekali on peristiwa (perkara_id, petugas_id, tindakan, kode_kabkota)
     where (syarat = 'sekali');
 create policy baca on peristiwa for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
-    and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur));
+    and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur) and segel_tampak(segel));
 create policy buat on peristiwa for insert with check (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id) and (((not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()))
       or ((peran = 'luar') and ((peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem')
@@ -1156,6 +1170,7 @@ create table catatan (
   peran text not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (catatan_id, kode_kabkota),
   check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan']))) not valid,
   constraint catatan_perkara foreign key (perkara_id, akar_id, kode_kabkota)
@@ -1163,7 +1178,8 @@ create table catatan (
 );
 create index catatan_perkara_id on catatan (perkara_id);
 create policy baca on catatan for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
-    and ((peran_sesi() <> all (array['operator_desa', 'camat'])) or (petugas_id = petugas_sesi())));
+    and ((peran_sesi() <> all (array['operator_desa', 'camat'])) or (petugas_id = petugas_sesi()))
+      and segel_tampak(segel));
 create policy buat on catatan for insert with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert, select on catatan to setara_nasional, setara_pekerja, setara_petugas;
@@ -1182,6 +1198,7 @@ create table foto (
   peran text not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (foto_id, kode_kabkota),
   constraint foto_urut unique (perkara_id, urutan, kode_kabkota),
   constraint foto_paling_banyak check (((urutan >= 1) and (urutan <= 6))) not valid,
@@ -1194,7 +1211,7 @@ create table foto (
       references perkara(perkara_id, akar_id, kode_kabkota)
 );
 create policy baca on foto for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
-    and (peran_sesi() <> all (array['operator_desa', 'camat'])));
+    and (peran_sesi() <> all (array['operator_desa', 'camat'])) and segel_tampak(segel));
 create policy buat on foto for insert with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu)
       and (isi_enc is not null));
@@ -1284,6 +1301,7 @@ create table kabar (
   dicetak_pada timestamptz,
   surat_id uuid,
   diserahkan_id uuid,
+  segel smallint default 0 not null,
   primary key (kabar_id, kode_kabkota),
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
   check ((pembawa = any (array['desa', 'tim']))),
@@ -1303,7 +1321,7 @@ create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antr
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
     and (pembawa = 'tim'));
 create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
-    or (peran_sesi() <> all (array['operator_desa', 'camat']))));
+    or (peran_sesi() <> all (array['operator_desa', 'camat']))) and segel_tampak(segel));
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
@@ -1321,11 +1339,12 @@ create table sms_tujuan (
   berhenti timestamptz,
   kode_kabkota text not null,
   whatsapp_bi bytea,
+  segel smallint default 0 not null,
   primary key (individu_id, kode_kabkota),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index sms_tujuan_pengirim on sms_tujuan (pengirim_bi);
-create policy lingkup on sms_tujuan using dalam_lingkup(kode_kabkota, null);
+create policy lingkup on sms_tujuan using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 grant select on sms_tujuan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (pengirim_bi, nomor_enc, berhenti) on sms_tujuan to setara_pekerja, setara_petugas;
 
@@ -2700,6 +2719,7 @@ create table persetujuan (
   dicabut_pada timestamptz,
   dicabut_lewat text,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perkara_id, kode_kabkota),
   constraint persetujuan_sehari unique (pendamping_id, hari, nomor_hari, kode_kabkota),
   constraint persetujuan_terbuka unique (pendamping_id, nomor_terbuka, kode_kabkota),
@@ -2725,7 +2745,8 @@ create index persetujuan_berkas on persetujuan (bukti_bi) where (bukti_bi is not
 create index persetujuan_orang on persetujuan (individu_id);
 create index persetujuan_telepon on persetujuan (telepon_bi) where (telepon_bi is not null);
 create policy baca on persetujuan for select using (dalam_lingkup(kode_kabkota, null)
-    and case when (not oleh_pendamping()) then perkara_tampak(perkara_id) else (pendamping_id = pendamping_sesi()) end);
+    and case when (not oleh_pendamping()) then perkara_tampak(perkara_id) else (pendamping_id = pendamping_sesi()) end
+      and segel_tampak(segel));
 create policy bebaskan on persetujuan for update using (current_user = 'setara_pekerja')
     with check (nomor_terbuka is null);
 create policy buat on persetujuan for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
@@ -2967,6 +2988,7 @@ create table perlindungan (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perlindungan_id, kode_kabkota),
   check ((arah = any (array['tersegel', 'biasa']))),
   check ((diminta_oleh = any (array['diri', 'wali', 'petugas']))),
@@ -2981,7 +3003,7 @@ create table perlindungan (
       references individu(individu_id, kode_kabkota)
 );
 create index perlindungan_individu_id on perlindungan (individu_id);
-create policy baca on perlindungan for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on perlindungan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on perlindungan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on perlindungan to setara_nasional, setara_pekerja, setara_petugas;
@@ -3097,6 +3119,7 @@ create table peristiwa_penting (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (peristiwa_penting_id, kode_kabkota),
   constraint peristiwa_penting_sekali_batal unique (membatalkan_id, kode_kabkota),
   constraint peristiwa_penting_peran check (((peran = any (array['operator_desa', 'petugas_lapangan', 'verifikator',
@@ -3111,7 +3134,7 @@ create table peristiwa_penting (
       references peristiwa_penting(peristiwa_penting_id, kode_kabkota)
 );
 create index peristiwa_penting_individu_id on peristiwa_penting (individu_id);
-create policy baca on peristiwa_penting for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on peristiwa_penting for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on peristiwa_penting for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu)
       and ((peran <> 'sistem') or (current_user = 'setara_pekerja')));
@@ -3226,6 +3249,7 @@ create table surat_terdaftar (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (surat_id, kode_kabkota),
   constraint surat_terdaftar_lama check (((sampai >= hari) and (sampai <= (hari + 90)))),
   constraint surat_terdaftar_peminta check (((perkara_id is null) = (petugas_id is not null))),
@@ -3233,7 +3257,7 @@ create table surat_terdaftar (
       references individu(individu_id, kode_kabkota)
 );
 create index surat_terdaftar_individu_id on surat_terdaftar (individu_id);
-create policy baca on surat_terdaftar for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on surat_terdaftar for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on surat_terdaftar for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and ((perkara_id is null)
       or (perkara_id = any (perkara_sesi()))) and baru_saja(waktu));
@@ -3357,6 +3381,7 @@ create table kepesertaan (
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
   pencatatan_id uuid,
+  segel smallint default 0 not null,
   primary key (kepesertaan_id, kode_kabkota),
   constraint kepesertaan_bukan_survei check ((not oleh_peneliti())) not valid,
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
@@ -3371,7 +3396,7 @@ create index kepesertaan_individu_id on kepesertaan (individu_id) where (individ
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
 create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (program = 'PBI');
 create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, null) and ((not oleh_pendamping())
-    or (individu_id = any (individu_sesi()))) and dalam_program(program));
+    or (individu_id = any (individu_sesi()))) and dalam_program(program) and segel_tampak(segel));
 create policy buat on kepesertaan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program)
       and ((pencatatan_id is null) or (peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem')
@@ -3650,6 +3675,7 @@ create table perawatan (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perawatan_id, kode_kabkota),
   constraint perawatan_setahun check (((sampai >= hari) and (sampai <= (hari + 366)))),
   constraint perawatan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
@@ -3657,7 +3683,7 @@ create table perawatan (
   constraint perawatan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index perawatan_orang on perawatan (individu_id, sampai);
-create policy baca on perawatan for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on perawatan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on perawatan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on perawatan to setara_nasional, setara_pekerja, setara_petugas;
@@ -4035,6 +4061,7 @@ create table pembayaran (
   kata_pengirim text,
   jatuh_tempo date,
   jumlah_bulan smallint,
+  segel smallint default 0 not null,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
@@ -4054,7 +4081,8 @@ create table pembayaran (
 );
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
-create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))
       and dalam_program(program) and baru_saja(waktu));
@@ -5387,6 +5415,7 @@ create table anomali_individu (
   created_at timestamptz default jam() not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (individu_id, kode_kabkota),
   constraint anomali_individu_terbuka check (((tenggat is null) = (cardinality(kode) = 0))),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
@@ -5395,7 +5424,8 @@ create index anomali_individu_antrean on anomali_individu (kode_kabkota, tenggat
     where (tenggat is not null);
 create index anomali_individu_desa on anomali_individu (kode_desa, tenggat, individu_id) where (tenggat is not null);
 create policy lingkup on anomali_individu using (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'dukcapil', 'admin_kabkota', 'pusdatin', 'sistem'])));
+    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'dukcapil', 'admin_kabkota', 'pusdatin', 'sistem']))
+      and segel_tampak(segel));
 grant insert, select, update (kode, tenggat, kode_desa) on anomali_individu to setara_nasional, setara_pekerja,
     setara_petugas;
 
@@ -6331,3 +6361,119 @@ begin
   update public.individu i set bahasa = pilihan where i.individu_id = any (orang) and i.bahasa is distinct from pilihan;
 end $$;
 -- may call it: setara_petugas
+
+create or replace function segel_tampak(segel smallint) returns boolean language sql stable parallel safe
+    return ((segel <> all (array[1, 2])) or (segel <= (coalesce(nullif(current_setting('app.segel', true), ''),
+      '2'))::smallint));
+-- may call it: everybody
+
+create or replace function pasang_segel(tabel regclass) returns void language plpgsql as $$
+declare
+  p record;
+begin
+  execute format('alter table %s add column if not exists segel smallint not null default 0', tabel);
+  for p in select polname, pg_get_expr(polqual, polrelid) as syarat from pg_policy
+      where polrelid = tabel and polcmd in ('r', '*') and polname <> 'penelaah_baca'
+        and pg_get_expr(polqual, polrelid) !~ 'segel_tampak' loop
+    execute format('alter policy %I on %s using (%s and segel_tampak(segel))', p.polname, tabel, p.syarat);
+  end loop;
+  -- There ikuti_segel() has its caller's rights; runUnscoped() sets level 3 for that one statement.
+  if exists (select from pg_extension where extname = 'citus') then
+    execute format('grant update (segel) on %s to setara_petugas, setara_nasional, setara_pekerja', tabel);
+    execute format('drop policy if exists segel on %s', tabel);
+    execute format($p$create policy segel on %s for update using (current_setting('app.segel', true) = '3')$p$, tabel);
+  end if;
+end $$;
+
+create or replace function tulis_segel(kabkota text, kolom text, ids uuid[], taraf smallint)
+    returns void language plpgsql as $$
+declare
+  tabel regclass;
+begin
+  if cardinality(ids) = 0 then return; end if;
+  -- a row follows its person; without one its family; without either its case
+  for tabel in select a.attrelid from pg_attribute a join pg_class c on c.oid = a.attrelid
+      where a.attname in ('segel', 'individu_id', 'keluarga_id', 'perkara_id') and c.relkind = 'r'
+        and c.relnamespace = 'public'::regnamespace and c.relname !~ '_[0-9]+$'
+        and c.relname not in ('nik_indeks', 'perkara') and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
+      group by a.attrelid
+      having array_agg(a.attname::text) @> array['segel', kolom]
+        and (kolom <> 'perkara_id' or count(*) = 2)
+      order by a.attrelid loop
+    execute format('update %s set segel = $3 where kode_kabkota = $1 and %I = any ($2) and segel <> $3', tabel, kolom)
+      using kabkota, ids, taraf;
+  end loop;
+end $$;
+
+create or replace function ikuti_segel(kabkota text, orang uuid[], kasus uuid[], rumah uuid[], diubah uuid[])
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  taraf smallint;
+  mereka uuid[];
+  miliknya uuid[];
+  nik bytea[];
+  semua uuid[] := '{}';
+  tarafnya smallint[] := '{}';
+begin
+  if diubah is null then
+    diubah := array(select i.individu_id from public.individu i
+        where i.kode_kabkota = kabkota and (i.protection_level = 'tersegel' or i.pindah_id is not null))
+      || array(select a.individu_id from public.anggota_keluarga a where a.kode_kabkota = kabkota and a.segel > 0)
+      || array(select p.individu_id from public.perkara p where p.kode_kabkota = kabkota and p.segel > 0);
+  end if;
+  if cardinality(orang) > 0 then
+    diubah := diubah || array(select i.individu_id from public.individu i where i.kode_kabkota = kabkota
+      and i.individu_id = any (orang) and (i.protection_level = 'tersegel' or i.pindah_id is not null));
+  end if;
+  if cardinality(kasus) > 0 then
+    miliknya := array(select p.akar_id from public.perkara p
+      where p.kode_kabkota = kabkota and p.perkara_id = any (kasus) and p.segel > 0);
+    if cardinality(miliknya) > 0 then
+      diubah := diubah || array(select p.individu_id from public.perkara p
+        where p.kode_kabkota = kabkota and p.perkara_id = any (kasus || miliknya) and p.segel > 0);
+    end if;
+  end if;
+  if cardinality(rumah) > 0 then
+    diubah := diubah || array(select a.individu_id from public.anggota_keluarga a
+      where a.kode_kabkota = kabkota and a.keluarga_id = any (rumah) and a.sampai is null and a.segel > 0);
+    -- a family that all have left stays hidden until somebody joins it
+    miliknya := array(select k.keluarga_id from public.keluarga k
+      where k.kode_kabkota = kabkota and k.keluarga_id = any (rumah) and k.segel > 0);
+    if cardinality(miliknya) > 0 then
+      diubah := diubah || array(select a.individu_id from public.anggota_keluarga a
+        where a.kode_kabkota = kabkota and a.keluarga_id = any (miliknya) and a.sampai is null);
+    end if;
+  end if;
+  if cardinality(diubah) = 0 then return; end if;
+
+  for taraf, mereka, nik in select t.taraf, array_agg(t.individu_id), array_agg(t.nik_bi)
+      from (select i.individu_id, i.nik_bi,
+          case when i.protection_level = 'tersegel' then 2 when i.pindah_id is not null then 1 else 0 end as taraf
+        from public.individu i where i.kode_kabkota = kabkota and i.individu_id = any (diubah)) t
+      group by t.taraf loop
+    miliknya := array(select p.perkara_id from public.perkara p where p.kode_kabkota = kabkota and p.individu_id = any (mereka));
+    miliknya := miliknya || array(select p.perkara_id from public.perkara p
+      where p.kode_kabkota = kabkota and p.akar_id = any (miliknya) and p.akar_id <> p.perkara_id and p.individu_id is null);
+    -- the case first: it waits for whoever is adding a step
+    update public.perkara p set segel = taraf
+    where p.kode_kabkota = kabkota and p.perkara_id = any (miliknya) and p.segel <> taraf;
+    perform public.tulis_segel(kabkota, 'perkara_id', miliknya, taraf);
+    perform public.tulis_segel(kabkota, 'individu_id', mereka, taraf);
+    update public.nik_indeks n set segel = taraf where n.nik_bi = any (nik) and n.individu_id = any (mereka) and n.segel <> taraf;
+    if taraf = 2 then
+      update public.kabar k set pembawa = 'tim'
+      where k.kode_kabkota = kabkota and k.individu_id = any (mereka) and k.status = 'antre' and k.pembawa = 'desa';
+    end if;
+  end loop;
+
+  -- A family is hidden as far as its least hidden member; one that is empty, as far as these who have left it.
+  select array_agg(f.keluarga_id), array_agg(coalesce((select min(b.segel) from public.anggota_keluarga b
+      where b.kode_kabkota = kabkota and b.keluarga_id = f.keluarga_id and b.sampai is null), f.taraf))
+  into semua, tarafnya
+  from (select a.keluarga_id, max(a.segel) as taraf from public.anggota_keluarga a
+    where a.kode_kabkota = kabkota and a.individu_id = any (diubah) group by a.keluarga_id) f;
+  for taraf, mereka in select f.t, array_agg(f.id) from unnest(semua, tarafnya) as f (id, t) group by f.t loop
+    perform public.tulis_segel(kabkota, 'keluarga_id', mereka, taraf);
+  end loop;
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas

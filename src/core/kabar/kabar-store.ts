@@ -89,12 +89,6 @@ export async function hideFromVillage(act: Act, people: readonly string[]): Prom
   await runUnscoped(act.tx, call)
 }
 
-/** The waiting letters of people who are being sealed: from now on their case team brings them. */
-export async function handToTeam(act: Act, people: readonly string[]): Promise<void> {
-  await sql`update kabar set pembawa = 'tim'
-    where individu_id = any (${people}::uuid[]) and status = 'antre'`.execute(act.tx)
-}
-
 /**
  * Marks the notices about these cases as delivered: a letter was handed over, or the case's page was opened with the
  * ticket. The time limit for an answer or an appeal starts here.

@@ -14,14 +14,14 @@ import { findFakta, findFaktaRiwayat } from './open-individu.ts'
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const setara = { db: testDb.db, keystore: createKeystoreForTest() }
-const rina: Actor = {
-  petugas_id: uuidFrom('Rina'),
-  peran: 'operator_desa',
+const budi: Actor = {
+  petugas_id: uuidFrom('Budi'),
+  peran: 'verifikator',
   tugas: [],
   kabkota: '3201',
   desa: '',
 }
-const run = <T>(fn: (act: Act) => Promise<T>) => runAct(setara, rina, fn)
+const run = <T>(fn: (act: Act) => Promise<T>) => runAct(setara, budi, fn)
 const dukcapil = { sumber: 'dukcapil', tanggal_sumber: '2026-11-18' }
 const nik = (serial: number) => String(3201014101900000 + serial)
 const row = async (individu_id: string) =>

@@ -9,6 +9,7 @@ import type { IndividuFakta, ProtectionLevel, Sumber } from './individu.ts'
 import { type SealedIndividu, sealRow } from './individu-store.ts'
 import { claimNikBulk, releaseNikBulk } from './nik-store.ts'
 import { type IndividuRow, lockIndividu, lockIndividuBulk, openVersi } from './open-individu.ts'
+import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 /** New facts that a source gives about a person. Facts that it does not mention stay as they are. */
 export type IndividuChange = Sumber & {
@@ -62,6 +63,7 @@ async function protectIndividu(
 ): Promise<number> {
   const row = await lockIndividu(act, input.individu_id)
   const [versi = 0] = await writeVersi(act, [{ row, input: { ...input, fakta: {} }, protection_level }])
+  noteAbout(act.tx, 'diubah', row.individu_id, row.kode_kabkota)
   return versi
 }
 

@@ -7,6 +7,7 @@ import { isWellFormed } from '../../platform/lib/nik.ts'
 import { findAkarBulk } from './merged-store.ts'
 import type { IndividuFakta } from './individu.ts'
 import { findNikOwners } from './nik-store.ts'
+import { notePlain } from '../../platform/db/follow-protection.ts'
 
 /** The person in the register that somebody's facts identify. */
 export interface Same {
@@ -38,10 +39,15 @@ interface Candidate {
 export async function findSameBulk(act: Act, list: readonly IndividuFakta[]): Promise<(Same | null)[]> {
   const byNik = await findByNik(act, list)
   const byNama = await findByNama(act, list)
-  return followAkar(
+  const found = await followAkar(
     act,
     list.map((fakta, at) => byNik.get(fakta) ?? byNama[at] ?? null),
   )
+  notePlain(
+    act.tx,
+    found.flatMap((sama) => (sama && !sama.isSealed ? sama.individu_id : [])),
+  )
+  return found
 }
 
 /**

@@ -9,6 +9,7 @@ import { hashIbu } from './mother-name.ts'
 import { claimNikBulk } from './nik-store.ts'
 import { sealRentan } from './rentan.ts'
 import { kunciOf } from './search-keys.ts'
+import { showEntered } from '../../platform/db/protection.ts'
 
 /**
  * Stores people with their keys and claims their NIKs; the number of statements does not depend on the number of
@@ -34,6 +35,10 @@ export async function createIndividuBulk(
     created_at: act.now,
   }))
   await insertRows(act.tx, 'individu', sealed)
+  await showEntered(
+    act,
+    rows.flatMap((row) => (row.protection_level === 'tersegel' ? row.individu_id : [])),
+  )
   return claimNikBulk(
     act,
     rows.flatMap(({ nik }, n) => {

@@ -5,6 +5,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createSubjectKeys, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
+import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -72,6 +73,11 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
     return [{ ...row, hubungan_keluarga, dari, sampai: null }]
   })
   if (moved.length === 0) return
+  // the family that they leave may have only protected members left
+  for (const { individu_id, kode_kabkota } of moved) {
+    const left = before.get(individu_id)
+    if (left) noteAbout(act.tx, 'rumah', left.keluarga_id, kode_kabkota)
+  }
   await sql`update anggota_keluarga a set sampai = n.dari
     from unnest(${moved.map((row) => row.individu_id)}::uuid[], ${moved.map((row) => row.dari)}::date[])
       as n (individu_id, dari)
@@ -89,8 +95,10 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
 
 /** Removes a person from their family. `sampai` is the first day on which they no longer belong to it. */
 export async function endAnggota(act: Act, individu_id: string, sampai: string): Promise<void> {
-  await sql`update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
-    where individu_id = ${individu_id} and sampai is null`.execute(act.tx)
+  const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string }>`
+    update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
+    where individu_id = ${individu_id} and sampai is null returning keluarga_id, kode_kabkota`.execute(act.tx)
+  for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
 }
 
 /** A family found by its card. If a card has people in two regencies, there is one family in each. */

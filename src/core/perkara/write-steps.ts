@@ -18,6 +18,7 @@ import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.t
 import type { Perkara } from './perkara-store.ts'
 import { TAKE_BACK } from './standing.ts'
 import { isOn, type Kind, tanpaOf } from './steps.ts'
+import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 interface Taken
   extends Case<Perkara, CaseInput & { alasan?: string; kata?: string; sebab_ditarik?: string }> {
@@ -220,6 +221,8 @@ export function wordsCell(perkara_id: string, urutan: number) {
 /** Updates the status columns of the cases, region by region. */
 async function movePerkara(act: Act, taken: readonly Taken[], holidays: readonly Holiday[]): Promise<void> {
   for (const [kode_kabkota, cases] of Map.groupBy(taken, ({ perkara }) => perkara.kode_kabkota)) {
+    for (const { perkara, mengenali } of cases)
+      if (mengenali && perkara.individu_id) noteAbout(act.tx, 'orang', perkara.individu_id, kode_kabkota)
     const column = <T>(pick: (one: Taken) => T) => cases.map(pick)
     await sql`
       update perkara p set status = n.status, urutan = n.urutan, periode = n.periode, tenggat = n.tenggat,

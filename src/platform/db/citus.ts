@@ -86,7 +86,7 @@ function blockOf(settings: readonly (readonly [string, string])[]): string {
  */
 export async function runUnscoped(tx: Tx, call: RawBuilder<unknown>): Promise<void> {
   if (!(await isCitus(tx))) return void (await call.execute(tx))
-  const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' }
+  const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '', 'app.segel': '3' }
   const names = [...Object.keys(wide), 'app.kabkota']
   // each regency by its code, because '*' is not for every database role
   const { rows } = await sql<{ own: Record<string, string>; regencies: string }>`

@@ -30,6 +30,7 @@ export const COLUMNS = {
     dari: 'date',
     sampai: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   angka: {
     periode: 'text',
@@ -83,6 +84,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   audit: {
     audit_id: 'uuid',
@@ -190,6 +192,7 @@ export const COLUMNS = {
     peran: 'text',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   daftar_daerah: {
     program: 'text',
@@ -239,6 +242,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     desil_sampai: 'smallint',
     impor_id: 'uuid',
+    segel: 'smallint',
   },
   diberitahu: {
     perkara_id: 'uuid',
@@ -337,6 +341,7 @@ export const COLUMNS = {
     peran: 'text',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   foto_hunian: {
     foto_id: 'uuid',
@@ -391,6 +396,7 @@ export const COLUMNS = {
     aset: 'text[]',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   impor: {
     impor_id: 'uuid',
@@ -526,6 +532,7 @@ export const COLUMNS = {
     fakta_enc: 'bytea',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   installation: {
     single: 'boolean',
@@ -648,6 +655,7 @@ export const COLUMNS = {
     dicetak_pada: 'timestamp with time zone',
     surat_id: 'uuid',
     diserahkan_id: 'uuid',
+    segel: 'smallint',
   },
   kantor: {
     kantor_id: 'uuid',
@@ -786,6 +794,7 @@ export const COLUMNS = {
     sumber: 'text',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   kemajuan: {
     isi: 'jsonb',
@@ -832,6 +841,7 @@ export const COLUMNS = {
     oleh: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   kepesertaan: {
     kepesertaan_id: 'uuid',
@@ -845,6 +855,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
     pencatatan_id: 'uuid',
+    segel: 'smallint',
   },
   kiriman: {
     terima_id: 'uuid',
@@ -1164,6 +1175,7 @@ export const COLUMNS = {
     nik_bi: 'bytea',
     individu_id: 'uuid',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   padan_berkas: {
     pencatatan_id: 'uuid',
@@ -1337,6 +1349,7 @@ export const COLUMNS = {
     kata_pengirim: 'text',
     jatuh_tempo: 'date',
     jumlah_bulan: 'smallint',
+    segel: 'smallint',
   },
   pembayaran_berkas: {
     berkas_id: 'uuid',
@@ -1778,6 +1791,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   peristiwa: {
     perkara_id: 'uuid',
@@ -1817,6 +1831,7 @@ export const COLUMNS = {
     tenggat_sebelum: 'timestamp with time zone',
     mengenali: 'boolean',
     urutan_pulih: 'integer',
+    segel: 'smallint',
   },
   peristiwa_penting: {
     peristiwa_penting_id: 'uuid',
@@ -1831,6 +1846,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   perkara: {
     perkara_id: 'uuid',
@@ -1850,6 +1866,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     kode_provinsi: 'text',
     layanan: 'text',
+    segel: 'smallint',
   },
   perlindungan: {
     perlindungan_id: 'uuid',
@@ -1863,6 +1880,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   permintaan: {
     permintaan_id: 'uuid',
@@ -1924,6 +1942,7 @@ export const COLUMNS = {
     dicabut_pada: 'timestamp with time zone',
     dicabut_lewat: 'text',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   perubahan: {
     perkara_id: 'uuid',
@@ -2197,6 +2216,7 @@ export const COLUMNS = {
     berhenti: 'timestamp with time zone',
     kode_kabkota: 'text',
     whatsapp_bi: 'bytea',
+    segel: 'smallint',
   },
   surat_periksa: {
     surat_id: 'uuid',
@@ -2213,6 +2233,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   survei: {
     survei_id: 'uuid',

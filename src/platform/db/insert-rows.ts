@@ -3,6 +3,7 @@ import { sumBy } from '../lib/sum.ts'
 import { isCitus } from './citus.ts'
 import { type ColumnType, COLUMNS } from './columns.ts'
 import type { Tx } from './transaction.ts'
+import { noteRows } from './follow-protection.ts'
 
 type Table = keyof typeof COLUMNS
 type Scalar = string | number | boolean | Date | Buffer
@@ -49,6 +50,7 @@ async function writeRows<T>(
 ): Promise<{ rows: T[]; numAffectedRows?: bigint }> {
   const [first] = rows
   if (!first) return { rows: [] }
+  noteRows(tx, table, rows, conflict !== undefined)
   const names = Object.keys(first)
   const head = sql`insert into ${sql.table(table)} (${sql.join(names.map((name) => sql.ref(name)))})`
   const tail = sql`${conflict ? sql`on conflict ${conflict}` : sql``} ${returning}`

@@ -35,6 +35,7 @@ export interface AnggotaKeluarga {
   dari: string
   sampai: string | null
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Angka {
@@ -93,6 +94,7 @@ export interface AnomaliIndividu {
   created_at: Generated<Date>
   kode_desa: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Audit {
@@ -211,6 +213,7 @@ export interface Catatan {
   peran: string
   waktu: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface DaftarDaerah {
@@ -264,6 +267,7 @@ export interface Desil {
   kode_kabkota: string
   desil_sampai: number | null
   impor_id: string | null
+  segel: Generated<number>
 }
 
 export interface Diberitahu {
@@ -369,6 +373,7 @@ export interface Foto {
   peran: string
   waktu: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface FotoHunian {
@@ -426,6 +431,7 @@ export interface Hunian {
   aset: string[] | null
   created_at: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Impor {
@@ -571,6 +577,7 @@ export interface IndividuVersi {
   fakta_enc: Buffer
   created_at: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Installation {
@@ -702,6 +709,7 @@ export interface Kabar {
   dicetak_pada: Date | null
   surat_id: string | null
   diserahkan_id: string | null
+  segel: Generated<number>
 }
 
 export interface Kantor {
@@ -852,6 +860,7 @@ export interface Keluarga {
   sumber: string
   created_at: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Kemajuan {
@@ -902,6 +911,7 @@ export interface KematianKeterangan {
   oleh: GeneratedAlways<string>
   kode_desa: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Kepesertaan {
@@ -916,6 +926,7 @@ export interface Kepesertaan {
   created_at: Generated<Date>
   kode_kabkota: string
   pencatatan_id: string | null
+  segel: Generated<number>
 }
 
 export interface Kiriman {
@@ -1264,6 +1275,7 @@ export interface NikIndeks {
   nik_bi: Buffer
   individu_id: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface PadanBerkas {
@@ -1453,6 +1465,7 @@ export interface Pembayaran {
   kata_pengirim: string | null
   jatuh_tempo: string | null
   jumlah_bulan: number | null
+  segel: Generated<number>
 }
 
 export interface PembayaranBerkas {
@@ -1932,6 +1945,7 @@ export interface Perawatan {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Peristiwa {
@@ -1972,6 +1986,7 @@ export interface Peristiwa {
   tenggat_sebelum: Date | null
   mengenali: boolean | null
   urutan_pulih: number | null
+  segel: Generated<number>
 }
 
 export interface PeristiwaPenting {
@@ -1987,6 +2002,7 @@ export interface PeristiwaPenting {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Perkara {
@@ -2007,6 +2023,7 @@ export interface Perkara {
   kode_kabkota: string
   kode_provinsi: GeneratedAlways<string>
   layanan: Generated<string | null>
+  segel: Generated<number>
 }
 
 export interface Perlindungan {
@@ -2021,6 +2038,7 @@ export interface Perlindungan {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Permintaan {
@@ -2086,6 +2104,7 @@ export interface Persetujuan {
   dicabut_pada: Date | null
   dicabut_lewat: string | null
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Perubahan {
@@ -2385,6 +2404,7 @@ export interface SmsTujuan {
   berhenti: Date | null
   kode_kabkota: string
   whatsapp_bi: Buffer | null
+  segel: Generated<number>
 }
 
 export interface SuratPeriksa {
@@ -2403,6 +2423,7 @@ export interface SuratTerdaftar {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Survei {

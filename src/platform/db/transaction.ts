@@ -5,6 +5,8 @@ import { nameConstraint } from './constraint.ts'
 import type { Pihak } from './pihak.ts'
 import type { Database } from './pool.ts'
 import type { DB } from './tables.ts'
+import { followProtection } from './follow-protection.ts'
+import { levelOf } from './protection.ts'
 
 /** Functions that write take this type, so that a connection pool is not accepted. */
 export type Tx = Transaction<DB>
@@ -32,6 +34,8 @@ export interface Actor {
   pendamping?: string
   /** Nobody has confirmed whose key or token this is, so it does not count as another human. */
   isUnconfirmed?: true
+  /** Shows protected people to an outside role. Only for work whose answer that role never gets. */
+  seesProtected?: true
   /** A reviewer from outside the office sees no region, only one appeal and the rows with these ids. */
   ditelaah?: { perkara_id: string; ids: readonly string[] }
 }
@@ -69,7 +73,9 @@ export async function runTx<T>(
             layanan: string[]
             unstaffed: string[]
           }>(tx, sessionSettings(actor), sql`${BEGINNING}, ${unstaffedSql(actor)} as unstaffed`)
-          return fn(tx, now, luar, layanan, unstaffed)
+          const result = await fn(tx, now, luar, layanan, unstaffed)
+          await followProtection(tx)
+          return result
         }),
     )
   } catch (error) {
@@ -105,6 +111,7 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     // Kemendagri reads figures only. With '*', a function that has its owner's rights would serve it the nation.
     'app.kabkota': actor.ditelaah || actor.peran === 'kemendagri' ? NO_REGION : actor.kabkota,
     'app.desa': actor.desa,
+    'app.segel': levelOf(actor),
     'app.program': program.join(),
     'app.perkara': perkara.join(),
     'app.individu': individu.join(),

@@ -4,7 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { pointIndividu } from '../../core/penduduk/merged-store.ts'
-import { handToTeam, hideFromVillage } from '../../core/kabar/kabar-store.ts'
+import { hideFromVillage } from '../../core/kabar/kabar-store.ts'
 import { setTersegel, undoTersegel } from '../../core/penduduk/seal.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -46,7 +46,6 @@ export async function mergeIndividu(
 async function hideOther(act: Act, { orang: [a, b] }: Pasangan) {
   if (a.protection_level === b.protection_level) return { ikut_tersegel: null, versi_tersegel: null }
   const { individu_id } = a.protection_level === 'biasa' ? a : b
-  await handToTeam(act, [individu_id])
   return { ikut_tersegel: individu_id, versi_tersegel: await setTersegel(act, individu_id, 'tersegel') }
 }
 

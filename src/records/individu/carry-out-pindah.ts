@@ -23,6 +23,7 @@ import { bringEvents } from './bring-events.ts'
 import { copyDesil } from './copy-desil.ts'
 import { findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
 import { findPerson, type Person } from './open-person.ts'
+import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -174,6 +175,7 @@ async function leave(act: Act, { pindah_id }: Pindah, movers: Movers, rows: read
   await sql`update individu set pindah_id = ${pindah_id} where individu_id = any (${ids}::uuid[])`.execute(
     act.tx,
   )
+  for (const row of rows) noteAbout(act.tx, 'diubah', row.individu_id, row.kode_kabkota)
   const today = dateOf(act.now)
   for (const id of ids) await endAnggota(act, id, today)
   const kode_kabkota = movers.people[0]?.kode_kabkota ?? ''
@@ -206,7 +208,8 @@ async function arrive(
       {
         ...known,
         individu_id: newOf(individu_id),
-        protection_level: isSealed ? 'tersegel' : 'biasa',
+        // whoever moves along would lead to her new home
+        protection_level: isSealed || people[0]?.isSealed ? 'tersegel' : 'biasa',
         bahasa: languages.get(individu_id),
       } as const,
     ]

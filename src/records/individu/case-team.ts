@@ -1,8 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 
-/** Offices of the village: neighbours. What is sealed is sealed from them too, whatever they worked on. */
-export const NEIGHBOURS: readonly string[] = ['operator_desa', 'camat']
+export { NEIGHBOURS } from '../../platform/db/protection.ts'
 
 /** Case `p` is on the special path, or about a sealed person. */
 export const isProtected = sql`(p.jalur = 'khusus' or exists (select from individu s

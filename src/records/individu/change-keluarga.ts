@@ -13,6 +13,7 @@ import { findPerson, type Person } from './open-person.ts'
 import { recordPeristiwa } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { splitKeluarga } from './split-keluarga.ts'
+import { protectPeople } from './protect-people.ts'
 
 /** A change in a family: since when, and what shows it. */
 export const CHANGE = { individu_id: Uuid, mulai: Tanggal, bukti: Kata }
@@ -79,6 +80,11 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'pindah_desa', mulai, bukti } as const
     await recordPeristiwa(act, [person], event, async () => {
       const together = sekeluarga ? await moveHome(act, person, kode_desa) : []
+      // whoever moves along would lead to her new home
+      if (person.isSealed && together.length > 0) {
+        const asked = { perlindungan_id: peristiwa_id, diminta_oleh: 'petugas' } as const
+        await protectPeople(act, [person.individu_id, ...together], asked)
+      }
       const said = { sumber: 'petugas', tanggal_sumber: mulai, bukti, fakta: { kode_desa, alamat } }
       for (const one of new Set([person.individu_id, ...together]))
         await changeIndividu(act, { ...said, individu_id: one })

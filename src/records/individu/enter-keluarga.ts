@@ -6,6 +6,8 @@ import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { createKeluargaBulk, endAnggota, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
 import { followDesil } from './copy-desil.ts'
 import type { Person } from './open-person.ts'
+import { protectPeople } from './protect-people.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 /** The place of a person in a family, from a day on, and what shows it. */
 export interface Place {
@@ -26,7 +28,7 @@ export async function findKeluarga(act: Act, { records, kode_kabkota }: Person):
 
 /**
  * Moves a person into a family. The family they leave gets a new head if it has lost its own. A second record of the same person
- * leaves its family too, so that nobody is in two.
+ * leaves its family too, so that nobody is in two. Whoever joins a protected household is protected, or would lead to it.
  */
 export async function enterKeluarga(act: Act, person: Person, place: Place): Promise<void> {
   const { individu_id, records, kode_kabkota } = person
@@ -35,11 +37,30 @@ export async function enterKeluarga(act: Act, person: Person, place: Place): Pro
   await lockKeluarga(act, found === null ? [keluarga_id] : [found, keluarga_id], kode_kabkota)
   // another office may have moved them while this one waited
   const left = await findKeluarga(act, person)
+  if (!person.isSealed && (await isProtectedHousehold(act, keluarga_id, kode_kabkota))) {
+    const perlindungan_id = uuidFrom('perlindungan', keluarga_id, individu_id, mulai)
+    await protectPeople(act, [individu_id], { perlindungan_id, diminta_oleh: 'petugas' })
+  }
   for (const one of records) if (one !== individu_id) await endAnggota(act, one, mulai)
   await moveAnggotaBulk(act, [{ keluarga_id, individu_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
   if (left !== null && left !== keluarga_id) await passHead(act, left, kode_kabkota, mulai)
   const isi = { keluarga_id, hubungan_keluarga, mulai, bukti }
   await recordAudit(act, { jenis: 'individu.enter_keluarga', kode_kabkota, subject_id: individu_id, isi })
+}
+
+/** Asks the members, because `keluarga.segel` is set only at the commit. */
+async function isProtectedHousehold(
+  { tx }: Act,
+  keluarga_id: string,
+  kode_kabkota: string,
+): Promise<boolean> {
+  const { rows } = await sql<{ isProtected: boolean | null }>`
+    select bool_and(i.protection_level = 'tersegel') as "isProtected" from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = ${keluarga_id} and a.kode_kabkota = ${kode_kabkota} and a.sampai is null`.execute(
+    tx,
+  )
+  return rows[0]?.isProtected === true
 }
 
 /** Gives a person a family of their own, whose head they are. It keeps the welfare rank of the family that they leave. */

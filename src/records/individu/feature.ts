@@ -39,6 +39,7 @@ import { createSuratTerdaftar } from './surat-terdaftar.ts'
 import { undoPeristiwa } from './undo-peristiwa.ts'
 import { runUnranked } from './unranked-store.ts'
 import { KEMATIAN_SECTION } from './waiting-kematian.ts'
+import { chooseCovered } from './covered.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -85,6 +86,8 @@ export const feature: Feature<unknown, { alamat: string }> = {
     peristiwa_penting_id: choosePeristiwa,
     hubungan_keluarga: chooseHubungan,
     anggota_ikut: chooseFamily,
+    anak_tidak_ikut: chooseCovered(true),
+    anggota_lain: chooseCovered(false),
     status_kawin: chooseCode('status_kawin'),
     pendidikan: chooseCode('pendidikan'),
     pekerjaan: chooseCode('pekerjaan'),

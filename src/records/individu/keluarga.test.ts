@@ -206,6 +206,7 @@ test('who marries again takes the children along who would be left alone, and no
   )
   await sendOffice(regency, 'budi', sealIndividu, {
     ...{ peristiwa_id: newId(), individu_id: wife, diminta_oleh: 'diri' },
+    anak_tidak_ikut: [child],
   })
   assert.deepEqual(
     (await choices('rina')).map((one) => one.value),

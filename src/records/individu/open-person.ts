@@ -79,5 +79,27 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
     where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
     limit 1`.execute(tx)
+  return rows.length > 0 || isInHouseholdTeam(act, { records, kode_kabkota })
+}
+
+/**
+ * Somebody who was entered with, or born to, a sealed member has no team of their own, and has that member's. A member
+ * who was sealed later does not count: any verifier could otherwise seal a relative to get in.
+ */
+async function isInHouseholdTeam(
+  act: Act,
+  { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
+): Promise<boolean> {
+  const { rows } = await sql`
+    select 1 from individu o
+    join anggota_keluarga a on a.individu_id = o.individu_id and a.kode_kabkota = o.kode_kabkota and a.sampai is null
+    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota and b.sampai is null
+    join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
+    where o.individu_id = any (${records}::uuid[]) and o.kode_kabkota = ${kode_kabkota}
+      and i.protection_level = 'tersegel' and i.created_at <= o.created_at and ${caresFor(act)}
+      and not exists (select from perlindungan s where s.individu_id = o.individu_id and s.kode_kabkota = o.kode_kabkota)
+      and not exists (select from perlindungan s where s.individu_id = i.individu_id and s.kode_kabkota = i.kode_kabkota
+        and s.arah = 'tersegel' and s.waktu > o.created_at and s.petugas_id = ${act.actor.petugas_id})
+    limit 1`.execute(act.tx)
   return rows.length > 0
 }

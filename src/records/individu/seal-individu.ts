@@ -1,28 +1,33 @@
-import { sql } from 'kysely'
 import { Type } from 'typebox'
-import { type Act, requireTugas } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
-import { handToTeam } from '../../core/kabar/kabar-store.ts'
-import { sealIndividu as seal, unsealIndividu as unseal } from '../../core/penduduk/change-individu.ts'
-import { dateOf } from '../../core/periode/wib.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { findPerson, type Person } from './open-person.ts'
+import { Followers } from './change-keluarga.ts'
+import { findFollowing } from './covered.ts'
+import { findPerson, findRecordBulk, mayOpen, type Person } from './open-person.ts'
+import { protectPeople, recordProtection, unprotectPeople } from './protect-people.ts'
+import { findFamily } from './split-keluarga.ts'
+
+/** Her children follow unless they are named in `anak_tidak_ikut`; other members only when named in `anggota_lain`. */
+const COVERED = { anak_tidak_ikut: Followers, anggota_lain: Followers }
 
 /**
- * Takes a person's name out of every list, out of the search and the village office, at once. Who did it, and who works on the
+ * Hides a person, and those covered with her, from every outside role at once. Who did it, and who works on the
  * person's cases, still open their page. Nobody is asked why: the reason would give away what is to be protected.
+ * Problem keluarga.bukan_anggota.
  */
 export const sealIndividu = defineOfficeAct('individu', 'sealIndividu', {
   correction: { by: 'unsealIndividu' },
   oleh: ['verifikator', 'kepala_opd'],
-  fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali', 'petugas']) },
-  async run(act, { peristiwa_id, individu_id, diminta_oleh }) {
+  fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali', 'petugas']), ...COVERED },
+  async run(act, { peristiwa_id, individu_id, diminta_oleh, ...said }) {
     const person = await findPerson(act, individu_id)
-    await record(act, person, { perlindungan_id: peristiwa_id, arah: 'tersegel', diminta_oleh })
-    if (person.isSealed) return
-    for (const one of person.records) await seal(act, { ...sourceOf(act), individu_id: one })
-    await handToTeam(act, person.records)
+    const covered = await findCovered(act, person, said)
+    await protectPeople(act, [person.individu_id, ...covered], {
+      perlindungan_id: peristiwa_id,
+      diminta_oleh,
+    })
   },
 })
 
@@ -31,38 +36,38 @@ export const unsealIndividu = defineOfficeAct('individu', 'unsealIndividu', {
   correction: { by: 'sealIndividu' },
   oleh: ['kepala_opd'],
   kedua: 'verifikator',
-  fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali']) },
-  async check(act, { individu_id }) {
-    await findPerson(act, individu_id)
+  fields: { individu_id: Uuid, diminta_oleh: Type.Enum(['diri', 'wali']), ...COVERED },
+  async check(act, { individu_id, ...said }) {
+    const members = await findCovered(act, await findPerson(act, individu_id), said)
+    if (act.actor.peran !== 'verifikator') return
+    // the head confirms what somebody of each member's own team has proposed
+    for (const one of await findRecordBulk(act, members))
+      if (said.anggota_lain?.includes(one.individu_id) && !(await mayOpen(act, one)))
+        throw new Problem('keluarga.bukan_anggota', { isian: 'anggota_lain' })
   },
-  async run(act, { peristiwa_id, individu_id, diminta_oleh }, first) {
+  async run(act, { peristiwa_id, individu_id, diminta_oleh, ...said }, first) {
     const person = await findPerson(act, individu_id)
+    const members = person.isSealed ? await findRecordBulk(act, await findCovered(act, person, said)) : []
     const petugas_pertama = first?.petugas_id ?? null
-    await record(act, person, { perlindungan_id: peristiwa_id, arah: 'biasa', diminta_oleh, petugas_pertama })
-    if (person.isSealed)
-      for (const one of person.records) await unseal(act, { ...sourceOf(act), individu_id: one })
+    const asked = { perlindungan_id: peristiwa_id, diminta_oleh }
+    await recordProtection(act, person, { ...asked, arah: 'biasa', petugas_pertama })
+    await unprotectPeople(act, [person, ...members])
   },
 })
 
-function sourceOf({ now }: Act) {
-  return { sumber: 'petugas', tanggal_sumber: dateOf(now) }
+interface Said {
+  anak_tidak_ikut?: readonly string[]
+  anggota_lain?: readonly string[]
 }
 
-interface Protection {
-  perlindungan_id: string
-  arah: 'tersegel' | 'biasa'
-  diminta_oleh: string
-  petugas_pertama?: string | null
-}
-
-async function record(
+async function findCovered(
   act: Act,
   person: Person,
-  { petugas_pertama = null, ...said }: Protection,
-): Promise<void> {
-  const { individu_id, kode_desa, kode_kabkota } = person
-  const { petugas_id, peran } = act.actor
-  const tugas = requireTugas(act, kode_desa)
-  const row = { ...said, individu_id, petugas_pertama, petugas_id, peran, tugas, kode_kabkota }
-  await insertRows(act.tx, 'perlindungan', [row], sql`do nothing`)
+  { anak_tidak_ikut = [], anggota_lain = [] }: Said,
+): Promise<string[]> {
+  const family = (await findFamily(act, person)).map(({ individu_id }) => individu_id)
+  for (const [isian, named] of Object.entries({ anak_tidak_ikut, anggota_lain }))
+    if (named.some((id) => !family.includes(id))) throw new Problem('keluarga.bukan_anggota', { isian })
+  const following = await findFollowing(act, person)
+  return [...following, ...anggota_lain].filter((id) => !anak_tidak_ikut.includes(id))
 }

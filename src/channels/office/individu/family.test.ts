@@ -41,8 +41,13 @@ async function propose(family: Five, who: readonly Relative[], program_keluarga:
   return peristiwa_id
 }
 
-const seal = (individu_id: string) =>
-  sendOffice(regency, 'budi', sealIndividu, { peristiwa_id: randomUUID(), individu_id, diminta_oleh: 'diri' })
+const seal = (individu_id: string, anak_tidak_ikut: string[] = []) =>
+  sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: randomUUID(),
+    individu_id,
+    diminta_oleh: 'diri',
+    anak_tidak_ikut,
+  })
 
 test('the page says who, where, the decile, each programme once and its last payment', async () => {
   const family = await createFive(regency, 'Amanah', { desil: 2 })
@@ -149,7 +154,7 @@ for (const [nama, relative] of [
     }
     await ask('budi', 'POST', '/api/v1/individu/recordKepesertaan', { ...aid, peristiwa_id: randomUUID() })
     assert.match(await read('budi', family.keluarga_id), /\(PIP\).*Kunjungan untuk usulan/)
-    await seal(individu_id)
+    await seal(individu_id, [family.of('Tengah'), family.of('Bayi')])
     for (const who of ['rina', 'sri', 'budi'] as const)
       assert.equal(
         await read(who, family.keluarga_id),

@@ -1,0 +1,64 @@
+import { sql } from 'kysely'
+import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { sealIndividu, unsealIndividu } from '../../core/penduduk/change-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { findRecord, mayOpen, type Person } from './open-person.ts'
+
+/** Who asked for a protection, or for its end. The id is that of the act. */
+export interface Asked {
+  perlindungan_id: string
+  diminta_oleh: 'diri' | 'wali' | 'petugas'
+}
+
+const SEALERS: readonly string[] = ['verifikator', 'kepala_opd']
+
+/**
+ * Seals people under all their records; their other rows follow at the commit. The first is the one who asked, the
+ * others are covered with her. A verifier or head who does it joins their case team. Problem individu.tidak_ada.
+ */
+export async function protectPeople(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
+  for (const [at, individu_id] of [...new Set(individuIds)].entries()) {
+    const person = await findRecord(act, individu_id)
+    // sealing somebody again must be no way into their team
+    if (!(await mayOpen(act, person))) continue
+    if (SEALERS.includes(act.actor.peran) && (at === 0 || !person.isSealed)) {
+      const perlindungan_id = at === 0 ? asked.perlindungan_id : coveredIdOf(asked.perlindungan_id, person)
+      await recordProtection(act, person, { ...asked, perlindungan_id, arah: 'tersegel' })
+    }
+    if (!person.isSealed) for (const one of person.records) await sealIndividu(act, changeOf(act, one))
+  }
+}
+
+/** The id under which a member is sealed along with somebody else. */
+export function coveredIdOf(perlindungan_id: string, { individu_id }: Pick<Person, 'individu_id'>): string {
+  return uuidFrom('perlindungan', perlindungan_id, individu_id)
+}
+
+/** Ends the protection of people under all their records. The caller has the word of two officers. */
+export async function unprotectPeople(act: Act, people: readonly Person[]): Promise<void> {
+  for (const { records } of people.filter(({ isSealed }) => isSealed))
+    for (const one of records) await unsealIndividu(act, changeOf(act, one))
+}
+
+function changeOf({ now }: Act, individu_id: string) {
+  return { individu_id, sumber: 'petugas', tanggal_sumber: dateOf(now) }
+}
+
+interface Protection extends Asked {
+  arah: 'tersegel' | 'biasa'
+  petugas_pertama?: string | null
+}
+
+/** Stores who sealed or unsealed a person. */
+export async function recordProtection(
+  act: Act,
+  { individu_id, kode_desa, kode_kabkota }: Person,
+  { petugas_pertama = null, ...said }: Protection,
+): Promise<void> {
+  const { petugas_id, peran } = act.actor
+  const tugas = requireTugas(act, kode_desa)
+  const row = { ...said, individu_id, petugas_pertama, petugas_id, peran, tugas, kode_kabkota }
+  await insertRows(act.tx, 'perlindungan', [row], sql`do nothing`)
+}
