@@ -97,6 +97,7 @@ const CHANGEABLE = [
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected
   'update anomali_individu', // the findings that are left, their due date and the person's village
+  'update audit', // a text about somebody who is erased, by setara_pekerja
   'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
   'update bukaan', // the number of people whom an officer opened within the hour
@@ -116,7 +117,9 @@ const CHANGEABLE = [
   'update keberatan', // withdrawn
   'update kejadian', // prolonged by a decree; open or closed
   'update kelayakan', // whose wish it is; why the person leaves; that the case has ended
+  'update kelayakan_batas', // a text about somebody who is erased, by setara_pekerja
   'update kelayakan_utang', // the last month that is owed
+  'update kelompok', // a text about somebody who is erased, by setara_pekerja
   'update keluarga', // the number of its card
   'update kemajuan', // counted again every few minutes
   'update kiriman', // what came of it; its copy, erased when nothing waits
@@ -130,6 +133,9 @@ const CHANGEABLE = [
   'update mitra_kunci', // its last day
   'update mitra_langganan', // until when it lasts, and what was told already
   'update mitra_pesan', // its answer
+  'update musyawarah', // a text about somebody who is erased, by setara_pekerja
+  'update musyawarah_izin', // a text about somebody who is erased, by setara_pekerja
+  'update musyawarah_kelompok', // a text about somebody who is erased, by setara_pekerja
   'update padan_berkas', // how many of its answers have taken effect
   'update padan_individu', // the current result; each answer stays in pemadanan
   'update panggilan_balik', // the client's answer
@@ -138,11 +144,15 @@ const CHANGEABLE = [
   'update pbi_tempat', // who has the place
   'update pelayanan', // whom it is about, once
   'update pemadanan_putaran', // its cursor
+  'update pembayaran', // a text about somebody who is erased, by setara_pekerja
   'update penandatangan', // the last day in office
+  'update pencatatan', // a text about somebody who is erased, by setara_pekerja
   'update pendamping', // suspended
   'update pendamping_kunci', // its counter; revoked
   'update pendamping_sesi', // the last use; ended
   'update penerima_berkas', // how many rows were sent, and their fingerprint
+  'update penetapan', // a text about somebody who is erased, by setara_pekerja
+  'update pengaduan', // a text about somebody who is erased, by setara_pekerja
   'update pengesahan', // its letter
   'update pengesahan_dilihat', // when an officer last looked at a batch
   'update penggabungan', // undone, and by whom
@@ -151,6 +161,8 @@ const CHANGEABLE = [
   'update penyerahan_butir', // the tick of who types it
   'update penyerahan_mutasi', // likewise
   'update perkara', // the status that results from its steps
+  'update permintaan', // a text about somebody who is erased, by setara_pekerja
+  'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja
   'update persetujuan', // withdrawn
   'update perubahan', // what was written into the register for it
   'update petugas', // their own address for reminders
@@ -168,7 +180,9 @@ const CHANGEABLE = [
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
+  'update tanggapan', // a text about somebody who is erased, by setara_pekerja
   'update tawaran', // its result, once
+  'update telaah', // a text about somebody who is erased, by setara_pekerja
   'update temuan_bukaan', // closed, once
   'update tiket', // another PIN; when it was opened
   'update tugas_lintas', // the judgement of a pair across two regencies

@@ -53,3 +53,9 @@ export async function readHistory(
       key && kata_enc ? act.keystore.decryptField(key, wordsCell(perkara_id, row.urutan), kata_enc) : null,
   }))
 }
+
+/** Whether the key of a case's texts was destroyed with its person. Only its steps are left then. */
+export async function isErasedCase(act: Act, kind: Pick<Kind, 'subject'>, perkara: Which): Promise<boolean> {
+  const subject = subjectOf(kind, perkara)
+  return !(await openSubjectKeys(act, [subject])).has(subject)
+}

@@ -33,7 +33,9 @@ export function refuseUsulOf(acts: readonly AnyAct[]) {
       if (usul.sebab_penolakan === sebab_penolakan) return
       if (!(await endUsul(act, usul, sebab_penolakan))) throw new Problem('perkara.berubah')
       const { tindakan, kode_kabkota } = usul
-      const isi = { sebab: sebab_penolakan, tindakan, usul_id }
+      // the entry has no key, and the reason may be about a person
+      const sidik = act.keystore.blindIndex('tindakan', `${usul_id}/${sebab_penolakan}`).toString('hex')
+      const isi = { sidik, tindakan, usul_id }
       await recordAudit(act, { jenis: 'usul_tindakan.refuse_usul', kode_kabkota, subject_id: null, isi })
     },
   })

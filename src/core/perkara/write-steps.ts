@@ -200,7 +200,7 @@ async function openKeys(act: Act, kind: Kind, taken: readonly Taken[]) {
   const keys = await openSubjectKeys(act, subjects)
   return (perkara: Perkara) => {
     const key = keys.get(subjectOf(kind, perkara))
-    if (!key) throw new Error('a case has no key: erased, or out of scope')
+    if (!key) throw new Problem('individu.dihapus')
     return key
   }
 }

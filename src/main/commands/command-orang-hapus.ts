@@ -1,5 +1,6 @@
 import { runAct } from '../../platform/audit/act.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import { formatErased } from '../../records/individu/erasure/format-erased.ts'
 import type { CommandInput } from './command.ts'
 import { openSetara } from '../assembly/setara.ts'
 
@@ -9,11 +10,8 @@ export async function run({ config, options, arguments: [individu_id = ''] }: Co
   try {
     const dasar = options['dasar'] ?? ''
     const sistem = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar }
-    const { kunci } = await runAct(setara, sistem, (act) => eraseIndividu(act, individu_id))
-    console.log(`Datanya sudah dihapus: ${kunci} kunci dihancurkan. Tidak ada yang bisa membacanya lagi.`)
-    console.log(
-      'Cadangan folder dan tabel kunci yang lebih lama masih bisa membukanya: hapus menurut jadwalnya.',
-    )
+    const erased = await runAct(setara, sistem, (act) => eraseIndividu(act, individu_id))
+    console.log(formatErased(erased).join('\n'))
   } finally {
     await setara.close()
   }

@@ -27,16 +27,27 @@ export async function recordAudit(act: Act, entry: AuditEntry): Promise<string> 
 export async function recordAuditBulk(act: Act, entries: readonly AuditEntry[]): Promise<void> {
   if (entries.length === 0) return
   await countOpenings(act, entries)
-  await openSubjectKeys(
+  const keys = await openSubjectKeys(
     act,
     entries.flatMap((entry) => entry.subject_id ?? []),
   )
+  const kept = entries.filter((one) => keys.has(one.subject_id ?? '') || !isInPassing(act, one))
   const source = sourceOf(act)
+  if (kept.length === 0) return
   await prepareWhileStoring(
-    entries,
+    kept,
     (entry) => rowOf(act, entry, source),
     (rows) => insertRows(act.tx, 'audit', rows).then(() => {}),
   )
+}
+
+/**
+ * A list that has a row of somebody who was erased shows nothing of them, and a late report about their notice changes
+ * nothing. Neither must fail for want of their key.
+ */
+function isInPassing({ actor }: Act, { jenis, subject_id, kode_kabkota }: AuditEntry): boolean {
+  const isInScope = actor.kabkota === '*' || actor.kabkota.split(',').includes(kode_kabkota)
+  return subject_id !== null && isInScope && /^kabar\.|\.(open|list)$/.test(jenis)
 }
 
 function sourceOf(act: Act): AuditSource {

@@ -523,6 +523,7 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
     bahasa: 'text',
+    dihapus_pada: 'timestamp with time zone',
   },
   individu_versi: {
     individu_id: 'uuid',

@@ -567,6 +567,7 @@ export interface Individu {
   created_at: Generated<Date>
   kode_kabkota: string
   bahasa: string | null
+  dihapus_pada: Date | null
 }
 
 export interface IndividuVersi {

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { insertRows } from '../db/insert-rows.ts'
 import { inRegency, isCitus } from '../db/citus.ts'
 import type { Tx } from '../db/transaction.ts'
+import { Problem } from '../lib/problem.ts'
 import type { Keystore, NewKey, SubjectKey, WrappedKey } from './keys.ts'
 
 /** The parts of an act that the keystore needs. */
@@ -13,6 +14,15 @@ export interface KeyAct {
 export interface Subject {
   subject_id: string
   kode_kabkota: string
+}
+
+/** Who can read a subject's row can read its key. So a page or act that misses one has met somebody who was erased. */
+class NoKey extends Problem {
+  override readonly name = 'Subject has no key'
+
+  constructor() {
+    super('individu.dihapus')
+  }
 }
 
 /** Cache of the keys that a transaction has already decrypted, for acts that write many rows of one subject. */
@@ -48,12 +58,12 @@ export async function keepSubjectKeys(
 }
 
 /**
- * The key of a subject, if this transaction has already opened it. Throws when it has not: the key was erased, or is
- * out of scope.
+ * The key of a subject, if this transaction has already opened it. Problem individu.dihapus when it has not: the
+ * key was erased, or is out of scope.
  */
 export function openedSubjectKey(act: KeyAct, subject_id: string): SubjectKey {
   const key = openedBy(act.tx).get(subject_id)
-  if (!key) throw new Error('subject has no key: erased, or out of scope')
+  if (!key) throw new NoKey()
   return key
 }
 
@@ -75,7 +85,7 @@ export async function openSubjectKeys(
   return known
 }
 
-/** The key of a subject that must have one. Throws when it was erased or is out of scope. */
+/** The key of a subject that must have one. Problem individu.dihapus. */
 export async function getSubjectKey(act: KeyAct, subject_id: string): Promise<SubjectKey> {
   await openSubjectKeys(act, [subject_id])
   return openedSubjectKey(act, subject_id)

@@ -58,6 +58,7 @@ export const STATUS = {
   'petugas.perlu_tanda': 403,
   'individu.masih_dilayani': 409,
   'individu.tidak_ada': 404,
+  'individu.dihapus': 410,
   'pemadanan.daftar_kosong': 409,
   'pemadanan.berkas_sudah': 409,
   'pemadanan.tanpa_jawaban': 422,

@@ -3,7 +3,6 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { hideRecords } from '../../core/penduduk/hide-records.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
@@ -21,7 +20,7 @@ import { findKeluarga } from './enter-keluarga.ts'
 import { bringAid, leaveAid } from './bring-aid.ts'
 import { bringEvents } from './bring-events.ts'
 import { copyDesil } from './copy-desil.ts'
-import { findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
+import { arrivedIdOf, findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
 import { findPerson, type Person } from './open-person.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 
@@ -122,7 +121,7 @@ async function carryOutRecorded(
 }
 
 function newIdOf({ pindah_id }: Pindah, id: string): string {
-  return uuidFrom('pindah', pindah_id, id)
+  return arrivedIdOf(pindah_id, id)
 }
 
 function movedOf(pindah: Pindah, { people }: Movers): Moved {

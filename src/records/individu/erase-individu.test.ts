@@ -26,7 +26,7 @@ test('an erased person can’t be read from the register, its log or an older co
     .rows[0]
   const entries = () => act(regency, 'budi', (a) => findAuditBySubject(a, individu_id))
   const before = await entries()
-  assert.deepEqual(await erase(individu_id), { kunci: 1 })
+  assert.equal((await erase(individu_id)).kunci, 2, 'her own key, and that of the family that was only hers')
   const { rows } = await testDb.owner.query('select * from individu where individu_id = $1', [individu_id])
   assert.doesNotMatch(JSON.stringify(rows), /[Ss]ariyem|1980-|"jv"/)
   assert.equal((await entries()).length, before.length)

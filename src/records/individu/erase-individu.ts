@@ -1,62 +1,110 @@
 import { sql } from 'kysely'
-import type { Act } from '../../platform/audit/act.ts'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { setLocal } from '../../platform/db/citus.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
 import { eraseSubject } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
-import { releaseNikBulk } from '../../core/penduduk/nik-store.ts'
-import { findRecord } from './open-person.ts'
+import { ERASURE } from './erasure/columns.ts'
+import { type Keyed, ofPerson, toAssignments } from './erasure/declare.ts'
+import { findElsewhere, isServed } from './erasure/find-records.ts'
+import { findTraces, type Traces } from './erasure/find-traces.ts'
+import { passMoves } from './erasure/leave-all.ts'
+import { blankMarks } from './erasure/marks.ts'
+import { eraseMentions } from './erasure/mentions.ts'
+import { findRecord, type Person } from './open-person.ts'
+
+/** What an erasure did, and what it could not. */
+export interface Erased {
+  /** Keys that were destroyed. */
+  kunci: number
+  /** Records in other regencies that were erased too, and those that stay because the person is served there. */
+  elsewhere: { erased: number; served: number }
+  /** A case that hangs on one of theirs is open. Its key goes in the night after it has ended. */
+  isWaiting: boolean
+  /** Whether texts about other things were searched for their name: not if it is unknown by now, or a namesake's too. */
+  nameSearch: 'done' | 'unknown' | 'shared'
+}
 
 /**
- * Erases a person (UU 27/2022 articles 43 and 44): destroys the keys of their records and of their finished cases, and empties
- * what stood in clear text. Ids, decisions and the audit's entries stay, and nobody can read whom they were about. Only the
- * system may do this, under a decree. Problems: individu.tidak_ada; individu.masih_dilayani while the person is listed
- * or has an open case, because erasure would end their aid.
+ * Erases a person (UU 27/2022 articles 43 and 44), as `ERASURE` declares for each column. Ids and decisions stay. It can
+ * be repeated. Only the system may do this, under a decree. Problems: individu.tidak_ada; individu.masih_dilayani while
+ * the person is listed or has an open case, because erasure would end their aid.
  */
-export async function eraseIndividu(act: Act, individu_id: string): Promise<{ kunci: number }> {
-  const { records, kode_kabkota, terdaftar_sejak } = await findRecord(act, individu_id)
-  const { rows: cases } = await sql<{ perkara_id: string; isOpen: boolean }>`
-    select perkara_id, tenggat is not null as "isOpen" from perkara
-    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  if (terdaftar_sejak !== null || cases.some(({ isOpen }) => isOpen))
-    throw new Problem('individu.masih_dilayani')
-  const { rows } = await sql<{ individu_id: string; nik_bi: Buffer }>`
-    select individu_id, nik_bi from individu
-    where individu_id = any (${records}::uuid[]) and nik_bi is not null`.execute(act.tx)
-  await sql`
-    update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
-      tanggal_lahir = null, jenis_kelamin = null, lahir_nama_bi = null, nama_ibu_kandung_bi = null, nik_bi = null,
-      nomor_sementara = null, rentan_enc = null, bahasa = null
-    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  await releaseNikBulk(act, rows)
-  // the telephone could otherwise give the record a language again
-  for (const id of records) await stopOtherTarget(act, id, null)
-  // nobody could tell to whom a waiting letter goes
-  await sql`update kabar set status = 'batal'
-    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and status = 'antre'`.execute(
-    act.tx,
+export async function eraseIndividu(act: Act, individu_id: string): Promise<Erased> {
+  const person = await findRecord(act, individu_id)
+  if (await isServed(act, person)) throw new Problem('individu.masih_dilayani')
+  const others = await findElsewhere(act, person)
+  const free: Person[] = []
+  for (const other of others) if (!(await isServed(act, other))) free.push(other)
+  const erased = await eraseRecords(act, person, free)
+  return { ...erased, elsewhere: { erased: free.length, served: others.length - free.length } }
+}
+
+/**
+ * Job: goes over the people whom an earlier version erased, and those whose erasure waited for a case. It erases no
+ * record that nobody decided about, so it does not follow them to other regencies.
+ */
+export async function finishErasures(deps: ActDeps, sistem: Actor): Promise<void> {
+  const { rows } = await runAct(deps, sistem, ({ tx }) =>
+    sql<{ individu_id: string }>`
+      select individu_id from individu i
+      where nama_norm is null and tanggal_lahir is null and dihapus_pada is null and digabung_ke is null
+        and not exists (select from keys.subject_key k
+          where k.subject_id = i.individu_id and k.kode_kabkota = i.kode_kabkota)`.execute(tx),
   )
+  for (const { individu_id } of rows)
+    await runAct(deps, sistem, async (act) => {
+      const person = await findRecord(act, individu_id)
+      if (!(await isServed(act, person))) await eraseRecords(act, person, [])
+    })
+}
+
+async function eraseRecords(
+  asked: Act,
+  person: Person,
+  others: readonly Person[],
+): Promise<Omit<Erased, 'elsewhere'>> {
+  const people = [person, ...others]
+  await setLocal(asked.tx, { 'app.menghapus': 'ya' })
+  for (const one of people) await passMoves(asked, one)
+  const traces = await findTraces(asked, people)
+  const { marks, isWaiting } = traces
+  // the decree stands in the audit without a key, and its title may name the person
+  const { dasar } = asked.actor
+  const act = { ...asked, actor: { ...asked.actor, ...(dasar && { dasar: blankMarks(dasar, marks) }) } }
+  await rewriteColumns(act, traces)
+  const kunci = await destroyKeys(act, traces)
+  if (!isWaiting)
+    await sql`update individu set dihapus_pada = ${act.now} where ${ofPerson(traces)} and dihapus_pada is null`.execute(
+      act.tx,
+    )
+  await setLocal(act.tx, { 'app.menghapus': '' })
+  for (const { individu_id, kode_kabkota } of people)
+    await recordAudit(act, {
+      jenis: 'individu.erase',
+      kode_kabkota,
+      subject_id: null,
+      isi: { individu_id, kunci },
+    })
+  const searched = marks.hasNamesake ? 'shared' : 'done'
+  return { kunci, isWaiting, nameSearch: marks.names === null ? 'unknown' : searched }
+}
+
+async function rewriteColumns(act: Act, traces: Traces): Promise<void> {
+  const tables = Object.entries(ERASURE)
+  for (const [, { custom }] of tables) await custom?.erase(act, traces)
+  for (const [table, { mentions, rewritten }] of tables) {
+    if (mentions) await eraseMentions(act, traces, table, mentions)
+    if (rewritten)
+      await sql`update ${sql.table(table)} set ${toAssignments(rewritten.to)}
+        where ${rewritten.rows(traces)}`.execute(act.tx)
+  }
+}
+
+async function destroyKeys(act: Act, traces: Traces): Promise<number> {
+  const kinds = Object.values(ERASURE).flatMap(({ keyed = {} }) => Object.keys(keyed) as Keyed[])
   let kunci = 0
-  const surveyed = await findSurveyed(act, records)
-  const sent = await findSent(act, records)
-  for (const id of [...records, ...cases.map(({ perkara_id }) => perkara_id), ...surveyed, ...sent])
-    if (await eraseSubject(act, id)) kunci += 1
-  const isi = { individu_id, kunci }
-  await recordAudit(act, { jenis: 'individu.erase', kode_kabkota, subject_id: null, isi })
-  return { kunci }
-}
-
-/** The families of surveys, in any regency, that were linked to one of these records. Each has a key of its own. */
-async function findSurveyed({ tx }: Act, records: readonly string[]): Promise<string[]> {
-  const { rows } = await sql<{ cacah_id: string }>`
-    select cacah_id from survei_jawaban where tautan && ${records}::uuid[]
-    union select cacah_id from survei_telaah where individu_id = any (${records}::uuid[])`.execute(tx)
-  return rows.map((row) => row.cacah_id)
-}
-
-/** Field work that names one of these records. Its key also opens its photos and its findings. */
-async function findSent({ tx }: Act, records: readonly string[]): Promise<string[]> {
-  const { rows } = await sql<{ terima_id: string }>`
-    select terima_id from kiriman where tentang && ${records}::uuid[]`.execute(tx)
-  return rows.map((row) => row.terima_id)
+  for (const id of new Set(kinds.flatMap((kind) => traces[kind]))) if (await eraseSubject(act, id)) kunci += 1
+  return kunci
 }

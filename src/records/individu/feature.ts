@@ -9,6 +9,7 @@ import { joinKeluarga, leaveKeluarga, moveIndividu } from './change-keluarga.ts'
 import { chooseCode, chooseHubungan } from './choose-codes.ts'
 import { DESIL_JOB, runDesil } from './copy-desil.ts'
 import { correctIndividu } from './correct-individu.ts'
+import { finishErasures } from './erase-individu.ts'
 import { recordPerceraian, recordPerkawinan, reportKelahiran } from './family-events.ts'
 import { eraseOldFotoHunian } from './foto-hunian.ts'
 import {
@@ -129,6 +130,12 @@ export const feature: Feature<unknown, { alamat: string }> = {
       cron: '50 17 * * *',
       atStart: true,
       run: (isi) => runUnranked(deps, sistem, isi),
+    },
+    'individu.hapus': {
+      about: 'Finishes erasures that waited for a complaint, or that an earlier version made.',
+      cron: '55 17 * * *',
+      atStart: true,
+      run: () => finishErasures(deps, sistem),
     },
     [FOTO_JOB]: {
       about: 'Deletes old photos of proposals and dwellings.',

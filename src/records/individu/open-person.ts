@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor, NEIGHBOURS } from './case-team.ts'
@@ -24,11 +25,17 @@ export interface Person {
   created_at: Date
 }
 
-/** A person whom this officer may open. Problem individu.tidak_ada: out of their region, or sealed and not in their care. */
+/** A person whom this officer may open. Problem individu.tidak_ada: out of their region, or sealed and not in their care; individu.dihapus. */
 export async function findPerson(act: Act, individu_id: string): Promise<Person> {
   const person = await findRecord(act, individu_id)
   if (!(await mayOpen(act, person))) throw new Problem('individu.tidak_ada')
+  await requireKept(act, person)
   return person
+}
+
+/** Problem individu.dihapus for somebody who was erased. Erasure also seals. */
+export async function requireKept(act: Act, { individu_id, isSealed }: Person): Promise<void> {
+  if (isSealed) await getSubjectKey(act, individu_id)
 }
 
 /** Nobody but their case team opens a protected person, or reads their name in a list. */

@@ -20,18 +20,12 @@ import { perubahan } from './steps.ts'
 
 const PURPOSE: Keperluan = 'perubahan'
 
-function lookErased(): Look {
-  const rows = [[say('lihat_perubahan.tidak_terbaca')]]
-  return { sections: [{ title: say('lihat_perubahan.sudah_dihapus'), rows }] }
-}
-
 function nameOf(kolom: KolomPerubahan): string {
   return isFakta(kolom) ? say(`nama_fakta.${kolom}`) : say(`kolom.${kolom}`)
 }
 
 /** What is wrong, what is right and what shows it, beside what the register says and since when. */
 export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
-  if (perkara.status === 'dihapus') return lookErased()
   const { kolom } = perkara.rinci as Perubahan
   const said = await openWish(act, perkara.perkara_id)
   const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text: sayCode(text) }))

@@ -8,9 +8,11 @@ import { perubahan } from '../../../records/perubahan/steps.ts'
 
 /** All that a ticket shows once its person was erased; null while they are not. An objector learns nothing of it. */
 export async function readErased(act: Act, perkara: PerkaraRow, holder: Holder): Promise<OwnCase | null> {
-  const { individu_id, jenis, periode, created_at } = perkara
-  if (individu_id === null || audienceOf(jenis, holder).hidesErasure) return null
-  if ((await openSubjectKeys(act, [individu_id])).has(individu_id)) return null
+  const { individu_id, perkara_id, jenis, periode, tenggat, created_at } = perkara
+  // a case that was tied to nobody has a key of its own, which erasure destroys only after its end
+  if ((individu_id === null && tenggat !== null) || audienceOf(jenis, holder).hidesErasure) return null
+  const subject = individu_id ?? perkara_id
+  if ((await openSubjectKeys(act, [subject])).has(subject)) return null
   return { ...NOTHING, periode, created_at }
 }
 

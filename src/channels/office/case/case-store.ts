@@ -11,7 +11,7 @@ import type { Look } from '../../../core/perkara/look.ts'
 import { findOptions, type Option } from '../../../core/perkara/options.ts'
 import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { findPrepared } from '../../../core/perkara/prepared-store.ts'
-import { readHistory, type TakenStep } from '../../../core/perkara/read-steps.ts'
+import { isErasedCase, readHistory, type TakenStep } from '../../../core/perkara/read-steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
@@ -53,9 +53,9 @@ export async function readCase(
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   const isProtected = await isSealed(act, perkara)
   const isHidden = isNeighbour && isProtected
-  const look: Look = (!isHidden && (await deps.cases[kind.jenis]?.(act, perkara, deps.wilayah))) || {
-    sections: [],
-  }
+  const isErased = await isErasedCase(act, kind, perkara)
+  const lookCase = isErased ? lookErased : deps.cases[kind.jenis]
+  const look: Look = (!isHidden && (await lookCase?.(act, perkara, deps.wilayah))) || { sections: [] }
   const { individu_id, tenggat } = perkara
   const { declared } = look
   const mayAsk = deps.registry?.isConnected() === true && tenggat !== null && !isProtected
@@ -65,13 +65,13 @@ export async function readCase(
       : []
   const taken = (await readHistory(act, kind, perkara)).map(hideDokumen(act, isProtected))
   const history = isNeighbour ? taken.map(hideWords(options)) : taken
-  const records = act.luar.length > 0 ? await findPrepared(act, kind, perkara) : []
+  const records = act.luar.length > 0 && !isErased ? await findPrepared(act, kind, perkara) : []
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
     kind,
     acts,
     prepared,
-    options: prepared?.isWaiting ? options.filter(({ step }) => step.peran !== 'luar') : options,
+    options: options.filter(({ step }) => !isErased && !(prepared?.isWaiting && step.peran === 'luar')),
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
     title: look.title ?? noteEnglish(`${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`),
@@ -80,6 +80,11 @@ export async function readCase(
     history,
     others: await findOthers(act, perkara),
   }
+}
+
+async function lookErased(): Promise<Look> {
+  const rows = [[say('lihat_perubahan.tidak_terbaca')]]
+  return { sections: [{ title: say('lihat_perubahan.sudah_dihapus'), rows }] }
 }
 
 /** Who opened a case this long ago may still be writing. */

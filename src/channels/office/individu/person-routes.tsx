@@ -6,7 +6,13 @@ import { say } from '../../../platform/lib/language.ts'
 import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
 import { lookLembar } from '../../../records/individu/lembar-pindah.ts'
 import { lookPerson } from '../../../records/individu/look-person.ts'
-import { findPerson, findRecord, openPerson, type Person } from '../../../records/individu/open-person.ts'
+import {
+  findPerson,
+  findRecord,
+  openPerson,
+  type Person,
+  requireKept,
+} from '../../../records/individu/open-person.ts'
 import { createSuratTerdaftar, lookSurat } from '../../../records/individu/surat-terdaftar.ts'
 import { lookOwnKelompok } from '../../../records/kelompok/look-kelompok.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -54,7 +60,10 @@ export function addPersonPage(scope: FastifyInstance, deps: OfficeDeps): void {
 
 /** Whether a verifikator can ask to see this person in an emergency. Nobody else learns that there is a sealed person. */
 export async function isSealedFrom(act: Act, individu_id: string): Promise<boolean> {
-  if (act.actor.peran !== 'verifikator' || !(await findRecord(act, individu_id)).isSealed) return false
+  if (act.actor.peran !== 'verifikator') return false
+  const person = await findRecord(act, individu_id)
+  if (!person.isSealed) return false
+  await requireKept(act, person)
   return findPerson(act, individu_id).then(
     () => false,
     () => true,

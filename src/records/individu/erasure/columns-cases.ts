@@ -1,0 +1,126 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { type Declarations, ERASED, isAmong, NO_HASH, ofPerson, type Reach } from './declare.ts'
+import { erasePlainAudit, eraseProposals } from './erase-proposals.ts'
+import type { Traces } from './find-traces.ts'
+
+/** A kind of case says whether its texts are under the person's key or its own. */
+function underSubject(columns: string): Reach {
+  return { keyed: { records: columns, cases: columns } }
+}
+
+/** The text of a case about somebody else. */
+function inCase(table: string): NonNullable<Reach['mentions']> {
+  return {
+    column: 'isi_enc',
+    id: 'perkara_id',
+    key: 'own',
+    near: ({
+      villages,
+    }) => sql`exists (select from perkara p where p.perkara_id = ${sql.table(table)}.perkara_id
+      and p.kode_kabkota = ${sql.table(table)}.kode_kabkota and p.kode_desa = any (${villages}::text[]))`,
+  }
+}
+
+/** Jobs carry ids. One that carries more is sealed under the id of a person or case (`sealJob`). */
+async function deleteSealedJobs({ tx }: Act, { records, cases }: Traces): Promise<void> {
+  await sql`delete from graphile_worker._private_jobs
+    where payload ->> 'id' = any (${[...records, ...cases]}::text[]) and locked_at is null`.execute(tx)
+}
+
+/** Cases, their history, and what is on its way to become one. */
+export const CASES: Declarations = {
+  audit: {
+    keyed: { records: 'isi_enc', cases: 'isi_enc', families: 'isi_enc', moves: 'isi_enc' },
+    custom: { columns: 'isi', erase: erasePlainAudit },
+    stays: 'komitmen',
+  },
+  usul_tindakan: {
+    ...underSubject('isi_enc'),
+    custom: { columns: 'isi sebab_penolakan', erase: eraseProposals },
+    nobody: 'noun tindakan',
+  },
+  pencatatan: {
+    rewritten: { rows: ({ proposals }) => isAmong('pencatatan_id', proposals), to: { nomor: ERASED } },
+    nobody: 'pihak berkas',
+  },
+  'graphile_worker._private_jobs': { custom: { columns: 'payload', erase: deleteSealedJobs } },
+  sidik_tindakan: { stays: 'sidik_bi' },
+
+  perkara: { stays: 'jenis jalur' },
+  pelaku: { nobody: 'kelas' },
+  paraf: { nobody: 'tindakan' },
+  peristiwa: { ...underSubject('kata_enc'), stays: 'alasan', nobody: 'dasar' },
+  catatan: underSubject('isi_enc'),
+  foto: { ...underSubject('isi_enc kecil_enc'), stays: 'sidik_bi' },
+  verifikasi: { ...underSubject('bukti_enc titik_enc'), stays: 'hasil kunjungan jawaban' },
+  jawaban_luar: underSubject('kata_enc'),
+  tiket: { stays: 'tiket pin_bi' },
+  tiket_gagal: { stays: 'tiket' },
+  anomali: { stays: 'kode kolom sumber' },
+  usulan: { keyed: { records: 'pesan_enc' } },
+  keberatan: { keyed: { records: 'isi_enc' } },
+  izin_penyerahan: { keyed: { records: 'tempat_enc' } },
+  perubahan: { keyed: { cases: 'isi_enc hasil_enc' }, stays: 'kolom desil_semula' },
+  pelayanan: { keyed: { cases: 'isi_enc' } },
+  kelayakan: { stays: 'komponen_bi alasan' },
+  pengaduan: { keyed: { cases: 'isi_enc' }, mentions: inCase('pengaduan') },
+  sanggahan: {
+    keyed: { cases: 'isi_enc' },
+    // an objection that the person made stays a case about somebody else
+    mentions: { ...inCase('sanggahan'), also: { pembuat_bi: NO_HASH } },
+    stays: 'alasan_sanggahan',
+  },
+  persetujuan: {
+    keyed: { records: 'saksi_enc' },
+    rewritten: {
+      rows: ofPerson,
+      to: {
+        telepon_bi: null,
+        alamat_bi: null,
+        bukti_bi: null,
+        bukti_sidik: sql`case when bukti_sidik is not null then sha256('') end`,
+      },
+    },
+  },
+  panggilan_balik: { stays: 'sebab' },
+  pengesahan_butir: { stays: 'daun' },
+
+  musyawarah: { mentions: { column: 'beda_pendapat_enc', id: 'musyawarah_id', key: 'own' }, nobody: 'nomor' },
+  musyawarah_kelompok: { mentions: { column: 'keterangan', id: 'musyawarah_id kelompok' } },
+  musyawarah_izin: { mentions: { column: 'keterangan', id: 'musyawarah_id' } },
+  musyawarah_beda: { keyed: { records: 'isi_enc' } },
+
+  isian: {
+    expires: {
+      columns: 'kode_bi isi_enc tanda_terima_enc',
+      job: 'isian.buang',
+      days: 180,
+      what: 'formulir yang belum dikirim',
+    },
+  },
+  sms_dialog: {
+    expires: { columns: 'pengirim_bi wrapped isi_enc', job: 'sms.bersih', days: 1, what: 'percakapan SMS' },
+  },
+  mitra_pesan: {
+    expires: {
+      columns: 'message_id transaction_id reference_ids alamat_balik isi_enc',
+      job: 'mitra.hapus',
+      days: 30,
+      what: 'pesan dari mitra',
+    },
+  },
+  mitra_langganan: {
+    mentions: {
+      column: 'saringan_enc',
+      id: 'langganan_id mitra_id',
+      key: ['mitra', 'langganan'],
+      rows: () => sql`true`,
+      near: () => sql`false`,
+    },
+    nobody: 'sebutan alamat_balik',
+  },
+  tanggapan: {
+    mentions: { column: 'isi_enc', id: 'tanggapan_id', key: ['tanggapan', ''], rows: () => sql`true` },
+  },
+}

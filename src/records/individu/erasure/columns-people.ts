@@ -1,0 +1,113 @@
+import { sql } from 'kysely'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { type Declarations, ERASED, inRegencies, isAmong, NO_HASH, ofPerson } from './declare.ts'
+import { leaveAll } from './leave-all.ts'
+
+/** The register: people, families, and what they receive. */
+export const PEOPLE: Declarations = {
+  individu: {
+    keyed: { records: 'fakta_enc' },
+    rewritten: {
+      rows: ofPerson,
+      to: {
+        protection_level: 'tersegel',
+        nama_lengkap: null,
+        nama_norm: null,
+        kunci_cari: null,
+        tanggal_lahir: null,
+        jenis_kelamin: null,
+        lahir_nama_bi: null,
+        nama_ibu_kandung_bi: null,
+        nomor_sementara: null,
+        rentan_enc: null,
+        bahasa: null,
+      },
+    },
+    custom: { columns: 'nik_bi', erase: leaveAll },
+    stays: 'sumber status_padan terdaftar_sejak',
+  },
+  individu_versi: { keyed: { records: 'fakta_enc' }, stays: 'sumber' },
+  // released by `leaveAll`: no claim of an erased person is left
+  nik_indeks: { nobody: 'nik_bi' },
+  keluarga: {
+    keyed: { families: 'no_kk_enc' },
+    rewritten: {
+      rows: (traces) => sql`${isAmong('keluarga_id', traces.emptied)} and ${inRegencies(traces)}`,
+      to: { no_kk_bi: null, no_kk_enc: null },
+    },
+    stays: 'sumber',
+  },
+  hunian: { stays: 'sumber aset' },
+  foto_hunian: { keyed: { records: 'isi_enc kecil_enc' }, stays: 'sidik_bi' },
+  desil: { nobody: 'sumber versi' },
+  kematian_keterangan: { keyed: { records: 'bukti_enc' } },
+  peristiwa_penting: { keyed: { records: 'isi_enc' } },
+  pindah: {
+    keyed: { records: 'lembar_enc' },
+    rewritten: {
+      rows: ({ ownMoves }) => isAmong('pindah_id', ownMoves),
+      // each side keeps only its own regency, and a move that still waited ends
+      to: {
+        kode_kabkota_asal: sql`case when sisi = 'asal' then kode_kabkota else ${NASIONAL} end`,
+        kode_kabkota_tujuan: sql`case when sisi = 'asal' then ${NASIONAL} else kode_kabkota end`,
+        kode_desa: sql`left(kode_desa, 4)`,
+        selesai_pada: sql`coalesce(selesai_pada, waktu)`,
+      },
+    },
+  },
+  pindah_program: { stays: 'sejak terakhir dipakai' },
+  kelompok: { mentions: { column: 'kontak_enc', id: 'kelompok_id', key: 'own' }, nobody: 'nama' },
+  anomali_individu: { stays: 'kode' },
+
+  kabar: {
+    // nobody could tell to whom a waiting letter goes
+    rewritten: { rows: (traces) => sql`${ofPerson(traces)} and status = 'antre'`, to: { status: 'batal' } },
+    stays: 'kode alasan',
+  },
+  sms_tujuan: {
+    keyed: { records: 'nomor_enc' },
+    rewritten: {
+      rows: ofPerson,
+      to: { pengirim_bi: NO_HASH, whatsapp_bi: null, berhenti: sql`coalesce(berhenti, created_at)` },
+    },
+  },
+  sms_kirim: { stays: 'pesan_id' },
+
+  pemadanan: { stays: 'kolom_beda sumber' },
+  pasangan: { stays: 'taraf benih' },
+  tugas_lintas: { stays: 'kolom_sama' },
+  telaah: {
+    keyed: { records: 'catatan_enc' },
+    // the key is that of the pair's first person
+    rewritten: {
+      rows: ({ records }) => sql`(pasangan_id, kode_kabkota) in (
+        select pasangan_id, kode_kabkota from pasangan where ${isAmong('individu_id_lain', records)})`,
+      to: { catatan_enc: null },
+    },
+  },
+
+  kepesertaan: { stays: 'sumber' },
+  kelayakan_utang: { stays: 'dari sampai' },
+  pembayaran: {
+    rewritten: {
+      rows: (traces) => sql`kata_pengirim is not null and ${inRegencies(traces)}
+        and (${isAmong('individu_id', traces.records)} or ${isAmong('keluarga_id', traces.families)})`,
+      to: { kata_pengirim: ERASED },
+    },
+  },
+  penetapan_butir: { stays: 'sejak alasan' },
+  penetapan_nilai: { stays: 'nilai_enc' },
+  // by id and without names; an auditor computes the month again from it
+  penetapan_fakta: { stays: 'isi_enc' },
+  fakta_orang: { stays: 'keluar hilang tolak terdaftar_sejak jenjang_sekolah' },
+  fakta_keluarga: { stays: 'sejak' },
+  fakta_program: { stays: 'dari' },
+  fakta_butir: { stays: 'sejak alasan kelas_posisi' },
+
+  survei_cacah: { keyed: { surveyed: 'isi_enc' } },
+  survei_jawaban: { keyed: { surveyed: 'isi_enc' }, stays: 'wilayah_lain' },
+  tawaran: { keyed: { surveyed: 'isi_enc' } },
+  kiriman: { keyed: { fieldWork: 'isi_enc balasan_enc' }, stays: 'sidik foto bagian tanda' },
+  kiriman_foto: { keyed: { fieldWork: 'isi_enc kecil_enc' }, stays: 'keterangan sidik' },
+  temuan: { keyed: { fieldWork: 'isi_enc' } },
+}

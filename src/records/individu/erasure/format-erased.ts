@@ -1,0 +1,35 @@
+import type { Erased } from '../erase-individu.ts'
+import { ERASURE } from './columns.ts'
+
+const NAME_SEARCH: Readonly<Record<Erased['nameSearch'], string>> = {
+  done: 'Nama, NIK, dan teleponnya dihapus dari notulen, alasan petugas, aduan, dan sanggahan.',
+  shared:
+    'NIK dan teleponnya dihapus dari notulen, alasan petugas, aduan, dan sanggahan. Namanya di sana tetap, kecuali di samping nomor itu: tetangga atau petugas ada yang bernama sama.',
+  unknown:
+    'Namanya sudah tidak diketahui, jadi tidak bisa dicari lagi dalam notulen, alasan petugas, aduan, dan sanggahan.',
+}
+
+/** What an erasure did, what stays, and what expires when: lines for the operator. */
+export function formatErased({ kunci, elsewhere, isWaiting, nameSearch }: Erased): string[] {
+  const expiring = Object.values(ERASURE).flatMap(({ expires }) =>
+    expires ? [`- ${expires.what}: ${expires.days} hari`] : [],
+  )
+  return [
+    `Datanya sudah dihapus: ${kunci} kunci dihancurkan.`,
+    NAME_SEARCH[nameSearch],
+    ...(elsewhere.erased > 0 ? [`Datanya di kabupaten lain ikut dihapus: ${elsewhere.erased} catatan.`] : []),
+    'Yang tetap tersimpan:',
+    '- desanya, keputusan, pembayaran, dan catatan kerja petugas, tanpa nama',
+    '- data orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
+    '- salinan yang sudah dicetak, diunduh, atau dikirim ke pihak lain',
+    ...(elsewhere.served > 0
+      ? ['- datanya di kabupaten lain, karena di sana ia masih terdaftar atau kasusnya masih berjalan']
+      : []),
+    ...(isWaiting
+      ? ['- aduan tentang kasusnya yang masih berjalan, sampai malam sesudah aduan itu selesai']
+      : []),
+    'Yang tidak terikat pada orang terhapus sendiri, terhitung sejak terakhir dipakai:',
+    ...expiring,
+    'Cadangan yang lebih lama masih memuat datanya: hapus menurut jadwalnya.',
+  ]
+}

@@ -1,0 +1,88 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import { ERASED, isAmong } from './declare.ts'
+
+/** How a text can name a person. Each is null when nothing of the kind is known. */
+export interface Marks {
+  /** NIK, telephone, and the card of a family that ends with them. */
+  numbers: RegExp | null
+  names: RegExp | null
+  /** Somebody of their village, or an officer, has the same name: alone, it does not mean them. */
+  hasNamesake: boolean
+}
+
+interface Known {
+  facts: readonly IndividuFakta[]
+  cards: readonly string[]
+  records: readonly string[]
+  villages: readonly string[]
+}
+
+const FEWEST_DIGITS = 8
+
+export async function findMarks({ tx }: Act, { facts, cards, records, villages }: Known): Promise<Marks> {
+  const numbers = [...facts.flatMap(({ nik, telepon }) => [nik ?? '', telepon ?? '']), ...cards]
+    .map((one) => one.replace(/\D/g, ''))
+    .filter((one) => one.length >= FEWEST_DIGITS)
+  const names = matchAny(
+    facts.map(({ nama_lengkap }) => spellName(nama_lengkap)),
+    '[\\p{L}\\p{N}]',
+  )
+  const { rows: neighbours } = await sql<{ nama: string }>`
+    select nama_lengkap as nama from individu
+    where kode_desa = any (${villages}::text[]) and nama_lengkap is not null
+      and not ${isAmong('individu_id', records)}`.execute(tx)
+  const { rows: officers } = await sql<{ nama: string }>`select nama from petugas`.execute(tx)
+  const hasNamesake = [...neighbours, ...officers].some(({ nama }) => has(nama, names))
+  return { numbers: matchAny(numbers.map(spellNumber), '\\d'), names, hasNamesake }
+}
+
+/**
+ * The text without the person's name and numbers. JSON stays JSON. `isNear` is false for a text from a place where the
+ * name could be anybody's.
+ */
+export function blankMarks(text: string, marks: Marks, isNear = true): string {
+  const isNamed = has(text, marks.numbers) || (isNear && !marks.hasNamesake && has(text, marks.names))
+  if (!isNamed) return text
+  const blank = (value: string) =>
+    [marks.numbers, marks.names].reduce((rest, one) => (one ? rest.replace(one, ERASED) : rest), value)
+  if (!isJson(text)) return blank(text)
+  return JSON.stringify(JSON.parse(text), (_name, value: unknown) => {
+    if (typeof value === 'number') return has(String(value), marks.numbers) ? ERASED : value
+    return typeof value === 'string' ? blank(value) : value
+  })
+}
+
+function has(text: string, pattern: RegExp | null): boolean {
+  // in JSON a line break is written with a letter, which would join the next word
+  return pattern !== null && text.replaceAll('\\n', ' ').search(pattern) >= 0
+}
+
+function isJson(text: string): boolean {
+  try {
+    return typeof JSON.parse(text) === 'object'
+  } catch {
+    return false
+  }
+}
+
+/** Any of these patterns as a whole word, the longest first. */
+function matchAny(patterns: readonly string[], wordPart: string): RegExp | null {
+  const sorted = [...new Set(patterns)].filter(Boolean).toSorted((a, b) => b.length - a.length)
+  return sorted.length === 0
+    ? null
+    : new RegExp(`(?<!${wordPart})(?:${sorted.join('|')})(?!${wordPart})`, 'giu')
+}
+
+function spellName(nama: string): string {
+  const words = nama.match(/[\p{L}\p{N}]+/gu) ?? []
+  return words.join('').length < 3 ? '' : words.join('[^\\p{L}\\p{N}]{0,3}')
+}
+
+/** People write a number in groups, and a telephone with or without the country's code. */
+function spellNumber(digits: string): string {
+  const [, local] = /^(?:62|0)(8\d{6,11})$/.exec(digits) ?? []
+  const grouped = (local ?? digits).replace(/\d(?=\d)/g, '$&[ .-]?')
+  return local ? `(?:\\+?62[ .-]?|0)${grouped}` : grouped
+}
