@@ -166,12 +166,15 @@ create index audit_subject on audit (subject_id) where (subject_id is not null);
 create policy baca on audit for select using (dalam_lingkup(kode_kabkota, null) and (not oleh_pendamping()));
 create policy buat on audit for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus_orang on audit for update to setara_pekerja using (menghapus() and (subject_id is null))
+    with check (menghapus() and (strpos(isi, '[dihapus]') > 0));
 create policy kemendagri_buat on audit for insert to setara_petugas with check ((peran_sesi() = 'kemendagri')
     and (subject_id is null) and (perkara_id is null) and (petugas_id = petugas_sesi()) and (peran = peran_sesi())
       and baru_saja(waktu));
 create policy penelaah_buat on audit for insert to setara_petugas with check (ditelaah_sesi(subject_id)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert, select on audit to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi) on audit to setara_pekerja;
 
 create table bukaan (
   bukaan_id uuid not null,
@@ -520,7 +523,9 @@ create table permintaan (
 create policy baca on permintaan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on permintaan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus_orang on permintaan for update to setara_pekerja using menghapus();
 grant select on permintaan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (sebab) on permintaan to setara_pekerja;
 grant insert on permintaan to setara_petugas;
 
 create table permintaan_jawaban (
@@ -540,8 +545,10 @@ create table permintaan_jawaban (
 create policy baca on permintaan_jawaban for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on permintaan_jawaban for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus_orang on permintaan_jawaban for update to setara_pekerja using menghapus();
 grant insert on permintaan_jawaban to setara_nasional;
 grant select on permintaan_jawaban to setara_nasional, setara_pekerja, setara_petugas;
+grant update (sebab) on permintaan_jawaban to setara_pekerja;
 
 create table perpanjangan (
   perpanjangan_id uuid not null,
@@ -639,6 +646,7 @@ create table individu (
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
   bahasa text,
+  dihapus_pada timestamptz,
   primary key (individu_id, kode_kabkota),
   constraint individu_bahasa check (bahasa ~ '^[a-z]{2,3}$') not valid,
   constraint individu_batal check (((batal_id is null) or (coalesce(terdaftar_sejak, nama_norm) is null))),
@@ -689,8 +697,8 @@ grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, pre
 grant insert, select on individu to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
-      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id, digabung_ke,
-      bahasa) on individu to setara_pekerja;
+      tanggal_sumber, fakta_enc, status_padan, kematian_id, pindah_id, batal_id, penggabungan_id, digabung_ke, bahasa,
+      dihapus_pada) on individu to setara_pekerja;
 grant update (kode_desa, nama_lengkap, nama_norm, kunci_cari, tanggal_lahir, presisi_tanggal, jenis_kelamin,
     nomor_sementara, nik_bi, nama_ibu_kandung_bi, lahir_nama_bi, rentan_enc, protection_level, versi, sumber,
       tanggal_sumber, fakta_enc, kematian_id, batal_id, penggabungan_id, digabung_ke, bahasa) on individu to setara_petugas;
@@ -1261,8 +1269,10 @@ create policy baca on usul_tindakan for select using ((dalam_lingkup(kode_kabkot
     and ((perkara_id is null) or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem']))));
 create policy buat on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and (diambil_pada is null));
+create policy hapus_orang on usul_tindakan for update to setara_pekerja using menghapus();
 grant insert, select on usul_tindakan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (diambil_pada, sebab_penolakan) on usul_tindakan to setara_nasional, setara_petugas;
+grant update (isi, diambil_pada, sebab_penolakan) on usul_tindakan to setara_pekerja;
 
 create table tiket_gagal (
   tiket text not null,
@@ -1346,7 +1356,9 @@ create table sms_tujuan (
 create index sms_tujuan_pengirim on sms_tujuan (pengirim_bi);
 create policy lingkup on sms_tujuan using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 grant select on sms_tujuan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (pengirim_bi, nomor_enc, berhenti) on sms_tujuan to setara_pekerja, setara_petugas;
+grant update (pengirim_bi, nomor_enc, berhenti, whatsapp_bi) on sms_tujuan to setara_pekerja;
+grant insert on sms_tujuan to setara_pekerja, setara_petugas;
+grant update (pengirim_bi, nomor_enc, berhenti) on sms_tujuan to setara_petugas;
 
 create table sms_kirim (
   kabar_id uuid not null,
@@ -1451,7 +1463,9 @@ create unique index sanggahan_satu on sanggahan (individu_id, alasan_sanggahan, 
     where ((individu_id is not null) and (induk_id is null) and (nomor is not null));
 create policy lingkup on sanggahan using dalam_lingkup(kode_kabkota, null);
 grant select on sanggahan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (individu_id, nomor, induk_id, jawab_hari) on sanggahan to setara_pekerja, setara_petugas;
+grant update (individu_id, isi_enc, pembuat_bi, nomor, induk_id, jawab_hari) on sanggahan to setara_pekerja;
+grant insert on sanggahan to setara_pekerja, setara_petugas;
+grant update (individu_id, nomor, induk_id, jawab_hari) on sanggahan to setara_petugas;
 
 create table keberatan (
   perkara_id uuid not null,
@@ -1491,6 +1505,8 @@ create table pengaduan (
 create policy baca on pengaduan for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
     and (peran_sesi() = any (array['pembuat', 'pengawas', 'sistem'])));
 create policy buat on pengaduan for insert with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id));
+create policy hapus_orang on pengaduan for update to setara_pekerja using menghapus();
+grant update (isi_enc) on pengaduan to setara_pekerja;
 grant insert, select on pengaduan to setara_pekerja, setara_petugas;
 
 create table musyawarah (
@@ -1526,7 +1542,9 @@ create table musyawarah (
 create policy baca on musyawarah for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on musyawarah for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran_sesi() = peran) and baru_saja(waktu));
+create policy hapus_orang on musyawarah for update to setara_pekerja using menghapus();
 grant select on musyawarah to setara_nasional, setara_pekerja, setara_petugas;
+grant update (beda_pendapat_enc) on musyawarah to setara_pekerja;
 grant insert on musyawarah to setara_petugas;
 
 create table musyawarah_kelompok (
@@ -1542,6 +1560,7 @@ create table musyawarah_kelompok (
 );
 create policy lingkup on musyawarah_kelompok using dalam_lingkup(kode_kabkota, null);
 grant select on musyawarah_kelompok to setara_nasional, setara_pekerja, setara_petugas;
+grant update (keterangan) on musyawarah_kelompok to setara_pekerja;
 grant insert on musyawarah_kelompok to setara_petugas;
 
 create table musyawarah_beda (
@@ -1594,7 +1613,9 @@ create table musyawarah_izin (
 create policy baca on musyawarah_izin for select using dalam_lingkup(kode_kabkota, kode_desa);
 create policy buat on musyawarah_izin for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran_sesi() = peran) and baru_saja(waktu));
+create policy hapus_orang on musyawarah_izin for update to setara_pekerja using menghapus();
 grant select on musyawarah_izin to setara_nasional, setara_pekerja, setara_petugas;
+grant update (keterangan) on musyawarah_izin to setara_pekerja;
 grant insert on musyawarah_izin to setara_petugas;
 
 create table musyawarah_berkas (
@@ -1923,8 +1944,10 @@ create table penetapan (
 create policy baca on penetapan for select using true;
 create policy buat on penetapan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu));
+create policy hapus_orang on penetapan for update to setara_pekerja using menghapus();
 grant insert on penetapan to setara_nasional;
 grant select on penetapan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (sebab) on penetapan to setara_pekerja;
 
 create table penetapan_kabkota (
   periode text not null,
@@ -2501,8 +2524,10 @@ create policy baca on telaah for select using (dalam_lingkup(kode_kabkota, null)
     or (peran_sesi() = any (array['pusdatin', 'sistem']))));
 create policy buat on telaah for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus_orang on telaah for update to setara_pekerja using menghapus();
 grant select on telaah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on telaah to setara_nasional, setara_petugas;
+grant update (catatan_enc) on telaah to setara_pekerja;
 
 create table penggabungan (
   penggabungan_id uuid not null,
@@ -2755,7 +2780,8 @@ create policy buat on persetujuan for insert with check (dalam_lingkup(kode_kabk
 create policy cabut on persetujuan for update using (dalam_lingkup(kode_kabkota, kode_desa)
     and (not oleh_pendamping()) and (dicabut_pada is null) and (current_user <> 'setara_pekerja'))
       with check baru_saja(dicabut_pada);
-grant update (nomor_terbuka) on persetujuan to setara_pekerja;
+create policy hapus_orang on persetujuan for update to setara_pekerja using menghapus();
+grant update (bukti_sidik, telepon_bi, alamat_bi, bukti_bi, nomor_terbuka) on persetujuan to setara_pekerja;
 grant select on persetujuan to setara_pekerja, setara_petugas;
 grant insert, update (dicabut_pada, dicabut_lewat) on persetujuan to setara_petugas;
 
@@ -3080,10 +3106,12 @@ create policy baca on pindah for select using (dalam_lingkup(kode_kabkota_asal, 
 create policy buat on pindah for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (selesai_pada is null)
       and ((peran <> 'kepala_opd') or (pihak_luar = 'kementerian')));
+create policy hapus_orang on pindah for update to setara_pekerja using menghapus();
 create policy selesai on pindah for update using ((current_user = 'setara_pekerja') and (selesai_pada is null))
     with check baru_saja(selesai_pada);
 grant select on pindah to setara_nasional, setara_pekerja, setara_petugas;
-grant update (selesai_pada) on pindah to setara_pekerja;
+grant update (individu_id, kode_kabkota_asal, kode_kabkota_tujuan, kode_desa, selesai_pada,
+    lembar_enc) on pindah to setara_pekerja;
 grant insert on pindah to setara_petugas;
 
 create table pindah_program (
@@ -3306,6 +3334,7 @@ create table kelompok (
 );
 create policy lingkup on kelompok using (dalam_lingkup(kode_kabkota, kode_desa)
     and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])));
+grant update (kontak_enc) on kelompok to setara_pekerja;
 grant insert, select on kelompok to setara_pekerja, setara_petugas;
 
 create table anggota_kelompok (
@@ -3514,7 +3543,9 @@ create table kelayakan_batas (
 create policy baca on kelayakan_batas for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on kelayakan_batas for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['kepala_opd', 'sistem'])));
+create policy hapus_orang on kelayakan_batas for update to setara_pekerja using menghapus();
 grant select on kelayakan_batas to setara_nasional, setara_pekerja, setara_petugas;
+grant update (alasan) on kelayakan_batas to setara_pekerja;
 grant insert on kelayakan_batas to setara_pekerja, setara_petugas;
 
 create table kelayakan_keluar (
@@ -3840,7 +3871,10 @@ create policy baca on tanggapan for select
       'menteri'])) else ((peran_sesi() = any (array['kepala_opd', 'penandatangan']))
       and dalam_lingkup(kode_wilayah, null)) end;
 create policy buat on tanggapan for insert with check ((peran_sesi() = 'pembuat') and baru_saja(waktu));
-grant select on tanggapan to setara_nasional, setara_petugas;
+create policy hapus_baca on tanggapan for select to setara_pekerja using menghapus();
+create policy hapus_orang on tanggapan for update to setara_pekerja using menghapus();
+grant select on tanggapan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc) on tanggapan to setara_pekerja;
 grant insert on tanggapan to setara_petugas;
 
 create table mitra (
@@ -4008,7 +4042,7 @@ create table mitra_langganan (
   foreign key (mitra_id) references mitra(mitra_id)
 );
 create policy kelola on mitra_langganan using ((peran_sesi() = 'sistem') or (mitra_id = mitra_sesi()));
-grant insert, select, update (korelasi_id, sebutan, alamat_balik, sampai, dikabari_sampai, berhenti,
+grant insert, select, update (korelasi_id, sebutan, saringan_enc, alamat_balik, sampai, dikabari_sampai, berhenti,
     waktu) on mitra_langganan to setara_pekerja;
 
 create table mitra_kabar (
@@ -4086,7 +4120,9 @@ create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, n
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))
       and dalam_program(program) and baru_saja(waktu));
+create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
+grant update (kata_pengirim) on pembayaran to setara_pekerja;
 
 create table penerima_berkas (
   berkas_id uuid not null,
@@ -4174,7 +4210,9 @@ create table pencatatan (
 create policy baca on pencatatan for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pencatatan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (pihak_luar = pihak));
+create policy hapus_orang on pencatatan for update to setara_pekerja using menghapus();
 grant select on pencatatan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (nomor) on pencatatan to setara_pekerja;
 grant insert on pencatatan to setara_petugas;
 
 create table layanan (
@@ -4494,7 +4532,7 @@ create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabk
       and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
 create policy hitung on usul_daerah for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
 grant select on usul_daerah to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pratinjau, calon) on usul_daerah to setara_pekerja;
+grant update (sebab, pratinjau, calon) on usul_daerah to setara_pekerja;
 grant insert on usul_daerah to setara_petugas;
 
 create table penetapan_daerah (
@@ -5406,7 +5444,7 @@ create policy buat on impor_tarik for insert with check (dalam_lingkup(kode_kabk
 create policy selesai on impor_tarik for update using dalam_lingkup(kode_kabkota, null);
 grant select on impor_tarik to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on impor_tarik to setara_nasional, setara_petugas;
-grant update (selesai_at) on impor_tarik to setara_pekerja;
+grant update (sebab, selesai_at) on impor_tarik to setara_pekerja;
 
 create table anomali_individu (
   individu_id uuid not null,
@@ -6477,3 +6515,7 @@ begin
   end loop;
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas
+
+create or replace function menghapus() returns boolean language sql stable parallel safe
+    return ((peran_sesi() = 'sistem') and (current_setting('app.menghapus', true) = 'ya'));
+-- may call it: everybody

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { setLocal } from '../../platform/db/citus.ts'
+import { noteAbout } from '../../platform/db/follow-protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { eraseSubject } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -74,6 +75,8 @@ async function eraseRecords(
   const { dasar } = asked.actor
   const act = { ...asked, actor: { ...asked.actor, ...(dasar && { dasar: blankMarks(dasar, marks) }) } }
   await rewriteColumns(act, traces)
+  for (const { records, kode_kabkota } of people)
+    for (const id of records) noteAbout(act.tx, 'diubah', id, kode_kabkota)
   const kunci = await destroyKeys(act, traces)
   if (!isWaiting)
     await sql`update individu set dihapus_pada = ${act.now} where ${ofPerson(traces)} and dihapus_pada is null`.execute(
