@@ -307,15 +307,17 @@ create table petugas_token (
   created_at timestamptz default jam() not null,
   kedaluwarsa timestamptz not null,
   dicabut timestamptz,
+  wajib_diakui boolean default true not null,
+  oleh_petugas_id uuid default (nullif(current_setting('app.petugas', true), ''))::uuid,
   primary key (token_hash),
   check ((kode_wilayah ~ '^([0-9]{4})?$')),
   check (nama ~ '\S'),
   foreign key (petugas_id) references petugas(petugas_id)
 );
 create policy baca on petugas_token for select using true;
-create policy buat on petugas_token for insert with check ((current_user = 'setara_pekerja')
-    or ((current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin')) or ((peran_sesi() = 'admin_kabkota')
-      and (kode_wilayah <> '') and dalam_lingkup(kode_wilayah, null)));
+create policy buat on petugas_token for insert with check ((current_user = 'setara_pekerja') or (wajib_diakui
+    and (oleh_petugas_id = petugas_sesi()) and (((current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin'))
+      or ((peran_sesi() = 'admin_kabkota') and (kode_wilayah <> '') and dalam_lingkup(kode_wilayah, null)))));
 create policy cabut on petugas_token for update using ((dicabut is null) and ((current_user = 'setara_pekerja')
     or ((current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin')) or ((peran_sesi() = 'admin_kabkota')
       and (kode_wilayah <> '') and dalam_lingkup(kode_wilayah, null)))) with check (dicabut is not null);
@@ -333,6 +335,7 @@ create table petugas_undangan (
   kedaluwarsa timestamptz not null,
   dicabut timestamptz,
   penelaah_id uuid,
+  wajib_diakui boolean default true not null,
   primary key (kode_hash),
   constraint petugas_undangan_kunci unique (kode_hash, petugas_id, kode_wilayah, jenis, kedaluwarsa),
   check ((jenis = any (array['pertama', 'pulih', 'sendiri', 'operator']))),
@@ -352,14 +355,14 @@ create table petugas_undangan (
 );
 create index petugas_undangan_petugas on petugas_undangan (petugas_id);
 create policy baca on petugas_undangan for select using true;
-create policy buat on petugas_undangan for insert with check ((current_user = 'setara_pekerja')
-    or (baru_saja(created_at) and (oleh_petugas_id = petugas_sesi()) and ((jenis = 'sendiri') or ((jenis <> 'operator')
+create policy buat on petugas_undangan for insert with check ((current_user = 'setara_pekerja') or (wajib_diakui
+    and baru_saja(created_at) and (oleh_petugas_id = petugas_sesi()) and ((jenis = 'sendiri') or ((jenis <> 'operator')
       and (current_user = 'setara_nasional') and (peran_sesi() = 'pusdatin')) or ((jenis <> 'operator')
       and (peran_sesi() = 'admin_kabkota') and (kode_wilayah <> '') and dalam_lingkup(kode_wilayah, null)))));
 create policy cabut on petugas_undangan for update using (dicabut is null) with check ((dicabut is not null)
-    and ((current_user = 'setara_pekerja') or (petugas_id = petugas_sesi())
-      or (peran_sesi() = any (array['admin_kabkota', 'pusdatin']))));
-create policy penelaah on petugas_undangan for insert with check ((peran_sesi() = 'kepala_opd')
+    and ((current_user = 'setara_pekerja') or (petugas_id = petugas_sesi()) or (peran_sesi() = 'pusdatin')
+      or ((peran_sesi() = 'admin_kabkota') and ((kode_wilayah = '') or dalam_lingkup(kode_wilayah, null)))));
+create policy penelaah on petugas_undangan for insert with check (wajib_diakui and (peran_sesi() = 'kepala_opd')
     and (oleh_petugas_id = petugas_sesi()) and (penelaah_id = petugas_id) and (jenis = 'pertama') and (kode_wilayah <> '')
       and dalam_lingkup(kode_wilayah, null) and baru_saja(created_at));
 grant insert, select, update (dicabut) on petugas_undangan to setara_nasional, setara_pekerja, setara_petugas;
@@ -4649,8 +4652,10 @@ create table pengakuan (
   oleh_peran text,
   oleh_wilayah text,
   waktu timestamptz default jam() not null,
+  hash_diakui bytea[] default '{}'::bytea[] not null,
+  oleh_pemilik boolean default false not null,
   primary key (pengakuan_id),
-  check (oleh_peran = 'kepala_opd'),
+  check ((oleh_peran = any (array['kepala_opd', 'pusdatin']))),
   constraint pengakuan_orang_lain check (((oleh_petugas_id <> petugas_id)
       and (num_nulls(oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah) = any (array[0, 4])))),
   constraint pengakuan_oleh foreign key (oleh_penugasan_id, oleh_petugas_id, oleh_peran, oleh_wilayah)
@@ -4660,9 +4665,9 @@ create table pengakuan (
 create index pengakuan_petugas on pengakuan (petugas_id);
 create policy baca on pengakuan for select using true;
 create policy buat on pengakuan for insert with check (baru_saja(waktu) and diakui_sesi()
-    and ((current_user = 'setara_pekerja') or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi()))));
-grant select on pengakuan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on pengakuan to setara_pekerja, setara_petugas;
+    and ((current_user = 'setara_pekerja') or case when oleh_pemilik then ((petugas_id = petugas_sesi())
+      and (oleh_petugas_id is null)) else ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi())) end));
+grant insert, select on pengakuan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penelaah_luar (
   petugas_id uuid not null,

@@ -103,7 +103,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/akun': { open: ALL },
   'GET /petugas/kantor': { open: ['kepala_opd', 'admin_kabkota'] },
   'GET /petugas/bulan': { open: ['kepala_opd'] },
-  'GET /petugas/pengakuan': { open: ['kepala_opd', 'dpo', 'auditor'] },
+  'GET /petugas/pengakuan': { open: ['kepala_opd', 'dpo', 'auditor', 'pusdatin'] },
   'GET /petugas/peran': { open: ALL },
   'POST /petugas/peran': { open: ANYBODY },
   'POST /petugas/keluar': { open: ANYBODY },

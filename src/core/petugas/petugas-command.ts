@@ -9,7 +9,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { hasKunci, revokeKunciAll } from './kunci-store.ts'
 import { findUnconfirmed, recordPengakuan } from './pengakuan-store.ts'
 import { createPenugasan, createPetugas, findPetugas } from './petugas-store.ts'
-import { createToken, revokeToken } from './token-store.ts'
+import { createToken, hasToken, revokeToken } from './token-store.ts'
 import { inviteOfficer, undanganPath } from './undangan-store.ts'
 
 interface Setara {
@@ -79,16 +79,17 @@ export async function invitePetugas(setara: Setara, namaOrId: string): Promise<s
 }
 
 /**
- * `setara petugas akui`: the operator has made sure whose account this is. False when its key needed no confirmation.
+ * `setara petugas akui`: the operator has made sure whose account this is. False when its key or token needed no confirmation.
  * Throws `pengakuan.tidak_menunggu` while its link is unused: nobody can tell yet who will use it.
  */
 export async function confirmAccount(setara: Setara, namaOrId: string): Promise<boolean> {
   const petugas_id = await getPetugasId(setara.db, namaOrId)
   return runAct(setara, operator('petugas akui'), async (act) => {
-    const isWaiting = (await findUnconfirmed(act)).some((one) => one.petugas_id === petugas_id)
-    if (isWaiting) await recordPengakuan(act, uuid7(act.now), [petugas_id])
-    else if (!(await hasKunci(act, petugas_id))) throw new Problem('pengakuan.tidak_menunggu')
-    return isWaiting
+    const waiting = (await findUnconfirmed(act)).filter((one) => one.petugas_id === petugas_id)
+    if (waiting.length > 0) await recordPengakuan(act, uuid7(act.now), waiting)
+    else if (!(await hasKunci(act, petugas_id)) && !(await hasToken(act, petugas_id)))
+      throw new Problem('pengakuan.tidak_menunggu')
+    return waiting.length > 0
   })
 }
 

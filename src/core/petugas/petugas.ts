@@ -40,6 +40,9 @@ export const BY_MINISTRY: readonly string[] = [
   'kemendagri',
 ]
 
+/** Roles that read figures and no person, so their tokens and links need not wait for a confirmation. */
+export const FIGURES_ONLY: readonly string[] = ['provinsi', 'kemendagri']
+
 /** The accounts of each party. BPJS has none: it sends files. */
 const PERAN_OF: Readonly<Record<Pihak, readonly PeranPetugas[]>> = {
   kementerian: ['menteri', 'pusdatin', 'pemilik_program', 'kemendagri'],

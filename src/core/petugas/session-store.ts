@@ -3,8 +3,14 @@ import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { findPenelaah } from './penelaah-store.ts'
-import { IS_KUNCI_UNCONFIRMED, IS_PENGAKUAN_REQUIRED, IS_TOKEN_UNCONFIRMED } from './pengakuan-store.ts'
-import { BY_MINISTRY, PERAN_PETUGAS, type Tugas } from './petugas.ts'
+import {
+  IS_KUNCI_UNCONFIRMED,
+  IS_KUNCI_WAITING,
+  IS_PENGAKUAN_REQUIRED,
+  IS_TOKEN_UNCONFIRMED,
+  IS_TOKEN_WAITING,
+} from './pengakuan-store.ts'
+import { BY_MINISTRY, FIGURES_ONLY, PERAN_PETUGAS, type Tugas } from './petugas.ts'
 import { chooseActor, inForce, REGENCIES } from './petugas-store.ts'
 import { isAlive, MOST_SESSIONS, type SessionTimes } from './session.ts'
 import { hashToken, isToken, newSession } from './token.ts'
@@ -78,7 +84,7 @@ async function findBySession(db: Database, session: string): Promise<SignedIn | 
   }
 }
 
-interface Roles extends Pick<Actor, 'isUnconfirmed' | 'ditelaah'> {
+interface Roles extends Pick<Actor, 'isUnconfirmed' | 'isWaiting' | 'ditelaah'> {
   petugas_id: string
   nama: string
   tugas: Tugas[]
@@ -92,17 +98,20 @@ async function findRoles(
   db: Database,
   { token_hash = null, kunci_id = null }: Credential,
 ): Promise<Roles | null> {
-  const { rows } = await sql<Tugas & { petugas_id: string; nama: string; belum: boolean }>`${PLAN_ONCE}
+  const { rows } = await sql<
+    Tugas & { petugas_id: string; nama: string; belum: boolean; menunggu: boolean }
+  >`${PLAN_ONCE}
     with masuk as (
-      select petugas_id, kode_wilayah, peran, ${IS_TOKEN_UNCONFIRMED} as belum from petugas_token t
+      select petugas_id, kode_wilayah, peran, ${IS_TOKEN_UNCONFIRMED} as belum, ${IS_TOKEN_WAITING} as menunggu
+      from petugas_token t
       where token_hash = ${token_hash} and dicabut is null and kedaluwarsa > jam()
         and not exists (select from petugas_kunci k
           where k.petugas_id = t.petugas_id and k.urutan = 1 and k.created_at >= t.created_at)
       union all
-      select petugas_id, kode_wilayah, null, ${IS_KUNCI_UNCONFIRMED} from petugas_kunci k
+      select petugas_id, kode_wilayah, null, ${IS_KUNCI_UNCONFIRMED}, ${IS_KUNCI_WAITING} from petugas_kunci k
       where kunci_id = ${kunci_id} and dicabut is null)
     select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota,
-      t.belum and ${IS_PENGAKUAN_REQUIRED} as belum
+      t.belum and ${IS_PENGAKUAN_REQUIRED} as belum, t.menunggu
     from masuk t join petugas p on p.petugas_id = t.petugas_id
     left join penugasan g on g.petugas_id = p.petugas_id and ${inForce('g')}
       and starts_with(g.kode_wilayah, t.kode_wilayah) and (t.peran is null or g.peran = t.peran)
@@ -112,11 +121,13 @@ async function findRoles(
     order by g.peran, g.kode_wilayah`.execute(db.petugas)
   const [first] = rows
   if (!first) return null
+  const isWaiting = first.menunggu && !rows.every(({ peran }) => FIGURES_ONLY.includes(peran))
   const roles: Roles = {
     petugas_id: first.petugas_id,
     nama: first.nama,
     tugas: rows.filter(({ peran }) => peran !== null),
-    ...(first.belum && { isUnconfirmed: true }),
+    ...((first.belum || isWaiting) && { isUnconfirmed: true }),
+    ...(isWaiting && { isWaiting }),
   }
   const penelaah = roles.tugas.length === 0 && kunci_id ? await findPenelaah(db, first.petugas_id) : null
   if (!penelaah) return roles

@@ -5,6 +5,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { hasKunci } from './kunci-store.ts'
 import { reachOf, recordPetugas } from './petugas-store.ts'
+import { requireOwnAccount } from './require-account.ts'
 import { derivedToken, hashToken, newToken } from './token.ts'
 
 export interface NewToken {
@@ -21,12 +22,14 @@ export interface NewToken {
 /**
  * Creates a token with which a program acts for an officer. It is returned once and can't be read again, but a retry
  * with the same `token_id` returns the same token. It gives only the roles that its creator can assign: for an admin,
- * those of the regency. Problem petugas.sudah_berkunci: an officer who signs in with a key of their own can't be
+ * those of the regency. One that an officer makes for another waits for a confirmation (pengakuan-store.ts).
+ * Problems: petugas.wilayah_lain; petugas.sudah_berkunci: an officer who signs in with a key of their own can't be
  * impersonated with a token.
  */
 export async function createToken(act: Act, input: NewToken): Promise<string> {
   const { petugas_id, hari, token_id, nama = 'Token masuk', peran = null } = input
   const { keystore, actor } = act
+  await requireOwnAccount(act, petugas_id)
   if (actor.petugas_id !== null && (await hasKunci(act, petugas_id)))
     throw new Problem('petugas.sudah_berkunci')
   const token =
@@ -41,8 +44,15 @@ export async function createToken(act: Act, input: NewToken): Promise<string> {
   return token
 }
 
+export async function hasToken({ tx }: Act, petugas_id: string): Promise<boolean> {
+  const { rows } = await sql`select from petugas_token
+    where petugas_id = ${petugas_id} and dicabut is null and kedaluwarsa > jam() limit 1`.execute(tx)
+  return rows.length > 0
+}
+
 /** Revokes all valid tokens of an officer that the caller could have created. Returns how many. */
 export async function revokeToken(act: Act, petugas_id: string): Promise<number> {
+  await requireOwnAccount(act, petugas_id)
   const { numAffectedRows } = await sql`update petugas_token set dicabut = jam()
     where petugas_id = ${petugas_id} and dicabut is null and kedaluwarsa > jam()`.execute(act.tx)
   const revoked = Number(numAffectedRows ?? 0n)

@@ -8,6 +8,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { hasKunci, listPasskeys } from './kunci-store.ts'
 import { listAbsentRoles } from './petugas.ts'
 import { inForce, reachOf, recordPetugas } from './petugas-store.ts'
+import { requireOwnAccount } from './require-account.ts'
 import { requireTanda } from './tanda-kunci.ts'
 
 export interface Undangan {
@@ -30,7 +31,7 @@ export function undanganPath(kode: string): string {
  * Invites an officer to set a key. Returns the code of the link; a retry with the same `undangan_id` returns the same
  * code. Earlier invitations of this officer stop working. `saksi_petugas_id`: the other of two administrators, who together let
  * in an officer who has lost all keys. Problems: petugas.sudah_berkunci: one administrator can invite only an officer
- * who has no key yet; petugas.undang_admin: administrators are invited by the ministry.
+ * who has no key yet; petugas.undang_admin: administrators are invited by the ministry; petugas.wilayah_lain.
  */
 export async function inviteOfficer(
   act: Act,
@@ -38,6 +39,7 @@ export async function inviteOfficer(
 ): Promise<string> {
   const { petugas_id, undangan_id, saksi_petugas_id = null } = input
   const { keystore, actor, now } = act
+  await requireOwnAccount(act, petugas_id)
   const jenis = actor.petugas_id === null ? 'operator' : saksi_petugas_id === null ? 'pertama' : 'pulih'
   if (jenis === 'pertama' && (await hasKunci(act, petugas_id))) throw new Problem('petugas.sudah_berkunci')
   if (actor.peran === 'admin_kabkota' && (await isAdmin(act, petugas_id)))
@@ -49,14 +51,21 @@ export async function inviteOfficer(
     ...{ kode_hash: hashKode(kode), petugas_id, kode_wilayah: reachOf(act), kedaluwarsa, saksi_petugas_id },
     ...{ jenis, oleh_petugas_id: actor.petugas_id },
   }
-  const { rows } = await sql`select from petugas_undangan where kode_hash = ${row.kode_hash}`.execute(act.tx)
-  if (rows.length > 0) return kode
-  await sql`update petugas_undangan set dicabut = jam() where petugas_id = ${petugas_id} and dicabut is null`.execute(
-    act.tx,
-  )
+  if (await isMadeBefore(act, row.kode_hash)) return kode
+  await sql`update petugas_undangan set dicabut = jam() where petugas_id = ${petugas_id} and dicabut is null
+    and (kode_wilayah = '' or dalam_lingkup(kode_wilayah, null))`.execute(act.tx)
   await insertRows(act.tx, 'petugas_undangan', [input.isPenelaah ? { ...row, penelaah_id: petugas_id } : row])
   await recordPetugas(act, 'petugas.invite', petugas_id, { kedaluwarsa: kedaluwarsa.toISOString() })
   return kode
+}
+
+/** A retry. Problem petugas.tautan_orang_lain: who repeats another officer's form must not get that officer's link. */
+async function isMadeBefore({ tx, actor }: Act, kode_hash: Buffer): Promise<boolean> {
+  const { rows } = await sql<{ oleh_petugas_id: string | null }>`
+    select oleh_petugas_id from petugas_undangan where kode_hash = ${kode_hash}`.execute(tx)
+  if (rows.some(({ oleh_petugas_id }) => oleh_petugas_id !== actor.petugas_id))
+    throw new Problem('petugas.tautan_orang_lain')
+  return rows.length > 0
 }
 
 /** Are all their roles those of parties that have left the installation? */

@@ -7,7 +7,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
-import { addPetugas, tokenPetugas } from '../../core/petugas/petugas-command.ts'
+import { addPetugas, confirmAccount, tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { recordPenilaian } from '../../measures/indikator/penilaian.ts'
 import { chooseCast } from '../../demo/simulasi/cast.ts'
 import { createDemoRegister, DEMO_REGISTER, type Example } from '../../demo/simulasi/contoh.ts'
@@ -198,7 +198,9 @@ async function joinOthers(
     const { peran } = OFFICERS.admin
     await addPetugas(setara, { nama, peran, wilayah: kode_kabkota, dasar: DASAR, mulai: `${periode}-01` })
     const admin = await tokenPetugas(setara, nama, TOKEN_DAYS)
-    teams[kode_kabkota] = await appointOtherTeam(address, { kode_kabkota, periode }, home, admin)
+    teams[kode_kabkota] = await appointOtherTeam(address, { kode_kabkota, periode }, home, admin, (id) =>
+      confirmAccount(setara, id),
+    )
     await signIn(address, home).pusdatin.act('jumlah_penduduk', 'recordPenduduk', kode_kabkota, {
       kode_kabkota,
       tahun: Number(periode.slice(0, 4)) - 1,
@@ -263,7 +265,7 @@ async function beginNotes(
     await addPetugas(setara, { nama, peran, wilayah, dasar: DASAR, mulai: `${periode}-01` })
     first.set(name, await tokenPetugas(setara, nama, TOKEN_DAYS))
   }
-  const tokens = await appointTeam(address, kode_kabkota, periode, first)
+  const tokens = await appointTeam(address, kode_kabkota, periode, first, (id) => confirmAccount(setara, id))
   const jumlah_penduduk = keluarga * FAMILY_SIZE
   const places = loadWilayah().children(kode_kabkota)
   const rows = places.map(({ kode }) => `${kode},${Math.round(jumlah_penduduk / places.length)}`)

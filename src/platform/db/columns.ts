@@ -1601,6 +1601,8 @@ export const COLUMNS = {
     oleh_peran: 'text',
     oleh_wilayah: 'text',
     waktu: 'timestamp with time zone',
+    hash_diakui: 'bytea[]',
+    oleh_pemilik: 'boolean',
   },
   pengesahan: {
     pengesahan_id: 'uuid',
@@ -2010,6 +2012,8 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kedaluwarsa: 'timestamp with time zone',
     dicabut: 'timestamp with time zone',
+    wajib_diakui: 'boolean',
+    oleh_petugas_id: 'uuid',
   },
   petugas_undangan: {
     kode_hash: 'bytea',
@@ -2023,6 +2027,7 @@ export const COLUMNS = {
     kedaluwarsa: 'timestamp with time zone',
     dicabut: 'timestamp with time zone',
     penelaah_id: 'uuid',
+    wajib_diakui: 'boolean',
   },
   pihak_luar: {
     pihak: 'text',

@@ -1740,6 +1740,8 @@ export interface Pengakuan {
   oleh_peran: string | null
   oleh_wilayah: string | null
   waktu: Generated<Date>
+  hash_diakui: Generated<Buffer[]>
+  oleh_pemilik: Generated<boolean>
 }
 
 export interface Pengesahan {
@@ -2179,6 +2181,8 @@ export interface PetugasToken {
   created_at: Generated<Date>
   kedaluwarsa: Date
   dicabut: Date | null
+  wajib_diakui: Generated<boolean>
+  oleh_petugas_id: Generated<string | null>
 }
 
 export interface PetugasUndangan {
@@ -2193,6 +2197,7 @@ export interface PetugasUndangan {
   kedaluwarsa: Date
   dicabut: Date | null
   penelaah_id: string | null
+  wajib_diakui: Generated<boolean>
 }
 
 export interface PihakLuar {

@@ -36,6 +36,8 @@ export interface Actor {
   isUnconfirmed?: true
   /** Shows protected people to an outside role. Only for work whose answer that role never gets. */
   seesProtected?: true
+  /** Another officer made this key or token, and it is not confirmed yet. To the database the session is nobody. */
+  isWaiting?: true
   /** A reviewer from outside the office sees no region, only one appeal and the rows with these ids. */
   ditelaah?: { perkara_id: string; ids: readonly string[] }
 }
@@ -63,7 +65,7 @@ export async function runTx<T>(
 ): Promise<T> {
   try {
     return await inSpan(`transaksi ${actor.peran}`, () =>
-      poolOf(db, actor.peran)
+      (actor.isWaiting ? db.petugas : poolOf(db, actor.peran))
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
@@ -102,8 +104,19 @@ function poolOf(db: Database, peran: string) {
 /** Not '': the installation's own key is stored under that. */
 const NO_REGION = '-'
 
+/** No policy gives anything to this session: it has no officer, no role that a policy names, and no region. */
+const WAITING: Actor = {
+  petugas_id: null,
+  peran: 'belum_diakui',
+  tugas: [],
+  kabkota: NO_REGION,
+  desa: '',
+  isUnconfirmed: true,
+}
+
 /** The session settings that row-level security policies compare rows with. */
 export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, string>> {
+  if (actor.isWaiting) return sessionSettings(WAITING)
   const { program = [], perkara = [], individu = [], pendamping = '', mitra } = actor
   return {
     'app.petugas': actor.petugas_id ?? '',

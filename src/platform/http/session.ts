@@ -65,7 +65,8 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
     const session = isOfficers && from !== 'elsewhere' ? readSessionCookie(request) : undefined
     if (session !== undefined) request.actor = await findActor(session)
   })
-  app.addHook('onRequest', ({ actor, url }, _reply, done) => {
+  app.addHook('onRequest', ({ actor, method, url }, _reply, done) => {
+    if (actor?.isWaiting && !isForWaiting(method, url)) throw new Problem('petugas.belum_diakui')
     if (actor?.ditelaah && !isForPenelaah(url, actor.ditelaah.perkara_id))
       throw new Problem('sesi.peran_salah')
     done()
@@ -74,6 +75,13 @@ export function addSession(app: FastifyInstance, findActor: FindActor): void {
     if (actor === null) done()
     else runInZone(zoneOf(actor.tugas[0] ?? ''), done)
   })
+}
+
+/** Who waits for a confirmation signs in and out, and reads what to do. They add no device: its link could be passed on as the invitation. */
+function isForWaiting(method: string, url: string): boolean {
+  const [path = ''] = url.replace(/^\/(en|jv|su)\//, '/').split('?')
+  if (path === '/petugas/akun') return method !== 'POST'
+  return /^\/petugas(\/(keluar|peran)|\/(masuk|undangan|panduan)(\/.*)?)?$/.test(path)
 }
 
 /** A reviewer from outside has the appeal, their account and the guides. The database shows them nothing else either. */
@@ -104,6 +112,11 @@ function originOf(request: FastifyRequest): 'here' | 'elsewhere' | 'unknown' {
 function hostOf({ protocol, host }: FastifyRequest): string {
   const own = `${protocol}://${host}`
   return URL.canParse(own) ? new URL(own).host : ''
+}
+
+/** The token or the session cookie that the officer of this request came with. */
+export function readCredential(request: FastifyRequest): string {
+  return BEARER.exec(request.headers.authorization ?? '')?.[1] ?? readSessionCookie(request) ?? ''
 }
 
 /** The session token in the officer's cookie. */

@@ -29,6 +29,8 @@ export const STATUS = {
   'petugas.nama_ganda': 409,
   'petugas.diri_sendiri': 409,
   'petugas.belum_diakui': 403,
+  'petugas.wilayah_lain': 403,
+  'petugas.tautan_orang_lain': 403,
   'pengakuan.tidak_menunggu': 409,
   'pengakuan.orang_sama': 409,
   'penelaah.tidak_perlu': 409,

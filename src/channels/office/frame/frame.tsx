@@ -80,6 +80,7 @@ function LanguageNote({ isTranslated }: { isTranslated: boolean }) {
 /** Who is signed in, how long the month is open, the waiting work, and the page. */
 function Workbench(props: PageProps) {
   const { frame, title } = props
+  const hasMenu = !frame.officer.ditelaah && !frame.officer.isWaiting
   return (
     <>
       <head>
@@ -96,7 +97,7 @@ function Workbench(props: PageProps) {
         </a>
         <header class="top">
           <a href="/petugas">Setara</a>
-          {!frame.officer.ditelaah && <Search peran={frame.officer.peran} />}
+          {hasMenu && <Search peran={frame.officer.peran} />}
           <div class="help">
             <a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
             <OtherLanguage {...frame.language} />
@@ -106,7 +107,7 @@ function Workbench(props: PageProps) {
         </header>
         {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
         {frame.isDemo && frame.coach === undefined && <DemoBar demo={frame.demo} />}
-        {frame.officer.isUnconfirmed && (
+        {frame.officer.isUnconfirmed && !frame.officer.isWaiting && (
           <section class="demo" aria-label={say('pengakuan.belum')}>
             {say('pengakuan.akun_anda')}
           </section>
@@ -117,7 +118,7 @@ function Workbench(props: PageProps) {
           </p>
         )}
         <div class="frame">
-          {!frame.officer.ditelaah && <Menu {...frame} />}
+          {hasMenu && <Menu {...frame} />}
           <main id="halaman">
             {props.children}
             <Shortcuts />

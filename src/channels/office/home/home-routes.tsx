@@ -16,6 +16,7 @@ import { kindsOf, type OfficeDeps, sectionsOf } from '../frame/office.ts'
 import { hrefOf } from '../queue/queue-address.ts'
 import { findFirst, findTurns, type Turn, type Waiting } from '../frame/queue-store.ts'
 import { findWaitingRecords } from '../forms/waiting-records.ts'
+import { showWaiting } from '../pengakuan/waiting-page.tsx'
 import { lookStuck } from '../stuck/look-stuck.ts'
 import { listStarts } from '../tasks/list-tasks.ts'
 import { withCases } from '../queue/find-cases.ts'
@@ -25,7 +26,7 @@ export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, {
     path: '/petugas',
     peran: () => true,
-    show: (act, { frame }) => showHome(act, deps, frame),
+    show: (act, { frame }) => (act.actor.isWaiting ? showWaiting() : showHome(act, deps, frame)),
   })
 }
 

@@ -6,6 +6,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { endPenugasan, inForce } from '../../../core/petugas/petugas-store.ts'
+import { requireOwnAccount } from '../../../core/petugas/require-account.ts'
 import { handOverVisits } from '../../../benefits/verifikasi/assign-visits.ts'
 
 /**
@@ -22,6 +23,7 @@ export const handOverWork = defineOfficeAct('petugas', 'handOverWork', {
   hands: Type.Object({ desa_diserahkan: Type.Integer(), peran_diakhiri: Type.Integer() }),
   async run(act, { peristiwa_id, petugas_id, penerus_id, sampai }) {
     if (petugas_id === penerus_id) throw new Problem('petugas.pengganti_salah', { isian: 'penerus_id' })
+    await requireOwnAccount(act, petugas_id)
     const visits = { pembagian_id: peristiwa_id, from: petugas_id, to: penerus_id }
     const desa_diserahkan = await handOverVisits(act, visits)
     await handOverFiles(act, petugas_id, penerus_id)

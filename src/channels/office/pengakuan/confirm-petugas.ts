@@ -8,13 +8,14 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { findUnconfirmed, recordPengakuan } from '../../../core/petugas/pengakuan-store.ts'
 
 /**
- * A head confirms whose these accounts are, after asking the people themselves. Nobody confirms their own account, or
+ * A head confirms whose these accounts are, after asking the people themselves; Pusdatin does so for what the ministry
+ * made. Nobody confirms their own account, or
  * one whose link they made. Problems: petugas.belum_diakui (the head's own account), pengakuan.tidak_menunggu,
  * pengakuan.orang_sama.
  */
 export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
   correction: { by: 'endPenugasan' },
-  oleh: ['kepala_opd'],
+  oleh: ['kepala_opd', 'pusdatin'],
   tanda: () => ({}),
   fields: { akun_diakui: Type.Array(Uuid, { minItems: 1, maxItems: 1000 }) },
   async run(act, { peristiwa_id, akun_diakui }) {
@@ -29,7 +30,8 @@ export const confirmPetugas = defineOfficeAct('pengakuan', 'confirmPetugas', {
       if (own.some((one) => one.isOwnWork))
         throw new Problem('pengakuan.orang_sama', { isian: 'akun_diakui' })
     }
-    await recordPengakuan(act, peristiwa_id, akun_diakui)
+    const named = waiting.filter((one) => akun_diakui.includes(one.petugas_id))
+    await recordPengakuan(act, peristiwa_id, named)
   },
 })
 

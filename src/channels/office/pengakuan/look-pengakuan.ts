@@ -10,19 +10,25 @@ import {
 } from '../../../core/petugas/pengakuan-store.ts'
 import { isReal } from '../../../core/petugas/tanda-kunci.ts'
 import { formatMinute } from '../frame/clock.ts'
+import { confirmPetugas } from './confirm-petugas.ts'
 
 const PAGE = { path: '/petugas/pengakuan', nama: 'noun.pengakuan', isDerived: true } as const
 
-/** The heads confirm; those who watch the office get the alarms. */
+/** The heads and Pusdatin confirm; those who watch the office get the alarms. */
 export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
-  { ...PAGE, keterangan: 'pengakuan.untuk_kepala', peran: ['kepala_opd'], count: countUnconfirmed },
+  {
+    ...PAGE,
+    keterangan: 'pengakuan.untuk_kepala',
+    peran: ['kepala_opd', 'pusdatin'],
+    count: countUnconfirmed,
+  },
   { ...PAGE, keterangan: 'pengakuan.untuk_dpo', peran: ['dpo', 'auditor'], count: countAlarms },
 ]
 
 /** The accounts that nobody has confirmed, and an alarm for each that is used all the same. */
 export async function lookPengakuan(act: Act): Promise<Look> {
   const accounts = await findAccounts(act)
-  const used = await findUsed(act, [...accounts.keys()])
+  const used = await findUsed(act, accounts)
   const rows = [...accounts].map(([petugas_id, ways]): Cell[] => [
     ways[0]?.nama ?? '',
     tellRoles(ways),
@@ -31,10 +37,15 @@ export async function lookPengakuan(act: Act): Promise<Look> {
   ])
   const columns = ['nama', 'peran', 'cara_masuk', 'kolom.keadaan'].map((key) => say(key))
   const rule = (await isRequired(act)) ? 'pengakuan.wajib' : 'pengakuan.hanya_alarm'
+  const hasOlder = [...accounts.values()].flat().some(({ isWaiting }) => !isWaiting)
+  const effects = [
+    [say('pengakuan.belum'), say('pengakuan.tertutup')],
+    ...(hasOlder ? [[say('pengakuan.lama'), say(rule)]] : []),
+  ]
   return {
     sections: [
       { title: say('pengakuan.menunggu'), columns, rows },
-      { title: say('pengakuan.akibat'), rows: [[say('pengakuan.belum'), say(rule)]] },
+      { title: say('pengakuan.akibat'), rows: effects },
     ],
   }
 }
@@ -49,10 +60,13 @@ export async function chooseUnconfirmed(act: Act): Promise<Choice[]> {
     }))
 }
 
-/** The roles of each account that waits for a confirmation. Invented officers are nobody's task. */
+/** The roles of each account that waits for a confirmation. Invented officers who can work are nobody's task. */
 export async function findUnconfirmedRoles(act: Act): Promise<string[][]> {
-  if (!(await isReal(act))) return []
-  return [...(await findAccounts(act)).values()].map(([first]) => first?.roles ?? [])
+  const accounts = [...(await findAccounts(act)).values()]
+  const isTask = accounts.length > 0 && (await isReal(act))
+  return accounts
+    .filter((ways) => isTask || ways.some(({ isWaiting }) => isWaiting))
+    .map(([first]) => first?.roles ?? [])
 }
 
 /** How many accounts wait for a confirmation. */
@@ -62,7 +76,7 @@ async function countUnconfirmed(act: Act): Promise<number> {
 
 /** How many unconfirmed accounts are used where nothing refuses them. */
 async function countAlarms(act: Act): Promise<number> {
-  return (await findUsed(act, [...(await findAccounts(act)).keys()])).size
+  return (await findUsed(act, await findAccounts(act))).size
 }
 
 async function findAccounts(act: Act): Promise<Map<string, Unconfirmed[]>> {
@@ -75,7 +89,13 @@ async function isRequired({ tx }: Act): Promise<boolean> {
 }
 
 /** The last day on which each of these accounts was on duty, on a register that lets them. A village fills in forms. */
-async function findUsed(act: Act, petugas_ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
+async function findUsed(
+  act: Act,
+  accounts: ReadonlyMap<string, readonly Unconfirmed[]>,
+): Promise<ReadonlyMap<string, string>> {
+  const petugas_ids = [...accounts].flatMap(([id, ways]) =>
+    ways.every(({ isWaiting }) => isWaiting) ? [] : id,
+  )
   if (petugas_ids.length === 0 || (await isRequired(act)) || !(await isReal(act))) return new Map()
   const { rows } = await sql<{ petugas_id: string; hari: string }>`
     select petugas_id, max(hari) as hari from penugasan_hari
@@ -89,7 +109,7 @@ function tellRoles([first]: readonly Unconfirmed[]): string {
   return first?.roles.map((peran) => say(`peran.${peran}`)).join(', ') || say('penelaah.luar')
 }
 
-function tellWay({ perangkat, program, created_at }: Unconfirmed): string {
+export function tellWay({ perangkat, program, created_at }: Unconfirmed): string {
   const kapan = formatMinute(created_at)
   if (program !== null) return say('pengakuan.token', { pemakai: program, kapan })
   return say('pengakuan.kunci', { alat: perangkat ?? '', kapan })
@@ -97,10 +117,11 @@ function tellWay({ perangkat, program, created_at }: Unconfirmed): string {
 
 function tellState({ actor }: Act, ways: readonly Unconfirmed[], hari: string | undefined): Cell {
   if (hari !== undefined) return { text: hari, tag: say('pengakuan.alarm'), tone: 'bad' }
-  const isForOther = actor.peran === 'kepala_opd' && ways.some(({ isOwnWork }) => isOwnWork)
+  const isForOther =
+    confirmPetugas.oleh.some((peran) => peran === actor.peran) && ways.some(({ isOwnWork }) => isOwnWork)
   return {
     text: isForOther ? `${say('pengakuan.oleh_lain')} ` : '',
-    tag: say('pengakuan.belum'),
+    tag: say(ways.some(({ isWaiting }) => isWaiting) ? 'pengakuan.belum' : 'pengakuan.lama'),
     tone: 'warn',
   }
 }

@@ -89,10 +89,12 @@ test('the database refuses the step of an unconfirmed session', async () => {
   await assertGuard(testDb, attemptStep(regency, second, step, session), unfit('peristiwa_diakui'), removal)
 })
 
-test('a register that is older than the rule refuses nothing, and raises an alarm until the confirmation', async () => {
+test('an old link on a register that is older than the rule is refused nothing, and raises an alarm until the confirmation', async () => {
   await testDb.owner.query('update installation set wajib_diakui = false')
   await revokeTokens(regency.setara, 'Program')
-  const yuni = await useLink(regency, app, await invite('Yuni', 'verifikator'))
+  const link = await invite('Yuni', 'verifikator')
+  await testDb.owner.query('update petugas_undangan set wajib_diakui = false')
+  const yuni = await useLink(regency, app, link)
   assert.doesNotMatch(await readPage(dpo, '/petugas/pengakuan'), /alarm: dipakai/)
   await verify(yuni, third)
   assert.equal(await statusOf(third), 'layak')

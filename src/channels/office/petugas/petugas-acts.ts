@@ -10,6 +10,7 @@ import { Dasar, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { createPenugasan, createPetugas, endPenugasan as end } from '../../../core/petugas/petugas-store.ts'
 import { revokeKunciAll } from '../../../core/petugas/kunci-store.ts'
+import { requireOwnAccount } from '../../../core/petugas/require-account.ts'
 import { createToken as create, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
 import { sendSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { inviteOfficer, UNDANGAN_HARI, undanganPath } from '../../../core/petugas/undangan-store.ts'
@@ -88,6 +89,7 @@ export const recoverPetugas = defineOfficeAct('petugas', 'recoverPetugas', {
   kedua: 'admin_kabkota',
   fields: { petugas_id: Uuid },
   hands: Type.Object({ undangan: Type.String() }),
+  check: (act, { petugas_id }) => requireOwnAccount(act, petugas_id),
   async run(act, { peristiwa_id: undangan_id, petugas_id }, first) {
     const saksi_petugas_id = first?.petugas_id ?? ''
     const kode = await inviteOfficer(act, { petugas_id, undangan_id, saksi_petugas_id })
@@ -129,6 +131,7 @@ export const appointPetugas = defineOfficeAct('petugas', 'appointPetugas', {
         throw new Problem('masukan.tidak_sah', {}, undefined, { nama: 'galat.required' })
       await createPetugas(act, { petugas_id, nama })
     }
+    await requireOwnAccount(act, petugas_id, { isAppointing: true })
     await giveRole(act, petugas_id, tugas)
     if (hari === undefined) return { petugas_id }
     return { petugas_id, token: await create(act, { petugas_id, hari, token_id: tugas.peristiwa_id }) }

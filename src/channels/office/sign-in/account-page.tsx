@@ -1,16 +1,20 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { KunciRow, NewDevice, OpenSession } from '../../../core/petugas/akun-store.ts'
+import type { Unconfirmed } from '../../../core/petugas/pengakuan-store.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
+import { tellWay } from '../pengakuan/look-pengakuan.ts'
 
 /** The officer's own account: new browsers, open sessions, keys. */
-export function showAccount(props: {
-  devices: readonly NewDevice[]
-  sessions: readonly OpenSession[]
-  keys: readonly KunciRow[]
-  /** Where reminders go. */
-  surel: string | null
-}): Shown {
+export function showAccount(
+  props: {
+    devices: readonly NewDevice[]
+    sessions: readonly OpenSession[]
+    keys: readonly KunciRow[]
+    /** Where reminders go. */
+    surel: string | null
+  } & WaitingProps,
+): Shown {
   const { devices, sessions, keys, surel } = props
   const body = (
     <>
@@ -18,23 +22,8 @@ export function showAccount(props: {
         <h1>{say('akun')}</h1>
       </div>
       <form method="post" action="/petugas/akun">
-        {devices.length > 0 && (
-          <section class="card problem" role="alert">
-            <h2>{say('akun.baru')}</h2>
-            <ul>
-              {devices.map(({ perangkat, created_at }) => (
-                <li>{`${perangkat}: ${formatMinute(created_at)}`}</li>
-              ))}
-            </ul>
-            <p>{say('akun.baru_kata')}</p>
-            <button name="aksi" value="kenali" class="send">
-              {say('akun.kenali')}
-            </button>{' '}
-            <button name="aksi" value="akhiri_lain" class="send">
-              {say('akun.bukan')}
-            </button>
-          </section>
-        )}
+        {devices.length > 0 && <NewDevices devices={devices} />}
+        {props.waiting.length > 0 && <Waiting {...props} />}
         <section class="card">
           <h2>{say('akun.sesi')}</h2>
           <p class="dim">{say('akun.sesi_kata')}</p>
@@ -70,6 +59,51 @@ export function showAccount(props: {
     </>
   )
   return { title: say('akun'), body }
+}
+
+function NewDevices({ devices }: { devices: readonly NewDevice[] }) {
+  return (
+    <section class="card problem" role="alert">
+      <h2>{say('akun.baru')}</h2>
+      <ul>
+        {devices.map(({ perangkat, created_at }) => (
+          <li>{`${perangkat}: ${formatMinute(created_at)}`}</li>
+        ))}
+      </ul>
+      <p>{say('akun.baru_kata')}</p>
+      <button name="aksi" value="kenali" class="send">
+        {say('akun.kenali')}
+      </button>{' '}
+      <button name="aksi" value="akhiri_lain" class="send">
+        {say('akun.bukan')}
+      </button>
+    </section>
+  )
+}
+
+interface WaitingProps {
+  /** What other officers made for this account. */
+  waiting: readonly Unconfirmed[]
+  mayConfirm: boolean
+}
+
+function Waiting({ waiting, mayConfirm }: WaitingProps) {
+  return (
+    <section class="card problem">
+      <h2>{say('pengakuan.menunggu')}</h2>
+      <p>{say('pengakuan.untuk_pemilik')}</p>
+      {waiting.map((one) => (
+        <p>
+          <strong>{tellWay(one)}</strong>{' '}
+          {mayConfirm && (
+            <button name="akui" value={one.hash.toString('hex')} class="send">
+              {say('pengakuan.milik_saya')}
+            </button>
+          )}
+        </p>
+      ))}
+    </section>
+  )
 }
 
 /** Keys are revoked only by somebody who has just signed in. A new device is also added with a passkey's signature. */

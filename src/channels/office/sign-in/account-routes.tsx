@@ -5,7 +5,7 @@ import { type Static, Type } from 'typebox'
 import { runAct } from '../../../platform/audit/act.ts'
 import type { Database } from '../../../platform/db/pool.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { readSessionCookie, requireActor } from '../../../platform/http/session.ts'
+import { readCredential, readSessionCookie, requireActor } from '../../../platform/http/session.ts'
 import { takeRandom } from '../../../platform/keys/random.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -19,6 +19,8 @@ import {
   listNewDevices,
   listSessions,
 } from '../../../core/petugas/akun-store.ts'
+import { confirmOwn, isOwnersAlone } from '../../../core/petugas/confirm-own.ts'
+import { findOwnWaiting } from '../../../core/petugas/pengakuan-store.ts'
 import { revokeOwnKunci } from '../../../core/petugas/kunci-store.ts'
 import { changeSurel, findSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
@@ -26,6 +28,7 @@ import { inviteOwnDevice, undanganPath } from '../../../core/petugas/undangan-st
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { showAccount, showAddDevice } from './account-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
+import { showWaiting } from '../pengakuan/waiting-page.tsx'
 import { showSign } from '../forms/sign-page.tsx'
 
 const PATH = '/petugas/akun'
@@ -35,6 +38,7 @@ const Body = Type.Object({
   surel: Type.Optional(Type.Union([SurelField, Type.Literal('')])),
   sesi: Hex,
   kunci: Hex,
+  akui: Hex,
   peristiwa_id: Type.Optional(Uuid),
   isi_tanda: Type.Optional(Type.String({ maxLength: 200 })),
   tanda: Type.Optional(Type.String({ maxLength: 5000 })),
@@ -57,12 +61,19 @@ export function addAccountPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const sessions = await listSessions(db, petugas_id, cookie)
       return { devices, sessions, keys: await listKunci(db, petugas_id, cookie) }
     },
-    show: async (act, { prepared }) =>
-      showAccount({ ...prepared, surel: await findSurel(act, act.actor.petugas_id ?? '') }),
+    async show(act, { prepared, request }) {
+      if (act.actor.isWaiting) return showWaiting()
+      const waiting = await findOwnWaiting(act)
+      const mayConfirm = waiting.length > 0 && (await isOwnersAlone(act, readCredential(request)))
+      const surel = await findSurel(act, act.actor.petugas_id ?? '')
+      return showAccount({ ...prepared, surel, waiting, mayConfirm })
+    },
   })
   routes.post(PATH, { schema: { body: Body } }, async (request, reply) => {
     const { petugas_id, cookie } = ownOf(request)
-    const { aksi, sesi, kunci, surel } = request.body
+    const { aksi, sesi, kunci, surel, akui } = request.body
+    if (akui !== undefined)
+      await runAct(deps, requireActor(request), (act) => confirmOwn(act, readCredential(request), akui))
     if (aksi === 'surel') await runAct(deps, requireActor(request), (act) => changeSurel(act, surel || null))
     if (aksi === 'kenali') await confirmDevices(db, petugas_id, cookie)
     if (aksi === 'akhiri_lain') await endSessions(db, petugas_id, { except: cookie })

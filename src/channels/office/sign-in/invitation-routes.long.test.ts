@@ -6,6 +6,7 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { act, createRegency, type OfficerName, type Regency } from '../../../../test/support/regency.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { codeAt } from '../../../platform/lib/totp.ts'
+import { confirmAccount } from '../../../core/petugas/petugas-command.ts'
 import { startSession } from '../../../core/petugas/session-store.ts'
 import { createToken } from '../../../core/petugas/token-store.ts'
 
@@ -205,6 +206,8 @@ test('a token that an administrator created for a new officer ends when the offi
     const headers = { authorization: `Bearer ${token}` }
     return (await app.inject({ url: '/api/v1/usulan', headers })).statusCode
   }
+  assert.equal(await ask(), 403)
+  await confirmAccount(regency.setara, rows[0].petugas_id)
   assert.equal(await ask(), 200)
   await setPassword(new Reader(app), path, 'joko')
   assert.equal(await ask(), 401)
@@ -213,6 +216,7 @@ test('a token that an administrator created for a new officer ends when the offi
 test('a link for another device ends with the key that it was made with', async () => {
   const lost = new Reader(app)
   await setPassword(lost, await invite(await openAs('agus'), 'Kiki'), 'kiki')
+  await confirmAccount(regency.setara, 'Kiki')
   const linkOf = async (by: Reader) =>
     /\/petugas\/undangan\/\w+/.exec((await by.post('/petugas/akun', { aksi: 'tambah' })).body)?.[0] ?? ''
   const laptop = new Reader(app)
@@ -228,6 +232,7 @@ test('a link for another device ends with the key that it was made with', async 
 test('an open browser alone changes nothing about how an officer signs in: they sign in once more', async () => {
   const lina = new Reader(app)
   const page = await setPassword(lina, await invite(await openAs('agus'), 'Lina'), 'lina')
+  await confirmAccount(regency.setara, 'Lina')
   const laptop = new Reader(app)
   const link = /\/petugas\/undangan\/\w+/.exec(
     (await lina.post('/petugas/akun', { aksi: 'tambah' })).body,
@@ -251,6 +256,7 @@ test('an open browser alone changes nothing about how an officer signs in: they 
 test('a password is changed with a new link: the old one ends with it', async () => {
   const nina = new Reader(app)
   const page = await setPassword(nina, await invite(await openAs('agus'), 'Nina'), 'nina')
+  await confirmAccount(regency.setara, 'Nina')
   const link = /\/petugas\/undangan\/\w+/.exec(
     (await nina.post('/petugas/akun', { aksi: 'tambah' })).body,
   )?.[0]
@@ -326,6 +332,7 @@ test('the fields of a password are hidden while typed, and fit for password mana
 test('an officer hears of a new browser, ends sessions elsewhere, and adds a device with the same rights', async () => {
   const office = new Reader(app)
   const page = await setPassword(office, await invite(await openAs('agus'), 'Gita'), 'gita')
+  await confirmAccount(regency.setara, 'Gita')
   assert.doesNotMatch((await office.get('/petugas')).body, /perangkat baru/)
   await turnTo('2026-11-10T02:05:00Z')
   const stranger = new Reader(app)

@@ -68,6 +68,14 @@ test('an appeal against the only verifier stands on the head’s home page, and 
   reviewer = await useLink(regency, app, link)
 })
 
+test('the reviewer reads nothing until the deputy has confirmed the account: the head had the link in hand', async () => {
+  assert.equal((await reviewer.browser.get(`/petugas/kasus/${perkara_id}`)).statusCode, 403)
+  assert.equal((await take(reviewer, 'reviewKeberatan.ditelaah', 'alasan', 'kabul')).statusCode, 403)
+  const confirm = (by: Account) =>
+    by.send('/petugas/pengakuan/confirmPetugas', { akun_diakui: reviewer.petugas_id })
+  assert.deepEqual([(await confirm(head)).statusCode, (await confirm(deputy)).statusCode], [409, 200])
+})
+
 test('the reviewer’s pages show the appeal with its evidence, and no other case or person', async () => {
   assert.match(await readPage(reviewer, '/petugas'), /Telaah/)
   assert.match(await readPage(reviewer, '/petugas/tugas?jenis=keberatan'), /Bu Sariyem/)
@@ -108,12 +116,8 @@ test('in every table the database gives the reviewer’s session only rows of th
   await assert.rejects(direct(testDb, session, [join]), DENIED)
 })
 
-test('the deputy confirms the reviewer, grants the appeal, and may endorse the list with that person', async () => {
+test('the deputy grants the appeal, and may endorse the list with that person', async () => {
   const review = () => take(reviewer, 'reviewKeberatan.ditelaah', 'alasan', 'kabul')
-  assert.equal((await review()).statusCode, 403, 'the head had the link in hand')
-  const confirm = (by: Account) =>
-    by.send('/petugas/pengakuan/confirmPetugas', { akun_diakui: reviewer.petugas_id })
-  assert.deepEqual([(await confirm(head)).statusCode, (await confirm(deputy)).statusCode], [409, 200])
   assert.equal((await review()).statusCode, 200)
   assert.doesNotMatch(await readPage(head, '/petugas'), /tidak boleh dilanjutkan/)
   await take(deputy, 'decideKeberatan.dikabulkan', 'kata', 'Rumah itu milik kakaknya.')

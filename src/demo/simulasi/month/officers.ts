@@ -65,12 +65,16 @@ export function signIn(address: string, tokens: Readonly<Record<OfficerName, str
   >
 }
 
+/** Confirms an account at the command line: a token that another officer made opens nothing before. */
+type Confirm = (petugas_id: string) => Promise<unknown>
+
 /** The first two, who already have tokens, appoint the others and create their tokens. */
 export async function appointTeam(
   address: string,
   kode_kabkota: string,
   periode: string,
   first: ReadonlyMap<string, string>,
+  confirm: Confirm,
 ): Promise<Readonly<Record<OfficerName, string>>> {
   const tokens = new Map(first)
   const chief = (name: string) => new Officer(address, first.get(name) ?? '')
@@ -92,6 +96,7 @@ export async function appointTeam(
     const made = await by.act<{ token: string }>('petugas', 'createToken', `${name} ${periode}`, {
       ...{ petugas_id, hari: DAYS },
     })
+    await confirm(petugas_id)
     tokens.set(name, made.token)
   }
   await recordOffice(chief('admin'), kode_kabkota)
@@ -110,6 +115,7 @@ export async function appointOtherTeam(
   { kode_kabkota, periode }: { kode_kabkota: string; periode: string },
   home: Readonly<Record<OfficerName, string>>,
   admin: string,
+  confirm: Confirm,
 ): Promise<Readonly<Record<OfficerName, string>>> {
   const tokens = { ...home, admin }
   const by = new Officer(address, admin)
@@ -124,6 +130,7 @@ export async function appointOtherTeam(
       kode_wilayah: kode_kabkota,
     })
     const made = await by.act<{ token: string }>('petugas', 'createToken', once, { petugas_id, hari: DAYS })
+    await confirm(petugas_id)
     tokens[name] = made.token
   }
   return tokens
