@@ -898,16 +898,20 @@ create table kematian (
   arah text default 'meninggal' not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  sebelum_aturan boolean default false not null,
   primary key (kematian_id, kode_kabkota),
   unique (kematian_id, individu_id, kode_kabkota),
   check (arah = 'meninggal'),
-  constraint kematian_terbukti check (((oleh <> oleh_kedua) and ((sumber <> sumber_kedua) or (sumber = 'keluarga')))),
+  constraint kematian_terbukti check (((oleh <> oleh_kedua) and ((sumber <> sumber_kedua) or ((sumber = 'keluarga')
+      and sebelum_aturan)))),
   constraint kematian_sumber_dua foreign key (individu_id, urutan_kedua, sumber_kedua, oleh_kedua, arah, kode_kabkota)
       references kematian_keterangan(individu_id, urutan, sumber, oleh, arah, kode_kabkota),
   constraint kematian_sumber_satu foreign key (individu_id, urutan, sumber, oleh, arah, kode_kabkota)
       references kematian_keterangan(individu_id, urutan, sumber, oleh, arah, kode_kabkota)
 );
-create policy lingkup on kematian using dalam_lingkup(kode_kabkota, null);
+create index kematian_keluarga on kematian (individu_id) where (sumber = sumber_kedua);
+create policy lingkup on kematian using dalam_lingkup(kode_kabkota, null)
+    with check (dalam_lingkup(kode_kabkota, null) and (not sebelum_aturan));
 grant insert, select on kematian to setara_nasional, setara_pekerja, setara_petugas;
 
 create table alur (
@@ -1462,6 +1466,7 @@ create index sanggahan_ikut on sanggahan (induk_id) where ((induk_id is not null
 create unique index sanggahan_nomor on sanggahan (pembuat_bi, periode, nomor, kode_kabkota) where (nomor is not null);
 create unique index sanggahan_pasangan on sanggahan (pembuat_bi, individu_id, kode_kabkota)
     where ((individu_id is not null) and (induk_id is null) and (nomor is not null));
+create index sanggahan_periode on sanggahan (kode_kabkota, periode);
 create unique index sanggahan_satu on sanggahan (individu_id, alasan_sanggahan, kode_kabkota)
     where ((individu_id is not null) and (induk_id is null) and (nomor is not null));
 create policy lingkup on sanggahan using dalam_lingkup(kode_kabkota, null);
@@ -5753,8 +5758,10 @@ create or replace function berhenti_sms(pengirim bytea)
     returns integer language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
 declare
   jumlah integer;
+  kini timestamptz := public.jam();
 begin
-  update public.sms_tujuan t set berhenti = public.jam() where t.pengirim_bi = pengirim and t.berhenti is null;
+  update public.sms_tujuan t set berhenti = kini
+  where t.pengirim_bi = pengirim and (t.berhenti is null or t.berhenti = '-infinity');
   get diagnostics jumlah = row_count;
   return jumlah;
 end $$;

@@ -138,7 +138,7 @@ test('nobody can record a death without the words of two people', async () => {
   const kematian_id = randomUUID()
   await act(regency, 'asep', async (a) => requireDuty(a, '3201'))
   const asep = actor('asep')
-  const prove = (second: Actor, sumber = 'keluarga'): Sql => [
+  const prove = (second: Actor, sumber = 'desa'): Sql => [
     `insert into kematian (kematian_id, individu_id, urutan, sumber, oleh, urutan_kedua, sumber_kedua, oleh_kedua, kode_kabkota)
      values ($1, $2, 1, 'keluarga', $3, 2, $5, $4, '3201')`,
     ...[kematian_id, individu_id, rina.petugas_id, second.petugas_id, sumber],
@@ -155,5 +155,5 @@ test('nobody can record a death without the words of two people', async () => {
   const key = 'individu_kematian'
   await assertGuard(testDb, unproved, missingKey(key), await constraint(testDb, 'individu', key))
   await direct(testDb, rina, [say(rina)], { keep: true })
-  await direct(testDb, asep, [say(asep, { urutan: 2 }), prove(asep), kill])
+  await direct(testDb, asep, [say(asep, { urutan: 2, sumber: 'desa' }), prove(asep), kill])
 })

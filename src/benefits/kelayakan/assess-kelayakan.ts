@@ -11,7 +11,7 @@ import { Catatan, Kata, Uuid } from '../../core/perkara/fields.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
 import { KunjunganList, Refusal, requirePast } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
-import { requireSearch } from '../verifikasi/verify-usulan.ts'
+import { requireGrounds } from '../verifikasi/verify-usulan.ts'
 import { closeKelayakan, reopenKelayakan } from './end-kelayakan.ts'
 import { findPlaces } from './find-places.ts'
 import { kelayakan } from './steps.ts'
@@ -53,7 +53,7 @@ export const assessKelayakan = defineAct(kelayakan, 'assessKelayakan', {
     if (perkara.individu_id === null) throw new Problem('kelayakan.belum_dikenal')
     const places = await findPlaces(act, await findPerson(act, perkara.individu_id))
     if (!places.includes(perkara.rinci.program)) throw new Problem('kelayakan.tanpa_tempat')
-    await requireSearch(act, one)
+    await requireGrounds(act, one)
   },
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'meja', cases)

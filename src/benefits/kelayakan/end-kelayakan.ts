@@ -8,6 +8,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import { Refusal } from '../verifikasi/verifikasi.ts'
+import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
@@ -33,6 +34,7 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
     if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null
     return isAnswerTimeOver(rinci, act) ? null : 'kelayakan.belum_waktunya'
   },
+  check: (act, one) => requireOutsideReport(act, one),
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'penegasan', cases)
     await insertConsent(

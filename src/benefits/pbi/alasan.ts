@@ -5,8 +5,8 @@ import { Type } from 'typebox'
  * repaired. The texts are in src/intake/usulan/alasan.ts.
  */
 export const KODE_ALASAN_PBI = [
-  'meninggal',
   'ganda',
+  'meninggal',
   'mampu',
   'pindah_segmen',
   'pindah_luar_wilayah',

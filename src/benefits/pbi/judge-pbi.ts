@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
+import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { AlasanPbi } from './alasan.ts'
 import { POOR_AND_LISTED } from './details.ts'
@@ -24,6 +25,7 @@ export const verifyPbi = defineAct(pbi, 'verifyPbi', {
   ke: { diusulkan: Evidence, usul_ditolak: Refusal },
   bulk: ['diusulkan'],
   async check(act, { perkara, input }) {
+    await requireOutsideReport(act, { perkara, input })
     // the listing or the decile may have changed since the proposal
     if (input.ke === 'diusulkan' && perkara.rinci.sumber_pbi === POOR_AND_LISTED)
       await requirePoorAndListed(act, perkara.individu_id ?? '')
@@ -38,6 +40,7 @@ export const verifyPbi = defineAct(pbi, 'verifyPbi', {
 export const decideReaktivasi = defineAct(pbi, 'decideReaktivasi', {
   correction: ({ ke }) => (ke === 'usul_ditolak' ? 'takeBack' : { by: 'proposePenghapusan' }),
   ke: { didaftarkan_bpjs: Evidence, usul_ditolak: Refusal },
+  check: (act, one) => requireOutsideReport(act, one),
   async write(act, cases) {
     await insertVerifikasi(act, pbi, 'meja', cases)
     await insureGranted(act, cases)
@@ -67,6 +70,7 @@ async function insureAgain(act: Act, kode_kabkota: string, cases: readonly Case[
 export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
   correction: 'takeBack',
   ke: { ditolak: Refusal, calon: Evidence, reaktivasi_diusulkan: Evidence },
+  check: (act, one) => requireOutsideReport(act, one),
   write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),
 })
 

@@ -176,7 +176,12 @@ test('nobody who has died is proposed for health insurance, or for having it aga
   const { individu_id } = await createCitizen(regency, 'Mbah Wafat')
   for (const who of ['rina', 'asep'] as const)
     await sendOffice(regency, who, tellKematian, {
-      ...{ peristiwa_id: uuidFrom('duka', who), individu_id, arah: 'meninggal', sumber: 'keluarga' },
+      ...{
+        peristiwa_id: uuidFrom('duka', who),
+        individu_id,
+        arah: 'meninggal',
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+      },
       bukti: 'Surat kematian.',
     })
   const add = act(regency, 'rina', (a) =>

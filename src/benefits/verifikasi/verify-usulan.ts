@@ -1,3 +1,5 @@
+import { hasOutsideReport } from '../../core/penduduk/kematian.ts'
+import { findKematian, isDead } from '../../core/penduduk/record-kematian.ts'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
@@ -26,7 +28,7 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   },
   bulk: ['layak'],
   async check(act, one) {
-    await requireSearch(act, one)
+    await requireGrounds(act, one)
     if (one.input.ke === 'layak' && !one.input.bukti?.trim()) await requireUnheld(act, one)
   },
   async write(act, cases) {
@@ -47,7 +49,7 @@ export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
   correction: 'takeBack',
   restore: recheckHolds,
   ke: { tidak_layak: Refusal, perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) } },
-  check: requireSearch,
+  check: requireGrounds,
   async write(act, cases) {
     await insertVerifikasi(act, usulan, 'penegasan', cases)
     await enqueueHolds(act, cases)
@@ -59,11 +61,24 @@ async function requireUnheld(act: Act, { perkara: { perkara_id } }: Pick<Case, '
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }
 
-export async function requireSearch(
+/** The two reasons that rest on more than the officer's word. Problems: usulan.kunjungan_kurang, kematian.tanpa_sumber_luar. */
+export async function requireGrounds(
   act: Act,
   { perkara, input }: Pick<Case, 'perkara'> & { input: object },
 ): Promise<void> {
+  await requireOutsideReport(act, { perkara, input })
   if (!('alasan' in input) || input.alasan !== 'tidak_ditemukan') return
   if (!isSearchedEnough(await findVisits(act, perkara)))
     throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
+}
+
+/** Nobody is refused or removed as dead on the household's word alone. */
+export async function requireOutsideReport(
+  act: Act,
+  { perkara: { individu_id }, input }: Pick<Case, 'perkara'> & { input: object },
+): Promise<void> {
+  if (!('alasan' in input) || input.alasan !== 'meninggal') return
+  if (individu_id === null || (await isDead(act, individu_id))) return
+  if (!hasOutsideReport(await findKematian(act, individu_id)))
+    throw new Problem('kematian.tanpa_sumber_luar', { isian: 'alasan' })
 }

@@ -8,7 +8,8 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { recordSekolah } from '../../records/individu/life-events.ts'
 import { findPeristiwa } from '../../records/individu/peristiwa-penting.ts'
-import { attemptBagian, type Bagian } from './bagian.ts'
+import { tellKematian } from '../../records/padan/settle-kematian.ts'
+import { attempt, attemptBagian, type Bagian } from './bagian.ts'
 import type { About } from './find-about.ts'
 import { answersOf, DWELLING, findHomes, findMembers } from './find-known.ts'
 import type { Jawaban } from './instrumen.ts'
@@ -35,11 +36,30 @@ export async function applyFacts(
   for (const [n, answers] of kiriman.anggota.entries()) {
     const individu_id = textOf(answers, 'individu_id')
     const fakta = facts.get(individu_id ?? '')
+    if (fakta && answers['keberadaan'] === 'meninggal')
+      await reportDeath(act, row, kiriman.tanggal, fakta.individu_id)
     if (fakta && answers['keberadaan'] === 'tinggal')
       bagian.push(...(await applyMember(act, row, kiriman.tanggal, { fakta, answers })))
     else bagian.push({ kunci: `anggota/${individu_id ?? n}`, sebab: 'anggota' })
   }
   return bagian
+}
+
+/** The household answers the questions, so this is its word. If the report is refused, the member is still held for the verifikator. */
+async function reportDeath(
+  act: Act,
+  { terima_id }: KirimanRow,
+  hari: string,
+  individu_id: string,
+): Promise<void> {
+  const input = {
+    peristiwa_id: uuidFrom(terima_id, `kematian/${individu_id}`),
+    individu_id,
+    arah: 'meninggal',
+    sumber: 'keluarga',
+    bukti: `Kunjungan ${formatTanggal(hari)}`,
+  }
+  await attempt(act, () => tellKematian.call(act, input))
 }
 
 /** What was not asked keeps its value. An older observation stays in the findings, and does not become current. */

@@ -305,6 +305,10 @@ test('a member who died and one who is new wait for the verifikator; the others 
   ])
   assert.equal((await phone.send(sent)).status, 'ditahan')
   assert.match(await read('budi', (await heldOf(sent)).url), /Pak Duka[^]*Meninggal[^]*Bayi Duka/)
+  assert.match(
+    await read('budi', '/petugas/kematian'),
+    /Pak Duka[^]*keluarganya[^]*Catat kata pemerintah desa/,
+  )
 })
 
 test('damaged work, an unknown version and wrong answers are stored and held, and block nothing', async () => {

@@ -10,6 +10,8 @@ export interface KabarRule {
    * who use the telephone must not read. `sms`: only for people who asked for SMS; nobody carries a letter for each payment.
    */
   only?: 'letter' | 'sms'
+  /** It also goes to the telephone on record of somebody who did not ask for SMS. */
+  isToRecord?: true
   /** It never shares a letter with another person's notices. */
   isPrivate: boolean
   /** The statuses of its case in which it is true. Null for a notice that is about no case, or that always holds. */
@@ -58,7 +60,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'rujukan.selesai': { kind: 'news', isPrivate: false, during: ['selesai'] },
   'sanggahan.jawab': { kind: 'task', isPrivate: true, during: ['menunggu_jawaban'], toFamily: 'diperiksa' },
   'sanggahan.kunjungan': { kind: 'task', isPrivate: true, during: ['menunggu_kunjungan'] },
-  'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik'] },
+  'sanggahan.hasil': { kind: 'decision', isPrivate: true, during: ['terbukti', 'tidak_terbukti', 'tidak_cukup_bukti', 'ditarik', 'diskriminatif'] },
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
   'perubahan.menunggu_dukcapil': { kind: 'task', isPrivate: false, during: ['menunggu_dukcapil'] },
   // it stands for many answers, among them those that may be appealed
@@ -67,6 +69,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
   'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'duka' },
+  'individu.dikabarkan_meninggal': { kind: 'news', only: 'sms', isToRecord: true, isPrivate: true, during: null },
+  'individu.tercatat_meninggal': { kind: 'news', only: 'sms', isToRecord: true, isPrivate: true, during: null },
   'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
@@ -102,4 +106,5 @@ export function codesWhere(test: (rule: KabarRule) => boolean): string[] {
 /** The codes that never go on paper. */
 export const NEWS: readonly string[] = codesWhere(({ kind }) => kind === 'news')
 export const LETTER_ONLY: readonly string[] = codesWhere(({ only }) => only === 'letter')
+export const TO_PHONE_ON_RECORD: readonly string[] = codesWhere(({ isToRecord }) => isToRecord === true)
 export const SMS_ONLY: readonly string[] = codesWhere(({ only }) => only === 'sms')

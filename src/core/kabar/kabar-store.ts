@@ -20,6 +20,8 @@ export interface NewKabar {
   kode_kabkota: string
   /** Only for the correction of a notice: it goes on paper if that one did, and never if that one was news. */
   corrects?: 'letter' | 'news'
+  /** It goes to the number that `savePhoneOnRecord` has stored. */
+  isToRecord?: boolean
 }
 
 interface Addressee {
@@ -45,9 +47,9 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])
       and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const known = new Map(rows.map((row) => [row.individu_id, row]))
-  const told = list.filter(({ individu_id, kode }) => {
+  const told = list.filter(({ individu_id, kode, isToRecord }) => {
     const one = known.get(individu_id)
-    return !one?.isVoid && (one?.hasSms || !SMS_ONLY.includes(kode))
+    return !one?.isVoid && (one?.hasSms || isToRecord || !SMS_ONLY.includes(kode))
   })
   await insertRows(
     act.tx,
@@ -56,7 +58,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
       ...{ kabar_id: more.kabar_id ?? uuid7(act.now), individu_id, perkara_id, kode, alasan, periode },
       ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
       pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
-      kanal: chooseKanal(kode, more.corrects, known.get(individu_id)),
+      kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
     })),
     sql`do nothing`,
   )

@@ -42,6 +42,29 @@ export async function saveTarget(act: Act, targets: readonly SmsTarget[]): Promi
   )
 }
 
+/** `berhenti` of a number that never asked for notices. Like a stopped one it gets none, except those with `isToRecord`. */
+export const NEVER_ASKED = '-infinity'
+
+/**
+ * Keeps the telephone on record for such a notice, without subscribing it. False when the person has chosen a number of their own,
+ * or this one has said STOP.
+ */
+export async function savePhoneOnRecord(
+  act: Act,
+  { individu_id, kode_kabkota, nomor }: SmsTarget,
+): Promise<boolean> {
+  const pengirim_bi = senderIndex(act.keystore, nomor)
+  const { rows } = await sql`select from sms_tujuan where kode_kabkota = ${kode_kabkota} and (
+    individu_id = ${individu_id} and berhenti is null or pengirim_bi = ${pengirim_bi} and isfinite(berhenti))`.execute(
+    act.tx,
+  )
+  if (rows.length > 0) return false
+  await saveTarget(act, [{ individu_id, kode_kabkota, nomor }])
+  await sql`update sms_tujuan set berhenti = ${NEVER_ASKED}
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  return true
+}
+
 export function targetCell(individu_id: string) {
   return { table: 'sms_tujuan', column: 'nomor_enc', id: individu_id }
 }

@@ -33,7 +33,8 @@ test('a death needs two people and two sources; the registry is one, however oft
   assert.equal(isMeninggal(say('-desa -desa/asep')), false)
   assert.equal(isMeninggal(say('-dukcapil -desa')), true)
   assert.equal(isMeninggal(say('-keluarga -desa -kunjungan/asep')), true)
-  assert.equal(isMeninggal(say('-keluarga -keluarga/asep')), true, 'two officers heard the family')
+  assert.equal(isMeninggal(say('-keluarga -keluarga/asep')), false, 'the household is one source')
+  assert.equal(isMeninggal(say('-keluarga -keluarga/asep -desa')), true)
 })
 
 test('a person was seen alive: all earlier statements are void, and a repetition by the registry is one source again', () => {

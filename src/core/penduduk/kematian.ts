@@ -1,4 +1,7 @@
-/** Who may state that a person died or lives. `kunjungan`: an officer saw the person, or the grave. */
+/**
+ * Who may state that a person died or lives. `kunjungan`: an officer saw the person, or the grave. What anybody knows only from the
+ * household is `keluarga`.
+ */
 export const KEMATIAN_SOURCES = ['dukcapil', 'keluarga', 'desa', 'fasilitas_kesehatan', 'kunjungan'] as const
 export type KematianSource = (typeof KEMATIAN_SOURCES)[number]
 
@@ -8,27 +11,57 @@ export interface KeteranganKematian {
   sumber: KematianSource
   /** Who wrote it down; null: the civil registry's own answer. */
   petugas_id: string | null
+  /** One of two statements of the family by which a death took effect when that was still enough. Such a death stays valid. */
+  isOldProof?: boolean
 }
 
 /**
  * Returns the two statements that prove a death, or an empty list while the person counts as living. They come from two different
- * people, so that no officer alone ends anybody's aid, and from two sources; the family's own word, which two officers have heard, is
- * enough. The registry counts as one source, however often it repeats itself. When a human says that the person lives, all
- * earlier statements are void; when the registry says so, only its own are. False reports of death happen, so no status here
- * is final.
+ * people, so that no officer alone ends anybody's aid, and from two sources, so that one is outside the household. False reports
+ * of death happen, so no status here is final.
  */
 export function findProof<K extends KeteranganKematian>(riwayat: readonly K[]): readonly K[] {
-  const last = riwayat.findLastIndex(({ arah, sumber }) => arah === 'hidup' && sumber !== 'dukcapil')
-  const stand = new Map(riwayat.slice(last + 1).map((word) => [`${word.sumber} ${word.petugas_id}`, word]))
-  const deaths = [...stand.values()].filter(({ arah }) => arah === 'meninggal')
-  for (const [at, second] of deaths.entries()) {
-    const first = deaths.slice(0, at).find((one) => isConfirmedBy(one, second))
+  const stored = sinceAlive(riwayat).filter(({ isOldProof }) => isOldProof)
+  const old = findPair(stored, (first, second) => first.petugas_id !== second.petugas_id)
+  return old ?? findPair(listReports(riwayat), isConfirmedBy) ?? []
+}
+
+/**
+ * The reports of the death that stand. The registry counts as one source, however often it repeats itself. When a human says that
+ * the person lives, all earlier statements are void; when the registry says so, only its own are.
+ */
+function listReports<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
+  const stand = new Map(sinceAlive(riwayat).map((word) => [`${word.sumber} ${word.petugas_id}`, word]))
+  return [...stand.values()].filter(({ arah }) => arah === 'meninggal')
+}
+
+/** `dikabarkan`: somebody has reported the death. `tercatat`: it has taken effect. */
+export type DeathState = 'dikabarkan' | 'tercatat'
+
+export function findDeathState(riwayat: readonly KeteranganKematian[]): DeathState | null {
+  if (findProof(riwayat).length > 0) return 'tercatat'
+  return listReports(riwayat).length > 0 ? 'dikabarkan' : null
+}
+
+/** Does anybody outside the household say that the person has died? */
+export function hasOutsideReport(riwayat: readonly KeteranganKematian[]): boolean {
+  return listReports(riwayat).some(({ sumber }) => sumber !== 'keluarga')
+}
+
+function sinceAlive<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
+  return riwayat.slice(
+    riwayat.findLastIndex(({ arah, sumber }) => arah === 'hidup' && sumber !== 'dukcapil') + 1,
+  )
+}
+
+function findPair<K>(said: readonly K[], fits: (first: K, second: K) => boolean): [K, K] | undefined {
+  for (const [at, second] of said.entries()) {
+    const first = said.slice(0, at).find((one) => fits(one, second))
     if (first) return [first, second]
   }
-  return []
+  return undefined
 }
 
 function isConfirmedBy(first: KeteranganKematian, second: KeteranganKematian): boolean {
-  const isOther = first.petugas_id !== second.petugas_id
-  return isOther && (first.sumber !== second.sumber || first.sumber === 'keluarga')
+  return first.petugas_id !== second.petugas_id && first.sumber !== second.sumber
 }

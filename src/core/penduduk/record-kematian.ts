@@ -20,7 +20,7 @@ export const DEATHS_JOB = 'kematian.perkara'
  * `keterangan_id` is chosen by the caller: the same statement sent twice counts once. `bukti`: who said it and how
  * they know.
  */
-export interface NewKeterangan extends Omit<KeteranganKematian, 'petugas_id'> {
+export interface NewKeterangan extends Omit<KeteranganKematian, 'petugas_id' | 'isOldProof'> {
   keterangan_id: string
   individu_id: string
   tanggal_meninggal?: string
@@ -99,8 +99,10 @@ export async function isDead({ tx }: Pick<Act, 'tx'>, individu_id: string | null
 /** All statements about a person's death, oldest first. */
 export async function findKematian(act: Act, individu_id: string): Promise<StoredKeterangan[]> {
   const { rows } = await sql<StoredKeterangan>`
-    select keterangan_id, urutan, arah, sumber, petugas_id, tanggal_meninggal, waktu, hari
-    from kematian_keterangan
+    select keterangan_id, urutan, arah, sumber, petugas_id, tanggal_meninggal, waktu, hari, exists (
+      select from kematian d where d.individu_id = k.individu_id and d.kode_kabkota = k.kode_kabkota
+        and d.sumber = d.sumber_kedua and k.urutan in (d.urutan, d.urutan_kedua)) as "isOldProof"
+    from kematian_keterangan k
     where individu_id = ${individu_id} order by urutan`.execute(act.tx)
   return rows
 }
@@ -128,6 +130,7 @@ async function followProof(
   { individu_id, kode_kabkota }: IndividuRow,
   [first, second]: readonly Keterangan[],
 ): Promise<void> {
+  if (first?.isOldProof && second?.isOldProof) return
   const kematian_id = first && second ? uuidFrom('kematian', first.keterangan_id, second.keterangan_id) : null
   if (first && second) {
     const words = { urutan: first.urutan, sumber: first.sumber, oleh: first.petugas_id ?? '' }

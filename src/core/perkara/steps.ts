@@ -84,6 +84,11 @@ interface KindSpec<S extends StepTable, D> {
   family?: { readonly jalur: readonly string[]; readonly acts: readonly string[] }
   /** Acts that only carry a case along. They decide nothing, so the step before them can still be taken back. */
   passing?: readonly string[]
+  /**
+   * Statuses in which the case must not trouble its person, because nobody has read it or it was found abusive. It stands on none of
+   * their pages, also not among the openings of their data, and holds up no move.
+   */
+  quiet?: readonly string[]
   /** Whose key encrypts the texts: the person's, or the case's own. */
   subject: 'individu' | 'perkara'
   /** What a ticket opens; null for a kind without tickets. */
@@ -123,6 +128,11 @@ export function findKind(jenis: string): Kind | undefined {
 /** The `jenis` of each kind with a citizen's page that passes the test. */
 export function listCitizenKinds(test: (page: CitizenPage) => boolean): string[] {
   return [...DEFINED.values()].filter(({ citizen }) => citizen && test(citizen)).map(({ jenis }) => jenis)
+}
+
+/** `<jenis> <status>` for each status that a kind declares as `quiet`. */
+export function listQuietStatuses(): string[] {
+  return [...DEFINED.values()].flatMap(({ jenis, quiet = [] }) => quiet.map((status) => `${jenis} ${status}`))
 }
 
 /** Every combination that a table allows. */

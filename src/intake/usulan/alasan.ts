@@ -30,15 +30,15 @@ const OWN_WISH = 'Kata Anda sendiri, dikonfirmasi petugas lewat kunjungan atau t
  * codes; officers can't invent others. None of them refers to a protected attribute.
  */
 export const ALASAN_TIDAK_LAYAK = withTexts({
-  meninggal: {
-    about: 'person',
-    dasar: VERVAL,
-    bukti: 'Dua sumber: catatan sipil dan keterangan keluarga atau desa.',
-  },
   pindah_luar_wilayah: {
     about: 'person',
     dasar: VERVAL,
     bukti: 'Surat pindah, atau keterangan desa asal dan desa tujuan.',
+  },
+  meninggal: {
+    about: 'person',
+    dasar: VERVAL,
+    bukti: 'Dua sumber: catatan sipil dan keterangan keluarga atau desa.',
   },
   ganda: {
     about: 'person',

@@ -122,7 +122,12 @@ async function writeDeaths(work: Work): Promise<void> {
     from individu i where status_hidup = 'meninggal'`
   for await (const dead of readBatches<Dead>(work.old, query)) {
     const rows = dead.flatMap(({ individu_id, kode_kabkota, said }) => {
-      const [first, second] = findProof(said)
+      // the family's word to two officers was a death then, and stays one
+      const old = said.map((one) => ({
+        ...one,
+        isOldProof: one.sumber === 'keluarga' && one.arah === 'meninggal',
+      }))
+      const [first, second] = findProof(old)
       if (!first || !second) return []
       return {
         kematian_id: uuidFrom('kematian', individu_id),
@@ -135,6 +140,7 @@ async function writeDeaths(work: Work): Promise<void> {
         sumber_kedua: second.sumber,
         oleh_kedua: second.petugas_id ?? '',
         waktu: second.waktu,
+        sebelum_aturan: true,
       }
     })
     await insertRows(work.act.tx, 'kematian', rows)

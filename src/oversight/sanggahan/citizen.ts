@@ -19,12 +19,10 @@ const SHOWN_AS: Readonly<Record<string, string>> = {
   ditarik: 'ditarik',
 }
 
-/** The objector sees that the objection was received, is being checked, or is finished. The result is only for the other person. */
+/** The objector sees that the objection was received, is being checked, is finished, or is not examined. The result is only for the other person. */
 const OBJECTOR: Audience = {
-  ...outsider(
-    ['related'],
-    ['submitSanggahan', 'divertSanggahan', 'withdrawSanggahan'],
-    (status) => SHOWN_AS[status] ?? 'selesai',
+  ...outsider(['related'], ['submitSanggahan', 'divertSanggahan', 'withdrawSanggahan'], (status) =>
+    status === 'diskriminatif' ? 'tidak_diperiksa' : (SHOWN_AS[status] ?? 'selesai'),
   ),
   hidesErasure: true,
 }
@@ -52,7 +50,7 @@ export const citizen: CitizenPage<Sanggahan> = {
   },
 }
 
-const ENDS = ['concludeSanggahan', 'withdrawSanggahan']
+const ENDS = ['concludeSanggahan', 'withdrawSanggahan', 'dismissSanggahan']
 
 /** Somebody objected to the reader's data: why, the deadline for an answer, and the result. Never who objected. */
 function listParagraphs(

@@ -1,5 +1,6 @@
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { answerSanggahan, askAnswer, endAnswerTime, recordTold } from './answer-sanggahan.ts'
+import { dismissSanggahan } from './dismiss-sanggahan.ts'
 import { followSanggahan } from './follow-sanggahan.ts'
 import { lookSanggahan } from './look-sanggahan.ts'
 import { SANGGAHAN_JOB } from './open-store.ts'
@@ -15,6 +16,7 @@ const SANGGAHAN = {
   screenSanggahan,
   divertSanggahan,
   closeSanggahan,
+  dismissSanggahan,
   askAnswer,
   recordTold,
   answerSanggahan,

@@ -34,7 +34,7 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
     subject_id: perkara_id,
     isi: {},
   })
-  if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE)
+  if (individu_id !== null) await openIndividu(act, individu_id, PURPOSE, perkara_id)
   const alsoSaid = others.flatMap(({ cerita }) =>
     cerita?.trim() ? [[say('lihat_sanggahan.disampaikan_orang_lain'), cerita]] : [],
   )
@@ -47,7 +47,9 @@ export async function lookSanggahan(act: Act, perkara: Perkara): Promise<Look> {
       },
     ],
     ...(individu_id === null &&
-      status === 'diajukan' && { choices: { individu_id: await findNamesakes(act, isi.sasaran) } }),
+      status === 'diajukan' && {
+        choices: { individu_id: await findNamesakes(act, perkara_id, isi.sasaran) },
+      }),
   }
 }
 
@@ -92,7 +94,11 @@ async function warnOfMany(act: Act, { individu_id }: Perkara): Promise<Cell[][]>
 const MOST_CHOICES = 8
 
 /** People with this name in the village, without sealed people and merged records. */
-async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasaran']): Promise<Choice[]> {
+async function findNamesakes(
+  act: Act,
+  perkara_id: string,
+  { kode_desa, nama_lengkap }: Told['sasaran'],
+): Promise<Choice[]> {
   const { rows } = await sql<{ individu_id: string; nama_lengkap: string; tanggal_lahir: string | null }>`
     select individu_id, nama_lengkap, tanggal_lahir from individu
     where kode_desa = ${kode_desa} and nama_norm collate "C" = ${normalizeNama(nama_lengkap).norm}
@@ -100,7 +106,7 @@ async function findNamesakes(act: Act, { kode_desa, nama_lengkap }: Told['sasara
     order by tanggal_lahir, individu_id limit ${MOST_CHOICES}`.execute(act.tx)
   await recordShown(
     act,
-    rows.map(({ individu_id }) => ({ individu_id, kode_desa })),
+    rows.map(({ individu_id }) => ({ individu_id, kode_desa, perkara_id })),
     'cari',
   )
   return rows.map((row) => ({

@@ -6,6 +6,8 @@ const SISTEM = { sistem: 'sistem' } as const
 const SCREENING = { verifikator: 'penyaring' } as const
 const LAPANGAN = { petugas_lapangan: 'lapangan' } as const
 const RESULTS = { terbukti: 'kata', tidak_terbukti: 'kata', tidak_cukup_bukti: 'kata' } as const
+/** The person has not been asked for an answer. */
+export const UNASKED = ['diajukan', 'mengikuti', 'disaring'] as const
 const OPEN = ['diajukan', 'mengikuti', 'disaring', 'diverifikasi'] as const
 
 /**
@@ -25,6 +27,7 @@ export const sanggahan = defineKind('sanggahan', {
     menunggu_kunjungan: 7,
     diverifikasi: 7,
   },
+  quiet: ['diajukan', 'mengikuti', 'diskriminatif'],
   citizen,
   // biome-ignore format: one row of the table, one line
   table: [
@@ -32,6 +35,8 @@ export const sanggahan = defineKind('sanggahan', {
     { dari: ['diajukan'], tindakan: 'screenSanggahan', oleh: SCREENING, ke: { disaring: '' } },
     { dari: ['diajukan', 'mengikuti', 'disaring'], tindakan: 'divertSanggahan', oleh: SCREENING, ke: { dialihkan: '' } },
     { dari: ['diajukan', 'disaring'], tindakan: 'closeSanggahan', oleh: SCREENING, ke: { tidak_cukup_bukti: 'kata' } },
+    { dari: UNASKED, tindakan: 'dismissSanggahan', oleh: SCREENING, ke: { diskriminatif: '' } },
+    { dari: ['menunggu_jawaban', 'menunggu_kunjungan'], tindakan: 'dismissSanggahan', oleh: SCREENING, ke: { diskriminatif: '' }, jalur: ['tidak_layak'] },
     { dari: ['disaring'], tindakan: 'askAnswer', oleh: SCREENING, ke: { menunggu_jawaban: '' }, jalur: ['tidak_layak'] },
     { dari: ['menunggu_jawaban'], tindakan: 'recordTold', oleh: LAPANGAN, ke: { menunggu_jawaban: '' }, jalur: ['tidak_layak'] },
     { dari: ['menunggu_jawaban', 'menunggu_kunjungan'], tindakan: 'answerSanggahan', oleh: { subjek: 'pengisi', ...LAPANGAN }, ke: { menunggu_kunjungan: 'kata' }, jalur: ['tidak_layak'] },

@@ -815,6 +815,7 @@ export const COLUMNS = {
     arah: 'text',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    sebelum_aturan: 'boolean',
   },
   kematian_anggota: {
     individu_id: 'uuid',

@@ -883,6 +883,7 @@ export interface Kematian {
   arah: Generated<string>
   waktu: Generated<Date>
   kode_kabkota: string
+  sebelum_aturan: Generated<boolean>
 }
 
 export interface KematianAnggota {

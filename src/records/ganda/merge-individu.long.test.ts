@@ -156,10 +156,13 @@ test('a person listed under one record is found under both; sealed or dead under
   const pasangan_id = await createPasangan(regency, a.individu_id, b.individu_id)
   await merge(pasangan_id)
   assert.deepEqual(await both(), [true, true])
-  const death = { arah: 'meninggal', sumber: 'keluarga', bukti: 'Kata anaknya.' } as const
-  for (const who of ['rina', 'asep'] as const)
+  const death = { arah: 'meninggal', bukti: 'Kata anaknya.' } as const
+  for (const [who, sumber] of [
+    ['rina', 'keluarga'],
+    ['asep', 'desa'],
+  ] as const)
     await act(regency, who, (it) =>
-      recordKematian(it, { ...death, keterangan_id: randomUUID(), individu_id: b.individu_id }),
+      recordKematian(it, { ...death, sumber, keterangan_id: randomUUID(), individu_id: b.individu_id }),
     )
   assert.deepEqual(await both(), [false, false])
   await unmerge(pasangan_id)

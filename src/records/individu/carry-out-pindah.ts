@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { isQuietSql } from '../../core/perkara/quiet.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -159,7 +160,7 @@ async function findMovers(act: Act, { individu_id, sekeluarga }: Pindah): Promis
 async function hasOpenCase({ tx }: Act, records: readonly string[]): Promise<boolean> {
   const { rows } = await sql`
     select from perkara where individu_id = any (${records}::uuid[]) and tenggat is not null and jenis not in ('rujukan', 'pelayanan')
-      and status <> 'menunggu_pindah' limit 1`.execute(tx)
+      and status <> 'menunggu_pindah' and not ${isQuietSql('perkara')} limit 1`.execute(tx)
   return rows.length > 0
 }
 

@@ -189,7 +189,13 @@ test('who marries again takes the children along who would be left alone, and no
   const child = await bear(wife, 'Tono')
   for (const who of ['rina', 'asep'] as const)
     await sendOffice(regency, who, tellKematian, {
-      ...{ peristiwa_id: newId(), individu_id: husband, arah: 'meninggal', sumber: 'keluarga', bukti },
+      ...{
+        peristiwa_id: newId(),
+        individu_id: husband,
+        arah: 'meninggal',
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+        bukti,
+      },
     })
   assert.equal(await familyOf(child), 'Wulan 1, Tono 4')
   const { individu_id } = await createCitizen(regency, 'Harjo')

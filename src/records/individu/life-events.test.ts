@@ -127,7 +127,14 @@ test('when a mother dies, her oldest child is the head, and the others are broth
   const child = await bear(individu_id, 'Beni')
   const tell = (arah: string, who: OfficerName = 'rina', day = {}) =>
     sendOffice(regency, who, tellKematian, {
-      ...{ peristiwa_id: newId(), individu_id, arah, sumber: 'keluarga', bukti, ...day },
+      ...{
+        peristiwa_id: newId(),
+        individu_id,
+        arah,
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+        bukti,
+        ...day,
+      },
     })
   await tell('meninggal', 'rina', { tanggal_meninggal: '2026-11-07' })
   await tell('meninggal', 'asep')

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import type { KematianSource } from '../../core/penduduk/kematian.ts'
+import { hasOutsideReport, type KematianSource } from '../../core/penduduk/kematian.ts'
 import { findKematian } from '../../core/penduduk/record-kematian.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import type { Dokumen } from '../../core/perkara/pencatatan.ts'
@@ -49,11 +49,12 @@ export async function findWords(act: Act, person: Person, before: Date): Promise
 async function tellDeath(act: Act, { individu_id, status_hidup }: Person, before: Date): Promise<Cell[][]> {
   const words = (await findKematian(act, individu_id)).filter(({ waktu }) => waktu < before)
   const isWaiting = status_hidup === 'hidup' && words.at(-1)?.arah === 'meninggal' && before > act.now
+  const tag = hasOutsideReport(words) ? 'menunggu sumber kedua' : 'menunggu sumber kedua dari luar keluarga'
   return words.map(({ arah, sumber, hari }, n): Cell[] => [
     hari,
     arah === 'meninggal' ? 'Kabar meninggal' : 'Kabar masih hidup',
     WHO[sumber] ?? tellSource(sumber),
-    isWaiting && n === words.length - 1 ? { text: '', tag: 'menunggu sumber kedua', tone: 'info' } : '',
+    isWaiting && n === words.length - 1 ? { text: '', tag, tone: 'info' } : '',
   ])
 }
 

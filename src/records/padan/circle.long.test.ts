@@ -300,9 +300,14 @@ test('the registry says dead: this only opens a task; a second source must confi
 test('the registry is not asked again about a dead person, and the next round closes their open tasks', async () => {
   const { individu_id, nik } = await register('Sukarti')
   await work({ NIK: nik, NAMA_LGKP: 'JOKO WIDIYANTO' })
-  const said = { individu_id, arah: 'meninggal', sumber: 'keluarga', bukti: 'Kata anaknya.' }
-  for (const who of ['rina', 'asep'] as const)
-    await act(regency, who, (a) => tellKematian.call(a, { peristiwa_id: randomUUID(), ...said }))
+  const said = { individu_id, arah: 'meninggal', bukti: 'Kata anaknya.' }
+  for (const [who, sumber] of [
+    ['rina', 'keluarga'],
+    ['asep', 'desa'],
+  ] as const) {
+    const input = { ...said, peristiwa_id: randomUUID(), sumber }
+    await act(regency, who, (a) => tellKematian.call(a, input))
+  }
   assert.deepEqual(await tasksOf(individu_id), ['tidak_padan terbuka'])
   const deps = { ...regency.setara, findDukcapil: findDukcapil(), masa: PADAN_VALIDITY }
   const round = { putaran_id: randomUUID(), kode_kabkota: '3201', jenis: 'malam' as const, semua: false }

@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
-import { lockIndividu } from '../../core/penduduk/open-individu.ts'
+import { findDeathState } from '../../core/penduduk/kematian.ts'
+import { type IndividuRow, lockIndividu } from '../../core/penduduk/open-individu.ts'
 import {
   findEffective,
   findKematian,
@@ -10,6 +11,7 @@ import {
   recordKematian,
 } from '../../core/penduduk/record-kematian.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
+import { cancelReported, notifyReported } from './notify-reported.ts'
 
 interface Survivor {
   individu_id: string
@@ -18,19 +20,24 @@ interface Survivor {
 }
 
 /**
- * Records a statement about a death. When it makes the death take effect, the family is told: false reports happen, and one word of
- * theirs puts everything back. Returns whether the person counts as living.
+ * Records a statement about a death. False reports happen, so the person is told of the first one, and they and the family when the death
+ * takes effect: one word of theirs puts everything back. Returns whether the person counts as living.
  */
 export async function followKematian(act: Act, said: NewKeterangan): Promise<'hidup' | 'meninggal'> {
   const person = await lockIndividu(act, said.individu_id)
-  const before = findEffective(await findKematian(act, said.individu_id))
+  const earlier = await findKematian(act, said.individu_id)
+  const before = findEffective(earlier)
   const status = await recordKematian(act, said)
+  const [was, is] = [findDeathState(earlier), findDeathState(await findKematian(act, said.individu_id))]
+  if (is !== was && was !== null) await cancelReported(act, person)
+  if (is !== was && said.arah === 'meninggal')
+    await notifyReported(act, person, { keterangan_id: said.keterangan_id, isDead: is === 'tercatat' })
   if (status === 'hidup' && before) await retractKabarDuka(act, person, before.keterangan_id)
   if (status === 'hidup' || before) return status
   const notice = { kode: 'individu.kabar_duka', pembawa: 'desa', periode: periodeOf(act.now) } as const
   await insertKabar(
     act,
-    (await findHead(act, said.individu_id)).map((one) => ({
+    (await findHead(act, person)).map((one) => ({
       ...one,
       ...notice,
       kabar_id: uuidFrom('kabar_duka', said.keterangan_id),
@@ -53,8 +60,10 @@ async function retractKabarDuka(
   await insertKabar(act, [{ ...notice, individu_id, kode_desa, kode_kabkota }])
 }
 
-/** The head of the family that the dead person has left; for somebody who lived alone, the letter goes to their own home. */
-async function findHead({ tx }: Act, individu_id: string): Promise<Survivor[]> {
+/** The head of the family that the dead person has left; for somebody who lived alone, or hides, the letter is their own. */
+async function findHead({ tx }: Act, person: IndividuRow): Promise<Survivor[]> {
+  const { individu_id, kode_desa, kode_kabkota } = person
+  if (person.protection_level !== 'biasa') return [{ individu_id, kode_desa, kode_kabkota }]
   const { rows } = await sql<Survivor>`
     with terakhir as (
       select keluarga_id, kode_kabkota from anggota_keluarga where individu_id = ${individu_id} order by dari desc limit 1)

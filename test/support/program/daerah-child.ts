@@ -452,7 +452,7 @@ test('a place follows a family that splits, comes back after a wrong death, and 
       peristiwa_id: uuidFrom(who, arah),
       individu_id: idOf('Mbah C'),
       arah,
-      sumber: 'keluarga',
+      sumber: who === 'rina' ? 'keluarga' : 'desa',
       bukti: 'Disampaikan anaknya.',
     })
   assert.deepEqual(await play('2026-11'), ['Mbah A', 'Mbah B', 'Mbah C'])

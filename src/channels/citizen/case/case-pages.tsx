@@ -17,6 +17,7 @@ import { PelayananSection, ReferralState } from '../pelayanan/pelayanan-section.
 import { wordsOfAct } from './act-words.ts'
 import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
 import { AidSection } from './aid-section.tsx'
+import { AliveSection } from './alive-section.tsx'
 import { PendampingSection } from './companion-section.tsx'
 import { ErasedPage, ErasureFacts } from './erasure-section.tsx'
 import type { OwnCase } from './own-case.ts'
@@ -158,6 +159,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       <h1 class="govuk-heading-l">{title}</h1>
+      {!outcome.report?.receipt && <AliveSection {...shared} own={own} newId={newId} />}
       <State context={context} own={own} />
       {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
       <ReasonSection context={context} own={own} />

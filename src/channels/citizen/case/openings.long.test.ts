@@ -132,7 +132,7 @@ test('somebody who has never asked for anything gets a ticket of their own, and 
     await act(regency, who, (a) =>
       tellKematian.call(a, {
         ...{ peristiwa_id: uuidFrom('duka', who), individu_id, arah: 'meninggal' },
-        ...{ sumber: 'keluarga', bukti: 'Kata anaknya.' },
+        ...{ sumber: who === 'rina' ? 'keluarga' : 'desa', bukti: 'Kata anaknya.' },
       }),
     )
   assert.match((await openCase(app, ticket)).body, /tercatat sudah meninggal[\s\S]*Jika ini keliru, datang/)

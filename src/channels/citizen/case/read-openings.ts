@@ -4,6 +4,7 @@ import { setLocal } from '../../../platform/db/citus.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { audienceOf } from '../../../core/perkara/audience.ts'
+import { isQuietSql } from '../../../core/perkara/quiet.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import {
   findOpeningEntries,
@@ -59,7 +60,7 @@ export async function readOpenings(
 
 /**
  * Which of these cases belong to one on the special path, besides the ticket's own. Only their own tickets tell of them: the village
- * office, which they are hidden from, can hand out other tickets of the same person.
+ * office, which they are hidden from, can hand out other tickets of the same person. Nor does anybody read of a quiet case.
  */
 async function findHidden({ tx, actor }: Act, cases: readonly string[]): Promise<ReadonlySet<string>> {
   const { perkara: own = [] } = actor
@@ -68,9 +69,8 @@ async function findHidden({ tx, actor }: Act, cases: readonly string[]): Promise
   await setLocal(tx, { 'app.perkara': others.join() })
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
-    where p.perkara_id = any (${others}::uuid[]) and 'khusus' not in (right(p.jalur, 6), right(r.jalur, 6))`.execute(
-    tx,
-  )
+    where p.perkara_id = any (${others}::uuid[]) and 'khusus' not in (right(p.jalur, 6), right(r.jalur, 6))
+      and not ${isQuietSql('p')}`.execute(tx)
   await setLocal(tx, { 'app.perkara': own.join() })
   const open = rows.map(({ perkara_id }) => perkara_id)
   return new Set(others.filter((id) => !open.includes(id)))

@@ -3,6 +3,8 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { takesCases } from '../../../platform/db/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findDeathState } from '../../../core/penduduk/kematian.ts'
+import { findKematian } from '../../../core/penduduk/record-kematian.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { endOfDate } from '../../../core/periode/wib.ts'
@@ -32,13 +34,13 @@ export const ReportBody = Type.Object({
 })
 export type TypedReport = Omit<Static<typeof ReportBody>, 'sesi'>
 
-/** Whether the holder may report in the person's name, and the rank that they may read. */
+/** Whether the holder may report in the person's name, the rank that they may read, and a report of the person's death. */
 export async function readReportPart(
   act: Act,
   perkara: PerkaraRow,
   holder: Holder,
   own: Pick<OwnCase, 'bantuan' | 'recorded' | 'steps' | 'isBrief'>,
-): Promise<{ mayReport: boolean; peringkat: FamilyRank | null } & Pick<OwnCase, 'rankDue'>> {
+): Promise<{ mayReport: boolean; peringkat: FamilyRank | null } & Pick<OwnCase, 'rankDue' | 'death'>> {
   // before sending a visit, the officer made sure who asks
   const isVisited = !own.isBrief && own.steps.some(({ tindakan }) => tindakan === 'visitPerubahan')
   const mayRead = Boolean(own.bantuan ?? own.recorded) || isVisited
@@ -50,7 +52,8 @@ export async function readReportPart(
   const peringkat = mayRead ? await findFamilyRank(act, person) : null
   const isAwaited = peringkat && !peringkat.rank?.desil && takesCases(act, person.kode_desa)
   const last = isAwaited ? await findRankDue(act, person) : null
-  return { mayReport, peringkat, rankDue: last === null ? null : readDue(act.now, endOfDate(last)) }
+  const death = findDeathState(await findKematian(act, person.individu_id))
+  return { mayReport, peringkat, death, rankDue: last === null ? null : readDue(act.now, endOfDate(last)) }
 }
 
 /**

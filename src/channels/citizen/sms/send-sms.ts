@@ -5,9 +5,10 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { findText } from '../../../platform/lib/words/words.ts'
+import { TO_PHONE_ON_RECORD } from '../../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
 import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
-import { CHOSE_WHATSAPP, targetCell } from '../../../core/kabar/sms-target.ts'
+import { CHOSE_WHATSAPP, NEVER_ASKED, targetCell } from '../../../core/kabar/sms-target.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { type Carrier, Refused } from './carrier.ts'
 import { referenceOf } from './smpp-link.ts'
@@ -84,7 +85,8 @@ const DUE = sql`
   from kabar p
   join sms_tujuan t using (individu_id, kode_kabkota)
   left join sms_kirim k using (kabar_id, kode_kabkota)
-  where p.kanal = 'sms' and p.status = 'antre' and t.berhenti is null and k.hasil is null
+  where p.kanal = 'sms' and p.status = 'antre' and k.hasil is null
+    and (t.berhenti is null or t.berhenti = ${NEVER_ASKED} and p.kode = any (${TO_PHONE_ON_RECORD}::text[]))
     and not ${isOvertakenSql('p')}
     and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`

@@ -114,6 +114,8 @@ export async function openCase(
   const { perkara, of } = await getPerkara(act, kindsOf(acts), perkara_id)
   const { peran } = act.actor
   if (!of.acts.some((one) => isOffered(one, act))) throw new Problem('sesi.peran_salah')
+  const isClosedQuietly = perkara.tenggat === null && of.kind.quiet?.includes(perkara.status)
+  if (isClosedQuietly && NEIGHBOURS.includes(peran)) throw new Problem('perkara.tidak_ada')
   const options = findOptions(act, perkara, of.acts)
   if (GUESTS.includes(peran) && options.every(({ problem }) => problem?.code === 'perkara.peran_lain'))
     throw new Problem('perkara.tidak_ada')

@@ -10,6 +10,7 @@ import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findLines } from '../../../benefits/penetapan/find-lines.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { isQuietSql } from '../../../core/perkara/quiet.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { PERAN_FOTO } from '../../../intake/usulan/foto.ts'
 import { type Foto, listFoto } from '../../../intake/usulan/foto-store.ts'
@@ -112,7 +113,7 @@ export async function readCases(
         and (${before}::timestamptz is null or e.waktu < ${before}::timestamptz)
       order by e.urutan desc limit 1) t on true
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
-      and p.jenis = any (${kinds.map(({ kind }) => kind.jenis)}::text[])
+      and p.jenis = any (${kinds.map(({ kind }) => kind.jenis)}::text[]) and not ${isQuietSql('p')}
     order by t.waktu desc, p.perkara_id`.execute(act.tx)
   if (!NEIGHBOURS.includes(act.actor.peran)) return rows
   return rows.filter(

@@ -139,7 +139,12 @@ test('a man’s page offers no pregnancy, and the page of somebody who has died 
   assert.deepEqual(await offered(), all.slice(2))
   for (const who of ['rina', 'asep'] as const)
     await sendOffice(regency, who, tellKematian, {
-      ...{ peristiwa_id: uuidFrom('duka Imam', who), individu_id, arah: 'meninggal', sumber: 'keluarga' },
+      ...{
+        peristiwa_id: uuidFrom('duka Imam', who),
+        individu_id,
+        arah: 'meninggal',
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+      },
       bukti: 'Surat kematian.',
     })
   assert.deepEqual(await offered(), ['tellKematian'])
@@ -276,7 +281,12 @@ test('a page tells what others recorded about the family, a word of death that w
   assert.match((await open('budi', individu_id)).body, /Peristiwa dalam hidupnya .* Perkawinan Buku nikah/)
   const tell = (who: OfficerName) =>
     sendOffice(regency, who, tellKematian, {
-      ...{ peristiwa_id: uuidFrom('duka', who), individu_id, arah: 'meninggal', sumber: 'keluarga' },
+      ...{
+        peristiwa_id: uuidFrom('duka', who),
+        individu_id,
+        arah: 'meninggal',
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+      },
       bukti: 'Kata anaknya.',
     })
   await tell('rina')

@@ -19,7 +19,7 @@ const UNDO_DAYS = 90
 const ANSWERING: { readonly [K in KodeKabar]?: readonly string[] } = {
   'kelayakan.diusulkan': ['diusulkan_tidak_layak', 'diperiksa', 'layak'],
   'pbi.akan_berakhir': ['penghapusan_diusulkan', 'aktif'],
-  'sanggahan.jawab': ['menunggu_jawaban', 'ditarik'],
+  'sanggahan.jawab': ['menunggu_jawaban', 'ditarik', 'diskriminatif'],
 }
 
 /**

@@ -15,6 +15,8 @@ interface ProgressPageProps {
   namaOf: (kode: string) => string
   /** The regions above the shown one, as far as the officer may see. */
   above: readonly string[]
+  /** This year's objections that were closed as discriminatory. */
+  dismissed: number
   /** Who takes the next step from a status. */
   ownerOf: (station: Pick<Station, 'jenis' | 'status'>) => string
   /** Where this officer can open the cases of a status. */
@@ -51,6 +53,7 @@ export function showProgress(props: ProgressPageProps): Shown {
       </div>
       {isPublicRule && <p class="dim">{say('kemajuan.tertutup')}</p>}
       {total.length === 0 ? <p>{say('kemajuan.kosong')}</p> : <Tables {...props} />}
+      {props.dismissed > 0 && <p>{say('kemajuan.diskriminatif', { jumlah: props.dismissed })}</p>}
     </>
   )
   return { title, body }

@@ -7,6 +7,8 @@ import { addOfficerRoute } from '../../../platform/http/officer-route.ts'
 import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { stepsOn, tanpaOf } from '../../../core/perkara/steps.ts'
 import { isPeranPetugas } from '../../../core/petugas/petugas.ts'
+import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
+import { countDismissed } from '../../../oversight/sanggahan/dismiss-sanggahan.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { progressCsv, progressXlsx } from './progress-files.ts'
@@ -46,7 +48,18 @@ export function addProgressPages(scope: FastifyInstance, deps: OfficeDeps): void
         .filter((length) => length < kode.length)
         .map((length) => kode.slice(0, length))
         .filter((one) => act.actor.tugas.some((own) => one.startsWith(own)))
-      return showProgress({ progress, now: act.now, namaOf, ownerOf: ownersOf(act.luar), hrefOf, above })
+      // in a village the count would point at somebody
+      const isCounted = kode.length === 4 && !isPublicRule && DECIDERS.includes(act.actor.peran)
+      const dismissed = isCounted ? await countDismissed(act, kode) : 0
+      return showProgress({
+        progress,
+        now: act.now,
+        namaOf,
+        ownerOf: ownersOf(act.luar),
+        hrefOf,
+        above,
+        dismissed,
+      })
     },
   })
 

@@ -111,8 +111,17 @@ export async function releaseHeld({ hari, team: { verifikator } }: Stage): Promi
 }
 
 async function refuse(stage: Stage, perkara_id: string, alasan: AlasanTidakLayak): Promise<void> {
+  if (alasan === 'meninggal') await reportDeath(stage, perkara_id)
   const refusal = await proposeRefusal(stage, stage.team.verifikator, perkara_id, alasan)
   await stage.team.kepala.take(perkara_id, 'confirmTidakLayak', { ke: 'tidak_layak', ...refusal })
+}
+
+/** Nobody is refused as dead without a source from outside the household. The case's page links to its person. */
+async function reportDeath({ team }: Stage, perkara_id: string): Promise<void> {
+  const page = String(await team.verifikator.download(`/petugas/kasus/${perkara_id}`))
+  const [, individu_id] = /href="\/petugas\/keluarga\/([0-9a-f-]{36})/.exec(page) ?? []
+  const said = { individu_id, arah: 'meninggal', sumber: 'desa', bukti: 'Tercatat di buku kematian desa.' }
+  await team.operator.act('individu', 'tellKematian', perkara_id, said)
 }
 
 /** A refusal waits until a second officer has confirmed it. */

@@ -81,13 +81,14 @@ export function rankCandidates(
 /** Writes an audit entry for each person who was shown. They can read it, with the purpose `keperluan`. */
 export async function recordShown(
   act: Act,
-  people: readonly { individu_id: string; kode_desa: string }[],
+  people: readonly { individu_id: string; kode_desa: string; perkara_id?: string }[],
   keperluan: Keperluan,
 ): Promise<void> {
   await recordAuditBulk(
     act,
-    people.map(({ individu_id, kode_desa }) => ({
+    people.map(({ individu_id, kode_desa, perkara_id = null }) => ({
       jenis: 'individu.find',
+      perkara_id,
       ...{ kode_kabkota: kode_desa.slice(0, 4), subject_id: individu_id },
       isi: { keperluan },
     })),
