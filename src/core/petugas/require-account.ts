@@ -4,13 +4,15 @@ import { Problem } from '../../platform/lib/problem.ts'
 
 /**
  * A regency's administrator acts only on accounts of that regency: those that have a role there, or had one and work nowhere else.
- * `isAppointing`: also on an account that has no role at all. Problem petugas.wilayah_lain.
+ * `isAppointing`: also on an account that has no role at all. Problems: petugas.tidak_ada, petugas.wilayah_lain.
  */
 export async function requireOwnAccount(
   { tx, actor }: Act,
   petugas_id: string,
   { isAppointing = false } = {},
 ): Promise<void> {
+  const known = await sql`select from petugas where petugas_id = ${petugas_id}`.execute(tx)
+  if (known.rows.length === 0) throw new Problem('petugas.tidak_ada')
   if (actor.peran !== 'admin_kabkota') return
   const { rows } = await sql<{ isHere: boolean; isCurrent: boolean }>`
     select dalam_lingkup(left(kode_wilayah, 4), null) as "isHere",

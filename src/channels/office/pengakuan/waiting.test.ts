@@ -121,6 +121,8 @@ test('another regency’s administrator is refused every act on an account', asy
     const answer = await call(other, `petugas/${tindakan}`, { petugas_id: petugas.budi, ...more })
     assert.deepEqual([answer.statusCode, answer.json().code], [403, 'petugas.wilayah_lain'], tindakan)
   }
+  const unknown = await call(ministry, 'petugas/createToken', { petugas_id: randomUUID(), hari: 7 })
+  assert.equal(unknown.json().code, 'petugas.tidak_ada')
 })
 
 test('the database gives a waiting session no row of any regency, and takes no confirmation from it', async () => {

@@ -331,8 +331,8 @@ test('the fields of a password are hidden while typed, and fit for password mana
 
 test('an officer hears of a new browser, ends sessions elsewhere, and adds a device with the same rights', async () => {
   const office = new Reader(app)
-  const page = await setPassword(office, await invite(await openAs('agus'), 'Gita'), 'gita')
-  await confirmAccount(regency.setara, 'Gita')
+  const page = await setPassword(office, await invite(await openAs('agus'), 'Gita Ayu'), 'gita')
+  await confirmAccount(regency.setara, 'Gita Ayu')
   assert.doesNotMatch((await office.get('/petugas')).body, /perangkat baru/)
   await turnTo('2026-11-10T02:05:00Z')
   const stranger = new Reader(app)

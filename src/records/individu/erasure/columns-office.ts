@@ -44,6 +44,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   penugasan: 'dasar',
   petugas_token: 'token_hash nama',
   petugas_undangan: 'kode_hash',
+  pengakuan: 'hash_diakui',
   petugas_kunci: 'kunci_id perangkat kunci_publik sandi akun_instansi',
   petugas_sesi: 'sesi_hash perangkat perangkat_hash',
   petugas_perangkat: 'perangkat_hash perangkat',
