@@ -16,7 +16,7 @@ alter policy lingkup on individu using (
   and (status_hidup <> 'pindah' or coalesce(current_setting('app.segel', true), '') <> '0'));
 
 -- Gives a table the column, and adds it to the policies by which the table is read. Call it after those were made.
--- The table needs an index on each of individu_id and keluarga_id that it has, or else on perkara_id.
+-- The table needs an index on the column that its rows follow: see tulis_segel().
 create function pasang_segel(tabel regclass) returns void language plpgsql as $$
 declare
   p record;
@@ -24,17 +24,27 @@ begin
   execute format('alter table %s add column if not exists segel smallint not null default 0', tabel);
   for p in select polname, pg_get_expr(polqual, polrelid) as syarat from pg_policy
       where polrelid = tabel and polcmd in ('r', '*') and polname <> 'penelaah_baca'
-        and pg_get_expr(polqual, polrelid) !~ 'segel_tampak' loop
+        and pg_get_expr(polqual, polrelid) !~ 'segel_tampak\(segel\)' loop
     execute format('alter policy %I on %s using (%s and segel_tampak(segel))', p.polname, tabel, p.syarat);
   end loop;
   -- There ikuti_segel() has its caller's rights; runUnscoped() sets level 3 for that one statement.
   if exists (select from pg_extension where extname = 'citus') then
-    execute format('grant update (segel) on %s to setara_petugas, setara_nasional, setara_pekerja', tabel);
+    execute format('grant update (segel), select (%s) on %s to setara_petugas, setara_nasional, setara_pekerja',
+      (select string_agg(attname, ', ') from pg_attribute where attrelid = tabel
+        and attname in ('segel', 'kode_kabkota', 'individu_id', 'keluarga_id', 'perkara_id')), tabel);
     execute format('drop policy if exists segel on %s', tabel);
-    execute format($p$create policy segel on %s for update using (current_setting('app.segel', true) = '3')$p$, tabel);
+    execute format($p$create policy segel on %s for update
+      using (current_setting('app.segel', true) = '3' and dalam_lingkup(kode_kabkota, null))$p$, tabel);
   end if;
 end $$;
 revoke execute on function pasang_segel(regclass) from public;
+
+-- What the other regency has said of a move is stored there, where her level does not reach.
+alter policy baca on pindah using (dalam_lingkup(kode_kabkota, null)
+  or segel_tampak(2::smallint) and (dalam_lingkup(kode_kabkota_asal, null) or dalam_lingkup(kode_kabkota_tujuan, null)));
+create index if not exists pindah_orang on pindah (individu_id);
+create index if not exists bukaan_darurat_orang on bukaan_darurat (individu_id);
+create index if not exists kunjungan_keluarga_semua on kunjungan_keluarga (keluarga_id);
 
 do $$
 declare
@@ -43,7 +53,8 @@ begin
   foreach tabel in array array['individu_versi', 'nik_indeks', 'keluarga', 'anggota_keluarga', 'hunian', 'desil',
       'kematian_keterangan', 'perkara', 'peristiwa', 'catatan', 'foto', 'kabar', 'sms_tujuan', 'persetujuan',
       'perlindungan', 'peristiwa_penting', 'surat_terdaftar', 'kepesertaan', 'perawatan', 'pembayaran',
-      'anomali_individu']::regclass[] loop
+      'anomali_individu', 'pindah', 'paraf', 'kelayakan', 'kunjungan_keluarga',
+      'bukaan_darurat', 'izin_penyerahan']::regclass[] loop
     perform pasang_segel(tabel);
   end loop;
 end $$;
@@ -54,14 +65,15 @@ declare
   tabel regclass;
 begin
   if cardinality(ids) = 0 then return; end if;
-  -- a row follows its person; without one its family; without either its case
+  -- A row follows its case where it must have one; otherwise its person or its family. A name that ends in a number is
+  -- a cluster's part of a table.
   for tabel in select a.attrelid from pg_attribute a join pg_class c on c.oid = a.attrelid
-      where a.attname in ('segel', 'individu_id', 'keluarga_id', 'perkara_id') and c.relkind = 'r'
-        and c.relnamespace = 'public'::regnamespace and c.relname !~ '_[0-9]+$'
-        and c.relname not in ('nik_indeks', 'perkara') and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
+      where a.attname in ('segel', 'perkara_id', kolom) and c.relkind = 'r' and c.relnamespace = 'public'::regnamespace
+        and c.relname !~ '_[0-9]+$' and c.relname not in ('nik_indeks', 'perkara')
+        and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
       group by a.attrelid
       having array_agg(a.attname::text) @> array['segel', kolom]
-        and (kolom <> 'perkara_id' or count(*) = 2)
+        and bool_or(a.attname = 'perkara_id' and a.attnotnull) = (kolom = 'perkara_id')
       order by a.attrelid loop
     execute format('update %s set segel = $3 where kode_kabkota = $1 and %I = any ($2) and segel <> $3', tabel, kolom)
       using kabkota, ids, taraf;
@@ -125,6 +137,8 @@ begin
     where p.kode_kabkota = kabkota and p.perkara_id = any (miliknya) and p.segel <> taraf;
     perform public.tulis_segel(kabkota, 'perkara_id', miliknya, taraf);
     perform public.tulis_segel(kabkota, 'individu_id', mereka, taraf);
+    -- somebody without a family has a decile under their own id
+    update public.desil d set segel = taraf where d.kode_kabkota = kabkota and d.keluarga_id = any (mereka) and d.segel <> taraf;
     update public.nik_indeks n set segel = taraf where n.nik_bi = any (nik) and n.individu_id = any (mereka) and n.segel <> taraf;
     if taraf = 2 then
       update public.kabar k set pembawa = 'tim'

@@ -1027,6 +1027,7 @@ create table paraf (
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perkara_id, urutan, tindakan, petugas_id, akar_id, peran, kelas, kode_desa, kode_kabkota),
   constraint paraf_diakui check (diakui_sesi()) not valid,
   constraint paraf_wilayah check (starts_with(kode_desa, tugas)),
@@ -1036,7 +1037,7 @@ create table paraf (
       references pelaku(akar_id, petugas_id, kelas, kode_kabkota)
 );
 create index paraf_penarikan on paraf (kode_kabkota) where (tindakan = 'takeBackStep');
-create policy baca on paraf for select using dalam_lingkup(kode_kabkota, kode_desa);
+create policy baca on paraf for select using (dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel));
 create policy buat on paraf for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 create policy penelaah_baca on paraf for select to setara_petugas using ditelaah_sesi(perkara_id);
@@ -3054,6 +3055,7 @@ create table bukaan_darurat (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (darurat_id, kode_kabkota),
   check (peran = 'kepala_opd'),
   check ((sebab = any (array['nyawa', 'bencana', 'pengadilan']))),
@@ -3064,8 +3066,9 @@ create table bukaan_darurat (
       references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota),
   constraint darurat_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
+create index bukaan_darurat_orang on bukaan_darurat (individu_id);
 create policy baca on bukaan_darurat for select using (dalam_lingkup(kode_kabkota, null)
-    and (waktu > (jam() - '01:00:00'::interval)));
+    and (waktu > (jam() - '01:00:00'::interval)) and segel_tampak(segel));
 create policy buat on bukaan_darurat for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on bukaan_darurat to setara_nasional, setara_pekerja, setara_petugas;
@@ -3092,6 +3095,7 @@ create table pindah (
   peran_kedua text,
   pihak_luar text,
   lembar_enc bytea,
+  segel smallint default 0 not null,
   primary key (pindah_id, kode_kabkota),
   constraint pindah_disetujui unique (pindah_id, setuju, kode_kabkota),
   constraint pindah_desa check (case when (sisi = 'asal') then (kode_desa is null) else (((kode_desa is not null)
@@ -3109,8 +3113,9 @@ create table pindah (
       references usul_tindakan(usul_id, petugas_id, peran, kode_kabkota),
   constraint pindah_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null
 );
-create policy baca on pindah for select using (dalam_lingkup(kode_kabkota_asal, null)
-    or dalam_lingkup(kode_kabkota_tujuan, null));
+create index pindah_orang on pindah (individu_id);
+create policy baca on pindah for select using ((dalam_lingkup(kode_kabkota, null) or (segel_tampak((2)::smallint)
+    and (dalam_lingkup(kode_kabkota_asal, null) or dalam_lingkup(kode_kabkota_tujuan, null)))) and segel_tampak(segel));
 create policy buat on pindah for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (selesai_pada is null)
       and ((peran <> 'kepala_opd') or (pihak_luar = 'kementerian')));
@@ -3193,6 +3198,7 @@ create table kunjungan_keluarga (
   kode_desa text not null,
   kode_kabkota text not null,
   peristiwa_id uuid,
+  segel smallint default 0 not null,
   primary key (kunjungan_id, kode_kabkota),
   check ((kode_kabkota = left(kode_desa, 4))),
   constraint kunjungan_keluarga_hasil check ((num_nonnulls(hasil, dikunjungi_pada, dicatat_oleh) = any (array[0, 3]))),
@@ -3206,7 +3212,9 @@ create table kunjungan_keluarga (
 );
 create index kunjungan_keluarga_pengunjung on kunjungan_keluarga (pengunjung_id) where (hasil is null);
 create unique index kunjungan_keluarga_satu on kunjungan_keluarga (keluarga_id, kode_kabkota) where (hasil is null);
-create policy baca on kunjungan_keluarga for select using dalam_lingkup(kode_kabkota, kode_desa);
+create index kunjungan_keluarga_semua on kunjungan_keluarga (keluarga_id);
+create policy baca on kunjungan_keluarga for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and segel_tampak(segel));
 create policy buat on kunjungan_keluarga for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (hasil is null));
 create policy catat on kunjungan_keluarga for update using (dalam_lingkup(kode_kabkota, kode_desa)
@@ -3474,6 +3482,7 @@ create table kelayakan (
   alasan text,
   kode_desa text not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perkara_id, kode_kabkota),
   constraint kelayakan_jalur unique (perkara_id, jalur, kode_kabkota),
   constraint kelayakan_program unique (perkara_id, program, kode_kabkota),
@@ -3491,7 +3500,8 @@ create table kelayakan (
 );
 create unique index kelayakan_satu on kelayakan (individu_id, program, coalesce(komponen_bi, '\x'::bytea),
     kode_kabkota) where terbuka;
-create policy lingkup on kelayakan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
+create policy lingkup on kelayakan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and segel_tampak(segel));
 grant insert, select, update (individu_id, terbuka, alasan) on kelayakan to setara_nasional, setara_pekerja,
     setara_petugas;
 
@@ -4153,7 +4163,8 @@ create table penerima_berkas (
   periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
-  check ((isi_daftar = any (array['semua', 'perubahan']))),
+  constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan']))
+      or ((isi_daftar = 'dilindungi') and (peran = 'kepala_opd')))) not valid,
   check (kode ~ '^[0-9A-Z]{8}$'),
   constraint penerima_berkas_mitra check ((num_nonnulls(mitra, tujuan,
       izin_id) = case peran when 'mitra' then 3 else 0 end)),
@@ -4167,7 +4178,8 @@ create table penerima_berkas (
 );
 create index penerima_berkas_program on penerima_berkas (program, periode, kode_kabkota);
 create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabkota, null)
-    and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi())));
+    and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi())) and ((isi_daftar <> 'dilindungi')
+      or segel_tampak((2)::smallint)));
 create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
@@ -4302,6 +4314,7 @@ create table izin_penyerahan (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (izin_id, kode_kabkota),
   unique (izin_id, perkara_id, setuju, kode_kabkota),
   unique (perkara_id, urutan, kode_kabkota),
@@ -4314,7 +4327,7 @@ create table izin_penyerahan (
 );
 create policy baca on izin_penyerahan for select using (dalam_lingkup(kode_kabkota, null)
     and perkara_tampak(perkara_id) and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'penandatangan', 'sistem',
-      'pembuat', 'subjek'])));
+      'pembuat', 'subjek'])) and segel_tampak(segel));
 create policy buat on izin_penyerahan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on izin_penyerahan to setara_nasional, setara_pekerja, setara_petugas;
@@ -6424,14 +6437,17 @@ begin
   execute format('alter table %s add column if not exists segel smallint not null default 0', tabel);
   for p in select polname, pg_get_expr(polqual, polrelid) as syarat from pg_policy
       where polrelid = tabel and polcmd in ('r', '*') and polname <> 'penelaah_baca'
-        and pg_get_expr(polqual, polrelid) !~ 'segel_tampak' loop
+        and pg_get_expr(polqual, polrelid) !~ 'segel_tampak\(segel\)' loop
     execute format('alter policy %I on %s using (%s and segel_tampak(segel))', p.polname, tabel, p.syarat);
   end loop;
   -- There ikuti_segel() has its caller's rights; runUnscoped() sets level 3 for that one statement.
   if exists (select from pg_extension where extname = 'citus') then
-    execute format('grant update (segel) on %s to setara_petugas, setara_nasional, setara_pekerja', tabel);
+    execute format('grant update (segel), select (%s) on %s to setara_petugas, setara_nasional, setara_pekerja',
+      (select string_agg(attname, ', ') from pg_attribute where attrelid = tabel
+        and attname in ('segel', 'kode_kabkota', 'individu_id', 'keluarga_id', 'perkara_id')), tabel);
     execute format('drop policy if exists segel on %s', tabel);
-    execute format($p$create policy segel on %s for update using (current_setting('app.segel', true) = '3')$p$, tabel);
+    execute format($p$create policy segel on %s for update
+      using (current_setting('app.segel', true) = '3' and dalam_lingkup(kode_kabkota, null))$p$, tabel);
   end if;
 end $$;
 
@@ -6441,14 +6457,15 @@ declare
   tabel regclass;
 begin
   if cardinality(ids) = 0 then return; end if;
-  -- a row follows its person; without one its family; without either its case
+  -- A row follows its case where it must have one; otherwise its person or its family. A name that ends in a number is
+  -- a cluster's part of a table.
   for tabel in select a.attrelid from pg_attribute a join pg_class c on c.oid = a.attrelid
-      where a.attname in ('segel', 'individu_id', 'keluarga_id', 'perkara_id') and c.relkind = 'r'
-        and c.relnamespace = 'public'::regnamespace and c.relname !~ '_[0-9]+$'
-        and c.relname not in ('nik_indeks', 'perkara') and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
+      where a.attname in ('segel', 'perkara_id', kolom) and c.relkind = 'r' and c.relnamespace = 'public'::regnamespace
+        and c.relname !~ '_[0-9]+$' and c.relname not in ('nik_indeks', 'perkara')
+        and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
       group by a.attrelid
       having array_agg(a.attname::text) @> array['segel', kolom]
-        and (kolom <> 'perkara_id' or count(*) = 2)
+        and bool_or(a.attname = 'perkara_id' and a.attnotnull) = (kolom = 'perkara_id')
       order by a.attrelid loop
     execute format('update %s set segel = $3 where kode_kabkota = $1 and %I = any ($2) and segel <> $3', tabel, kolom)
       using kabkota, ids, taraf;
@@ -6509,6 +6526,8 @@ begin
     where p.kode_kabkota = kabkota and p.perkara_id = any (miliknya) and p.segel <> taraf;
     perform public.tulis_segel(kabkota, 'perkara_id', miliknya, taraf);
     perform public.tulis_segel(kabkota, 'individu_id', mereka, taraf);
+    -- somebody without a family has a decile under their own id
+    update public.desil d set segel = taraf where d.kode_kabkota = kabkota and d.keluarga_id = any (mereka) and d.segel <> taraf;
     update public.nik_indeks n set segel = taraf where n.nik_bi = any (nik) and n.individu_id = any (mereka) and n.segel <> taraf;
     if taraf = 2 then
       update public.kabar k set pembawa = 'tim'

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { runHolds } from '../../src/benefits/verifikasi/hold-usulan.ts'
-import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { runRetraction } from '../../src/core/perkara/retract-notices.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
 import { openCase } from '../support/browser.ts'
@@ -194,9 +193,8 @@ test('a question still gets its answer after a withdrawal in between was taken b
 })
 
 test('the letter that a case team would bring is cancelled too, though the village cannot see it', async () => {
-  const { perkara_id, warga } = await createCase(regency, 'Bu Tersembunyi', 'tidak_disepakati')
-  const said = { individu_id: warga.individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }
-  await act(regency, 'budi', (a) => sealIndividu(a, said))
+  // as for somebody with another case on the special path
+  const { perkara_id } = await createCase(regency, 'Bu Tersembunyi', 'tidak_disepakati')
   await testDb.owner.query(`update kabar set pembawa = 'tim' where perkara_id = $1`, [perkara_id])
   await testDb.owner.query('delete from graphile_worker._private_jobs')
   await passTime()

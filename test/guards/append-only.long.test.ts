@@ -243,7 +243,9 @@ test('roles that serve requests can update, delete or truncate only what is in t
   const { rows } = await testDb.owner.query<{ hak: string }>(
     `select distinct lower(privilege_type) || ' ' || table_name as hak from (
        select privilege_type, table_name, grantee, table_schema from information_schema.table_privileges
-       union select privilege_type, table_name, grantee, table_schema from information_schema.column_privileges) as h
+       union select privilege_type, table_name, grantee, table_schema from information_schema.column_privileges
+       -- a cluster lets the caller of ikuti_segel() write the level
+       where column_name <> 'segel' or ${CITUS_RIGHTS.length === 0}) as h
      where grantee in ('setara_petugas', 'setara_nasional', 'setara_pekerja', 'setara_publik', 'PUBLIC')
        and privilege_type in ('UPDATE', 'DELETE', 'TRUNCATE') and table_schema in ('public', 'keys')
      order by 1`,

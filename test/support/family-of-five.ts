@@ -33,7 +33,8 @@ export async function createFive(
       individu_id: of(relative),
       keluarga_id,
       nama_lengkap: `${relative} ${nama}`,
-      hubungan_keluarga: without === 'Bapak' ? null : hubungan_keluarga,
+      hubungan_keluarga:
+        without === 'Bapak' && relative === 'Ibu' ? HUBUNGAN.kepala_keluarga : hubungan_keluarga,
       tanggal_lahir,
       alamat: 'Kampung Sawah RT 2 RW 5',
       kode_desa: DESA,

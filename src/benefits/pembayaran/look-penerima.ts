@@ -47,9 +47,14 @@ function tellHash({ berkas_id, program, periode, kode, waktu, sidik, isOpen }: T
   return [[`${nameOfProgram(program)}, ${formatPeriode(periode)} (${kode})`, dateOf(waktu), hash]]
 }
 
+const PARTS: Readonly<Record<string, string>> = {
+  perubahan: ', perubahannya',
+  dilindungi: ', yang dilindungi',
+}
+
 function tellTaken(row: TakenRow): Cell[] {
   const { berkas_id, program, periode, isi_daftar, bentuk, nama, kode, isOpen } = row
-  const text = `${nameOfProgram(program)}, ${formatPeriode(periode)}${isi_daftar === 'semua' ? '' : ', perubahannya'}`
+  const text = `${nameOfProgram(program)}, ${formatPeriode(periode)}${PARTS[isi_daftar] ?? ''}`
   const path = `${PENERIMA}/${berkas_id}`
   return [
     isOpen ? { text: `Unduh ${text}`, href: `${path}/daftar.${bentuk}` } : text,

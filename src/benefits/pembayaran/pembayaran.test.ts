@@ -217,6 +217,18 @@ async function take(who: OfficerName, bentuk: string, periode = '2026-11', isi_d
 const csvRows = (file: Buffer) =>
   [...file.toString('utf8').slice(1).trimEnd().split('\n')].map((line) => line.slice(1, -1).split('","'))
 
+test('the head alone takes a list of the protected recipients, and no outside role reads that it was taken', async () => {
+  const [head = [], ...rows] = csvRows((await take('hendra', 'csv', '2026-11', 'dilindungi')).file)
+  assert.deepEqual(
+    rows.map((row) => row[head.indexOf('nama_lengkap')]),
+    ['Kak Sinta'],
+  )
+  await assert.rejects(take('agus', 'csv', '2026-11', 'dilindungi'), /galat\.hanya_kepala/)
+  const isListed = async (who: OfficerName) =>
+    (await ask(who, 'GET', '/petugas/penerima')).body.includes(', yang dilindungi')
+  assert.deepEqual([await isListed('hendra'), await isListed('agus')], [true, false])
+})
+
 test('the rows of a list are counted exactly, so that only one that no .xlsx holds is refused', async () => {
   const list = { program: 'BPNT', periode: '2026-11', wilayah: '', isi_daftar: 'semua' } as const
   const isLonger = (most: number) =>

@@ -16,7 +16,8 @@ export interface ListAsk {
   periode: string
   /** 0, 2, 4, 6 or 10 digits. */
   wilayah: string
-  isi_daftar: 'semua' | 'perubahan'
+  /** `dilindungi`: all protected recipients, who are on neither of the other lists. */
+  isi_daftar: 'semua' | 'perubahan' | 'dilindungi'
 }
 
 /** One line of a list: who receives, and what changed since the last month. */
@@ -77,7 +78,7 @@ const BATCH = 1000
 
 /**
  * The list in batches, village by village; memory use does not grow with it. Within a village the rows stand in the order of their
- * references, so that a list without them still says whose it was. Protected people are never in it.
+ * references, so that a list without them still says whose it was. Protected people have a list of their own.
  */
 export async function* readRecipients(
   run: RunAct,
@@ -196,7 +197,7 @@ interface Wanted {
 async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
   return (await findLines(act, wanted, villages))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
-    .filter(({ perubahan }) => wanted.ask.isi_daftar === 'semua' || perubahan !== 'tetap')
+    .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
 }
 
 async function readVillages(
@@ -269,7 +270,9 @@ async function findLines(
       from (${placesOf(periode_lalu, here)}) l
       where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'biasa'`.execute(tx)
+    where i.kode_kabkota = ${kode_kabkota} and i.protection_level = ${ask.isi_daftar === 'dilindungi' ? 'tersegel' : 'biasa'}`.execute(
+    tx,
+  )
   return rows
 }
 

@@ -15,6 +15,7 @@ type Whose = Pick<Asked, 'individuIds' | 'keluargaIds' | 'before'>
 /**
  * Who receives it at the end of that month, in the shape of an own list's lines: `keluarga_id`, `individu_id`, `kode_desa`,
  * `kode_kabkota`, `nilai_enc`. No answer says who receives for a family, so its first living member is named, the head before all.
+ * A protected member comes last, so that the list is the same for those who see her and those who don't.
  */
 export function recordedSql(
   { program, periode, kode_kabkota }: RecordedList,
@@ -28,7 +29,7 @@ export function recordedSql(
     left join anggota_keluarga a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota and a.sampai is null
     join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
     where r.status = 'ikut' and i.status_hidup = 'hidup' and i.digabung_ke is null
-    order by r.kode_kabkota, r.keluarga_id, r.individu_id, a.hubungan_keluarga, i.individu_id`
+    order by r.kode_kabkota, r.keluarga_id, r.individu_id, i.protection_level, a.hubungan_keluarga, i.individu_id`
 }
 
 /** The people of these villages and their families, so that a list is read in parts. */

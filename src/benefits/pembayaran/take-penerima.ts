@@ -26,12 +26,14 @@ export const takePenerima = defineOfficeAct('penerima', 'takePenerima', {
     program: Type.Enum(LISTED),
     periode: PeriodeDaftar,
     wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}){1,3}$|^[0-9]{10}$' })),
-    isi_daftar: Type.Enum(['semua', 'perubahan']),
+    isi_daftar: Type.Enum(['semua', 'perubahan', 'dilindungi']),
     bentuk: Type.Enum([...BENTUK]),
   },
   tanda: () => ({}),
   async run(act, { peristiwa_id: berkas_id, wilayah = '', bentuk, ...asked }) {
     if (wilayah !== '') requireTugas(act, wilayah)
+    if (asked.isi_daftar === 'dilindungi' && act.actor.peran !== 'kepala_opd')
+      throw new Problem('masukan.tidak_sah', {}, undefined, { isi_daftar: 'galat.hanya_kepala' })
     const { program = [asked.program] } = act.actor
     if (!program.includes(asked.program))
       throw new Problem('masukan.tidak_sah', {}, undefined, { program: 'galat.program_lain' })

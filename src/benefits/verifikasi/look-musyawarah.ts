@@ -101,7 +101,7 @@ async function lookAgenda({ tx, actor }: Act): Promise<Section[]> {
     select p.kode_desa, ${familyOfCaseSql(tx)} as family, p.individu_id
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where p.kode_desa = any (${actor.tugas}::text[]) and p.jenis = 'usulan' and p.status = 'daftar_awal' and p.jalur = 'desa'
-      and p.tenggat is not null and i.protection_level = 'biasa'`.execute(tx)
+      and p.tenggat is not null`.execute(tx)
   const waiting = Map.groupBy(people, ({ kode_desa }) => kode_desa)
   return [
     {

@@ -58,3 +58,22 @@ export function relationsTo(head: Relative, members: readonly Relative[]): Reado
   })
   return new Map([...told, [head.individu_id, kepala_keluarga]])
 }
+
+/**
+ * The relations of the members whom somebody may see. Where the head is not among them, they are those that the family
+ * would have if the head had moved away (`passHead`): a wife without a head would tell that somebody is protected.
+ */
+export function relationsShown(
+  members: readonly (Relative & { tanggal_lahir: string | null })[],
+): ReadonlyMap<string, number> {
+  const rankOf = ({ hubungan_keluarga: own }: Relative): number =>
+    own === null || own > istri ? 3 : Math.min(own, 2)
+  const [next] = members.toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || (a.tanggal_lahir ?? '9').localeCompare(b.tanggal_lahir ?? '9'),
+  )
+  if (next && next.hubungan_keluarga !== null) return relationsTo(next, members)
+  // a form that names no head: nothing is made up
+  return new Map(
+    members.flatMap(({ individu_id, hubungan_keluarga: own }) => (own === null ? [] : [[individu_id, own]])),
+  )
+}

@@ -166,3 +166,16 @@ test('a stranger who types a known person onto the special path does not hide he
     assert.deepEqual(await levelsOf(known), ['biasa'])
   }
 })
+
+test('an ordinary proposal, of somebody new or known, does not ask whose rows are to be hidden', async (t) => {
+  const call = 'execute on function ikuti_segel(text, uuid[], uuid[], uuid[], uuid[])'
+  await testDb.owner.query(`revoke ${call} from setara_petugas`)
+  t.after(() => testDb.owner.query(`grant ${call} to setara_petugas`))
+  const anggota = [
+    { nama_lengkap: 'Anak Biasa', tanggal_lahir: null, presisi_tanggal: 'hari', hubungan_keluarga: 4 },
+  ] as const
+  await propose('warga', usul('Bu Biasa', { anggota, nomor: '6281200000009' }))
+  await propose('warga', usul('Bu Biasa', { perkara_id: uuidFrom('sekali lagi') }))
+  await propose('warga', usul('Pak Biasa', {}, '3201011708610077'))
+  await assert.rejects(propose('warga', usul('Bu Rahasia', { jalur: 'khusus' })), { code: '42501' })
+})

@@ -81,6 +81,7 @@ import { reopenKelayakan, reopenPbi, reopenUsulan } from '../../benefits/jawaban
 import { grantKeberatan } from '../../oversight/keberatan/grant-keberatan.ts'
 import { lookPerubahanPage } from './look-perubahan-page.ts'
 import { lookUsulanPage } from './look-usulan-page.ts'
+import { passOnUsulan } from '../../records/perubahan/pass-on.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {
@@ -104,6 +105,7 @@ const USULAN = {
   ...USULAN_BATCH,
   skipPemadanan,
   skipSample,
+  passOn: passOnUsulan,
   recordPemadanan,
   repairUsulan,
   recordNik,

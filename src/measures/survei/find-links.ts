@@ -9,6 +9,7 @@ import { findNikOwners } from '../../core/penduduk/nik-store.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { kunciOf } from '../../core/penduduk/search-keys.ts'
 import type { Identity } from './survei-store.ts'
+import { withProtected } from '../../platform/db/protection.ts'
 
 /** A record of the register. A sealed one has no name. */
 export interface Person {
@@ -34,7 +35,7 @@ export async function findLinks(
 ): Promise<{ tautan: string[]; wilayah_lain: string[] }[]> {
   const identities = families.flatMap(({ identity }) => identity ?? [])
   const members = identities.flatMap(({ anggota }) => anggota)
-  const byNik = await findByNik(act, members)
+  const byNik = await withProtected(act, () => findByNik(act, members))
   const cards = await findKeluargaByNoKkBulk(
     act,
     identities.flatMap(({ no_kk }) => no_kk ?? []),
@@ -78,7 +79,7 @@ export async function findCandidates(act: Act, kode_desa: string, { anggota }: I
   )
   const near = await findPeople(
     act,
-    sql`i.kode_kabkota = ${kode_desa.slice(0, 4)} and i.protection_level = 'biasa' and i.digabung_ke is null
+    sql`i.kode_kabkota = ${kode_desa.slice(0, 4)} and i.digabung_ke is null
       and (i.kode_desa = ${kode_desa} and i.kunci_cari && ${keys}::integer[] or i.lahir_nama_bi = any (${sounds}::bytea[]))`,
   )
   const scoreOf = (one: Person) =>

@@ -8,6 +8,7 @@ import { readAcross } from './find-links.ts'
 import type { Survei } from './published-store.ts'
 import type { Outcome, Visited } from './results.ts'
 import type { Drawn, StoredBlok } from './survei-store.ts'
+import { withProtected } from '../../platform/db/protection.ts'
 
 /** `isSealed`: one of its people is protected. */
 export type Compared = Drawn & Outcome & { isSealed: boolean }
@@ -49,7 +50,10 @@ export async function findOutcomes(act: Act, survei: Survei, drawn: readonly Dra
   const regencies = [
     ...new Set([survei.kode_kabkota, ...drawn.flatMap(({ answer }) => answer?.wilayah_lain ?? [])]),
   ]
-  const standings = await readAcross(act, regencies, () => findStandings(act, survei, regencies, ids))
+  // a protected family would otherwise count as excluded, and its address be handed to the office
+  const standings = await withProtected(act, () =>
+    readAcross(act, regencies, () => findStandings(act, survei, regencies, ids)),
+  )
   return drawn.map((family) => {
     const people = linkedPeople(family, standings)
     return {

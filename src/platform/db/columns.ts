@@ -164,6 +164,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   bukaan_periksa: {
     bukaan_id: 'uuid',
@@ -566,6 +567,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   jawaban_butir: {
     jawaban_id: 'uuid',
@@ -726,6 +728,7 @@ export const COLUMNS = {
     alasan: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   kelayakan_batas: {
     pengesahan_id: 'uuid',
@@ -914,6 +917,7 @@ export const COLUMNS = {
     kode_desa: 'text',
     kode_kabkota: 'text',
     peristiwa_id: 'uuid',
+    segel: 'smallint',
   },
   kuota: {
     kuota_id: 'uuid',
@@ -1237,6 +1241,7 @@ export const COLUMNS = {
     hari: 'date',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   pasangan: {
     pasangan_id: 'uuid',
@@ -2054,6 +2059,7 @@ export const COLUMNS = {
     peran_kedua: 'text',
     pihak_luar: 'text',
     lembar_enc: 'bytea',
+    segel: 'smallint',
   },
   pindah_program: {
     individu_id: 'uuid',

@@ -182,6 +182,7 @@ export interface BukaanDarurat {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface BukaanPeriksa {
@@ -614,6 +615,7 @@ export interface IzinPenyerahan {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface JawabanButir {
@@ -786,6 +788,7 @@ export interface Kelayakan {
   alasan: string | null
   kode_desa: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface KelayakanBatas {
@@ -988,6 +991,7 @@ export interface KunjunganKeluarga {
   kode_desa: string
   kode_kabkota: string
   peristiwa_id: string | null
+  segel: Generated<number>
 }
 
 export interface Kuota {
@@ -1343,6 +1347,7 @@ export interface Paraf {
   hari: GeneratedAlways<string>
   kode_desa: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Pasangan {
@@ -2226,6 +2231,7 @@ export interface Pindah {
   peran_kedua: string | null
   pihak_luar: string | null
   lembar_enc: Buffer | null
+  segel: Generated<number>
 }
 
 export interface PindahProgram {

@@ -11,6 +11,9 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import { lockPasangan, type Pasangan } from './pasangan-store.ts'
 import { PERAN_TELAAH, pickTujuan } from './telaah.ts'
 import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store.ts'
+import { findChildren } from '../../core/penduduk/find-children.ts'
+import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and
@@ -43,9 +46,13 @@ export async function mergeIndividu(
  * A person who is sealed under one record must be sealed under both. Returns who was sealed by this merge, and the
  * version of their facts at that time.
  */
-async function hideOther(act: Act, { orang: [a, b] }: Pasangan) {
+async function hideOther(act: Act, { orang: [a, b], kode_kabkota }: Pasangan) {
   if (a.protection_level === b.protection_level) return { ikut_tersegel: null, versi_tersegel: null }
   const { individu_id } = a.protection_level === 'biasa' ? a : b
+  // they would lead to her; undoing the merge leaves them sealed, for an officer to decide
+  const children = await findChildren(act, { records: [individu_id], kode_kabkota }, dateOf(act.now))
+  for (const one of new Set([...(await findSeorangBulk(act, children)).values()].flat()))
+    await setTersegel(act, one, 'tersegel')
   return { ikut_tersegel: individu_id, versi_tersegel: await setTersegel(act, individu_id, 'tersegel') }
 }
 

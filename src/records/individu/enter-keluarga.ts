@@ -37,7 +37,7 @@ export async function enterKeluarga(act: Act, person: Person, place: Place): Pro
   await lockKeluarga(act, found === null ? [keluarga_id] : [found, keluarga_id], kode_kabkota)
   // another office may have moved them while this one waited
   const left = await findKeluarga(act, person)
-  if (!person.isSealed && (await isProtectedHousehold(act, keluarga_id, kode_kabkota))) {
+  if (!person.isSealed && (await isProtectedKeluarga(act, keluarga_id, kode_kabkota))) {
     const perlindungan_id = uuidFrom('perlindungan', keluarga_id, individu_id, mulai)
     await protectPeople(act, [individu_id], { perlindungan_id, diminta_oleh: 'petugas' })
   }
@@ -49,11 +49,7 @@ export async function enterKeluarga(act: Act, person: Person, place: Place): Pro
 }
 
 /** Asks the members, because `keluarga.segel` is set only at the commit. */
-async function isProtectedHousehold(
-  { tx }: Act,
-  keluarga_id: string,
-  kode_kabkota: string,
-): Promise<boolean> {
+async function isProtectedKeluarga({ tx }: Act, keluarga_id: string, kode_kabkota: string): Promise<boolean> {
   const { rows } = await sql<{ isProtected: boolean | null }>`
     select bool_and(i.protection_level = 'tersegel') as "isProtected" from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota

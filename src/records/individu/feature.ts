@@ -41,6 +41,7 @@ import { undoPeristiwa } from './undo-peristiwa.ts'
 import { runUnranked } from './unranked-store.ts'
 import { KEMATIAN_SECTION } from './waiting-kematian.ts'
 import { chooseCovered } from './covered.ts'
+import { MEND_JOB, mendProtection } from './mend-protection.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -136,6 +137,12 @@ export const feature: Feature<unknown, { alamat: string }> = {
       cron: '55 17 * * *',
       atStart: true,
       run: () => finishErasures(deps, sistem),
+    },
+    [MEND_JOB]: {
+      about: 'Hides the rows of protected people that an earlier version has stored.',
+      cron: '55 17 * * *',
+      atStart: true,
+      run: () => mendProtection(deps, sistem),
     },
     [FOTO_JOB]: {
       about: 'Deletes old photos of proposals and dwellings.',

@@ -8,10 +8,11 @@ import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { findPerson, findRecordBulk, mayOpen, type Person } from './open-person.ts'
+import { relationsShown } from '../../core/penduduk/new-head.ts'
 
 export interface Member extends Person {
   fakta: IndividuVersi
-  /** Null for everybody when the head is not shown: a wife without a head would tell that somebody is protected. */
+  /** Among those who are shown (`relationsShown`). */
   hubungan_keluarga: number | null
 }
 
@@ -91,10 +92,14 @@ async function readMembers(act: Act, people: readonly Person[], relations: Relat
   )
   const relationOf = ({ records }: Person): number | null =>
     records.map((one) => relations.get(one)).find((kode) => typeof kode === 'number') ?? null
-  const hasHead = people.some((one) => relationOf(one) === HUBUNGAN.kepala_keluarga)
+  const shown = relationsShown(
+    people
+      .filter(({ records }) => records.some((one) => relations.has(one)))
+      .map((one) => ({ ...one, hubungan_keluarga: relationOf(one) })),
+  )
   const members = people.flatMap((one): Member[] => {
     const fakta = facts.get(one.individu_id)
-    return fakta ? [{ ...one, fakta, hubungan_keluarga: hasHead ? relationOf(one) : null }] : []
+    return fakta ? [{ ...one, fakta, hubungan_keluarga: shown.get(one.individu_id) ?? null }] : []
   })
   return members.toSorted(
     (a, b) =>

@@ -86,14 +86,14 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
     where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
     limit 1`.execute(tx)
-  return rows.length > 0 || isInHouseholdTeam(act, { records, kode_kabkota })
+  return rows.length > 0 || isInFamilyTeam(act, { records, kode_kabkota })
 }
 
 /**
  * Somebody who was entered with, or born to, a sealed member has no team of their own, and has that member's. A member
  * who was sealed later does not count: any verifier could otherwise seal a relative to get in.
  */
-async function isInHouseholdTeam(
+async function isInFamilyTeam(
   act: Act,
   { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
 ): Promise<boolean> {

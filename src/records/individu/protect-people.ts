@@ -27,8 +27,18 @@ export async function protectPeople(act: Act, individuIds: readonly string[], as
       const perlindungan_id = at === 0 ? asked.perlindungan_id : coveredIdOf(asked.perlindungan_id, person)
       await recordProtection(act, person, { ...asked, perlindungan_id, arah: 'tersegel' })
     }
-    if (!person.isSealed) for (const one of person.records) await sealIndividu(act, changeOf(act, one))
+    if (person.isSealed) continue
+    for (const one of person.records) await sealIndividu(act, changeOf(act, one))
+    await endHandedPins(act, person)
   }
+}
+
+/** The village or her household may have read a PIN that was handed to her. Those of open cases stay: she must answer there. */
+async function endHandedPins({ tx }: Act, { records, kode_kabkota }: Person): Promise<void> {
+  await sql`update tiket t set pin_bi = null from perkara p
+    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.tenggat is null
+      and right(p.jalur, 6) <> 'khusus' and t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
+      and t.sebagai = 'subjek' and t.pin_sendiri is not true`.execute(tx)
 }
 
 /** The id under which a member is sealed along with somebody else. */

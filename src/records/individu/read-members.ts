@@ -10,12 +10,15 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 import { endOfDate } from '../../core/periode/wib.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from './case-team.ts'
+import { relationsShown } from '../../core/penduduk/new-head.ts'
 
 const PURPOSE: Keperluan = 'keluarga'
 
 interface Member {
   individu_id: string
   hubungan_keluarga: number | null
+  jenis_kelamin: string | null
+  tanggal_lahir: string | null
   terdaftar_sejak: string | null
   isSealed: boolean
 }
@@ -31,7 +34,7 @@ export const MEMBER_COLUMNS = [
 /**
  * Who was in a family on a day, in words: one row each, with the cells of MEMBER_COLUMNS. Neighbours get no cell for
  * the disability. Every member but `individu_id`, from whom one came, gets an entry that they can read. Beside a case, who is sealed
- * is counted and not named; neighbours, who know the family, don't read that one of them is.
+ * is counted and not named, for the roles to whom the database shows her.
  */
 export async function readMembers(
   act: Act,
@@ -40,7 +43,7 @@ export async function readMembers(
 ): Promise<Cell[][]> {
   const { keluarga_id, individu_id, kode_kabkota, perkara_id = null } = family
   const { rows: members } = await sql<Member>`
-    select a.individu_id, a.hubungan_keluarga,
+    select a.individu_id, a.hubungan_keluarga, i.jenis_kelamin, i.tanggal_lahir,
       case when not exists (select from penetapan_kabkota p where p.kode_kabkota = i.kode_kabkota
         and p.periode = i.terdaftar_sejak and p.waktu >= ${endOfDate(hari)}) then i.terdaftar_sejak end as terdaftar_sejak,
       i.protection_level = 'tersegel' as "isSealed"
@@ -63,7 +66,10 @@ export async function readMembers(
     })),
   )
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  return (isNeighbour || perkara_id === null ? shown : members).map((one): Cell[] => {
+  const listed = perkara_id === null ? shown : members
+  const relations = relationsShown(listed)
+  return listed.map((member): Cell[] => {
+    const one = { ...member, hubungan_keluarga: relations.get(member.individu_id) ?? null }
     const fakta = facts.get(one.individu_id)
     const rest = isNeighbour ? ['', ''] : ['', '', '']
     if (!fakta) return [say('lihat_individu.dilindungi'), tellRelation(one), ...rest]

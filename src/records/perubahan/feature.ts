@@ -14,6 +14,7 @@ import { rankPerubahan, visitPerubahan } from './rank-perubahan.ts'
 import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-perubahan.ts'
 import { FOLLOW_JOB } from './steps.ts'
 import { startPerubahan, submitPerubahan } from './submit-perubahan.ts'
+import { PASS_JOB, passOnPerubahan, runPassOn } from './pass-on.ts'
 
 /** The acts on a correction of somebody's data. */
 export const PERUBAHAN = {
@@ -29,6 +30,7 @@ export const PERUBAHAN = {
   carryOutErasure,
   resumePerubahan,
   followPerubahan,
+  passOn: passOnPerubahan,
   answerPerubahan,
   confirmPerubahan,
   withdrawPerubahan,
@@ -44,6 +46,11 @@ export const feature: Feature = {
       about: 'Advances corrections whose visit, decile or answer has arrived.',
       cron: '*/10 * * * *',
       run: () => followWaiting(deps, sistem),
+    },
+    [PASS_JOB]: {
+      about: 'Passes on cases of protected people that wait for the village or the university.',
+      cron: '*/10 * * * *',
+      run: () => runPassOn(deps, sistem),
     },
   }),
 }

@@ -1,8 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { NEIGHBOURS } from '../individu/case-team.ts'
 import { lookUnknown } from '../individu/look-unknown.ts'
-import { findPerson, findRecord } from '../individu/open-person.ts'
+import { findRecord } from '../individu/open-person.ts'
 import { type FactName, tellFact, tellSource } from '../individu/tell-facts.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
@@ -65,8 +64,6 @@ async function lookKnown(
   wilayah: WilayahList,
 ): Promise<Look> {
   const { kolom } = perkara.rinci as Perubahan
-  // a protected person is sealed from the village office too, whatever it had written down before
-  if (NEIGHBOURS.includes(act.actor.peran)) await findPerson(act, individu_id)
   const fakta = await openIndividu(act, individu_id, PURPOSE, perkara.perkara_id)
   const tell = (name: FactName) =>
     tellFact(name, fakta, (kode) => wilayah.path(kode).slice(-2).toReversed().join(', '))

@@ -55,6 +55,8 @@ export const perubahan = defineKind('perubahan', {
   table: [
     { dari: ['belum_ada'], tindakan: 'submitPerubahan', oleh: MAKER, ke: { diajukan: '' } },
     { dari: ['diajukan'], tindakan: 'settlePerubahan', oleh: { operator_desa: 'pengisi' }, ke: { diubah: '', diperiksa: '' }, jalur: ['desa'] },
+    // only for protected people, whose cases the village doesn't see
+    { dari: ['diajukan'], tindakan: 'passOn', oleh: SYSTEM, ke: { diperiksa: '' }, jalur: ['desa'] },
     { dari: ['diajukan'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: ['langsung', 'khusus'] },
     { dari: ['diperiksa'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: FACT_BRANCHES },
     { dari: EXAMINED, tindakan: 'checkPerubahan', oleh: CHECKER, ke: CHECKED, jalur: REPORT_BRANCHES },

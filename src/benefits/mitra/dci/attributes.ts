@@ -27,7 +27,7 @@ const GROUP_SIZE: RegencySql = (kode_kabkota) => sql`(
   select greatest(1, count(*))::int from anggota_keluarga g
   join individu o on o.individu_id = g.individu_id and o.kode_kabkota = g.kode_kabkota
   where g.keluarga_id = r.keluarga_id and g.kode_kabkota = ${kode_kabkota} and g.sampai is null
-    and o.status_hidup = 'hidup' and o.protection_level = 'biasa')`
+    and o.status_hidup = 'hidup')`
 const RANK: RegencySql = (kode_kabkota) => sql`(
   select d.desil from desil d where d.keluarga_id = r.keluarga_id and d.kode_kabkota = ${kode_kabkota}
   order by d.tanggal desc, d.versi desc limit 1)`

@@ -123,7 +123,7 @@ async function findFamilyOf(act: Act, individu_id: string): Promise<Asked[]> {
     select a.keluarga_id, i.kode_kabkota, i.status_hidup = 'hidup' as hidup from individu i
     left join individu m on m.kode_kabkota = i.kode_kabkota and (m.individu_id = i.individu_id or m.digabung_ke = i.individu_id)
     left join anggota_keluarga a on a.individu_id = m.individu_id and a.kode_kabkota = m.kode_kabkota and a.sampai is null
-    where i.individu_id = ${individu_id} and i.protection_level = 'biasa'
+    where i.individu_id = ${individu_id}
     order by a.keluarga_id is null, m.individu_id <> i.individu_id limit 1`.execute(act.tx)
   const [place] = rows
   if (!place) return []

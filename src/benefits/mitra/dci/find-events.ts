@@ -78,7 +78,7 @@ export async function findGone(act: Act, wanted: Wanted, regency: Regency, slice
     select distinct on (r.kode_desa, ${idOf(wanted)}) r.kode_desa, r.keluarga_id, r.individu_id, r.sejak
     from penetapan_butir r
     join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
-    where r.kode_kabkota = ${kode_kabkota} and r.program = any (${program}::text[]) and i.protection_level = 'biasa'
+    where r.kode_kabkota = ${kode_kabkota} and r.program = any (${program}::text[])
       and ${villagesSql('r', wilayah, kode_kabkota)}
       ${filter ? sql`and (${filter(kode_kabkota)})` : sql``} ${whom ? sql`and ${named}` : sql``}
       and case when r.program = ${DTKS} then r.periode = ${periode} and starts_with(r.alasan, 'dtks.dikeluarkan')

@@ -35,8 +35,6 @@ export async function findUninsured(
         and ${villagesSql('l', wilayah, kode_kabkota)}
         and not exists (select from pbi_tempat t where t.individu_id = l.individu_id and t.kode_kabkota = l.kode_kabkota)) r
     join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
-    where i.protection_level = 'biasa' ${filter ? sql`and (${filter(kode_kabkota)})` : sql``} ${pageSql(wanted, slice)}`.execute(
-    tx,
-  )
+    where ${filter ? sql`(${filter(kode_kabkota)})` : sql`true`} ${pageSql(wanted, slice)}`.execute(tx)
   return rows
 }

@@ -150,7 +150,7 @@ export function idOf({ entity }: Wanted): RawBuilder<unknown> {
 
 /**
  * Everybody who may be found in a regency, as `r` and `i`. It ends with a condition, so that another one can follow. The database
- * hides who is protected; the condition says it too.
+ * hides who is protected.
  */
 function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
   const { program, filter } = wanted
@@ -165,7 +165,7 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
   return sql`(select * from (${r}) u offset 0) r
     join ${personSql(sql`r.individu_id`, regency.kode_kabkota)} i on i.kode_kabkota = r.kode_kabkota
     where i.kode_kabkota = ${regency.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and i.protection_level = 'biasa' ${branches.length > 1 ? sql`and ${onceSql(program, regency)}` : sql``}
+      ${branches.length > 1 ? sql`and ${onceSql(program, regency)}` : sql``}
       and ${filter ? sql`(${filter(regency.kode_kabkota)})` : sql`true`}`
 }
 
@@ -175,7 +175,7 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
  */
 function personSql(id: RawBuilder<unknown>, kode_kabkota: string): RawBuilder<unknown> {
   return sql`lateral (select x.individu_id, x.kode_desa, x.tanggal_lahir, x.jenis_kelamin, x.status_hidup, x.digabung_ke,
-      x.protection_level, x.terdaftar_sejak, x.kode_kabkota, coalesce(x.digabung_ke, x.individu_id) as merged_id
+      x.terdaftar_sejak, x.kode_kabkota, coalesce(x.digabung_ke, x.individu_id) as merged_id
     from individu x where x.individu_id = ${id} and x.kode_kabkota = ${kode_kabkota} offset 0)`
 }
 
@@ -217,7 +217,7 @@ function placesSql(
   const members = sql`
     from anggota_keluarga m join individu h on h.individu_id = m.individu_id and h.kode_kabkota = m.kode_kabkota
     where m.keluarga_id = b.keluarga_id and m.kode_kabkota = ${kode_kabkota} and m.sampai is null
-      and h.status_hidup = 'hidup' and h.digabung_ke is null and h.protection_level = 'biasa'`
+      and h.status_hidup = 'hidup' and h.digabung_ke is null`
   const own = sql`(p.individu_id = any (${whom?.individu_ids}::uuid[]) or p.program = any (${shared}::text[]))`
   const holders = sql`
     select b.kode_desa, b.sejak, b.program, b.kode_kabkota, coalesce(o.digabung_ke, o.individu_id) as individu_id,
@@ -225,7 +225,7 @@ function placesSql(
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
     from (${heldSql(regency, program, whom)}) b
-    join ${personSql(sql`b.individu_id`, kode_kabkota)} o on o.kode_kabkota = b.kode_kabkota and o.protection_level = 'biasa'
+    join ${personSql(sql`b.individu_id`, kode_kabkota)} o on o.kode_kabkota = b.kode_kabkota
     left join ${memberSql(sql`o.merged_id`, kode_kabkota)} a on a.kode_kabkota = o.kode_kabkota
     where ${villagesSql('b', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and b.keluarga_id = any (${homesSql(whom, kode_kabkota)})` : sql``}`

@@ -109,7 +109,7 @@ async function findMembers({ tx }: Act, found: readonly Found[]): Promise<Person
     select a.individu_id, a.keluarga_id, a.hubungan_keluarga, a.kode_kabkota from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
-      and i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'
+      and i.status_hidup = 'hidup' and i.digabung_ke is null
     order by a.keluarga_id, a.hubungan_keluarga, a.individu_id`.execute(tx)
   const known = new Set(rows.map(({ keluarga_id }) => keluarga_id))
   return [...rows, ...found.filter(({ keluarga_id }) => !known.has(keluarga_id)).map(alone)]

@@ -77,6 +77,9 @@ export async function findTaken(
   kode_kabkota: string,
 ): Promise<Opened[]> {
   const { tx } = act
+  const { rows: sealed } = await sql`select 1 from individu where individu_id = any (${records}::uuid[])
+    and kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(tx)
+  const isSealed = sealed.length > 0
   const { rows } = await sql<Taken>`
     select distinct t.waktu, t.pengambil_id as petugas_id, t.peran, t.mitra, t.tujuan from penerima_berkas t
     join penetapan_butir b on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
@@ -84,9 +87,9 @@ export async function findTaken(
       and b.keluarga_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota}))
       and b.nomor is not null and starts_with(b.kode_desa, t.wilayah)
-      and not t.tercatat
+      and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed})
     order by t.waktu desc limit ${MOST_LISTS}`.execute(tx)
-  return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota))].map(
+  return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota, isSealed))].map(
     ({ waktu, petugas_id, peran, mitra, tujuan }) => ({
       waktu,
       petugas_id,
@@ -102,10 +105,12 @@ async function findTakenRecorded(
   act: Act,
   records: readonly string[],
   kode_kabkota: string,
+  isSealed: boolean,
 ): Promise<Taken[]> {
   const { rows } = await sql<Taken & RecordedList & { wilayah: string }>`
     select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, program, periode, wilayah, kode_kabkota from penerima_berkas
-    where kode_kabkota = ${kode_kabkota} and tercatat order by waktu desc limit ${MOST_LISTS}`.execute(act.tx)
+    where kode_kabkota = ${kode_kabkota} and tercatat and (isi_daftar <> 'dilindungi' or ${isSealed})
+    order by waktu desc limit ${MOST_LISTS}`.execute(act.tx)
   if (rows.length === 0) return []
   const { keluarga_id } = await findFamily(act, { individu_id: records[0] ?? '', records, kode_kabkota })
   const found: Taken[] = []

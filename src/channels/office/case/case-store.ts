@@ -38,8 +38,8 @@ export interface CaseView extends KindOfCase {
 }
 
 /**
- * Opens a case for an officer. Each kind of case decides which personal data it shows, and logs this. For a sealed
- * person, the village office sees the case but not the name. `asked`: the person and what the civil registry says now;
+ * Opens a case for an officer. Each kind of case decides which personal data it shows, and logs this.
+ * `asked`: the person and what the civil registry says now;
  * `askHref`: the page that asks it. Problems: perkara.tidak_ada (also when out of scope), sesi.peran_salah.
  */
 export async function readCase(
@@ -52,10 +52,9 @@ export async function readCase(
   const isHospital = act.actor.peran === 'petugas_faskes'
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   const isProtected = await isSealed(act, perkara)
-  const isHidden = isNeighbour && isProtected
   const isErased = await isErasedCase(act, kind, perkara)
   const lookCase = isErased ? lookErased : deps.cases[kind.jenis]
-  const look: Look = (!isHidden && (await lookCase?.(act, perkara, deps.wilayah))) || { sections: [] }
+  const look: Look = (await lookCase?.(act, perkara, deps.wilayah)) ?? { sections: [] }
   const { individu_id, tenggat } = perkara
   const { declared } = look
   const mayAsk = deps.registry?.isConnected() === true && tenggat !== null && !isProtected

@@ -75,7 +75,7 @@ export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<DesaLi
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
     where ${isWithin(tugas)} and p.kode_kabkota = any (${tugas.map((kode) => kode.slice(0, 4))}::text[])
-      and p.jenis = 'usulan' and p.jalur <> 'khusus' and i.protection_level = 'biasa'
+      and p.jenis = 'usulan' and p.jalur <> 'khusus'
       and ${sql.join([sql`true`, ...narrow(query)], sql` and `)}
     order by p.created_at desc, p.perkara_id desc`.execute(act.tx)
   const all = groupFamilies(rows, ({ family, periode }) => `${family} ${periode}`).filter((family) =>

@@ -118,7 +118,7 @@ function Field(props: FieldProps) {
     </>
   )
   if (isGroup) {
-    const isFolded = Type.IsArray(schema) && Type.IsOptional(schema)
+    const isFolded = Type.IsArray(schema) && Type.IsOptional(schema) && !(hint && hasPeople(props))
     const group = (
       <fieldset class={`field ${isFolded ? '' : shownFor}`} id={name}>
         <legend class={isFolded ? 'skip' : ''}>{label}</legend>
@@ -148,6 +148,11 @@ function Field(props: FieldProps) {
       {!isChosen && !missing && <Control {...props} hint={hint} />}
     </div>
   )
+}
+
+/** People to choose from. With a hint about them, they are a question that must be seen. */
+function hasPeople({ field, schema, form }: FieldProps): boolean {
+  return Type.IsArray(schema) && isUuid(schema.items) && (form.choices[field]?.length ?? 0) > 0
 }
 
 /** What has to be recorded first, and where: nobody can type its id. */

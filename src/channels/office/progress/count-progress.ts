@@ -9,6 +9,8 @@ export const PROGRESS_JOB = 'kemajuan.hitung'
 
 interface Row extends Station {
   isHidden: boolean
+  /** Counted apart, because outside roles don't read it. */
+  dilindungi: boolean
 }
 
 /**
@@ -36,13 +38,15 @@ async function findNextRegency({ tx }: Act, after: string): Promise<string | nul
 /** Complaints are left out: the office that they are about must not learn of them. */
 async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
   const { rows } = await sql<Row>`
-    select p.kode_desa as kode, right(p.jalur, 6) = 'khusus' as "isHidden", p.jenis, p.status, count(*)::int as jumlah,
-      count(*) filter (where p.tenggat <= ${act.now})::int as terlambat, min(e.waktu) as sejak
+    select p.kode_desa as kode, right(p.jalur, 6) = 'khusus' or p.segel > 0 as "isHidden", p.jenis, p.status, count(*)::int as jumlah,
+      count(*) filter (where p.tenggat <= ${act.now})::int as terlambat, min(e.waktu) as sejak, p.segel = 2 as dilindungi
     from perkara p join peristiwa e
       on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.tenggat is not null and p.jenis <> 'pengaduan' and not ${isDeclined(act)}
-    group by 1, 2, 3, 4 order by 1, 3, 4`.execute(act.tx)
-  const isi = addUp(rows, ({ jenis, status }) => `${jenis} ${status}`)
+    group by 1, 2, 3, 4, 8 order by 1, 3, 4`.execute(act.tx)
+  const isi = [...Map.groupBy(rows, ({ dilindungi }) => dilindungi).values()].flatMap((own) =>
+    addUp(own, ({ jenis, status }) => `${jenis} ${status}`),
+  )
   const per_desa = rows.filter(({ isHidden }) => !isHidden)
   await insertRows(
     act.tx,

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { addUp, type Station } from './progress.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
 
 /** Who answers for a place, from the village to the nation. */
 export const PROGRESS_READERS: readonly string[] = [
@@ -70,20 +71,22 @@ function statusOf({ jenis, status }: Station): string {
 const STATION = sql`jenis text, status text, jumlah int, terlambat int, sejak timestamptz`
 
 /** The sums of provinces, or of the regencies of a province. */
-async function readRegencies({ tx }: Act, kode: string): Promise<Station[]> {
+async function readRegencies({ tx, actor }: Act, kode: string): Promise<Station[]> {
   const { rows } = await sql<Station>`
     select left(k.kode_kabkota, ${kode.length + 2}) as kode, x.jenis, x.status, sum(x.jumlah)::int as jumlah,
       sum(x.terlambat)::int as terlambat, min(x.sejak) as sejak
-    from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION})
-    where starts_with(k.kode_kabkota, ${kode}) group by 1, 2, 3 order by 1, 2, 3`.execute(tx)
+    from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION}, dilindungi boolean)
+    where starts_with(k.kode_kabkota, ${kode}) and (x.dilindungi is not true or ${seesProtected(actor)})
+    group by 1, 2, 3 order by 1, 2, 3`.execute(tx)
   return rows
 }
 
-async function readRegency({ tx }: Act, kode: string): Promise<Station[]> {
+async function readRegency({ tx, actor }: Act, kode: string): Promise<Station[]> {
   const { rows } = await sql<Station>`
-    select k.kode_kabkota as kode, x.* from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION})
-    where k.kode_kabkota = ${kode}`.execute(tx)
-  return rows
+    select k.kode_kabkota as kode, x.jenis, x.status, x.jumlah, x.terlambat, x.sejak
+    from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION}, dilindungi boolean)
+    where k.kode_kabkota = ${kode} and (x.dilindungi is not true or ${seesProtected(actor)})`.execute(tx)
+  return addUp(rows, statusOf)
 }
 
 async function readVillages({ tx }: Act, kode: string): Promise<Station[]> {
