@@ -53,7 +53,9 @@ export async function inviteOfficer(
   }
   if (await isMadeBefore(act, row.kode_hash)) return kode
   await sql`update petugas_undangan set dicabut = jam() where petugas_id = ${petugas_id} and dicabut is null
-    and (kode_wilayah = '' or dalam_lingkup(kode_wilayah, null))`.execute(act.tx)
+    and (${actor.kabkota === '*'} or kode_wilayah = any (${['', ...actor.kabkota.split(',')]}::text[]))`.execute(
+    act.tx,
+  )
   await insertRows(act.tx, 'petugas_undangan', [input.isPenelaah ? { ...row, penelaah_id: petugas_id } : row])
   await recordPetugas(act, 'petugas.invite', petugas_id, { kedaluwarsa: kedaluwarsa.toISOString() })
   return kode
