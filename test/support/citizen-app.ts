@@ -33,6 +33,7 @@ import { addSuratRoutes } from '../../src/channels/open/surat/surat-routes.tsx'
 import { CariDesa } from '../../src/core/wilayah/village-search.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { madeUpCases, KANTOR, KANTOR_DESA } from './sample-cases.ts'
+import { addExitRoutes } from '../../src/channels/citizen/form/exit-routes.ts'
 
 /** For tests: the public pages with an invented month and invented cases, and optionally a real database. */
 export interface SampleOptions {
@@ -86,6 +87,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
       addFrontRoutes,
       signInRoutes({ db, keystore, asal, sharedCounts }),
       addOfflineRoutes,
+      addExitRoutes,
       (app) =>
         addHelpRoutes(app, {
           ...{ now, wilayah, listKantor: async () => [KANTOR], findLogo: async () => null },

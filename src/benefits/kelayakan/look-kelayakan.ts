@@ -19,6 +19,7 @@ import { findPlaces } from './find-places.ts'
 import { lookRule } from './look-rule.ts'
 import { readPernyataan } from './pernyataan.ts'
 import { kelayakan } from './steps.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 /** Roles that examine and decide. The village office sees whom it is about, and helps the person to answer. */
 const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_opd', 'pusdatin']
@@ -64,7 +65,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       ? await lookUnknown(act, perkara, readPernyataan(wish.isi), 'diperiksa')
       : null
   return {
-    ...(person && { title: person.nama_lengkap }),
+    ...(person && { title: shownName(person) }),
     sections: [
       about,
       ...(rule?.sections ?? []),

@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { findWords, say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { birthOf } from '../../core/penduduk/individu.ts'
+import { birthOf, shownName } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
@@ -36,6 +36,7 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
     title: say('label.orangnya'),
     rows: [
       [say('lihat_pbi.diminta'), findWords(`permintaan_pbi.${perkara.jalur}`) ?? perkara.jalur],
+      ...(fakta.nama_pilihan ? [[say('lihat_lindung.nama_ktp'), fakta.nama_lengkap]] : []),
       [say('label.nik'), fakta.nik ?? say('sebutan.belum_ada')],
       [say('label.lahir'), birthOf(fakta) ?? unknown],
       [say('label.alamat'), fakta.alamat ?? unknown],
@@ -43,7 +44,7 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
     ],
   }
   return {
-    title: fakta.nama_lengkap,
+    title: shownName(fakta),
     sections: [
       person,
       await lookInsurance(act, perkara),

@@ -1,5 +1,5 @@
 import { tellDesil } from '../../core/penduduk/desil.ts'
-import { birthOf } from '../../core/penduduk/individu.ts'
+import { birthOf, shownName } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { getRow, type PerkaraRow } from '../../core/perkara/perkara-store.ts'
@@ -66,7 +66,7 @@ export async function openFacts(
   const isTyped = Boolean(said.alamat) || fakta === null
   const village = wilayah.path(isTyped ? kode_desa : (fakta?.kode_desa ?? kode_desa)).slice(-2)
   return {
-    nama_lengkap: fakta?.nama_lengkap ?? said.nama_lengkap,
+    nama_lengkap: shownName(fakta ?? said),
     telepon: said.telepon || (fakta?.telepon ?? ''),
     alamat: [isTyped ? said.alamat : fakta?.alamat, ...village.toReversed()].filter(Boolean).join(', '),
     lahir: born?.includes('-') ? formatTanggal(born) : (born ?? said.lahir ?? ''),

@@ -18,6 +18,7 @@ import { addFormulirRoutes } from './paper/form-routes.ts'
 import { addPelayananRoutes } from './pelayanan/pelayanan-routes.tsx'
 import { addDesaRoutes } from './place/village-routes.ts'
 import { addUsulRoutes } from './propose/propose-routes.ts'
+import { addExitRoutes } from './form/exit-routes.ts'
 
 export interface CitizenDeps {
   desa: CariDesa
@@ -40,6 +41,7 @@ export function citizenRoutes(deps: RouteDeps & CitizenDeps): Routes[] {
   const now = () => new Date()
   return [
     addOfflineRoutes,
+    addExitRoutes,
     (app) => addHelpRoutes(app, { now, wilayah, ...kantorFrom(db.publik) }),
     (app) => addCheckRoutes(app, { wilayah, now, status, batas, keystore, sharedCounts }),
     (app) => addDesaRoutes(app, desa),

@@ -4,7 +4,7 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { say } from '../../platform/lib/language.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -42,9 +42,9 @@ export async function compareKiriman(act: Act, { kiriman, blocks, faults }: Read
           return sectionOf(`Orang ke-${n + 1}${'individu_id' in one ? '' : ': belum tercatat'}`, rows, true)
         const next = {
           href: `/petugas/individu/${fakta.individu_id}`,
-          text: `Buka data ${fakta.nama_lengkap}`,
+          text: `Buka data ${shownName(fakta)}`,
         }
-        return { ...sectionOf(fakta.nama_lengkap, rows, isBlind), ...(!isBlind && { next }) }
+        return { ...sectionOf(shownName(fakta), rows, isBlind), ...(!isBlind && { next }) }
       }),
     )
   return [

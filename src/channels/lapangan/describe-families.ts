@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
 import { say } from '../../platform/lib/language.ts'
-import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -89,7 +89,7 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
       perkara: cases.map(({ perkara_id, urutan }) => ({ perkara_id, urutan })),
       ...(kunjungan_id !== undefined && { kunjungan_id }),
     },
-    judul: head.nama_lengkap,
+    judul: shownName(head),
     wilayah,
     alamat: reached.find((one) => one.alamat)?.alamat ?? null,
     telepon: reached.find((one) => one.telepon)?.telepon ?? null,
@@ -97,11 +97,11 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
     titik: place ? { lintang: place.lintang, bujur: place.bujur } : null,
     awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
     anggota: people.map((fakta) => {
-      const { individu_id, nama_lengkap: nama, tanggal_lahir } = fakta
+      const { individu_id, tanggal_lahir } = fakta
       const hubungan = members.find((one) => one.individu_id === individu_id)?.hubungan_keluarga ?? null
       const age = tanggal_lahir && `${yearsBetween(fromIso(tanggal_lahir), fromIso(hari))} tahun`
       const keterangan = [tellHubungan(hubungan), age].filter(Boolean).join(', ')
-      return { individu_id, nama, keterangan, awal: isVisit ? answersOf(fakta, hari) : {} }
+      return { individu_id, nama: shownName(fakta), keterangan, awal: isVisit ? answersOf(fakta, hari) : {} }
     }),
     desa: [],
   }
@@ -121,7 +121,7 @@ function tellVisitor(
       .map((name) => say(name))
       .join(', ')
   const missing = [...Map.groupBy(proposed, askedOf)].flatMap(([isian, people]) => {
-    const whose = proposed.length > 1 ? ` (${people.map((one) => one.nama_lengkap).join(', ')})` : ''
+    const whose = proposed.length > 1 ? ` (${people.map((one) => shownName(one)).join(', ')})` : ''
     return isian === '' ? [] : [say('rute.tanyakan', { isian }) + whose]
   })
   return [

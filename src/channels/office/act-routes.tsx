@@ -24,6 +24,7 @@ import { kindsOf, type OfficeDeps, officeActsOf, requirePart } from './frame/off
 import { aloneFields, type FormBody, idOf, takeAlone } from './forms/take-form.ts'
 import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}/{act}: an act on
@@ -134,7 +135,7 @@ async function readNames(act: Act, fields: TProperties, body: FormBody): Promise
   if (!('individu_id' in fields) || typeof individu_id !== 'string' || !Value.Check(Uuid, individu_id))
     return {}
   const person = await openPerson(act, individu_id, 'diperbaiki')
-  return { individu_id: (await findFakta(act, person.individu_id)).nama_lengkap }
+  return { individu_id: shownName(await findFakta(act, person.individu_id)) }
 }
 
 /** Somebody who can be named by id or by NIK is asked for once: by NIK, unless the page of the person led here. */

@@ -35,6 +35,7 @@ import { runPendamping } from './run-pendamping.ts'
 import { isSent, startDampingan } from './start-case.ts'
 import { promiseTicket } from '../../oversight/log/receipt-store.ts'
 import { KnownSheetPage, ReceiptPage } from './receipt-pages.tsx'
+import { readProtection } from '../../platform/lib/form/protection-question.ts'
 
 /** Enough for a photo, a one-minute recording or a short video from a telephone. */
 const UPLOAD_BYTES_MAX = LIMITS.consentBytes
@@ -142,7 +143,7 @@ function addCorrection(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
     const kolom = KOLOM_PERUBAHAN.find((one) => one === isian.kolom)
     if (kolom === undefined) return refuse('kolom')
     if (findSensitive([salah, benar, bukti].join('\n')).length > 0) return refuse('peka')
-    const wish = { id, kolom, salah, benar, bukti }
+    const wish = { id, kolom, salah, benar, bukti, ...readProtection(isian) }
     const receipt = await correctClient(deps, requirePendamping(request), tiket, wish)
     const { usul, kasus } = wordsIn(context.bahasa)
     const judul = usul.koreksi.terimaJudul

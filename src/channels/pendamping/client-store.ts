@@ -10,6 +10,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { wordsCell } from '../../core/perkara/write-steps.ts'
 import type { Way } from './pendamping.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 /** A client's case as its companion may see it: without PIN, NIK and texts that were written only for the client. */
 export interface ClientCase extends Due {
@@ -108,7 +109,7 @@ async function nameRows(act: Act, rows: readonly Row[]): Promise<ClientCase[]> {
   const cases: ClientCase[] = []
   for (const row of rows) {
     const { tiket, jenis, periode, waktu, sampai, cara } = row
-    const nama = facts.get(row.individu_id)?.nama_lengkap ?? ''
+    const nama = shownName(facts.get(row.individu_id) ?? { nama_lengkap: '' })
     const { status, hasDue } = await findShown(act, row, [])
     const due = readDue(act.now, hasDue && takesCases(act, row.kode_kabkota) ? row.tenggat : null)
     cases.push({ tiket, jenis, status, periode, waktu, sampai, cara, ...due, nama })

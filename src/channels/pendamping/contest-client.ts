@@ -14,6 +14,7 @@ import type { Pendamping } from './pendamping.ts'
 import { notePendampingDay, setPendamping, takeCorrectionPlace } from './persetujuan-store.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 import { caseOf } from './start-case.ts'
+import { readProtection, type TypedProtection } from '../../platform/lib/form/protection-question.ts'
 
 /** An appeal is about the decision of its case, or about a programme. */
 export const DECISION = 'keputusan'
@@ -67,7 +68,7 @@ export async function contestFor(
   deps: ActDeps,
   pendamping: Pendamping,
   tiket: string,
-  { id, tentang, isi }: { id: string; tentang: string; isi: string },
+  { id, tentang, isi, ...typed }: { id: string; tentang: string; isi: string } & TypedProtection,
 ): Promise<void> {
   const akar_id = await runPendamping(deps, pendamping, async (act) => {
     if (!(await findContestable(act, tiket)).choices.includes(tentang))
@@ -78,6 +79,8 @@ export async function contestFor(
   const ids = { perkara_id: uuidFrom(peristiwa_id, 'keberatan'), peristiwa_id, akar_id }
   const about = tentang === DECISION ? {} : { program: tentang }
   await runAct(deps, { ...sessionOf(pendamping), desa: '', perkara: [akar_id] }, (act) =>
-    submitKeberatan.take(act, [{ ...ids, ...about, ke: 'diajukan', kanal: 'web', isi }]),
+    submitKeberatan.take(act, [
+      { ...ids, ...about, ...readProtection(typed), ke: 'diajukan', kanal: 'web', isi },
+    ]),
   )
 }

@@ -13,6 +13,8 @@ import { nameOfProgram } from '../../benefits/program/load-programs.ts'
 import { DECISION } from './contest-client.ts'
 import { KODE_SANGGAHAN } from '../../oversight/sanggahan/alasan.ts'
 import type { SanggahanFault, TypedSanggahan } from '../../oversight/sanggahan/typed-sanggahan.ts'
+import { ProtectionFields } from '../../platform/web/protection-fields.tsx'
+import type { TypedProtection } from '../../platform/lib/form/protection-question.ts'
 
 /** What to correct, by the name of the field. */
 export type Faults = Readonly<Partial<Record<string, string>>>
@@ -128,7 +130,7 @@ export function saySanggahanFaults(bahasa: Bahasa, list: readonly SanggahanFault
 
 /** The questions of an appeal: against the decision of the case, or about one of these programmes. */
 export function KeberatanFields(
-  props: Shown & { typed: { tentang: string; isi: string }; choices: readonly string[] },
+  props: Shown & { typed: { tentang: string; isi: string } & TypedProtection; choices: readonly string[] },
 ) {
   const { context, typed, choices } = props
   const { kertas, kasus } = wordsIn(context.bahasa)
@@ -152,6 +154,7 @@ export function KeberatanFields(
         value={typed.isi}
         error={errorOf(props, 'isi')}
       />
+      <ProtectionFields context={context} typed={typed} />
     </>
   )
 }

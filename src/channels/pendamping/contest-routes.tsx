@@ -39,9 +39,11 @@ const KeberatanBody = Type.Object({
   tentang: Short,
   isi: Type.Optional(Type.String({ maxLength: 8000 })),
   setuju: Short,
+  tersegel: Short,
+  nama_pilihan: Type.Optional(Type.String({ maxLength: 200 })),
 })
 const Tiket = Type.Object({ tiket: Type.String({ maxLength: 40 }) })
-const NO_KEBERATAN = { tentang: '', isi: '', setuju: '' }
+const NO_KEBERATAN = { tentang: '', isi: '', setuju: '', tersegel: '', nama_pilihan: '' }
 
 /** GET and POST /pendamping/sanggahan: somebody's objection, written down by a companion. */
 export function addSanggahan(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa): void {

@@ -9,9 +9,10 @@ import type { Pendamping } from './pendamping.ts'
 import { notePendampingDay, setPendamping, takeCorrectionPlace } from './persetujuan-store.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 import { caseOf } from './start-case.ts'
+import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 /** What a client wants to have corrected, as the companion wrote it down. */
-export interface ClientKoreksi {
+export interface ClientKoreksi extends ProtectionWish {
   /** Created with the form: the same form sent twice gives one case. */
   id: string
   kolom: KolomPerubahan

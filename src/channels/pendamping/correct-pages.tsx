@@ -9,8 +9,10 @@ import { addressOf, wordsIn } from '../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { LogReceiptSection, type ShownReceipt } from '../../oversight/log/receipt-section.tsx'
 import type { Receipt } from '../../core/perkara/tiket.ts'
+import { PROTECTION_NAMES } from '../../platform/lib/form/protection-question.ts'
+import { ProtectionFields } from '../../platform/web/protection-fields.tsx'
 
-export const CORRECTION_FIELDS = ['id', 'kolom', 'salah', 'benar', 'bukti'] as const
+export const CORRECTION_FIELDS = ['id', 'kolom', 'salah', 'benar', 'bukti', ...PROTECTION_NAMES] as const
 export type TypedCorrection = Readonly<Partial<Record<(typeof CORRECTION_FIELDS)[number], string>>>
 
 /** What is wrong in a client's data, what is right, and what shows it: the same questions as on the public form. */
@@ -72,6 +74,7 @@ export function CorrectPage(props: {
           value={isian.bukti}
           autocomplete="off"
         />
+        <ProtectionFields context={context} typed={isian} />
         <Button>{usul.koreksi.kirim}</Button>
       </form>
     </Page>

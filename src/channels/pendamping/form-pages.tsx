@@ -9,6 +9,7 @@ import { addressOf, type Words as Catalogue, fill, wordsIn } from '../../platfor
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { type FieldErrors, type TypedForm, DURATIONS } from './form.ts'
 import { CONSENT_LANGUAGES, MOST_A_DAY, MOST_OPEN, WAYS } from './pendamping.ts'
+import { ProtectionFields } from '../../platform/web/protection-fields.tsx'
 
 export interface IsianProps {
   context: PageContext
@@ -53,6 +54,7 @@ export function IsianPage(props: IsianProps) {
       >
         <input type="hidden" name="id" value={id} />
         <ClientSection {...props} words={words} />
+        <ProtectionFields context={context} typed={props.isian ?? {}} />
         <ConsentSection {...props} words={words} />
         <Button>{kata.baru.tombol}</Button>
       </form>

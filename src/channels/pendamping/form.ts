@@ -5,6 +5,7 @@ import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { readTypedPhone } from '../../platform/lib/phone-number.ts'
 import { WAYS, hasBukti, type Purpose, type NewPersetujuan } from './pendamping.ts'
 import type { NewClientCase } from './start-case.ts'
+import { PROTECTION_NAMES, readProtection } from '../../platform/lib/form/protection-question.ts'
 
 /** The fields of the companion's form, as they were typed, without the file. */
 export const FORM_FIELDS = [
@@ -18,6 +19,7 @@ export const FORM_FIELDS = [
   'telepon',
   'alamat',
   'jalur',
+  ...PROTECTION_NAMES,
   'catatan',
   'keperluan',
   'bahasa',
@@ -72,7 +74,7 @@ export function readIsian(
     alamat: textOf(isian.alamat),
   }
   const jalur = isian.jalur === 'khusus' ? 'khusus' : 'langsung'
-  return { input: { id, klien, persetujuan, jalur, catatan } }
+  return { input: { id, klien, persetujuan, jalur, catatan, ...readProtection(isian) } }
 }
 
 function textOf(typed: string | undefined): string | null {

@@ -30,6 +30,8 @@ import {
   setPendamping,
 } from './persetujuan-store.ts'
 import { sessionOf } from './run-pendamping.ts'
+import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { describeCover } from '../../intake/usulan/enter-individu.ts'
 
 /** What a companion states about a client. */
 export type Klien = Pick<
@@ -44,7 +46,7 @@ export type Klien = Pick<
   | 'kode_desa'
 >
 
-export interface NewClientCase {
+export interface NewClientCase extends ProtectionWish {
   /** Created with the form: the same form sent twice gives one case. */
   id: string
   klien: Klien
@@ -119,7 +121,7 @@ export async function isSent(act: Act, pendamping: Pendamping, id: string): Prom
 /** Creates the case in the same way as a citizen's own form. */
 async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Promise<Receipt> {
   const { klien, jalur, catatan = '' } = input
-  const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien }
+  const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien, nama_pilihan: input.nama_pilihan ?? null }
   const [receipt] = await proposeIndividu(act, [
     {
       ...{
@@ -130,7 +132,11 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
         sumber_usulan: 'pendamping',
         pengusul: 'diri',
       },
-      ...{ jenis_usulan: 'masuk_dtks', program: null, no_kk: null, tersegel: false, bukti: [] },
+      ...describeCover(input),
+      jenis_usulan: 'masuk_dtks',
+      program: null,
+      no_kk: null,
+      bukti: [],
       ...{ kriteria: tickedKriteria([]), kenal: 'tidak', dipilih: await findKlien(act, fakta) },
       ...(catatan.trim() && { pesan: catatan.trim() }),
       bahasa: BAHASA.find((one) => one === input.persetujuan.bahasa),

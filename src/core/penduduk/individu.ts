@@ -12,6 +12,8 @@ export type ProtectionLevel = 'biasa' | 'tersegel'
  */
 export interface IndividuFakta {
   nama_lengkap: string
+  /** The name by which they want to be addressed (`shownName`). Most have none. */
+  nama_pilihan?: string | null
   /** 16 digits, or null: a person without a NIK gets a `nomor_sementara`. */
   nik: string | null
   nama_ibu_kandung: string | null
@@ -68,6 +70,7 @@ export type IndividuVersi = IndividuFakta & Sumber & { individu_id: string; vers
 export function faktaOf(row: IndividuFakta): IndividuFakta & JsonObject {
   return {
     nama_lengkap: row.nama_lengkap,
+    ...(row.nama_pilihan && { nama_pilihan: row.nama_pilihan }),
     nik: row.nik,
     nama_ibu_kandung: row.nama_ibu_kandung,
     tempat_lahir: row.tempat_lahir,
@@ -117,6 +120,14 @@ export function readNomorSementara(typed: string): string | null {
   const body = text.slice(0, -1)
   if (!/^[0-9A-HJKMNP-TV-Z]{12}$/.test(body) || checkCharacter(body) !== text.slice(-1)) return null
   return `T-${body.replace(/.{4}/g, '$&-')}${text.slice(-1)}`
+}
+
+/**
+ * The name for pages and letters. What goes to the civil registry, the ministry, a bank or the insurer, and what is
+ * compared with a card, has `nama_lengkap`.
+ */
+export function shownName(fakta: Pick<IndividuFakta, 'nama_lengkap' | 'nama_pilihan'>): string {
+  return fakta.nama_pilihan ?? fakta.nama_lengkap
 }
 
 /** The birth date as far as it is known: the day, or only the year. */

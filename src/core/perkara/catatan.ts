@@ -20,11 +20,14 @@ export type JenisCatatan = 'pernyataan' | 'jawaban' | 'bukti' | 'belum_selesai'
 /** An officer's reason for leaving a member out of a family's decision. It is not among the notes of the case. */
 export const EXCEPTED = 'dikecualikan'
 
+/** What was asked about secrecy and a chosen name (protection-wish.ts). It is not among the notes either. */
+export const PROTECTION = 'perlindungan'
+
 export interface NewCatatan {
   /** Chosen by the caller: a note sent twice with one id is stored once. */
   catatan_id: string
   perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
-  jenis: JenisCatatan | typeof EXCEPTED
+  jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION
   isi: string
 }
 
@@ -86,7 +89,7 @@ export async function findCatatan(
 ): Promise<Catatan[]> {
   const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
     select catatan_id, jenis, waktu, isi_enc from catatan
-    where perkara_id = ${perkara.perkara_id} and jenis <> ${EXCEPTED} order by waktu, catatan_id`.execute(
+    where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}) order by waktu, catatan_id`.execute(
     act.tx,
   )
   if (rows.length === 0) return []
@@ -126,6 +129,6 @@ export async function findExceptions(
   )
 }
 
-function catatanCell(catatan_id: string) {
+export function catatanCell(catatan_id: string) {
   return { table: 'catatan', column: 'isi_enc', id: catatan_id }
 }

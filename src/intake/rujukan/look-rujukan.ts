@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { say } from '../../platform/lib/language.ts'
-import { birthOf } from '../../core/penduduk/individu.ts'
+import { birthOf, shownName } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import type { Look } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
@@ -21,7 +21,7 @@ export async function lookRujukan(act: Act, perkara: Perkara, wilayah: WilayahLi
   const unknown = say('sebutan.belum_diketahui')
   const isKnown = await hasUsableNik(act, perkara.individu_id)
   return {
-    title: fakta.nama_lengkap,
+    title: shownName(fakta),
     sections: [
       {
         title: isKnown ? say('lihat_rujukan.lupa_nik') : say('lihat_rujukan.orang_tanpa_nik'),

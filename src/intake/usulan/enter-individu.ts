@@ -14,6 +14,7 @@ import {
 } from '../../core/penduduk/keluarga-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { requireServed } from '../../core/wilayah/require-served.ts'
+import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 /**
  * How strictly to match a proposal with a person in the register. `semua`: by all facts (the proposer is not told the
@@ -41,6 +42,8 @@ export interface Described {
   anggota?: readonly Anggota[]
   /** The proposal, sent together with this one, of whose family they are: so is a new person entered with a new family. */
   familyOf?: string | undefined
+  /** Their place in that new family, as a SIAK code. */
+  hubungan_keluarga?: number | null
   /** The family, already stored, of somebody who has none yet. Only an officer says so, who has the whole family before them. */
   joins?: { keluarga_id: string; hubungan_keluarga: number | null }
   /** The person asks not to appear in any list that others can read. */
@@ -56,6 +59,11 @@ export interface Described {
   dipilih?: string | undefined
   /** The language in which the person or their family asked. Like the facts, it changes nothing about a known person. */
   bahasa?: Bahasa | undefined
+}
+
+/** The answer to the question about secrecy, as a description has it. */
+export function describeCover(wish: ProtectionWish): Pick<Described, 'tersegel' | 'isAlone'> {
+  return { tersegel: isSecret(wish), isAlone: wish.tersegel === 'sendiri' }
 }
 
 /** A described person with the ids of their records. */
@@ -156,7 +164,7 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   await addAnggotaBulk(
     act,
     [
-      ...rows.map((one) => ({ ...one, hubungan_keluarga: one.joins?.hubungan_keluarga ?? null })),
+      ...rows.map((one) => ({ ...one, hubungan_keluarga: (one.joins ?? one).hubungan_keluarga ?? null })),
       ...others,
     ].map((one) => ({ ...one, dari })),
   )

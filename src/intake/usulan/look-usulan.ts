@@ -5,7 +5,7 @@ import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
+import { birthOf, type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk, findFaktaRiwayat, openIndividu } from '../../core/penduduk/open-individu.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -54,7 +54,7 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
   const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
   if (perkara.jalur === 'khusus') person[0]?.rows.push(tellReach())
-  const look = { title: fakta.nama_lengkap, words: WORDS }
+  const look = { title: shownName(fakta), words: WORDS }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
   const catatan = await findCatatan(act, usulan, perkara)
   return {
@@ -166,6 +166,7 @@ function tellPerson(
               say('lihat_usulan.sejak', { kapan: formatPeriode(monthOf(listed)) }),
             ],
           ]),
+      ...(fakta.nama_pilihan ? [[say('lihat_lindung.nama_ktp'), fakta.nama_lengkap]] : []),
       ...(isCompared ? [] : who),
       [say('label.alamat'), fakta.alamat ?? unknown],
       [say('label.telepon'), fakta.telepon ?? unknown],

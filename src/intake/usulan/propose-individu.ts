@@ -5,7 +5,7 @@ import { offerPhone } from '../../core/kabar/offer-phone.ts'
 import { saveTarget, type SmsTarget, stopOtherTarget } from '../../core/kabar/sms-target.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { recordCatatan } from '../../core/perkara/catatan.ts'
+import { type NewCatatan, recordCatatan } from '../../core/perkara/catatan.ts'
 import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
 import type { Bukti } from '../rujukan/bukti.ts'
 import { referUsulan } from '../rujukan/open-rujukan.ts'
@@ -13,6 +13,8 @@ import { type Described, type Entered, enterIndividu } from './enter-individu.ts
 import { recordNikElsewhere } from './record-nik-elsewhere.ts'
 import { usulan } from './steps.ts'
 import { submitUsulan } from './submit-usulan.ts'
+import { noteWish } from '../../core/perkara/protection-wish.ts'
+import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 type Submitted = Parameters<typeof submitUsulan.take>[1][number]
 
@@ -92,14 +94,16 @@ async function proposeFirst(
       jalur: pathOf(act, one),
     })),
   )
-  await recordCatatan(act, usulan, placed.flatMap(pernyataanOf))
+  await recordCatatan(act, usulan, placed.flatMap(notesOf))
   await saveTarget(act, placed.filter(({ isNew }) => isNew).flatMap(targetOf))
   // for a person already in the register only an officer can set it
   if (act.actor.petugas_id !== null)
     for (const one of placed.filter(({ isNew }) => !isNew))
       for (const target of targetOf(one)) await offerPhone(act, one.perkara_id, target)
   // whoever proposed them before must hear nothing by SMS of a case on the special path
-  for (const { individu_id, nomor = null } of placed.filter((one) => !one.isNew && one.jalur === 'khusus'))
+  for (const { individu_id, nomor = null } of placed.filter(
+    (one) => !one.isNew && (one.tersegel || one.jalur === 'khusus'),
+  ))
     await stopOtherTarget(act, individu_id, nomor)
   await referUsulan(
     act,
@@ -124,10 +128,17 @@ function targetOf({ individu_id, kode_kabkota, nomor }: Placed): SmsTarget[] {
   return nomor ? [{ individu_id, kode_kabkota, nomor }] : []
 }
 
-function pernyataanOf({ perkara_id, kode_kabkota, individu_id, pernyataan }: Placed) {
+function notesOf(one: Placed): NewCatatan[] {
+  const { perkara_id, kode_kabkota, individu_id, pernyataan } = one
   const perkara = { perkara_id, akar_id: perkara_id, individu_id, kode_kabkota }
   const catatan_id = uuidFrom(perkara_id, 'pernyataan')
-  return pernyataan === null ? [] : [{ catatan_id, perkara, jenis: 'pernyataan' as const, isi: pernyataan }]
+  const said =
+    pernyataan === null ? [] : [{ catatan_id, perkara, jenis: 'pernyataan' as const, isi: pernyataan }]
+  return one.isNew ? said : [...said, ...noteWish(perkara, wishOf(one))]
+}
+
+function wishOf({ tersegel, isAlone, fakta: { nama_pilihan } }: Placed): ProtectionWish {
+  return { ...(tersegel && { tersegel: isAlone ? 'sendiri' : 'ya' }), ...(nama_pilihan && { nama_pilihan }) }
 }
 
 /**

@@ -15,13 +15,16 @@ import { TiketAndPin } from '../../core/perkara/tiket.ts'
 import { proposeIndividu } from './propose-individu.ts'
 import { writeForm } from './write-form.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { describeCover } from './enter-individu.ts'
 
 const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
 
 /**
  * A village officer proposes a person for the village's list: somebody who came to the counter or was named in a
  * meeting. Only a NIK together with exactly this name identifies a person in the register. Anybody else is stored as
- * a new person, and linkage later looks for duplicates. The ticket belongs to the proposed person.
+ * a new person, and linkage later looks for duplicates. The ticket belongs to the proposed person. With secrecy the
+ * proposal takes the special path, past the meeting.
  */
 export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
   correction: { by: 'usulan/withdrawUsulan' },
@@ -41,11 +44,21 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     /** When a child is expected. */
     perkiraan_lahir: Type.Optional(Tanggal),
     pesan: Type.Optional(Catatan),
+    ...PROTECTION_FIELDS,
   },
   hands: TiketAndPin,
   async run(
     act,
-    { peristiwa_id, no_kk = null, telepon: typed, pesan, disabilitas = [], perkiraan_lahir, ...said },
+    {
+      peristiwa_id,
+      no_kk = null,
+      telepon: typed,
+      pesan,
+      disabilitas = [],
+      perkiraan_lahir,
+      tersegel = 'tidak',
+      ...said
+    },
   ) {
     const { nik = null, tanggal_lahir = null } = said
     const { jenis_kelamin = null, nama_ibu_kandung = null, alamat = null } = said
@@ -67,12 +80,16 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
       alamat,
       telepon,
     }
+    const cover = describeCover({ tersegel })
     const [receipt] = await proposeIndividu(act, [
       {
         ...{ perkara_id: uuidFrom('perkara', peristiwa_id), kanal: 'loket', jalur: 'desa' },
-        ...{ jenis_usulan: 'masuk_dtks', sumber_usulan: 'musdes', program: null },
+        ...{ jenis_usulan: 'masuk_dtks', sumber_usulan: cover.tersegel ? 'warga' : 'musdes', program: null },
         ...{ fakta, no_kk, kriteria: tickedKriteria([]) },
-        ...{ tersegel: false, bukti: [], kenal: 'nik_nama', nomor: telepon },
+        ...cover,
+        bukti: [],
+        kenal: 'nik_nama',
+        nomor: telepon,
         pernyataan: writeForm({ ...fakta, no_kk }),
         ...(pesan !== undefined && { pesan }),
       },

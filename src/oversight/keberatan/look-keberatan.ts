@@ -20,6 +20,7 @@ import type { Keberatan } from './details.ts'
 import { kindOfDecided } from './grant-keberatan.ts'
 import { isForwarded, keberatan } from './steps.ts'
 import { textCell } from './submit-keberatan.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
 const PURPOSE: Keperluan = 'keberatan'
@@ -38,7 +39,7 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
   if (!READERS.includes(act.actor.peran)) return { sections: [] }
   const { perkara_id, kode_kabkota } = perkara
   const subject_id = subjectOf(keberatan, perkara)
-  const { nama_lengkap } = await openIndividu(act, subject_id, PURPOSE, perkara_id)
+  const fakta = await openIndividu(act, subject_id, PURPOSE, perkara_id)
   const { rows } = await sql<{ isi_enc: Buffer }>`
     select isi_enc from keberatan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(
     act.tx,
@@ -49,7 +50,7 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
   const advice =
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
-    title: nama_lengkap,
+    title: shownName(fakta),
     sections: [
       { title: say('lihat_keberatan.disampaikan'), rows: said },
       ...advice,

@@ -16,6 +16,10 @@ import { isDecidedMonthly, SERVED } from '../../benefits/program/load-programs.t
 import { findLastDay, findRefused } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
 import { keberatan } from './steps.ts'
+import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { recordCatatan } from '../../core/perkara/catatan.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
+import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
 
 /** Programmes about which a month decides. */
 const DECIDED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
@@ -41,8 +45,9 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
     kanal: Type.Enum(['web', 'kertas', 'sms', 'loket', 'suara', 'pendamping']),
     isi: Kata,
     program: Type.Optional(Type.Enum(DECIDED)),
+    ...PROTECTION_FIELDS,
   },
-  async begin(act, { akar_id, kanal, program }) {
+  async begin(act, { akar_id, kanal, program, ...wish }) {
     const decided = await getRow(act, akar_id)
     const { jalur, status, individu_id, keluarga_id, kode_desa } = decided
     const remedy = program ? await findRefused(act, decided, program) : await findRemedy(act, decided)
@@ -51,9 +56,10 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       'waktu' in remedy
         ? !(await findProgramsOf(act, decided.kode_kabkota)).includes(remedy.program)
         : ['pusdatin', 'luar'].includes(remedy.peran)
+    const isHidden = jalur.endsWith('khusus') || isSecret(wish)
     return {
       ...{ akar_id, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal },
-      jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${jalur === 'khusus' ? '_khusus' : ''}`,
+      jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${isHidden ? '_khusus' : ''}`,
     }
   },
   async check(act, { input: { akar_id, program } }) {
@@ -76,6 +82,10 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       const isi_enc = act.keystore.encryptField(key, textCell(perkara_id), input.isi)
       const row = { perkara_id, akar_id, atas_urutan, atas, ...about, isi_enc, kode_kabkota }
       await insertRows(act.tx, 'keberatan', [row])
+      const wishes = noteWish(perkara, input)
+      if (wishes.length > 0) await recordCatatan(act, keberatan, wishes)
+      // the register may have the telephone of whom she hides from
+      if (isSecret(input)) await stopOtherTarget(act, subjectOf(keberatan, perkara), null)
     }
   },
 })

@@ -3,6 +3,7 @@ import { bahasaOf } from '../lib/words/words.ts'
 import type { PageContext, Service } from '../web/page.tsx'
 import { hasStyle } from './headers.ts'
 import { chosenBahasa } from './office-language.ts'
+import { readRound } from './round.ts'
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -21,6 +22,9 @@ declare module 'fastify' {
   }
 }
 
+/** Where protection is offered, and the page of every case: an exit for the protected alone would point them out. */
+const WITH_EXIT = /^\/(?:usul|kunjungi|pelayanan|kasus)(?:\/|$)/
+
 /**
  * What a page needs to know about a request. The language comes from the address, never from the browser's settings.
  */
@@ -38,6 +42,8 @@ export function pageContext(request: FastifyRequest): PageContext {
     demoDay: demoDay(),
     service: service(),
     bench: request.bench,
+    hasExit: WITH_EXIT.test(path),
+    round: readRound(request),
   }
 }
 

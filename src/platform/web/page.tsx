@@ -10,6 +10,7 @@ import { VERSI } from '../lib/version.ts'
 import { OFFLINE } from './client/offline.ts'
 import { formatTanggal } from '../lib/words/format.ts'
 import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from '../lib/words/words.ts'
+import { ExitThisPage, SafetyNote } from './exit-this-page.tsx'
 
 /** Who runs the service, and how people reach them. */
 export interface Service {
@@ -54,6 +55,14 @@ export interface PageContext {
   /** YYYY-MM-DD: the day that the demo has reached while it still plays its month; else null. */
   demoDay?: string | null
   service?: Service
+  /** The page has the quick exit and the helpline. */
+  hasExit?: boolean
+  /** Changes with each quick exit in this browser (`RoundField`). */
+  round?: string
+  /** The title in the browser's tab and history, when the page's own would tell too much. */
+  tab?: string
+  /** The page can't be loaded again, so it has no links to its other languages. */
+  isOnce?: boolean
   /** Shows the page in the officers' workbench instead of the frame below. */
   bench?: ((page: PageProps) => VNode) | null
 }
@@ -77,7 +86,7 @@ export function Page(props: PageProps): VNode {
   const { context } = props
   if (context.bench) return context.bench(props)
   const kata = wordsIn(context.bahasa)
-  const title = `${props.hasError ? `${kata.umum.galat}: ` : ''}${props.judul} - ${kata.umum.layanan}`
+  const title = `${props.hasError ? `${kata.umum.galat}: ` : ''}${context.tab ?? props.judul} - ${kata.umum.layanan}`
   return (
     <html
       lang={context.bahasa}
@@ -113,7 +122,9 @@ export function Page(props: PageProps): VNode {
             </nav>
           )}
           <main class="govuk-main-wrapper" id="isi" {...(props.isSave && { 'data-simpan': 'simpan' })}>
+            {context.hasExit && <ExitThisPage context={context} />}
             {props.children}
+            {context.hasExit && <SafetyNote context={context} />}
           </main>
         </div>
         <Footer context={context} />
@@ -151,7 +162,7 @@ function Header({ context }: { context: PageContext }) {
             {runBy && <small lang="id"> {runBy}</small>}
           </span>
         </a>
-        <LanguageNavigation label={umum.pilihBahasa} list={languages} />
+        {!context.isOnce && <LanguageNavigation label={umum.pilihBahasa} list={languages} />}
       </div>
       <Contact context={context} />
       {context.isDemo && (

@@ -1,6 +1,7 @@
 import { Input } from './components/input/input.tsx'
 import { wordsIn } from '../lib/words/words.ts'
 import type { PageContext } from './page.tsx'
+import { RoundField } from './exit-this-page.tsx'
 
 /** The ticket and PIN fields that open a case. A typed PIN is never shown again. */
 export function TiketPin(props: {
@@ -13,6 +14,7 @@ export function TiketPin(props: {
   const { kasus, umum } = wordsIn(context.bahasa)
   return (
     <>
+      <RoundField context={context} />
       <Input
         name="tiket"
         label={{ children: kasus.tiket, classes: 'govuk-label--s' }}

@@ -12,6 +12,7 @@ import { person } from '../../core/perkara/audience.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { findKeluarga } from './enter-keluarga.ts'
 import { findPerson } from './open-person.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 /**
  * Somebody may see their own data (UU 27/2022 article 7), also when they have never asked for anything. Nothing waits in such a case: it
@@ -70,7 +71,7 @@ export const openAkses = defineAct(akses, 'openAkses', {
 /** To whom the ticket was given, and how the officer knew them. */
 export async function lookAkses(act: Act, perkara: Perkara): Promise<Look> {
   const individu_id = perkara.individu_id ?? ''
-  const { nama_lengkap: title } = await findFakta(act, individu_id)
+  const title = shownName(await findFakta(act, individu_id))
   const said = await findCatatan(act, akses, perkara)
   const rows = [
     [{ text: say('lihat_individu.buka_halaman_orangnya'), href: `/petugas/individu/${individu_id}` }],

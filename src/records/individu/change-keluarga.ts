@@ -14,6 +14,8 @@ import { recordPeristiwa } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { splitKeluarga } from './split-keluarga.ts'
 import { protectPeople } from './protect-people.ts'
+import { Tersegel } from '../../core/perkara/protection-wish.ts'
+import { requireOffered, storeProtected } from './offer-protection.ts'
 
 /** A change in a family: since when, and what shows it. */
 export const CHANGE = { individu_id: Uuid, mulai: Tanggal, bukti: Kata }
@@ -72,13 +74,16 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
     kode_desa: KodeDesa,
     alamat: Type.Optional(Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })),
     sekeluarga: Type.Boolean(),
+    tersegel: Tersegel,
   },
-  async run(act, { peristiwa_id, individu_id, kode_desa, alamat = null, sekeluarga, mulai, bukti }) {
+  async run(act, input) {
+    const { peristiwa_id, individu_id, kode_desa, alamat = null, sekeluarga, mulai, bukti } = input
     requirePast(act, mulai)
     const person = await findPerson(act, individu_id)
-    if (person.kode_desa === kode_desa) return
+    if (person.kode_desa === kode_desa) return storeProtected(act, person, input, async () => {})
+    await requireOffered(act, person, input)
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'pindah_desa', mulai, bukti } as const
-    await recordPeristiwa(act, [person], event, async () => {
+    const move = async () => {
       const together = sekeluarga ? await moveHome(act, person, kode_desa) : []
       // whoever moves along would lead to her new home
       if (person.isSealed && together.length > 0) {
@@ -90,7 +95,8 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
         await changeIndividu(act, { ...said, individu_id: one })
       const keluarga_id = uuidFrom('keluarga', peristiwa_id)
       if (!sekeluarga) await createOwnKeluarga(act, { ...person, kode_desa }, { keluarga_id, mulai, bukti })
-    })
+    }
+    await storeProtected(act, person, input, () => recordPeristiwa(act, [person], event, move))
   },
 })
 

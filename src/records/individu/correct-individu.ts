@@ -13,6 +13,8 @@ import { findPerson } from './open-person.ts'
 import { recordPeristiwa } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { isMissing } from './tell-facts.ts'
+import { PROTECTION_FIELDS, Tersegel } from '../../core/perkara/protection-wish.ts'
+import { requireOffered, storeProtected } from './offer-protection.ts'
 
 const Text = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
 const codes = (maximum: number) => Type.Integer({ minimum: 1, maximum })
@@ -27,6 +29,7 @@ const SMALL = {
 /** Facts that identify a person: a verifikator corrects them. */
 const IDENTITY = {
   nama_lengkap: Type.Optional(Text),
+  nama_pilihan: PROTECTION_FIELDS.nama_pilihan,
   nik: Type.Optional(Type.String({ pattern: '^[0-9]{16}$' })),
   tempat_lahir: Type.Optional(Text),
   tanggal_lahir: Type.Optional(Tanggal),
@@ -40,6 +43,7 @@ const SOURCES = ['warga', 'dokumen', 'kunjungan'] as const
 const CLEARABLE = [
   ...['telepon', 'alamat', 'pendidikan', 'pekerjaan', 'nik', 'tempat_lahir', 'tanggal_lahir'],
   ...['jenis_kelamin', 'nama_ibu_kandung', 'status_kawin'],
+  'nama_pilihan',
 ] as const
 
 /**
@@ -58,8 +62,9 @@ export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
     ...SMALL,
     ...IDENTITY,
     kosongkan: Type.Optional(Type.Array(Type.Enum([...CLEARABLE]))),
+    tersegel: Tersegel,
   },
-  async run(act, { peristiwa_id, individu_id, menurut, bukti, mulai, kosongkan = [], ...sent }) {
+  async run(act, { peristiwa_id, individu_id, menurut, bukti, mulai, kosongkan = [], tersegel, ...sent }) {
     const told = Value.Clean(FACTS, { ...sent }) as Static<typeof FACTS>
     const cleared: Partial<IndividuFakta> = Object.fromEntries(kosongkan.map((name) => [name, null]))
     const fakta: Partial<IndividuFakta> = { ...cleared, ...told }
@@ -68,14 +73,17 @@ export const correctIndividu = defineOfficeAct('individu', 'correctIndividu', {
     if (Object.keys(fakta).length === 0)
       throw new Problem('masukan.tidak_sah', {}, undefined, { nama_lengkap: 'galat.satu_isian' })
     await requireAllowed(act, person.individu_id, Object.keys(fakta))
+    const answered = { peristiwa_id, ...(tersegel && { tersegel }) }
+    if (told.alamat !== undefined || told.telepon !== undefined) await requireOffered(act, person, answered)
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'perbaikan', mulai, bukti } as const
-    await recordPeristiwa(act, [person], event, async () => {
+    const correct = async () => {
       const source = { sumber: menurut, tanggal_sumber: mulai, bukti }
       await requireNewest(act, person.individu_id, fakta, source)
       const change = { ...fakta, ...precisionOf(fakta) }
       await changeIndividu(act, { ...source, individu_id: person.individu_id, fakta: change })
       await tellPhone(act, person.individu_id, fakta)
-    })
+    }
+    await storeProtected(act, person, answered, () => recordPeristiwa(act, [person], event, correct))
   },
 })
 

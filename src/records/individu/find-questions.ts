@@ -5,6 +5,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { findKematian } from '../../core/penduduk/record-kematian.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findAway, findPeristiwa, type Peristiwa } from './peristiwa-penting.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 interface Member {
   individu_id: string
@@ -42,7 +43,7 @@ export async function findQuestions(
       ...askEvents(eventsOf.get(individu_id) ?? [], today),
     ]
     for (const one of questions)
-      if (one) asked.push({ individu_id, keluarga_id, text: `${fakta.nama_lengkap}: ${one}` })
+      if (one) asked.push({ individu_id, keluarga_id, text: `${shownName(fakta)}: ${one}` })
   }
   return Map.groupBy(asked, (one) => one.keluarga_id)
 }

@@ -10,6 +10,7 @@ import { NEIGHBOURS } from './case-team.ts'
 import { findQuestions } from './find-questions.ts'
 import { findMedan, MEDAN, recordMedan } from './medan.ts'
 import { COVERAGES, daysOf, rankFamilies, visitsFor } from './rank-families.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
 /** More than a field officer visits in two weeks. */
@@ -157,5 +158,5 @@ async function nameAll(
     ...{ jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan: PURPOSE } },
   }))
   await recordAuditBulk(act, entries)
-  return new Map([...facts].map(([id, fakta]) => [id, fakta.nama_lengkap]))
+  return new Map([...facts].map(([id, fakta]) => [id, shownName(fakta)]))
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
-import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { endOfDate } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
@@ -26,7 +26,7 @@ export async function lookPerson(
 ): Promise<Look> {
   const before = endOfDate(hari)
   const versions = await findFaktaRiwayat(act, person.individu_id)
-  const title = versions[0]?.nama_lengkap ?? ''
+  const title = versions[0] ? shownName(versions[0]) : ''
   const held = versions.filter((_, n) => (versions[n + 1]?.sampai ?? person.created_at) < before)
   if (held.length === 0)
     return { title, sections: [{ title: 'Pada hari itu orang ini belum tercatat', rows: [] }] }
@@ -36,6 +36,7 @@ export async function lookPerson(
   const names = FACT_NAMES.filter(
     (name) =>
       (!NEIGHBOURS.includes(act.actor.peran) || !PRIVATE.includes(name)) &&
+      (name !== 'nama_pilihan' || held[0]?.nama_pilihan) &&
       (name !== 'hamil_sampai' || isPregnant),
   )
   return { title, sections: [lookFacts(held, names, wilayah), ...family, ...events] }

@@ -14,6 +14,8 @@ import { inForce } from '../../core/petugas/petugas-store.ts'
 import { findPerson } from './open-person.ts'
 import { tellChange } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
+import { Tersegel } from '../../core/perkara/protection-wish.ts'
+import { requireOffered, storeProtected } from './offer-protection.ts'
 
 /** Job: moves the people on whose move both regencies have agreed. */
 export const PINDAH_JOB = 'individu.pindah'
@@ -47,8 +49,10 @@ const MOVE = { sekeluarga: Type.Boolean(), mulai: Tanggal, bukti: Kata }
 export const sendPindah = defineOfficeAct('individu', 'sendPindah', {
   correction: { by: 'withdrawPindah' },
   oleh: ROLES,
-  fields: { individu_id: Uuid, kode_kabkota_tujuan: KodeKabkota, ...MOVE },
-  async run(act, { peristiwa_id: pindah_id, individu_id, kode_kabkota_tujuan, bukti, ...move }) {
+  fields: { individu_id: Uuid, kode_kabkota_tujuan: KodeKabkota, ...MOVE, tersegel: Tersegel },
+  async run(act, input) {
+    const { peristiwa_id: pindah_id, individu_id, kode_kabkota_tujuan, bukti, sekeluarga, mulai } = input
+    const move = { sekeluarga, mulai }
     requirePast(act, move.mulai)
     const person = await findPerson(act, individu_id)
     if (person.status_hidup !== 'hidup') throw new Problem('pindah.sudah')
@@ -58,7 +62,8 @@ export const sendPindah = defineOfficeAct('individu', 'sendPindah', {
       throw new Problem('pindah.daerah_luar')
     const places = { kode_kabkota_asal: person.kode_kabkota, kode_kabkota_tujuan, kode_desa: null }
     const said = { pindah_id, sisi: 'asal', setuju: true, individu_id: person.individu_id } as const
-    await propose(act, { ...said, ...move, ...places }, bukti)
+    await requireOffered(act, person, input)
+    await storeProtected(act, person, input, () => propose(act, { ...said, ...move, ...places }, bukti))
   },
 })
 

@@ -12,7 +12,7 @@ export interface Asked {
   diminta_oleh: 'diri' | 'wali' | 'petugas'
 }
 
-const SEALERS: readonly string[] = ['verifikator', 'kepala_opd']
+export const SEALERS: readonly string[] = ['verifikator', 'kepala_opd']
 
 /**
  * Seals people under all their records; their other rows follow at the commit. The first is the one who asked, the

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
-import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -75,7 +75,7 @@ export async function readMembers(
     if (!fakta) return [say('lihat_individu.dilindungi'), tellRelation(one), ...rest]
     const isOther = one.individu_id !== individu_id
     const name = {
-      text: fakta.nama_lengkap,
+      text: shownName(fakta),
       ...(isOther && { href: `/petugas/individu/${one.individu_id}` }),
     }
     return [name, ...tellMember(one, fakta, hari, isNeighbour)]

@@ -14,10 +14,12 @@ import { findAnswering, findOpenPindah, findPindah, PINDAH_JOB, type Pindah } fr
 import { findPerson, findRecord, type Person } from './open-person.ts'
 import { tellChange } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
+import { Tersegel } from '../../core/perkara/protection-wish.ts'
+import { storeProtected } from './offer-protection.ts'
 
 /** Other regencies are on the ministry's installation. Without it, the moving letter stands in for their word. */
 const RECORDED = { pihak: 'kementerian', oleh: ['kepala_opd'], kedua: 'verifikator' } as const
-const MOVE = { sekeluarga: Type.Boolean(), mulai: Tanggal, ...DOKUMEN }
+const MOVE = { sekeluarga: Type.Boolean(), mulai: Tanggal, tersegel: Tersegel, ...DOKUMEN }
 
 type Letter = Dokumen & { peristiwa_id: string; sekeluarga: boolean; mulai: string }
 
@@ -38,7 +40,9 @@ export const recordPindahKeluar = defineOfficeAct('individu', 'recordPindahKelua
     await checkMove(act, person, letter, { kode_kabkota_tujuan })
     const places = { kode_kabkota_asal: person.kode_kabkota, kode_kabkota_tujuan, kode_desa: null }
     const lembar_enc = await sealLembar(act, person, letter)
-    await insertMove(act, person, letter, { ...places, sisi: 'asal', first, lembar_enc })
+    await storeProtected(act, person, letter, () =>
+      insertMove(act, person, letter, { ...places, sisi: 'asal', first, lembar_enc }),
+    )
     await tellChange(act, person.kode_kabkota, [person.individu_id])
   },
 })
@@ -63,7 +67,9 @@ export const recordPindahMasuk = defineOfficeAct('individu', 'recordPindahMasuk'
       kode_kabkota_tujuan: person.kode_kabkota,
       kode_desa: person.kode_desa,
     }
-    await insertMove(act, person, letter, { ...places, sisi: 'tujuan', first, lembar_enc: null })
+    await storeProtected(act, person, letter, () =>
+      insertMove(act, person, letter, { ...places, sisi: 'tujuan', first, lembar_enc: null }),
+    )
   },
 })
 

@@ -9,6 +9,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { FindChoices } from '../../core/perkara/look.ts'
 import { createOwnKeluarga, enterKeluarga, findKeluarga, type Place } from './enter-keluarga.ts'
 import { findPerson, findRecord, mayOpen, type Person } from './open-person.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 interface Split extends Omit<Place, 'hubungan_keluarga'> {
   /** Members who go along. */
@@ -58,7 +59,8 @@ export const chooseFamily: FindChoices = async (act, _chosen, { individu_id } = 
   return found.flatMap((value) => {
     const fakta = facts.get(value)
     if (!fakta) return []
-    const { nama_lengkap, tanggal_lahir } = fakta
+    const { tanggal_lahir } = fakta
+    const nama_lengkap = shownName(fakta)
     return [
       {
         value,

@@ -8,6 +8,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 /** The facts in the order in which they are read. */
 export const FACT_NAMES = [
   'nama_lengkap',
+  'nama_pilihan',
   'nik',
   'tempat_lahir',
   'tanggal_lahir',
@@ -29,7 +30,7 @@ const ASKED = ['nik', 'tanggal_lahir', 'jenis_kelamin', 'nama_ibu_kandung', 'ala
 
 /** Is this fact missing? A NIK that can't be one was stored as it was written, and tells nothing. */
 export function isMissing(name: FactName, fakta: IndividuFakta): boolean {
-  return fakta[name] === null || (name === 'nik' && !isWellFormed(fakta.nik ?? ''))
+  return (fakta[name] ?? null) === null || (name === 'nik' && !isWellFormed(fakta.nik ?? ''))
 }
 
 export function findMissing(fakta: IndividuFakta): (typeof ASKED)[number][] {
@@ -38,7 +39,7 @@ export function findMissing(fakta: IndividuFakta): (typeof ASKED)[number][] {
 
 /** One fact in words. `namaDesa`: a village by its code. */
 export function tellFact(name: FactName, fakta: IndividuFakta, namaDesa: (kode: string) => string): string {
-  const value = fakta[name]
+  const value = fakta[name] ?? null
   if (value === null || value === '') return say('sebutan.belum_diketahui')
   if (Array.isArray(value)) return value.map((one) => sayCode(one)).join(', ') || say('sebutan.tidak_ada')
   if (name === 'tanggal_lahir') {

@@ -117,7 +117,9 @@ async function restoreFacts(
   const [was, then, is] = [faktaOf(old), faktaOf(changed), faktaOf(newest)]
   const differ = (name: keyof IndividuFakta, one: IndividuFakta, other: IndividuFakta) =>
     JSON.stringify(one[name]) !== JSON.stringify(other[name])
-  const names = (Object.keys(was) as (keyof IndividuFakta)[]).filter((name) => differ(name, was, then))
+  const names = (Object.keys({ ...was, ...then }) as (keyof IndividuFakta)[]).filter((name) =>
+    differ(name, was, then),
+  )
   if (names.some((name) => differ(name, then, is))) throw new Problem('peristiwa.sudah_berubah')
   const fakta: Partial<IndividuFakta> = Object.fromEntries(names.map((name) => [name, was[name]]))
   const { sumber, tanggal_sumber } = old

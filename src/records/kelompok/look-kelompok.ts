@@ -7,6 +7,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
 import { leaveKelompok } from './acts.ts'
 import { findKelompok, type Kelompok, openContact } from './kelompok-store.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 const KINDS: Readonly<Record<Kelompok['jenis_kelompok'], string>> = {
   panti: 'panti',
@@ -65,7 +66,7 @@ async function lookOne(act: Act, kelompok: Kelompok): Promise<Look> {
     const fakta = facts.get(individu_id)
     if (!fakta) return []
     const lahir = fakta.tanggal_lahir ?? 'belum diketahui'
-    return [[{ text: fakta.nama_lengkap, href: `/petugas/individu/${individu_id}` }, lahir, dari]]
+    return [[{ text: shownName(fakta), href: `/petugas/individu/${individu_id}` }, lahir, dari]]
   })
   return {
     title: nama,

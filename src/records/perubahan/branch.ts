@@ -1,4 +1,5 @@
 import { isFakta, isSmall, type KolomPerubahan } from './kolom.ts'
+import { hasWish, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 /** One fact of a person: settled in the village, by the Dinas Sosial, or unseen by the village. */
 export const FACT_BRANCHES = ['desa', 'langsung', 'khusus'] as const
@@ -14,7 +15,7 @@ export const BRANCHES = [
 ] as const
 export type Branch = (typeof BRANCHES)[number]
 
-interface Asked {
+interface Asked extends ProtectionWish {
   kolom: KolomPerubahan
   benar: string
   /** The address may lie in another village than the register has. */
@@ -23,13 +24,13 @@ interface Asked {
 
 /** Who works on a request. `person` is null for somebody who was not found. */
 export function branchOf(
-  { kolom, benar, hasMoved }: Asked,
+  { kolom, benar, hasMoved, ...wish }: Asked,
   person: { isSealed: boolean; nama_lengkap: string | null } | null,
 ): Branch {
   if (kolom === 'pindah' || (kolom === 'alamat' && hasMoved)) return 'pindah_khusus'
   if (kolom === 'desil') return 'desil_khusus'
   if (kolom === 'hapus') return 'hapus_khusus'
-  const isHidden = person === null || person.isSealed
+  const isHidden = person === null || person.isSealed || hasWish(wish)
   // neighbours read nothing about somebody's money, or what they were flagged for
   if (!isFakta(kolom))
     return !isHidden && (kolom === 'keluarga' || kolom === 'lainnya') ? 'laporan' : 'laporan_khusus'

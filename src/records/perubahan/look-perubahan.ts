@@ -16,6 +16,7 @@ import { isFakta, type KolomPerubahan, wordsOfKolom } from './kolom.ts'
 import { findHolder, lookMatter, suggestMove } from './look-matter.ts'
 import { findTwins } from './settle-perubahan.ts'
 import { perubahan } from './steps.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
 
 const PURPOSE: Keperluan = 'perubahan'
 
@@ -78,9 +79,9 @@ async function lookKnown(
   ]
   const recorded = { title: say('lihat_perubahan.yang_tercatat'), rows: [...now, ...who, ...source] }
   if (['desa', 'langsung', 'khusus'].includes(perkara.jalur))
-    return { title: fakta.nama_lengkap, sections: [recorded] }
+    return { title: shownName(fakta), sections: [recorded] }
   const matter = await lookMatter(act, perkara, await findRecord(act, individu_id))
-  return { ...matter, title: fakta.nama_lengkap, sections: [recorded, ...matter.sections] }
+  return { ...matter, title: shownName(fakta), sections: [recorded, ...matter.sections] }
 }
 
 /** What was said beside the right value. */

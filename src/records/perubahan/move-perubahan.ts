@@ -15,9 +15,19 @@ import { saveResult } from './details.ts'
 import { readAddress } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { requireOffered, storeProtected } from '../individu/offer-protection.ts'
 
-const MOVERS = { sekeluarga: Type.Boolean(), anggota_ikut: Followers, mulai: Tanggal, bukti: Kata }
+const MOVERS = {
+  sekeluarga: Type.Boolean(),
+  anggota_ikut: Followers,
+  mulai: Tanggal,
+  bukti: Kata,
+  ...PROTECTION_FIELDS,
+}
 const Street = Type.Optional(Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' }))
+/** For the acts that this one runs: it asks about secrecy, and seals, by itself. */
+const ASKED = { tersegel: 'tidak' } as const
 
 interface Movers {
   peristiwa_id: string
@@ -44,6 +54,7 @@ export const movePerubahan = defineAct(perubahan, 'movePerubahan', {
   async check(act, { perkara, input }) {
     const person = await getSubject(act, perkara)
     requirePast(act, input.mulai)
+    await requireOffered(act, person, input, perkara.perkara_id)
     if (person.status_hidup !== 'hidup') throw new Problem('pindah.sudah')
     const members = (await findFamily(act, person)).map((one) => one.individu_id)
     if (input.anggota_ikut?.some((one) => !members.includes(one)))
@@ -56,8 +67,9 @@ export const movePerubahan = defineAct(perubahan, 'movePerubahan', {
   async write(act, cases) {
     for (const { perkara, input } of cases) {
       const person = await findPerson(act, (await getSubject(act, perkara)).individu_id)
-      if (input.ke === 'diubah') await moveWithin(act, perkara, person, input)
-      else await sendAway(act, person, input)
+      await storeProtected(act, person, input, () =>
+        input.ke === 'diubah' ? moveWithin(act, perkara, person, input) : sendAway(act, person, input),
+      )
     }
   },
 })
@@ -75,7 +87,11 @@ async function moveWithin(
   if (kode_desa !== person.kode_desa) {
     const sekeluarga = await gatherMovers(act, person, input)
     const move = { individu_id, kode_desa, sekeluarga, mulai, bukti, ...(alamat && { alamat }) }
-    await moveIndividu.run(act, { ...move, peristiwa_id: uuidFrom(input.peristiwa_id, 'pindah') }, null)
+    await moveIndividu.run(
+      act,
+      { ...move, ...ASKED, peristiwa_id: uuidFrom(input.peristiwa_id, 'pindah') },
+      null,
+    )
   } else if (alamat !== undefined) {
     const said = { fakta: { alamat }, sumber: 'petugas', tanggal_sumber: mulai, bukti }
     for (const one of [individu_id, ...along]) await changeIndividu(act, { ...said, individu_id: one })
@@ -93,7 +109,7 @@ async function sendAway(
   const sekeluarga = await gatherMovers(act, person, input)
   if (await isElsewhere(act, kode_kabkota_tujuan)) return
   const move = { individu_id: person.individu_id, kode_kabkota_tujuan, sekeluarga, mulai, bukti }
-  await sendPindah.run(act, { ...move, peristiwa_id: uuidFrom(input.peristiwa_id, 'pindah') }, null)
+  await sendPindah.run(act, { ...move, ...ASKED, peristiwa_id: uuidFrom(input.peristiwa_id, 'pindah') }, null)
 }
 
 /** Nobody on this installation answers for that regency. */

@@ -15,6 +15,9 @@ import { isFakta, isSmall, readNilai } from './kolom.ts'
 import { readAddress, readChanges } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
+import { findWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { requireOffered, storeProtected } from '../individu/offer-protection.ts'
+import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 /** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
 const CHANGE = {
@@ -57,17 +60,26 @@ export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
  */
 export const checkPerubahan = defineAct(perubahan, 'checkPerubahan', {
   correction: ({ ke }) => (ke === 'diubah' ? { by: 'correctIndividu' } : 'takeBack'),
-  ke: { diubah: CHANGE, menunggu_dukcapil: { kata: Kata }, usul_ditolak: { kata: Kata } },
+  ke: {
+    diubah: { ...CHANGE, ...PROTECTION_FIELDS },
+    menunggu_dukcapil: { kata: Kata },
+    usul_ditolak: { kata: Kata },
+  },
   fields: WHO,
   admit: admitChosen,
-  async check(act, one) {
-    if (one.input.ke === 'diubah') await requireReadable(act, one)
+  async check(act, { perkara, input }) {
+    if (input.ke !== 'diubah') return
+    await requireReadable(act, { perkara, input })
+    await requireOffered(act, await getSubject(act, perkara), input, perkara.perkara_id)
   },
   write: (act, cases) => changeAll(act, cases),
 })
 
-async function changeAll(act: Act, cases: readonly (Settled & { input: { ke: string } })[]): Promise<void> {
-  for (const one of cases) if (one.input.ke === 'diubah') await change(act, one)
+type Taken = Settled & { input: { ke: string; peristiwa_id: string } & ProtectionWish }
+
+async function changeAll(act: Act, cases: readonly Taken[]): Promise<void> {
+  for (const one of cases.filter(({ input }) => input.ke === 'diubah'))
+    await storeProtected(act, await getSubject(act, one.perkara), one.input, () => change(act, one))
 }
 
 async function requireReadable(act: Act, one: Settled): Promise<void> {
@@ -118,7 +130,11 @@ export const grantPerubahan = defineAct(perubahan, 'grantKeberatan', {
   async check(act, one) {
     if (one.input.ke === 'diubah') await requireReadable(act, one)
   },
-  write: (act, cases) => changeAll(act, cases),
+  async write(act, cases) {
+    // this step has no form, and two officers have found that she is who asks
+    for (const { perkara, input } of cases)
+      await changeAll(act, [{ perkara, input: { ...input, ...(await findWish(act, perubahan, perkara)) } }])
+  },
 })
 
 /** Other open corrections of the same fact of the same person. */

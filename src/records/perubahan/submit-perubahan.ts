@@ -15,6 +15,11 @@ import { BRANCHES, branchOf } from './branch.ts'
 import { MATTER, type Matter, sealWish } from './details.ts'
 import { isFakta, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolom.ts'
 import { perubahan } from './steps.ts'
+import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { recordCatatan } from '../../core/perkara/catatan.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
+import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
+import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 
 const Text = Type.String({ maxLength: 2000 })
 /** What is wrong, what is right, what shows it. Only the first is needed: nothing right means that nothing should stand there. */
@@ -23,6 +28,7 @@ const WISH = {
   benar: Type.Optional(Text),
   salah: Type.Optional(Text),
   bukti: Type.Optional(Catatan),
+  ...PROTECTION_FIELDS,
 }
 
 const FIELDS = {
@@ -57,6 +63,8 @@ export const submitPerubahan = defineAct(perubahan, 'submitPerubahan', {
       }
     })
     await insertRows(act.tx, 'perubahan', rows)
+    const wishes = cases.flatMap(({ perkara, input }) => noteWish(perkara, input))
+    if (wishes.length > 0) await recordCatatan(act, perubahan, wishes)
     await handTiket(act, cases.map(tiketOf))
   },
   hand: (act, cases) => handTiket(act, cases.map(tiketOf)),
@@ -79,7 +87,7 @@ function tiketOf({
 }
 
 /** A correction as somebody asks for it who is not an officer. */
-export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian'> {
+export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian' | 'tersegel' | 'nama_pilihan'> {
   /** Chosen by the caller: a request sent twice with one id is one case. */
   perkara_id: string
   /** The person, as the maker describes them. */
@@ -107,6 +115,9 @@ export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Prom
       { ...wish, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
       person,
     )
+    // the register may have the telephone of whom she hides from
+    if (person && isSecret(wish))
+      await stopOtherTarget(act, person.individu_id, readPhoneNumber(fakta.telepon ?? ''))
     inputs.push({
       ...wish,
       ...(person && { individu_id: person.individu_id }),
@@ -176,10 +187,7 @@ export const startPerubahan = defineOfficeAct('individu', 'startPerubahan', {
   async run(act, { peristiwa_id, individu_id, kanal, ...wish }) {
     const person = await findPerson(act, individu_id)
     const { nama_lengkap, tanggal_lahir } = await findFakta(act, person.individu_id)
-    const jalur = branchOf(
-      { kolom: wish.kolom, benar: wish.benar ?? '', hasMoved: false },
-      { ...person, nama_lengkap },
-    )
+    const jalur = branchOf({ ...wish, benar: wish.benar ?? '', hasMoved: false }, { ...person, nama_lengkap })
     const who = { individu_id: person.individu_id, kode_desa: person.kode_desa, nama_lengkap, tanggal_lahir }
     const ids = { perkara_id: uuidFrom('perkara', peristiwa_id), peristiwa_id }
     const [made] = await submitPerubahan.take(act, [

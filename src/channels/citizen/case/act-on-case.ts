@@ -13,6 +13,7 @@ import { WORDS } from './own-case.ts'
 import { claimAnswers } from '../../../core/perkara/same-answers.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { audienceOf } from '../../../core/perkara/audience.ts'
+import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 
 /** A form of the case page, as the browser sent it. */
 export interface SentForm {
@@ -68,10 +69,14 @@ export async function actOnCase(
         peristiwa_id: sent.id,
         akar_id: holder.akar_id,
       }
-      const input = { ...ids, isi, program }
+      const wish = readProtection({
+        tersegel: sent.body['isi.tersegel'],
+        nama_pilihan: sent.body['isi.nama_pilihan'],
+      })
+      const input = { ...ids, ...wish, isi, program }
       await claimAnswers(act, { tindakan: 'submitKeberatan', input, kode_kabkota: perkara.kode_kabkota })
       await submitKeberatan.take(act, [
-        { ...ids, ke: 'diajukan', kanal: sent.kanal ?? 'web', isi, ...(program && { program }) },
+        { ...ids, ...wish, ke: 'diajukan', kanal: sent.kanal ?? 'web', isi, ...(program && { program }) },
       ])
       return {}
     }

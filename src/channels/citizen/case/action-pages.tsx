@@ -12,6 +12,7 @@ import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { readOutActs } from './read-out-case.ts'
 import { TicketOpenings } from './ticket-section.tsx'
 import type { TicketUse } from './ticket-use.ts'
+import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
 
 /** The result of a form of this page: done, or what to correct, with what was typed. */
 export interface FormOutcome {
@@ -52,17 +53,19 @@ export function ActionsSection(props: ActionsProps) {
 
 /** Forms that are open from the start, because somebody is waiting for this answer. */
 const URGENT = ['completeUsulan', 'answerSanggahan', 'answerKelayakan']
+const APPEALS = ['submitKeberatan', 'contestAid']
 
 function ActionForm(props: ActionsProps & { form: HolderForm }) {
   const { context, form, session, outcome } = props
   const { tindakan, perkara_id, ke, fields } = form
   const words = wordsOfAct(context.bahasa, tindakan)
   const isWrong = outcome?.tindakan === tindakan && !outcome.isDone
+  const typed = isWrong ? outcome.typed : {}
   const ticket = tindakan === 'changePin' ? props.ticket : undefined
   return (
     <details class="tindakan" open={isWrong || URGENT.includes(tindakan) || ticket?.isHanded === true}>
       <summary>{words.judul}</summary>
-      <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')}>
+      <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')} autocomplete="off">
         {ticket?.isHanded && <p class="govuk-body">{wordsIn(context.bahasa).kasus.pinLain}</p>}
         {ticket && <TicketOpenings context={context} ticket={ticket} />}
         <p class="govuk-body">{words.petunjuk}</p>
@@ -74,6 +77,13 @@ function ActionForm(props: ActionsProps & { form: HolderForm }) {
         {Object.entries(fields).map(([name, schema]) => (
           <ActionField {...{ context, form, name, schema }} outcome={isWrong ? outcome : undefined} />
         ))}
+        {APPEALS.includes(tindakan) && (
+          <ProtectionFields
+            context={context}
+            typed={{ tersegel: typed['isi.tersegel'], nama_pilihan: typed['isi.nama_pilihan'] }}
+            prefix={{ name: 'isi.', id: `isi-${tindakan}-` }}
+          />
+        )}
         <Button classes="tombol-kedua">{words.tombol}</Button>
       </form>
     </details>

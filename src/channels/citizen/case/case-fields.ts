@@ -3,11 +3,13 @@ import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { TicketPin } from './case-session.ts'
 import { CARA_SURAT } from './surat-pages.tsx'
+import { ROUND_FIELD } from '../../../platform/http/round.ts'
 
 /** Ticket and PIN as they were typed. */
 export const TicketBody = Type.Object({
   tiket: Type.String({ maxLength: 40, default: '' }),
   pin: Type.String({ maxLength: 20, default: '' }),
+  ...ROUND_FIELD,
 })
 
 /** Ticket and PIN, encrypted into the page that they opened. */

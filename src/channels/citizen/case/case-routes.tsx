@@ -32,6 +32,7 @@ import { hasSheet, RujukanPage } from './referral-sheet.tsx'
 import { ReportBody } from './report-matter.ts'
 import { SuratPage } from './surat-pages.tsx'
 import type { TicketLock } from './ticket-lock.ts'
+import { isBeforeExit, readRound } from '../../../platform/http/round.ts'
 
 export interface CaseDeps {
   lock: TicketLock
@@ -102,7 +103,8 @@ export class CasePages {
     this.#session = new CaseSession(deps.keystore, deps.now)
   }
 
-  async open(request: FastifyRequest, reply: FastifyReply, body: { tiket: string; pin: string }) {
+  async open(request: FastifyRequest, reply: FastifyReply, body: Static<typeof TicketBody>) {
+    if (isBeforeExit(request, body)) return sendForm(request, reply)
     const ticket = readTicketPin(body)
     if ('fault' in ticket) return sendForm(request, reply, body.tiket, ticket.fault)
     const holder = await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin)
@@ -153,7 +155,8 @@ export class CasePages {
   }
 
   /** The same with ticket and PIN alone, for people who only have the companion's receipt. */
-  async revokeByTicket(request: FastifyRequest, reply: FastifyReply, body: { tiket: string; pin: string }) {
+  async revokeByTicket(request: FastifyRequest, reply: FastifyReply, body: Static<typeof TicketBody>) {
+    if (isBeforeExit(request, body)) return sendRevokeForm(request, reply)
     const ticket = readTicketPin(body)
     const holder =
       'fault' in ticket ? null : await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin)
@@ -200,13 +203,13 @@ export class CasePages {
     if (cara === 'pdf')
       return sendAnswer(reply, pdfAnswer(await printSurat(surat, this.#deps), 'surat-terdaftar'))
     const letter = { surat, link: linkOf(surat, this.#deps), qr: await drawQr(surat, this.#deps) }
-    const shown = { ...letter, session: this.#session.seal(opened.ticket) }
+    const shown = { ...letter, session: this.#session.seal(opened.ticket, readRound(request)) }
     return sendAnswer(reply, htmlAnswer(renderPage(<SuratPage context={pageContext(request)} {...shown} />)))
   }
 
   /** Opens the case of a page's session, once per request. Null when the reader has to enter the ticket again. */
   async #open(request: FastifyRequest, reply: FastifyReply, sealed: string): Promise<Opened | null> {
-    const ticket = this.#session.open(sealed)
+    const ticket = this.#session.open(sealed, readRound(request))
     const holder = ticket && (await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin))
     if (ticket && holder) return { ticket, holder }
     sendForm(request, reply, ticket?.tiket ?? '', ticket ? { isUnknown: true } : { isOver: true })
@@ -245,7 +248,11 @@ export class CasePages {
     outcome: Outcome = {},
   ) {
     const context = pageContext(request)
-    const props = { own, session: this.#session.seal(ticket), newId: () => uuid7(this.#deps.now()) }
+    const props = {
+      own,
+      session: this.#session.seal(ticket, context.round),
+      newId: () => uuid7(this.#deps.now()),
+    }
     // the response size is computed from the page without companion, photos and random values
     const usulan = own.usulan && { ...own.usulan, pendamping: null, fotoList: [] }
     const bare = { own: { ...own, usulan }, session: '', newId: () => '' }

@@ -13,7 +13,7 @@ const CELL = { table: 'kasus', column: 'sesi', id: '' }
 
 /**
  * Encrypts ticket and PIN into the page itself. There is no cookie and nothing on the server, so closing the page
- * ends the session. After a change of PIN, an old session opens nothing.
+ * ends the session. After a change of PIN, or a quick exit (`round`), an old session opens nothing.
  */
 export class CaseSession {
   readonly #keystore: Keystore
@@ -24,19 +24,19 @@ export class CaseSession {
     this.#now = now
   }
 
-  seal({ tiket, pin }: TicketPin): string {
-    const text = JSON.stringify([tiket, pin, this.#now().getTime() + LASTS_MS])
+  seal({ tiket, pin }: TicketPin, round = ''): string {
+    const text = JSON.stringify([tiket, pin, this.#now().getTime() + LASTS_MS, round])
     return this.#keystore.encryptField(this.#key(), CELL, text).toString('base64url')
   }
 
   /** Decrypts a session; null when we did not create it, or when it is older than twenty hours. */
-  open(sealed: string): TicketPin | null {
+  open(sealed: string, round = ''): TicketPin | null {
     try {
       const text = this.#keystore.decryptField(this.#key(), CELL, Buffer.from(sealed, 'base64url'))
       const read: unknown = JSON.parse(text)
       if (!Array.isArray(read)) return null
-      const [tiket = '', pin = '', ends] = read.map(String)
-      return Number(ends) > this.#now().getTime() ? { tiket, pin } : null
+      const [tiket = '', pin = '', ends, made = ''] = read.map(String)
+      return made === round && Number(ends) > this.#now().getTime() ? { tiket, pin } : null
     } catch {
       // not created by us, or damaged on the way: the page asks for ticket and PIN again
       return null

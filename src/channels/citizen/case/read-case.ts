@@ -268,7 +268,7 @@ async function openWords(
 async function findNotes(act: Act, { perkara_id, kode_kabkota }: Perkara): Promise<OwnCase['notes']> {
   const { rows } = await sql<OwnCase['notes'][number]>`
     select jenis, waktu from catatan
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis not in ('pernyataan', 'dikecualikan')
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis not in ('pernyataan', 'dikecualikan', 'perlindungan')
     order by waktu`.execute(act.tx)
   return rows
 }

@@ -11,6 +11,7 @@ export function RecordedSection({ context, recorded }: { context: PageContext; r
   const { fakta, desa, isSealed, isListed } = recorded
   const { pertanyaan } = wordsIn(context.bahasa).usul
   const { status, perkara, hapus } = wordsIn(context.bahasa).kasus
+  const { lindung } = wordsIn(context.bahasa)
   const { jenis_kelamin, tanggal_lahir, presisi_tanggal } = fakta
   const lahir =
     presisi_tanggal === 'hari' && tanggal_lahir
@@ -19,6 +20,9 @@ export function RecordedSection({ context, recorded }: { context: PageContext; r
   const rows = [
     [{ singkat: status }, isListed ? perkara.terdaftar : perkara.belumTerdaftar],
     [pertanyaan.nama, fakta.nama_lengkap],
+    ...(fakta.nama_pilihan
+      ? ([[{ singkat: lindung.isian.nama_pilihan.label }, fakta.nama_pilihan]] as const)
+      : []),
     [pertanyaan.lahir, lahir],
     [pertanyaan.kelamin, jenis_kelamin && pertanyaan.kelamin.pilihan[jenis_kelamin].teks],
     [pertanyaan.nik, fakta.nik],

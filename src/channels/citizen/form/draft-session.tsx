@@ -8,7 +8,7 @@ import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { addressOf, bahasaOf } from '../../../platform/lib/words/words.ts'
+import { addressOf, bahasaOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { TypedSearch } from '../place/choose-place.tsx'
 import { type FormDeps, hasSms, LIMITS } from './form-deps.ts'
@@ -42,6 +42,8 @@ import { readOut } from './read-out.ts'
 import { sayAnswer } from './say-answer.ts'
 import { PlaceQuestion } from './place-question.tsx'
 import { ReceiptPage } from './receipt-pages.tsx'
+import { openChoice, type PlaceQuery, sealChoice } from './place-choice.ts'
+import { isSecretForm } from './secret-form.ts'
 
 /** What each URL of a form does, in all languages. */
 export class FormPages {
@@ -62,8 +64,9 @@ export class FormPages {
 
   async showStart(request: FastifyRequest, reply: FastifyReply, typed: GivenAnswer) {
     const hasDraft = (await this.#find(request)) !== null
-    const context = this.#context(request)
     const { keliru = '' } = typed
+    const context = this.#context(request)
+    if (keliru === 'pindah') context.context.tab = wordsIn(context.context.bahasa).lindung.tab
     // a link that says what is wrong has also said what is asked for
     const isReport = Object.hasOwn(context.kata.pertanyaan['keliru']?.pilihan ?? {}, keliru)
     const settled: GivenAnswer = isReport ? { minta: 'perubahan', keliru } : {}
@@ -119,9 +122,10 @@ export class FormPages {
     takeOrRefuse(this.#coba, request.ip)
     const { form } = this.#deps
     const kode = readCode(typed)
-    if (kode === null || (await form.find(kode)) === null)
+    const draft = kode === null ? null : await form.find(kode)
+    if (kode === null || draft === null)
       return sendPage(reply, 422, <ResumePage {...this.#context(request)} typed={typed} hasError />)
-    setFormCookie(request, reply, form.spec.kind, kode)
+    setFormCookie(request, reply, form.spec.kind, kode, draft.answers)
     return this.#go(request, reply, '/periksa')
   }
 
@@ -140,7 +144,7 @@ export class FormPages {
     request: FastifyRequest,
     reply: FastifyReply,
     nama: string,
-    query: { wilayah?: string; di?: string; ganti?: string },
+    query: PlaceQuery & { pilih?: string },
   ) {
     const pertanyaan = this.#pertanyaan(nama)
     const draft = await this.#find(request)
@@ -150,19 +154,28 @@ export class FormPages {
     const typed = typedOn(this.#page(draft, nama), draft.answers)
     if (nama !== 'tempat') return this.#sendTanya(request, reply, { pertanyaan, draft, typed })
     const asked = this.#tempat.ask(
-      this.#context(request, draft.answers),
+      this.#placeContext(request, draft),
       this.#back(draft, nama),
-      query,
+      query.pilih === undefined ? query : openChoice(this.#deps.form.keystore, draft, query.pilih),
       typed,
     )
     if ('page' in asked) return sendPage(reply, asked.status, asked.page)
     return this.#sendTanya(request, reply, { pertanyaan, draft, typed: asked.typed })
   }
 
-  async searchDesa(request: FastifyRequest, reply: FastifyReply, typed: TypedSearch) {
+  async searchDesa(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    typed: TypedSearch & PlaceQuery & { pilih?: string },
+  ) {
     const draft = await this.#find(request)
     if (!draft) return this.#lost(request, reply)
-    const context = this.#context(request, draft.answers)
+    const { wilayah, di = '' } = typed
+    if (typed.pilih !== undefined) {
+      const choice = sealChoice(this.#deps.form.keystore, draft, { ...(wilayah && { wilayah }), di })
+      return this.#go(request, reply, `/tempat?pilih=${choice}`)
+    }
+    const context = this.#placeContext(request, draft)
     const { status, page } = this.#tempat.search(context, this.#back(draft, 'tempat'), typed)
     return sendPage(reply, status, page)
   }
@@ -184,6 +197,8 @@ export class FormPages {
       return this.#sendTanya(request, reply, { pertanyaan, draft, typed, galat: read.galat })
     const jawaban = await form.answer(kode, read.jawaban)
     if (jawaban === null) return this.#lost(request, reply)
+    if ([draft.answers, jawaban].some(isSecretForm))
+      setFormCookie(request, reply, form.spec.kind, kode, jawaban)
     const { berikut } = walkQuestions(form.spec.questions, jawaban)
     return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
   }
@@ -234,6 +249,8 @@ export class FormPages {
       receipt: await this.#deps.form.promise(tiket),
       alamat: `${request.protocol}://${request.host}`,
     }
+    // whoever takes the telephone next must find no way to it
+    if (isSecretForm(draft.answers)) setFormCookie(request, reply, this.#deps.form.spec.kind, null)
     const page = (
       <ReceiptPage
         {...this.#context(request, draft.answers)}
@@ -318,10 +335,20 @@ export class FormPages {
     return sendAnswer(reply, redirectAnswer(addressOf(bahasa, this.#deps.dasar + path)))
   }
 
+  /** Where protection is offered, no address in the browser's history names the place that was chosen. */
+  #placeContext(request: FastifyRequest, draft: Draft): FormContext {
+    const shown = this.#context(request, draft.answers)
+    if (!shown.context.hasExit) return shown
+    return { ...shown, hide: (wilayah) => sealChoice(this.#deps.form.keystore, draft, { wilayah }) }
+  }
+
   #context(request: FastifyRequest, answers: Answers = {}): FormContext {
     const context = pageContext(request)
     const kata = this.#deps.wordsIn(context.bahasa, answers, hasSms(request))
-    return { context, kata, dasar: this.#deps.dasar }
+    const isSecret = isSecretForm(answers)
+    // who moves away is asked about secrecy only at the end
+    const tab = (isSecret || kata.isFormerPlace) && { tab: wordsIn(context.bahasa).lindung.tab }
+    return { context: { ...context, ...tab }, kata, dasar: this.#deps.dasar, isSecret }
   }
 }
 

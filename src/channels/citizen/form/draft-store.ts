@@ -7,8 +7,10 @@ import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import type { Answers } from '../../../platform/lib/form/journey.ts'
+import { isSecretForm } from './secret-form.ts'
 
-export type FormKind = 'usul' | 'sanggah' | 'aduan' | 'berhenti'
+export const FORM_KINDS = ['usul', 'sanggah', 'aduan', 'berhenti'] as const
+export type FormKind = (typeof FORM_KINDS)[number]
 
 /** A form that is being filled in. It is not a case yet: only its maker can read it. */
 export interface Draft {
@@ -92,13 +94,15 @@ export async function saveReceipts(
   return Number(numAffectedRows ?? 0n) === list.length
 }
 
-/** Keeps what the receipt needs of a sent form: for whom it was, what it asked for, and the village. */
-function keptOf({ answers: { untuk, minta, keliru, tempat } }: Draft): Answers {
+/** Keeps what the receipt needs of a sent form: for whom it was, what it asked for, the village, and that it is secret. */
+function keptOf({ answers }: Draft): Answers {
+  const { untuk, minta, keliru, tempat } = answers
   const { kode_desa = '' } = tempat ?? {}
   return {
     ...(untuk && { untuk }),
     ...(minta && { minta }),
     ...(keliru && { keliru }),
+    ...(isSecretForm(answers) && { cara: { tersegel: 'ya' } }),
     tempat: { kode_desa },
   }
 }

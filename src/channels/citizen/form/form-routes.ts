@@ -7,6 +7,7 @@ import { FormPages } from './draft-session.tsx'
 import type { FormDeps } from './form-deps.ts'
 import type { GivenAnswer } from '../../../platform/lib/form/journey.ts'
 import { turnAway, turnCheckAway, turnDraftAway } from './turn-away.ts'
+import { isBeforeExit, ROUND_FIELD } from '../../../platform/http/round.ts'
 
 const FieldText = Type.String({ maxLength: 4_000 })
 const Body = Type.Record(
@@ -18,14 +19,16 @@ const PlaceQuery = Type.Object({
   wilayah: Type.Optional(Type.String({ maxLength: 20 })),
   di: Type.Optional(Type.String({ maxLength: 20 })),
   ganti: Type.Optional(Type.String({ maxLength: 4 })),
+  pilih: Type.Optional(Type.String({ maxLength: 200 })),
 })
+const PlaceBody = Type.Object({ cari: Type.Optional(SearchBody.properties.cari), ...PlaceQuery.properties })
 /** What a link to the form has chosen already. */
 const Chosen = Type.Object({
   untuk: Type.Optional(Type.String({ maxLength: 20 })),
   minta: Type.Optional(Type.String({ maxLength: 20 })),
   keliru: Type.Optional(Type.String({ maxLength: 20 })),
 })
-const CodeBody = Type.Object({ kode: Type.String({ maxLength: 40, default: '' }) })
+const CodeBody = Type.Object({ kode: Type.String({ maxLength: 40, default: '' }), ...ROUND_FIELD })
 
 /** All pages of a form, in each language. What people type is never part of a URL. */
 export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
@@ -47,7 +50,9 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
     )
     routes.get(to('/lanjut'), (request, reply) => pages.showResume(request, reply))
     routes.post(to('/lanjut'), { schema: { body: CodeBody } }, (request, reply) =>
-      pages.resume(request, reply, request.body.kode),
+      isBeforeExit(request, request.body)
+        ? pages.showResume(request, reply)
+        : pages.resume(request, reply, request.body.kode),
     )
     routes.get(to('/simpan'), (request, reply) => pages.showSave(request, reply))
     routes.post(to('/keluar'), (request, reply) => pages.leave(request, reply))
@@ -57,8 +62,8 @@ export function addFormRoutes(app: FastifyInstance, deps: FormDeps): void {
       pages.send(request, reply, () => turnDraftAway(deps, request, reply)),
     )
     routes.get(to('/tanda-terima'), (request, reply) => pages.showReceipt(request, reply))
-    routes.post(to('/tempat/desa'), { schema: { body: SearchBody } }, (request, reply) =>
-      pages.searchDesa(request, reply, request.body),
+    routes.post(to('/tempat/desa'), { schema: { body: PlaceBody } }, (request, reply) =>
+      pages.searchDesa(request, reply, { cari: '', ...request.body }),
     )
     routes.get(
       to('/:pertanyaan'),

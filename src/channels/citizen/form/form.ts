@@ -58,12 +58,14 @@ interface Sent {
 /** The life of a form: created, saved with each answer, sent once. */
 export class Form {
   readonly spec: FormSpec
+  readonly keystore: ActDeps['keystore']
   readonly #deps: ActDeps
   readonly #sender: BatchSender<Sending, Sent>
 
   constructor(deps: ActDeps, spec: FormSpec) {
     this.#deps = deps
     this.spec = spec
+    this.keystore = deps.keystore
     this.#sender = new BatchSender(spec.atOnce, (list) => this.#sendAll(list))
   }
 

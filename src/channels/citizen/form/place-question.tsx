@@ -68,9 +68,9 @@ export class PlaceQuestion {
   }
 }
 
-function placeAskerOf({ context, kata, dasar }: FormContext, kembali: string): PlaceAsker {
+function placeAskerOf({ context, kata, dasar, hide }: FormContext, kembali: string): PlaceAsker {
   const { judul, petunjuk: pembuka = '' } = wordsOfQuestion(kata, 'tempat')
   const petunjuk = kata.isFormerPlace ? pembuka : wordsIn(context.bahasa).cek.tinggalSekarang
   const path = `${dasar}/tempat`
-  return { path, judul, pembuka, petunjuk, kembali, mulai: `${path}?ganti=ya`, opensCase: true }
+  return { path, judul, pembuka, petunjuk, kembali, mulai: `${path}?ganti=ya`, opensCase: true, hide }
 }

@@ -11,6 +11,8 @@ import { ServedNote } from '../place/outside-pages.tsx'
 import { anchorOf, ControlField } from './controls.tsx'
 import { type FormWords, sayFault, wordsOfQuestion } from './question-words.ts'
 import type { GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
+import { RoundField } from '../../../platform/web/exit-this-page.tsx'
+import { SECRET_MINUTES } from './secret-form.ts'
 
 /** What each page of a form knows: its texts, and its base URL. */
 export interface FormContext {
@@ -18,6 +20,10 @@ export interface FormContext {
   kata: FormWords
   /** `/usul` */
   dasar: string
+  /** It asks for secrecy, so the browser does not keep it. */
+  isSecret?: boolean
+  /** Encrypts a chosen region for an address. */
+  hide?: (kode: string) => string
 }
 
 /** The field that names the questions that stand beside the first one of a page. */
@@ -126,7 +132,13 @@ export function QuestionPage(props: QuestionProps) {
       <Voice context={context} read={props.read} />
       {!isHeading && <h1 class="govuk-heading-l">{tanya.judul}</h1>}
       {!isHeading && tanya.petunjuk && <p class="govuk-body">{tanya.petunjuk}</p>}
-      <form method="post" action={addressOf(context.bahasa, path)} novalidate data-antre="ya">
+      <form
+        method="post"
+        action={addressOf(context.bahasa, path)}
+        novalidate
+        data-antre="ya"
+        autocomplete={context.hasExit ? 'off' : undefined}
+      >
         {props.children}
         {pertanyaan.kendali.map((kendali) => (
           <ControlField
@@ -208,6 +220,11 @@ export function ReviewPage(props: FormContext & { rows: readonly { nama: string;
           ],
         }))}
       />
+      {props.isSecret && (
+        <p class="govuk-body">
+          {fill(wordsIn(context.bahasa).lindung.tutupSendiri, { menit: SECRET_MINUTES })}
+        </p>
+      )}
       <p class="govuk-body">{kata.kirimKata}</p>
       <form method="post" action={addressOf(context.bahasa, `${dasar}/kirim`)}>
         <Button>{kata.kirim}</Button>
@@ -255,6 +272,7 @@ export function ResumePage(props: FormContext & { typed?: string; hasError?: boo
       <h1 class="govuk-heading-l">{usul.lanjutkanJudul}</h1>
       <p class="govuk-body">{usul.lanjutkanKata}</p>
       <form method="post" action={addressOf(context.bahasa, `${dasar}/lanjut`)} novalidate>
+        <RoundField context={context} />
         <Input
           name="kode"
           label={{ children: usul.kode, classes: 'govuk-label--m' }}

@@ -8,6 +8,7 @@ import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/rec
 import { KantorDesaSection } from '../help/kantor-pages.tsx'
 import { SmsWay } from '../front/front-pages.tsx'
 import { type FormContext, LargeCode } from './question-pages.tsx'
+import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 export interface ReceiptProps extends FormContext {
   tiket: string
@@ -41,40 +42,55 @@ export function TicketAndPin({
   )
 }
 
-/** The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. */
-export function ReceiptPage({ context, kata, dasar, tiket, pin, kantor, logged }: ReceiptProps) {
-  const { usul } = wordsIn(context.bahasa)
+/**
+ * The receipt: ticket and PIN in large type, to print, write down, or send to one's own telephone. A secret one is shown
+ * once, and offers neither an SMS nor the village office.
+ */
+export function ReceiptPage(props: ReceiptProps) {
+  const { context, kata, dasar, tiket, pin, kantor, logged, isSecret = false } = props
+  const { usul, lindung } = wordsIn(context.bahasa)
   const sms = `sms:?body=${encodeURIComponent(fill(usul.terimaSmsIsi, { tiket, pin }))}`
   return (
-    <Page context={{ ...context, path: `${dasar}/tanda-terima` }} judul={kata.terimaJudul}>
+    <Page context={{ ...context, path: `${dasar}/tanda-terima`, isOnce: isSecret }} judul={kata.terimaJudul}>
       <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
-      <p class="govuk-body">{kata.terimaKata}</p>
+      <p class="govuk-body">{isSecret ? <strong>{lindung.sekali}</strong> : kata.terimaKata}</p>
       <TicketAndPin context={context} tiket={tiket} pin={pin} />
-      <p class="govuk-body">{usul.terimaCetak}</p>
-      <p class="govuk-body tak-cetak">
-        <a class="govuk-link tautan-besar" href={sms}>
-          {usul.terimaSms}
-        </a>
-      </p>
-      <SmsWay context={context} />
+      {!isSecret && (
+        <>
+          <p class="govuk-body">{usul.terimaCetak}</p>
+          <p class="govuk-body tak-cetak">
+            <a class="govuk-link tautan-besar" href={sms}>
+              {usul.terimaSms}
+            </a>
+          </p>
+          <SmsWay context={context} />
+        </>
+      )}
       <h2 class="govuk-heading-m">{usul.terimaLangkahJudul}</h2>
       <ol class="govuk-list langkah">
         {kata.terimaLangkah.map((langkah) => (
           <li>{langkah}</li>
         ))}
       </ol>
-      <KantorDesaSection context={context} kantor={kantor} />
+      {!isSecret && <KantorDesaSection context={context} kantor={kantor} />}
       <LogReceiptSection context={context} {...logged} />
       <div class="tak-cetak">
         <form method="post" action={addressOf(context.bahasa, '/kasus')}>
           <input type="hidden" name="tiket" value={tiket} />
           <input type="hidden" name="pin" value={pin} />
+          <RoundField context={context} />
           <Button>{kata.terimaLihat}</Button>
         </form>
-        <p class="govuk-body">{usul.terimaPonsel}</p>
-        <form method="post" action={addressOf(context.bahasa, `${dasar}/keluar`)}>
-          <Button classes="tombol-kedua">{usul.keluar}</Button>
-        </form>
+        {isSecret ? (
+          <p class="govuk-body">{lindung.selesai}</p>
+        ) : (
+          <>
+            <p class="govuk-body">{usul.terimaPonsel}</p>
+            <form method="post" action={addressOf(context.bahasa, `${dasar}/keluar`)}>
+              <Button classes="tombol-kedua">{usul.keluar}</Button>
+            </form>
+          </>
+        )}
       </div>
     </Page>
   )

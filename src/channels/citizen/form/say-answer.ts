@@ -46,10 +46,11 @@ function sayControl({ bahasa, tanya, jawaban, today }: SayInput, kendali: FieldC
   }
 }
 
-/** A number that says nothing alone. */
+/** A number or a name that says nothing alone. */
 function sayNumber(bahasa: Bahasa, isian: string, value: string): string {
   const { kiraUmur, kira, hamilBulan } = wordsIn(bahasa).usul
   if (value === '') return ''
+  if (isian === 'nama_pilihan') return `${wordsIn(bahasa).lindung.isian.nama_pilihan.label}: ${value}`
   const [umur = '', unit = ''] = value.split(' ')
   const finer: Readonly<Record<string, string>> = kira
   if (isian === 'umur') return fill(finer[unit] ?? kiraUmur, { umur: Number(umur) })

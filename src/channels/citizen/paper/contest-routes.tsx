@@ -34,6 +34,7 @@ import {
 import { enterKeberatan, enterSanggahan, KNOWN } from './enter-contest.ts'
 import { type EntryDeps, receiptAnswer, CLERKS } from './entry-routes.tsx'
 import { readNomorFormulir } from './form-words.ts'
+import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 
 const Short = Type.Optional(Type.String({ maxLength: 200 }))
 const SanggahanBody = Type.Object({ nomor: Short, ...SANGGAHAN_FIELDS })
@@ -43,8 +44,18 @@ const KeberatanBody = Type.Object({
   tentang: Short,
   isi: Type.Optional(Type.String({ maxLength: 8000 })),
   setuju: Short,
+  tersegel: Short,
+  nama_pilihan: Short,
 })
-const NO_KEBERATAN = { nomor: '', tiket: '', tentang: '', isi: '', setuju: '' }
+const NO_KEBERATAN = {
+  nomor: '',
+  tiket: '',
+  tentang: '',
+  isi: '',
+  setuju: '',
+  tersegel: '',
+  nama_pilihan: '',
+}
 const SANGGAHAN_PATH = '/petugas/formulir/sanggahan'
 const KEBERATAN_PATH = '/petugas/formulir/keberatan'
 
@@ -173,7 +184,8 @@ async function takeKeberatan(
   }
   if (nomor === null || tiket === null || Object.keys(faults).length > 0) return refuse(faults)
   try {
-    const made = await runAct(deps, actor, (act) => enterKeberatan(act, nomor, { tiket, program, isi }))
+    const sheet = { tiket, program, isi, ...readProtection(typed) }
+    const made = await runAct(deps, actor, (act) => enterKeberatan(act, nomor, sheet))
     if (made === KNOWN) return await sendPage(reply, <KnownPage context={context} path={KEBERATAN_PATH} />)
     return await sendPage(
       reply,

@@ -9,6 +9,7 @@ import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.t
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
 import type { ToldSanggahan } from '../../../oversight/sanggahan/typed-sanggahan.ts'
 import type { Holder } from '../case/holder.ts'
+import { isSecret, type ProtectionWish } from '../../../platform/lib/form/protection-question.ts'
 
 /** This sheet was typed in before, or a copy of it. */
 export const KNOWN = 'known'
@@ -33,8 +34,13 @@ export async function enterSanggahan(
 export async function enterKeberatan(
   act: Act,
   nomor: string,
-  { tiket, program, isi }: { tiket: string; program: string | undefined; isi: string },
-): Promise<PerkaraRow | typeof KNOWN> {
+  {
+    tiket,
+    program,
+    isi,
+    ...wish
+  }: { tiket: string; program: string | undefined; isi: string } & ProtectionWish,
+): Promise<Pick<PerkaraRow, 'created_at' | 'tenggat'> | typeof KNOWN> {
   const ids = await claimSheet(act, 'keberatan', nomor)
   if (!ids) return KNOWN
   const { rows } = await sql<Pick<Holder, 'akar_id' | 'sebagai' | 'pengusul'> & { jenis: string }>`
@@ -44,8 +50,9 @@ export async function enterKeberatan(
   const [holder] = rows
   if (!holder || !audienceOf(holder.jenis, holder).isPerson) throw new Problem('perkara.tidak_ada')
   const about = { akar_id: holder.akar_id, ...(program && { program }) }
-  await submitKeberatan.take(act, [{ ...ids, ...about, ke: 'diajukan', kanal: 'kertas', isi }])
-  return getRow(act, ids.perkara_id)
+  await submitKeberatan.take(act, [{ ...ids, ...about, ...wish, ke: 'diajukan', kanal: 'kertas', isi }])
+  // the village office can't read a secret appeal back
+  return isSecret(wish) ? { created_at: act.now, tenggat: null } : getRow(act, ids.perkara_id)
 }
 
 /** The ids of a sheet's case; null when it has one already. */

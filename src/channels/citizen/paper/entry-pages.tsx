@@ -19,6 +19,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type EntryFaults, type TypedSheet, isScanned, YA } from './entry.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
 import { OutsideSection } from '../place/outside-pages.tsx'
+import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
 
 interface EntryProps {
   context: PageContext
@@ -183,6 +184,7 @@ function ConditionFields(props: EntryProps) {
         legend={`9. ${formulir.caraLain}`}
         list={WAYS.map((kode) => [kode, formulir.caraLainKata[kode]])}
       />
+      <ProtectionFields context={props.context} typed={props.isian} />
       <Box
         {...props}
         name="telepon"

@@ -12,6 +12,7 @@ import { tellHealth } from '../propose/read-answers.ts'
 import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
 import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
 import { WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { PROTECTION_NAMES, readProtection } from '../../../platform/lib/form/protection-question.ts'
 
 /** The fields of the page in the order of the paper; a tick is 'ya'. */
 export const SHEET_FIELDS = [
@@ -31,6 +32,7 @@ export const SHEET_FIELDS = [
   ...RANAH,
   'hamil_bulan',
   ...WAYS,
+  ...PROTECTION_NAMES,
   'telepon',
   'keliru',
   'salah',
@@ -93,6 +95,7 @@ export function readEntry(
     kriteria: kriteriaOf(isian),
     // a person who needs another way to be visited must not appear in lists that others read
     jalur: cara.length > 0 ? 'khusus' : 'langsung',
+    ...readProtection(isian),
     pesan: writeMessage(untuk, cara),
     isi: JSON.stringify({ formulir: 'kertas', versi: 1, jawaban: filledOf(isian) }),
   }
@@ -115,6 +118,7 @@ function koreksiOf(
     // the sheet names the village in which they live now
     rincian: kolom === 'pindah' ? { tujuan: kode_desa } : kolom === 'desil' ? { keadaan } : {},
     ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti: '' },
+    ...readProtection(isian),
     benar: isian.benar.trim() || (own[kolom] ?? ''),
     fakta: {
       ...{ ...NOT_ASKED, jenis_kelamin: null, nama_lengkap, tanggal_lahir, presisi_tanggal },

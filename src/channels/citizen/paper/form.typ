@@ -109,6 +109,14 @@
   ]
 
   #bagian[
+    *#k.lindung.judul* #k.lindung.petunjuk
+    #pilihan(k.lindung.pilihan)
+
+    #k.lindung.nama
+    #garis
+  ]
+
+  #bagian[
     == 10. #k.telepon
     #kotakan(14)
   ]

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
-import { createSheet } from './print-form.ts'
+import { createSheet, protectionOnPaper } from './print-form.ts'
 
 export const CONTESTS = ['sanggahan', 'keberatan'] as const
 
@@ -56,11 +56,14 @@ function askSanggahan(bahasa: Bahasa): Part[] {
 
 function askKeberatan(bahasa: Bahasa): Part[] {
   const { kertas, kasus, sanggah } = wordsIn(bahasa)
+  const { judul, petunjuk, pilihan, nama } = protectionOnPaper(bahasa)
   const { tiket, tentang, keputusan, bantuan } = kertas.keberatan
   return [
     { judul: sanggah.pertanyaan.pelapor.judul, garis: 1 },
     { judul: kasus.tiket, petunjuk: tiket, garis: 1 },
     { judul: tentang, pilihan: [keputusan, bantuan], garis: 1 },
-    { judul: kasus.tindakan.aksi.submitKeberatan.label, garis: 8 },
+    { judul: kasus.tindakan.aksi.submitKeberatan.label, garis: 5 },
+    { judul, petunjuk, pilihan, garis: 0 },
+    { judul: nama, garis: 1 },
   ]
 }

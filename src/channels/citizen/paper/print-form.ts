@@ -8,6 +8,7 @@ import { createNomorFormulir, qrFormulir, writeNomorFormulir } from './form-word
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { COVERS, isSecret } from '../../../platform/lib/form/protection-question.ts'
 
 /** Options for printing a form. */
 export interface PrintForm {
@@ -34,11 +35,28 @@ export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
   const shared = {
     telepon: nomorSms === '' && !cetak.hasSms ? kata.teleponSaja : kata.telepon,
     kesulitanKata: Object.values(optionsOf(bahasa, 'kesulitan', RANAH)),
+    lindung: protectionOnPaper(bahasa),
     keliruKata: Object.values(optionsOf(bahasa, 'keliru', KOLOM_PERUBAHAN)),
   }
   const sms = nomorSms === '' ? '' : fill(depan.sms, { nomor: nomorSms })
   const isi = { bahasa, besar, desa, lembar, sms, kata: { ...wordsOf(kata), ...shared } }
   return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) })
+}
+
+/** The question about secrecy. A sheet passes through hands, so it says where else to hand it in. */
+export function protectionOnPaper(bahasa: Bahasa): {
+  judul: string
+  petunjuk: string
+  pilihan: string[]
+  nama: string
+} {
+  const { isian, pilihan, kertas, bahaya, sapa } = wordsIn(bahasa).lindung
+  return {
+    judul: isian.tersegel.label,
+    petunjuk: `${kertas} ${bahaya} ${sapa}.`,
+    pilihan: COVERS.filter((tersegel) => isSecret({ tersegel })).map((one) => pilihan[one].teks),
+    nama: isian.nama_pilihan.label,
+  }
 }
 
 /** A new number of a sheet, with its QR code. */

@@ -5,6 +5,7 @@ import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { TicketAndPin } from '../form/receipt-pages.tsx'
+import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 const WHO = ['nama_lengkap', 'lahir', 'alamat'] as const
 export type TypedWho = Partial<Record<(typeof WHO)[number], string>> & { kode_desa: string }
@@ -47,6 +48,7 @@ export function TicketPage({ context, receipt }: { context: PageContext; receipt
         ))}
       </ol>
       <form class="tak-cetak" method="post" action={addressOf(context.bahasa, '/kasus')}>
+        <RoundField context={context} />
         <input type="hidden" name="tiket" value={tiket} />
         <input type="hidden" name="pin" value={pin ?? ''} />
         <Button>{berhenti.terimaLihat}</Button>

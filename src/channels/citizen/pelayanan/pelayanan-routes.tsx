@@ -31,6 +31,7 @@ import { lahirOf, readLahir, readNama } from '../../../platform/lib/form/read-fi
 import { PlaceChooser, SearchBody } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'
 import { TicketPage, type TypedWho, WhoFields } from './pelayanan-pages.tsx'
+import { readRound } from '../../../platform/http/round.ts'
 
 export interface PelayananDeps {
   setara: ActDeps
@@ -156,7 +157,7 @@ class AskPages {
 
   async #findKnown(request: FastifyRequest, sesi: string) {
     const { setara, lock, desk, now } = this.#deps
-    const ticket = new CaseSession(setara.keystore, now).open(sesi)
+    const ticket = new CaseSession(setara.keystore, now).open(sesi, readRound(request))
     const holder = ticket && (await lock.open(networkOf(request.ip), ticket.tiket, ticket.pin))
     if (!holder || !(await desk.read(holder)).mayReport) return null
     return runAct(setara, holderActor(holder), async (act) => {

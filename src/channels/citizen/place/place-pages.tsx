@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import type { Wilayah, WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
@@ -28,6 +29,8 @@ export interface PlaceAsker {
   mulai: string
   /** The form ends in a case, so the place needs officers. */
   opensCase?: boolean
+  /** Encrypts the code of a region for an address. With it, choices are posted and come back as `?pilih=`. */
+  hide?: ((kode: string) => string) | undefined
 }
 
 interface PlaceProps {
@@ -89,7 +92,28 @@ function isHome({ service }: PageContext, { kode }: Wilayah): boolean {
 function backOf(context: PageContext, asal: PlaceAsker, induk: Wilayah | null): string {
   if (induk === null) return context.service?.home ? asal.mulai : asal.kembali
   if (isHome(context, induk)) return asal.kembali
-  return `${asal.path}?wilayah=${induk.kode_induk ?? EVERYWHERE}`
+  const kode = induk.kode_induk ?? EVERYWHERE
+  return asal.hide ? `${asal.path}?pilih=${asal.hide(kode)}` : `${asal.path}?wilayah=${kode}`
+}
+
+function PickForm({
+  context,
+  asal,
+  children,
+}: Pick<PlaceProps, 'context' | 'asal'> & { children: ComponentChildren }) {
+  const action = addressOf(context.bahasa, asal.path)
+  if (!asal.hide)
+    return (
+      <form method="get" action={action}>
+        {children}
+      </form>
+    )
+  return (
+    <form method="post" action={`${action}/desa`} autocomplete="off">
+      <input type="hidden" name="pilih" value="" />
+      {children}
+    </form>
+  )
 }
 
 function Chosen({ context, asal, wilayah, induk }: PlaceProps) {
@@ -116,7 +140,7 @@ function ChooseForm({ context, asal, wilayah, induk, galat }: PlaceProps) {
   ]
   const error = galat === 'pilih' ? { text: cek.pilihWilayahGalat, prefix: umum.galat } : undefined
   return (
-    <form method="get" action={addressOf(context.bahasa, asal.path)}>
+    <PickForm context={context} asal={asal}>
       {induk && <input type="hidden" name="di" value={induk.kode} />}
       <Select
         name="wilayah"
@@ -126,7 +150,7 @@ function ChooseForm({ context, asal, wilayah, induk, galat }: PlaceProps) {
         error={error}
       />
       <Button>{umum.lanjut}</Button>
-    </form>
+    </PickForm>
   )
 }
 
@@ -149,6 +173,7 @@ function CariForm({ context, asal, di, cari, galat }: CariProps) {
       novalidate
       data-cari-ada={fill(cek.cariAda, { jumlah: '{}' })}
       data-cari-banyak={fill(cek.cariTerlaluBanyak, { tampil: '{}' })}
+      data-tertutup={asal.hide && 'ya'}
       data-cari-kosong={cek.cariKosong}
       data-cari-mirip={cek.cariMirip}
       data-cari-mati={fill(cek.kodeMati, { nama: '{}' })}
@@ -159,6 +184,7 @@ function CariForm({ context, asal, di, cari, galat }: CariProps) {
         label={{ children: cek.cariJudul, classes: 'govuk-label--m' }}
         hint={{ text: cek.cariPetunjuk }}
         value={cari}
+        autocomplete="off"
         spellcheck={false}
         error={galat === 'cari' ? { text: cek.cariGalat, prefix: umum.galat } : undefined}
       />
@@ -216,7 +242,7 @@ function DesaForm(props: { context: PageContext; asal: PlaceAsker; hasil: Villag
   const { context, asal, hasil } = props
   const { cek, umum } = wordsIn(context.bahasa)
   return (
-    <form method="get" action={addressOf(context.bahasa, asal.path)}>
+    <PickForm context={context} asal={asal}>
       <input type="hidden" name="di" value="" />
       <Radios
         name="wilayah"
@@ -235,6 +261,6 @@ function DesaForm(props: { context: PageContext; asal: PlaceAsker; hasil: Villag
         }))}
       />
       <Button>{umum.lanjut}</Button>
-    </form>
+    </PickForm>
   )
 }

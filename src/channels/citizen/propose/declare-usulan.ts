@@ -4,12 +4,16 @@ import { type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarg
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
+import type { ProtectionWish } from '../../../platform/lib/form/protection-question.ts'
+import { describeCover } from '../../../intake/usulan/enter-individu.ts'
 
 /**
  * What somebody declares about a person who should be in the register, on paper or by SMS. Everything except the name
  * may be unknown.
  */
-export interface Declared extends Partial<Pick<IndividuFakta, 'disabilitas' | 'hamil_sampai'>> {
+export interface Declared
+  extends ProtectionWish,
+    Partial<Pick<IndividuFakta, 'disabilitas' | 'hamil_sampai'>> {
   /** Chosen by the caller: sending the same id twice gives one case. */
   perkara_id: string
   kanal: 'kertas' | 'sms'
@@ -45,11 +49,15 @@ export interface Declared extends Partial<Pick<IndividuFakta, 'disabilitas' | 'h
  * the matching compares later: knowing only a name and a birth date must not give access to somebody else's case.
  */
 export async function declareUsulan(act: Act, input: Declared): Promise<Receipt> {
-  const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, bahasa, ...known } = input
+  const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, bahasa, ...told } = input
+  const { tersegel = 'tidak', ...known } = told
   const [receipt] = await proposeIndividu(act, [
     {
       ...{ perkara_id, kanal, jalur, dipilih, jenis_usulan: 'masuk_dtks', sumber_usulan: 'warga' },
-      ...{ program: null, no_kk: null, tersegel: false, bukti: [] },
+      ...describeCover({ tersegel }),
+      program: null,
+      no_kk: null,
+      bukti: [],
       ...(pesan !== undefined && { pesan }),
       ...(pin !== undefined && { pin }),
       fakta: { ...NOT_ASKED, jenis_kelamin: null, ...known, telepon },

@@ -259,12 +259,21 @@ test('every reader is asked in the same words about another way to be visited; i
     findCatatan(a, usulan, await getRow(a, row.perkara_id)),
   )
   assert.match(said[0]?.isi ?? '', /Temui lewat rumah singgah/)
-  const ordinary = await propose(new Reader(app), { ...SARIYEM, nama: { nama_lengkap: 'Kenanga' } })
+  assert.doesNotMatch(
+    done.body,
+    /rahasia|khusus|lindung/i,
+    'whoever looks over her shoulder reads no such word',
+  )
+  const signing = await propose(new Reader(app), {
+    ...SARIYEM,
+    nama: { nama_lengkap: 'Kenanga' },
+    cara: { cara: ['isyarat'], cerita: '' },
+  })
   const shape = (body: string) =>
     body
       .replace(/<strong class="kode">[^<]+/g, '')
       .replace(/sms:[^"]+|name="(?:tiket|pin)" value="[^"]+/g, '')
-  assert.equal(shape(done.body), shape(ordinary.body))
+  assert.equal(shape(done.body), shape(signing.body))
 })
 
 test('notices by SMS go to the number of a new person, never to a number that a form gives for a known person', async () => {

@@ -21,6 +21,7 @@ import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
+import { withProtection } from '../../../platform/lib/form/protection-question.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
@@ -157,16 +158,15 @@ const DETAILS: readonly Question[] = [
     (jawaban) => !isMan(jawaban),
   ),
   kesulitan([], isMan),
-  {
+  withProtection({
     nama: 'cara',
     kendali: [
       { kendali: 'centang', isian: 'cara', pilihan: WAYS },
       { kendali: 'panjang', isian: 'cerita' },
-      { kendali: 'centang', isian: 'tersegel', pilihan: ['ya'] },
     ],
     isAsked: isUsulan,
     read: readWays,
-  },
+  }),
   {
     nama: 'benar',
     kendali: [{ kendali: 'teks', isian: 'benar' }],
@@ -190,7 +190,8 @@ const DETAILS: readonly Question[] = [
       isCorrection(jawaban) && !isReport(jawaban) && !isWrong('pindah')(jawaban) && !isErasure(jawaban),
     read: (typed) => together(readTyped(typed, 'salah', MAX_ADDRESS), readTyped(typed, 'tunjuk', MAX_STORY)),
   },
-  ASK_PHONE,
+  { ...ASK_PHONE, isAsked: isUsulan },
+  withProtection({ ...ASK_PHONE, isAsked: (jawaban) => !isUsulan(jawaban) }),
 ]
 
 /** Every question, whatever the month. */
@@ -256,9 +257,7 @@ function readFamily(typed: GivenAnswer, today: string): Reading {
 }
 
 function readWays(typed: GivenAnswer): Reading {
-  return together({ jawaban: readTicks(typed, 'cara', WAYS) }, readTyped(typed, 'cerita', MAX_STORY), {
-    jawaban: readTicks(typed, 'tersegel', ['ya']),
-  })
+  return together({ jawaban: readTicks(typed, 'cara', WAYS) }, readTyped(typed, 'cerita', MAX_STORY))
 }
 
 /** Joins the answers of a page, or all its errors. */

@@ -16,6 +16,8 @@ import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { moveOf } from './move-questions.ts'
 import { FOR_WHOM, isReport, NAMED_PROGRAMS } from './questions.ts'
 import { readAnggota } from './read-anggota.ts'
+import { type ProtectionWish, readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { describeCover } from '../../../intake/usulan/enter-individu.ts'
 
 /** The version of the questions, stored with the answers so that they can be shown with the right questions. */
 const VERSI = 1
@@ -27,7 +29,6 @@ const VERSI = 1
  */
 export function usulanOf(perkara_id: string, jawaban: Answers, today: string): UsulIndividu {
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] || null
-  const tersegel = said('cara', 'tersegel') === 'ya'
   const daerah = DAERAH_PROGRAMS.find((one) => one.program === said('daerah'))
   const program = NAMED_PROGRAMS.find((one) => one === said('minta')) ?? daerah?.program ?? null
   const pengusul = pick(FOR_WHOM, said('untuk'))
@@ -37,16 +38,16 @@ export function usulanOf(perkara_id: string, jawaban: Answers, today: string): U
     kanal: 'web',
     jenis_usulan: program === null ? 'masuk_dtks' : 'bansos',
     sumber_usulan: 'warga',
-    jalur: tersegel || said('cara') !== null ? 'khusus' : 'langsung',
+    jalur: said('cara') !== null ? 'khusus' : 'langsung',
     program,
     pengusul,
     // somebody who proposes a neighbour gets no notices about them
     nomor: pengusul === 'lain' || telepon === null ? null : readPhoneNumber(telepon),
-    fakta: faktaOf(said, today),
+    fakta: namedIn(jawaban, faktaOf(said, today)),
     no_kk: said('kk', 'no_kk'),
     kriteria: tickedKriteria(said('keadaan')?.split(',') ?? []),
     anggota: readAnggota(said('keadaan', 'anggota') ?? '', today),
-    tersegel,
+    ...describeCover(protectionIn(jawaban)),
     kenal: 'semua',
     bukti: BUKTI.filter((satu) => said('bukti')?.split(',').includes(satu)),
     pernyataan: JSON.stringify({ formulir: 'usul', versi: VERSI, jawaban }),
@@ -61,14 +62,24 @@ export function reaktivasiOf(perkara_id: string, jawaban: Answers, today: string
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] || null
   const pengusul = pick(FOR_WHOM, said('untuk'))
   const { pilihan } = wordsIn('id').usul.pertanyaan.untuk
+  const cover = describeCover(protectionIn(jawaban))
   const lines = [
     `Diminta lewat situs. Untuk siapa: ${pilihan[pengusul].teks}. Pastikan dulu siapa yang meminta.`,
     `Telepon: ${said('kabar', 'telepon') ?? 'tidak ditulis'}`,
+    cover.tersegel
+      ? 'Minta dirahasiakan, jadi dicatat terpisah. Cari NIK-nya untuk melihat catatan lamanya.'
+      : '',
     said('jaminan', 'cerita') ?? '',
   ]
   return {
-    ...{ perkara_id, pengusul, sumber_usulan: 'warga', kenal: 'semua', tersegel: false },
-    ...{ fakta: faktaOf(said, today), no_kk: null, kriteria: tickedKriteria([]) },
+    ...cover,
+    perkara_id,
+    pengusul,
+    sumber_usulan: 'warga',
+    kenal: 'semua',
+    fakta: namedIn(jawaban, faktaOf(said, today)),
+    no_kk: null,
+    kriteria: tickedKriteria([]),
     keperluan_reaktivasi: pick(REAKTIVASI, said('jaminan')),
     bukti: lines.filter(Boolean).join('\n'),
   }
@@ -106,6 +117,7 @@ export function koreksiOf(perkara_id: string, jawaban: Answers, today: string): 
     : right
   const keadaan = KRITERIA_262.filter((kode) => said('keadaan')?.split(',').includes(kode))
   return {
+    ...protectionIn(jawaban),
     rincian: kolom === 'desil' ? { keadaan } : moveOf(jawaban),
     ...{ perkara_id, kanal: 'web', pengusul: pick(FOR_WHOM, said('untuk')), fakta, kolom },
     ...{ benar: benar ?? '', salah: said('tunjuk', 'salah') ?? '', bukti: said('tunjuk') ?? '' },
@@ -116,6 +128,15 @@ export function koreksiOf(perkara_id: string, jawaban: Answers, today: string): 
 export function identityOf(jawaban: Answers, today: string): Identity {
   const said: Said = (pertanyaan, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] || null
   return { ...faktaOf(said, today), no_kk: said('kk', 'no_kk') }
+}
+
+/** A proposal asks it with the ways to meet an officer, every other request with the telephone. */
+function protectionIn(jawaban: Answers): ProtectionWish {
+  return readProtection(jawaban['cara'] ?? jawaban['kabar'] ?? {})
+}
+
+function namedIn(jawaban: Answers, fakta: UsulIndividu['fakta']): UsulIndividu['fakta'] {
+  return { ...fakta, nama_pilihan: protectionIn(jawaban).nama_pilihan ?? null }
 }
 
 type Said = (pertanyaan: string, isian?: string) => string | null

@@ -2,7 +2,7 @@ import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Answers } from '../../../platform/lib/form/journey.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
-import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
+import { type FormWords, type QuestionWords, wordsOfQuestion } from '../form/question-words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { isMove } from './move-questions.ts'
 import { FOR_WHOM, isCorrection, isErasure, isInsurance, isReport, NAMED_PROGRAMS } from './questions.ts'
@@ -19,7 +19,14 @@ export function sayWishes(bahasa: Bahasa): UsulWords {
   const pilihan = { masuk_dtks, ...Object.fromEntries(programs), ...others }
   const own = DAERAH_PROGRAMS.map(({ program }) => [program, sayWish(bahasa, program)])
   const daerah = { ...usul.pertanyaan.daerah, pilihan: { ...Object.fromEntries(own), masuk_dtks } }
-  return { ...usul, pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan }, daerah } }
+  const cara = withProtectionWords(bahasa, usul.pertanyaan.cara)
+  const kabar = withProtectionWords(bahasa, usul.pertanyaan.kabar)
+  return { ...usul, pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan }, daerah, cara, kabar } }
+}
+
+function withProtectionWords(bahasa: Bahasa, words: QuestionWords): QuestionWords {
+  const { isian, pilihan } = wordsIn(bahasa).lindung
+  return { ...words, isian: { ...words.isian, ...isian }, pilihan: { ...words.pilihan, ...pilihan } }
 }
 
 /** What a new programme is for stands only in its file, in Indonesian. */
@@ -61,7 +68,7 @@ function withoutSms(bahasa: Bahasa, usul: UsulWords, answers: Answers): UsulWord
     petunjuk: kunjungi.teleponPetunjuk,
     isian: { telepon: { label: isian.telepon.label, petunjuk: own.tanpaSms } },
   }
-  return { ...usul, pertanyaan: { ...usul.pertanyaan, kabar } }
+  return { ...usul, pertanyaan: { ...usul.pertanyaan, kabar: withProtectionWords(bahasa, kabar) } }
 }
 
 /** The questions, with the titles for oneself, for a relative or for somebody else. */

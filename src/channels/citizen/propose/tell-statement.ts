@@ -10,6 +10,7 @@ import { sayAnswer } from '../form/say-answer.ts'
 import { optionsOf, WAYS, USUL, FOR_WHOM } from './questions.ts'
 import { readStatement } from './read-statement.ts'
 import { sayWishes } from './say-usul.ts'
+import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 
 /** The question, and the answer. */
 export interface StatementLine {
@@ -53,7 +54,8 @@ function tellUsul(bahasa: Bahasa, jawaban: Answers, wilayah: WilayahList): State
 }
 
 function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: WilayahList): StatementLine[] {
-  const { formulir } = wordsIn(bahasa)
+  const { formulir, lindung } = wordsIn(bahasa)
+  const { tersegel, nama_pilihan = '' } = readProtection(jawaban)
   const said = (isian: (typeof SHEET_FIELDS)[number]) => jawaban[isian] ?? ''
   const untuk = FOR_WHOM.find((kode) => kode === jawaban.untuk)
   const rows: StatementLine[] = [
@@ -68,6 +70,8 @@ function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: Wilaya
     { tanya: formulir.kesulitan, jawab: tickedOf(RANAH, jawaban, optionsOf(bahasa, 'kesulitan', RANAH)) },
     { tanya: formulir.hamil, jawab: said('hamil_bulan') },
     { tanya: formulir.caraLain, jawab: tickedOf(WAYS, jawaban, formulir.caraLainKata) },
+    { tanya: lindung.isian.tersegel.label, jawab: tersegel ? lindung.pilihan[tersegel].teks : '' },
+    { tanya: lindung.isian.nama_pilihan.label, jawab: nama_pilihan },
     { tanya: formulir.telepon, jawab: said('telepon') },
   ]
   return rows.filter(({ jawab }) => jawab !== '')

@@ -244,7 +244,8 @@ export class SmsDesk {
     const { tiket, perkara_id, kode_kabkota } = found
     const isOwn = await runAct(this.#deps, senderOf({ perkara_id, kode_desa: kode_kabkota }), async (act) => {
       const perkara = await getRow(act, perkara_id)
-      if (await namesOther(act, perkara, asal)) return false
+      // somebody else may have the telephone
+      if (perkara.jalur === 'khusus' || (await namesOther(act, perkara, asal))) return false
       await issuePin(act, usulan, perkara, { tiket, pin })
       return true
     })
@@ -254,7 +255,7 @@ export class SmsDesk {
   /** Creates the case in the same transaction that records this message as answered. */
   async #propose(
     act: Act,
-    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal = 'hari', pin }: Usul,
+    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal = 'hari', pin, tersegel }: Usul,
     { nomor }: IncomingSms,
     bahasa: Bahasa,
   ): Promise<string> {
@@ -263,10 +264,11 @@ export class SmsDesk {
       kanal: 'sms',
       bahasa,
       jalur: 'langsung',
+      ...(tersegel && { tersegel }),
       presisi_tanggal,
       ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },
     })
-    return fill(wordsIn(bahasa).sms.usulJadi, { tiket: receipt.tiket })
+    return fill(wordsIn(bahasa).sms[tersegel ? 'rahasiaJadi' : 'usulJadi'], { tiket: receipt.tiket })
   }
 }
 

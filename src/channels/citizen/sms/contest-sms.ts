@@ -74,6 +74,8 @@ async function goOn(
   const command = readCommand(text, true)?.command
   if (command === 'stop') return { jawab: sms.batal, draft: null }
   if (command === 'bantuan') return { jawab: sms.bantuan, draft }
+  if (command === 'rahasia' && draft.untuk === 'keberatan')
+    return { jawab: sms.rahasiaLanjut, draft: { ...draft, tersegel: 'ya' } }
   if (command !== undefined && command !== 'lupa') return null
   const reply =
     draft.untuk === 'sanggahan'

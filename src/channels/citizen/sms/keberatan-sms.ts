@@ -27,6 +27,7 @@ export interface KeberatanDraft {
   opened?: { holder: Holder; id: string }
   /** The programmes to choose from; one, once it is chosen; none, for the decision of the case. */
   programs?: readonly string[]
+  tersegel?: 'ya'
 }
 
 /** A ticket and a PIN may take this many words. */
@@ -62,7 +63,11 @@ export async function converseKeberatan(
   const { holder, id } = opened
   const [program] = programs
   const tindakan = program ? 'contestAid' : 'submitKeberatan'
-  const body = { 'isi.isi': text.trim(), ...(program && { 'isi.program': program }) }
+  const body = {
+    'isi.isi': text.trim(),
+    'isi.tersegel': draft.tersegel,
+    ...(program && { 'isi.program': program }),
+  }
   try {
     // every conversation starts in Indonesian, which is then nobody's choice
     const bahasa = talk.bahasa === 'id' ? undefined : talk.bahasa

@@ -4,7 +4,7 @@ import { isPin } from '../../../core/perkara/tiket.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** What a sender can ask for with a keyword. */
-export type SmsCommand = 'bantuan' | 'status' | 'cek' | 'usul' | 'lupa' | 'stop' | 'bahasa'
+export type SmsCommand = 'bantuan' | 'status' | 'cek' | 'usul' | 'rahasia' | 'lupa' | 'stop' | 'bahasa'
 
 /** A recognised keyword: its command, its language (null: any), and the text after it. */
 export interface ReadCommand {
@@ -19,6 +19,7 @@ const KEYWORDS: readonly (readonly [SmsCommand, Bahasa | null, string])[] = [
   ['status', null, 'status kasus tiket'],
   ['cek', 'id', 'cek periksa'], ['cek', 'en', 'check'], ['cek', 'jv', 'priksa mriksa'], ['cek', 'su', 'pariksa'],
   ['usul', 'id', 'usul usulan daftar ajukan'], ['usul', 'en', 'apply propose'], ['usul', 'jv', 'ngusul ngusulake ngusulaké'], ['usul', 'su', 'ngusulkeun ngajukeun'],
+  ['rahasia', null, 'rahasia rahasiakan dirahasiakan'], ['rahasia', 'en', 'secret'], ['rahasia', 'jv', 'wados'], ['rahasia', 'su', 'rusiah'],
   ['lupa', 'id', 'lupa hilang'], ['lupa', 'en', 'lost forgot'], ['lupa', 'jv', 'supe kesupen lali'], ['lupa', 'su', 'hilap poho'],
   ['stop', null, 'stop setop stopp sotp stpo unreg'], ['stop', 'id', 'keluar batal berhenti selesai'], ['stop', 'en', 'quit cancel'], ['stop', 'jv', 'mandeg metu'], ['stop', 'su', 'eureun kaluar'],
   ['bahasa', 'id', 'indonesia'], ['bahasa', 'en', 'english inggris'], ['bahasa', 'jv', 'jawa'], ['bahasa', 'su', 'sunda'],
@@ -39,12 +40,18 @@ export function readCommand(text: string, isAnswer: boolean): ReadCommand | null
   const [, word = '', sisa = ''] = /^[^\p{L}\p{N}]*([\p{L}]+)[.!?,:;\s]*(.*)$/su.exec(text) ?? []
   const folded = fold(word)
   const exact = LIST.find(({ kata }) => fold(kata) === folded)
+  // "USUL RAHASIA" names no village
+  const second = exact?.command === 'usul' ? readCommand(sisa, false) : null
+  if (second?.command === 'rahasia') return second
   // "stop bantuan sy knp" and "keluar?" ask about aid, and must not end the news
   const isAlone = !/[\p{L}\p{N}]/u.test(sisa) && !text.includes('?')
   if (exact?.command === 'stop' && !isAlone) return null
   if (isAnswer) {
     const isPlain =
-      sisa.trim() === '' || sisa.includes('#') || (exact?.command === 'status' && readStatus(sisa))
+      sisa.trim() === '' ||
+      sisa.includes('#') ||
+      exact?.command === 'rahasia' ||
+      (exact?.command === 'status' && readStatus(sisa))
     return exact && isPlain ? { ...exact, sisa } : null
   }
   const found = exact ?? guess(folded)

@@ -37,6 +37,8 @@ export interface SmsDraft {
   tanggal_lahir: string | null
   /** Set unless a whole date was typed in plain numbers. Then the next answer shows what was read. */
   lahir?: Birth | 'unknown' | undefined
+  /** The proposal takes the special path. */
+  tersegel?: 'ya'
 }
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
@@ -53,6 +55,7 @@ export type SmsTask =
       /** Without it, the day is known. */
       presisi_tanggal?: Birth['presisi_tanggal']
       pin: string
+      tersegel?: 'ya'
     }
   /** The ticket or PIN is lost: this becomes the PIN of the latest proposal whose news goes to the sender. */
   | { tugas: 'lupa'; pin: string }
@@ -106,6 +109,7 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
 
 /** A keyword is often only the first word of a sentence: "tolong bpjs sy mati". Fields and villages are no sentence. */
 function isSentence({ command, sisa }: ReadCommand): boolean {
+  if (command === 'rahasia') return false
   if (command === 'cek' || command === 'usul')
     return readIsian(sisa).length === 1 && (isTalk(sisa) || isAboutAid(sisa))
   return sisa.trim() !== '' && readStatus(sisa) === null
@@ -141,10 +145,24 @@ function obey(
     }
     case 'lupa':
       return say({ ...now, isian: { untuk: 'lupa', ...EMPTY } }, 'tanyaPin')
+    case 'rahasia':
+      return askSecrecy(now, before, readIsian(sisa), tahu)
     case 'cek':
     case 'usul':
       return fillAll(now, { untuk: command, ...EMPTY }, readIsian(sisa), tahu)
   }
+}
+
+/** Makes the proposal under way a secret one, or begins one. */
+function askSecrecy(
+  now: SmsDialog,
+  { isian }: SmsDialog,
+  parts: readonly string[],
+  tahu: SmsContext,
+): SmsStep {
+  if (isian?.untuk === 'usul') return say({ ...now, isian: { ...isian, tersegel: 'ya' } }, 'rahasiaLanjut')
+  const begun: SmsDraft = { untuk: 'usul', ...EMPTY, tersegel: 'ya' }
+  return parts.length > 1 ? fillAll(now, begun, parts, tahu) : say({ ...now, isian: begun }, 'rahasia')
 }
 
 const EMPTY = { kode_desa: null, nama_lengkap: null, tanggal_lahir: null }
@@ -192,7 +210,7 @@ function answerIsian(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: Sms
 
 /** The last answer of a proposal. A date in its place corrects the one that was shown back. */
 function answerPin(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
-  const { kode_desa, nama_lengkap, tanggal_lahir, lahir } = isian
+  const { kode_desa, nama_lengkap, tanggal_lahir, lahir, tersegel } = isian
   const isDate = /\d/.test(text) && !/^[\d\s]*$|pin/i.test(text)
   const born = isDate ? withBirth(isian, text, tahu) : 'lahirGalat'
   if (typeof born !== 'string')
@@ -201,7 +219,14 @@ function answerPin(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsCo
   if (pin === null || kode_desa === null || nama_lengkap === null)
     return askAgain(dialog, text, 'jelasPin', 'pinGalat')
   const presisi_tanggal = lahir === 'unknown' ? 'perkiraan' : (lahir?.presisi_tanggal ?? 'hari')
-  const usul = { tugas: 'usul', kode_desa, nama_lengkap, tanggal_lahir, pin } as const
+  const usul = {
+    tugas: 'usul',
+    kode_desa,
+    nama_lengkap,
+    tanggal_lahir,
+    pin,
+    ...(tersegel && { tersegel }),
+  } as const
   return {
     dialog: { ...dialog, isian: null },
     tugas: presisi_tanggal === 'hari' ? usul : { ...usul, presisi_tanggal },

@@ -2,6 +2,7 @@ import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-
 import { type Answers, leaveRest, type Question } from '../../../platform/lib/form/journey.ts'
 import { readNama, readPhone, readTyped } from '../../../platform/lib/form/read-fields.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
+import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 
 /** The fields of the page, as they were typed. */
 export interface TypedVisit {
@@ -14,8 +15,8 @@ export interface TypedVisit {
   alamat: string
   telepon: string
   cerita: string
-  /** `ya`: the name must not be shown in any list. */
   tersegel?: string
+  nama_pilihan?: string
 }
 
 export type VisitFaults = Readonly<Record<string, string>>
@@ -65,7 +66,7 @@ export function readVisit(
     minta: { minta: 'masuk_dtks' },
     tempat: { kode_desa: sure[0]?.kode ?? '', alamat },
     nama: { nama_lengkap },
-    cara: { cerita, tersegel: typed.tersegel === 'ya' ? 'ya' : '' },
+    cara: { cerita, tersegel: '', ...readProtection(typed) },
     kabar: { telepon },
   })
   return { answers }

@@ -1,5 +1,4 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
-import { Checkboxes } from '../../../platform/web/components/checkboxes/checkboxes.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
@@ -13,6 +12,8 @@ import { OutsideSection, ServedNote } from '../place/outside-pages.tsx'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readOutVisit } from './read-out-visit.ts'
 import type { TypedVisit, VisitFaults } from './read-visit.ts'
+import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
+import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 /** In the order of the page. */
 const FIELDS = ['untuk', 'nama_lengkap', 'desa', 'kode_desa', 'alamat', 'telepon', 'cerita']
@@ -50,8 +51,9 @@ export function VisitPage(props: VisitProps) {
       <p class="govuk-body">{kunjungi.pembuka}</p>
       <ServedNote context={context} />
       <Voice context={context} read={readOutVisit} />
-      <form method="post" action={addressOf(context.bahasa, '/kunjungi')} novalidate>
+      <form method="post" action={addressOf(context.bahasa, '/kunjungi')} novalidate autocomplete="off">
         <input type="hidden" name="kode" value={kode} />
+        <RoundField context={context} />
         <WhoField {...props} />
         <h2 class="govuk-heading-m">{kunjungi.di}</h2>
         <WhereField {...props} />
@@ -70,7 +72,7 @@ export function VisitPage(props: VisitProps) {
           error={errorOf(props, 'cerita')}
           value={props.typed.cerita}
         />
-        <SecretField {...props} />
+        <ProtectionFields context={context} typed={props.typed} />
         <p class="govuk-body">{usul.kirimKata}</p>
         <Button>{kunjungi.judul}</Button>
       </form>
@@ -101,20 +103,6 @@ function WhoField(props: VisitProps) {
       />
       <TextField {...props} name="nama_lengkap" label={label} hint={petunjuk} />
     </>
-  )
-}
-
-/** Offered to everybody in the same words as on the long form; nobody is asked why. */
-function SecretField({ context, typed }: VisitProps) {
-  const { isian, pilihan } = wordsIn(context.bahasa).usul.pertanyaan.cara
-  const { teks, petunjuk } = pilihan.ya
-  const text = <Answer isian="tersegel" value="ya" teks={teks} />
-  return (
-    <Checkboxes
-      name="tersegel"
-      fieldset={{ legend: { text: isian.tersegel.label, classes: 'govuk-fieldset__legend--s' } }}
-      items={[{ value: 'ya', text, hint: { text: petunjuk }, isChecked: typed.tersegel === 'ya' }]}
-    />
   )
 }
 
@@ -159,7 +147,7 @@ function TextField(props: TextFieldProps) {
       error={errorOf(props, name)}
       value={props.typed[name]}
       inputmode={name === 'telepon' ? 'numeric' : undefined}
-      autocomplete={name === 'telepon' ? 'tel' : 'off'}
+      autocomplete="off"
       spellcheck={false}
     />
   )

@@ -15,6 +15,7 @@ import type { PlaceChooser } from '../place/choose-place.tsx'
 import { isOutside } from '../place/outside-pages.tsx'
 import { readVisit, type TypedVisit } from './read-visit.ts'
 import { VisitPage } from './visit-pages.tsx'
+import { isBeforeExit, ROUND_FIELD } from '../../../platform/http/round.ts'
 
 export interface VisitDeps {
   /** The form of proposals: a visit is a proposal whose other questions are asked at the visit. */
@@ -27,6 +28,8 @@ const Short = Type.String({ maxLength: 40, default: '' })
 const Body = Type.Object({
   ...{ kode: Short, untuk: Type.Optional(Short), telepon: Short, kode_desa: Type.Optional(Short) },
   tersegel: Type.Optional(Short),
+  nama_pilihan: Type.Optional(Type.String({ maxLength: 200 })),
+  ...ROUND_FIELD,
   nama_lengkap: Type.String({ maxLength: 200, default: '' }),
   desa: Type.String({ maxLength: 200, default: '' }),
   alamat: Type.String({ maxLength: 400, default: '' }),
@@ -55,7 +58,7 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
       return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
     }
     takeOrRefuse(limit, request.ip)
-    setFormCookie(request, reply, form.spec.kind, kode)
+    setFormCookie(request, reply, form.spec.kind, kode, read.answers)
     await form.sendWhole(kode, read.answers, context.bahasa)
     return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
   }
@@ -66,6 +69,10 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
       const page = <VisitPage context={pageContext(request)} typed={EMPTY} kode={createCode()} />
       return sendAnswer(reply, htmlAnswer(renderPage(page)))
     })
-    routes.post(path, { schema: { body: Body } }, (request, reply) => send(request, reply, request.body))
+    routes.post(path, { schema: { body: Body } }, async (request, reply) =>
+      isBeforeExit(request, request.body)
+        ? sendAnswer(reply, redirectAnswer(path))
+        : send(request, reply, request.body),
+    )
   }
 }

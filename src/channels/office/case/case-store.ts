@@ -17,6 +17,7 @@ import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/o
 import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
 import { type Beside, lookSides } from '../forms/sides.ts'
 import { REVIEW } from '../stuck/invite-penelaah.ts'
+import { lookProtection } from '../../../records/individu/look-protection.ts'
 
 /** Roles that see a case only while it waits for them. */
 const GUESTS: readonly string[] = ['perguruan_tinggi', 'dukcapil', 'menteri']
@@ -65,6 +66,7 @@ export async function readCase(
   const taken = (await readHistory(act, kind, perkara)).map(hideDokumen(act, isProtected))
   const history = isNeighbour ? taken.map(hideWords(options)) : taken
   const records = act.luar.length > 0 && !isErased ? await findPrepared(act, kind, perkara) : []
+  const asks = await lookProtection(act, kind, perkara, isProtected || isErased)
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
     kind,
@@ -74,7 +76,11 @@ export async function readCase(
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
     title: look.title ?? noteEnglish(`${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`),
-    look: { ...look, sections: [...sides, ...look.sections] },
+    look: {
+      ...look,
+      values: { ...look.values, ...asks.values },
+      sections: [...asks.sections, ...sides, ...look.sections],
+    },
     steps: history.filter(({ stands }) => stands),
     history,
     others: await findOthers(act, perkara),

@@ -11,6 +11,7 @@ import type { MenuLink } from '../frame/frame.tsx'
 import { isStandIn, kindsOf, mayTake, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { findInitialledTakeBacks } from '../../../core/perkara/find-initialled.ts'
 import { TAKE_BACK } from '../../../core/perkara/standing.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 /** The page with every act that waits for a second officer, whatever its noun. */
 export const WAITING_NOUN = 'usul_tindakan'
@@ -76,5 +77,5 @@ export async function tellWhom(act: Act, declared: OfficeAct, usul: Usul): Promi
   const person = await findRecord(act, String(usul.isi.individu_id))
   if (!(await mayOpen(act, person))) return {}
   await openPerson(act, person.individu_id, 'diperiksa')
-  return { nama: (await findFakta(act, person.individu_id)).nama_lengkap }
+  return { nama: shownName(await findFakta(act, person.individu_id)) }
 }

@@ -12,6 +12,7 @@ import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { nameOfProgram, SERVED } from '../../../benefits/program/load-programs.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {
@@ -90,7 +91,7 @@ function formatHolders(family: Family, group: readonly Receives[]): string {
   const holders = peopleOf(family).filter(({ records }) =>
     group.some((one) => records.includes(holderOf(one) ?? '')),
   )
-  return holders.map(({ fakta }) => fakta.nama_lengkap).join(', ') || say('sebutan.keluarganya')
+  return holders.map(({ fakta }) => shownName(fakta)).join(', ') || say('sebutan.keluarganya')
 }
 
 /** The last payment, and newer news if there is any: why the next one has not come. */

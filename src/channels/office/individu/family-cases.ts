@@ -7,6 +7,7 @@ import { daysUntil, formatDay } from '../frame/clock.ts'
 import { kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { type CaseRow, readCases } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 /** Older decisions stand on the page of each member. */
 const MOST_ENDED = 5
@@ -72,7 +73,7 @@ function formatBundle(family: Family, bundle: Bundle): Cell[] {
   const isEverybody = people.length > 1 && people.length === peopleOf(family).length
   const who = isEverybody
     ? say('keluarga.semua', { jumlah: people.length })
-    : people.map(({ fakta }) => fakta.nama_lengkap).join(', ')
+    : people.map(({ fakta }) => shownName(fakta)).join(', ')
   return [{ text, href: `/petugas/kasus/${perkara_id}` }, who, say(`status.${status}`)]
 }
 

@@ -7,6 +7,7 @@ import { Sections } from '../frame/sections.tsx'
 import type { FamilyAct } from './family-acts.ts'
 import type { Startable } from './person-acts.ts'
 import { Changes, personHref } from './person-page.tsx'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 interface FamilyProps {
   title: string
@@ -32,7 +33,7 @@ export function FamilyPage(props: FamilyProps) {
         {isSealed && <span class="tag info">{say('orang.dilindungi')}</span>}
         {status_hidup !== 'hidup' && (
           <span class="tag warn">
-            <Marked text={fakta.nama_lengkap} />: {say(`orang.${status_hidup}`)}
+            <Marked text={shownName(fakta)} />: {say(`orang.${status_hidup}`)}
           </span>
         )}
         {familyActs.map(({ href, tindakan }, n) => (
@@ -46,7 +47,7 @@ export function FamilyPage(props: FamilyProps) {
       </div>
       <Sections sections={[open]} />
       <Changes acts={personActs} individu_id={individu_id}>
-        <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: fakta.nama_lengkap })}</a>
+        <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>
       <Sections sections={details} />
       {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}

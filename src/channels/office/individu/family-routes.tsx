@@ -17,6 +17,7 @@ import { lookBackground, lookMembers, lookSummary } from './look-family.ts'
 import { findPersonActs } from './person-acts.ts'
 import { askPurpose, offerEmergency } from './person-page.tsx'
 import { isSealedFrom } from './person-routes.tsx'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -52,7 +53,7 @@ async function showFamily(
   const aid = await findAid(act, family)
   const bundles = await lookBundles(act, deps, family)
   const personActs = await findPersonActs(act, deps, person)
-  const title = say('keluarga.judul', { nama: (members[0] ?? person).fakta.nama_lengkap })
+  const title = say('keluarga.judul', { nama: shownName((members[0] ?? person).fakta) })
   const body = (
     <FamilyPage
       title={title}

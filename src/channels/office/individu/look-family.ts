@@ -20,6 +20,7 @@ import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
 import { formatPayments } from '../../../benefits/pembayaran/look-payments.ts'
 import type { Aid } from './family-aid.ts'
 import { personHref } from './person-page.tsx'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 /** Who the family is, where it lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
@@ -29,7 +30,7 @@ export async function lookSummary(act: Act, family: Family, wilayah: WilayahList
     peopleOf(family).flatMap(({ fakta }) => fakta[name] || [])[0]
   const place = [known('alamat') ?? [], wilayah.path(kode_desa).slice(-2).toReversed()].flat()
   const rows: [string, Cell | undefined][] = [
-    [say('keluarga.siapa'), members.map(({ fakta }) => fakta.nama_lengkap).join(', ')],
+    [say('keluarga.siapa'), members.map(({ fakta }) => shownName(fakta)).join(', ')],
     [say('alamat'), place.join(', ')],
     [say('no_kk'), (await findNoKkBulk(act, [individu_id])).get(individu_id)],
     [say('telepon'), known('telepon')],
@@ -73,7 +74,7 @@ export function lookMembers(act: Act, { members }: Family, keperluan: KeperluanO
       say('label.terdaftar_sejak'),
     ],
     rows: members.map(({ individu_id, fakta, hubungan_keluarga, terdaftar_sejak }) => [
-      { text: fakta.nama_lengkap, href: personHref(individu_id, keperluan) },
+      { text: shownName(fakta), href: personHref(individu_id, keperluan) },
       tellHubungan(hubungan_keluarga),
       fakta.tanggal_lahir === null ? unknown : String(ageOn(today, fakta.tanggal_lahir)),
       fakta.nik ?? say('sebutan.belum_ada'),

@@ -17,7 +17,7 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Tanggal } from '../../../core/perkara/fields.ts'
 import { proposeIndividu, type UsulIndividu } from '../../../intake/usulan/propose-individu.ts'
 import { writeForm } from '../../../intake/usulan/write-form.ts'
-import { FamilyReceipt } from '../../../records/individu/family-usulan.ts'
+import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/family-usulan.ts'
 import { getFamily } from '../../../records/individu/open-family.ts'
 import { findUnlisted } from '../../../records/individu/propose-person.ts'
 import { findAid } from './family-aid.ts'
@@ -30,6 +30,7 @@ import {
 } from './family-programs.ts'
 import { placeFamily } from './place-family.ts'
 import { handReceipt } from './propose-keluarga.ts'
+import { newIndividuOf } from '../../../intake/usulan/enter-individu.ts'
 
 const MOST_MEMBERS = 20
 const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
@@ -51,6 +52,8 @@ const FIELDS = {
   anggota_keluarga: Type.Array(Anggota, { minItems: 1, maxItems: MOST_MEMBERS }),
   program_keluarga: ProgramKeluarga,
   pesan: Type.Optional(Catatan),
+  /** For all of them; one member alone is proposed by herself. */
+  tersegel: Type.Optional(Type.Enum(['tidak', 'ya'])),
 }
 type Typed = Static<Type.TObject<typeof FIELDS>> & { peristiwa_id: string }
 
@@ -69,6 +72,7 @@ export const startKeluarga = defineOfficeAct('individu', 'startKeluarga', {
     requireTugas(act, kode_desa)
     // two officers who type the same family take turns, and the second finds the first one's people
     await sql`select pg_advisory_xact_lock(hashtextextended(${`keluarga ${kode_desa}`}, 0))`.execute(act.tx)
+    if (typed.tersegel === 'ya') return proposeSecretly(act, typed)
     const keys = [...anggota_keluarga.map((_, n) => String(n)), ...program_keluarga]
     const ids = keys.map((key) => uuidFrom(peristiwa_id, key))
     const before = await handReceipt(act, ids)
@@ -83,6 +87,36 @@ export const startKeluarga = defineOfficeAct('individu', 'startKeluarga', {
     return receipt
   },
 })
+
+/** The family on the special path. It joins no family that the village knows, and nothing is read back but its tickets. */
+async function proposeSecretly(act: Act, typed: Typed): Promise<FamilyTickets> {
+  requireValid(act, typed)
+  const { peristiwa_id, no_kk = null, pesan } = typed
+  const program = typed.program_keluarga.join(', ') || null
+  const list = typed.anggota_keluarga.map(
+    (one, n): UsulIndividu => ({
+      ...usulOf(act, faktaOf(typed, one), no_kk),
+      ...(n === 0 && program !== null && { jenis_usulan: 'bansos', program }),
+      ...(pesan !== undefined && { pesan }),
+      perkara_id: uuidFrom(peristiwa_id, String(n)),
+      familyOf: uuidFrom(peristiwa_id, '0'),
+      hubungan_keluarga: relationOf(typed, n),
+      sumber_usulan: 'warga',
+      kenal: 'nik_nama',
+      tersegel: true,
+    }),
+  )
+  const receipts = await proposeIndividu(act, list)
+  return list.map(({ perkara_id, fakta, program: asked }, n) => ({
+    // the id that a new record gets: that of a known one would tell that it is known
+    individu_id: newIndividuOf(perkara_id),
+    nama_lengkap: fakta.nama_lengkap,
+    program: asked ?? 'DTKS',
+    tanggal: dateOf(act.now),
+    tiket: receipts[n]?.tiket ?? '',
+    pin: receipts[n]?.pin ?? null,
+  }))
+}
 
 /** Names every wrong field at once. */
 function requireValid(act: Act, typed: Typed): void {

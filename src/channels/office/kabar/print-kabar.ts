@@ -9,6 +9,7 @@ import { findLetterIds, recordCetakan } from './cetakan-store.ts'
 import { readDetails } from './letter-details.ts'
 import { findPrinted, findSurat, findUnprinted, type Surat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 const TEMPLATE = readFileSync(new URL('kabar.typ', import.meta.url), 'utf8')
 
@@ -20,11 +21,10 @@ export async function printKabar(act: Act, wilayah: WilayahList, asked?: string)
   const cetakan_id = asked ?? uuid7(act.now)
   const notices = asked ? await findOfPrint(act, asked) : await findSurat(act, cetakan_id)
   await recordCetakan(act, cetakan_id, notices)
-  const sealed = notices.flatMap((one) => (one.nama_lengkap === null ? one.individu_id : []))
-  const facts = await findFaktaBulk(act, sealed)
+  const facts = await findFaktaBulk(act, [...new Set(notices.map((one) => one.individu_id))])
   const named = notices.map((one) => ({
     ...one,
-    nama_lengkap: one.nama_lengkap ?? facts.get(one.individu_id)?.nama_lengkap ?? '',
+    nama_lengkap: shownName(facts.get(one.individu_id) ?? { nama_lengkap: one.nama_lengkap ?? '' }),
   }))
   const details = await readDetails(act, named)
   const surat = (await arrangeLetters(act, named)).map((letter) => writeLetter(letter, details, wilayah))

@@ -11,6 +11,7 @@ import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { formatDay } from '../frame/clock.ts'
 import { listOutside, type OutsideCase, withRegionsOf } from './luar-store.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 const MOST_SHOWN = 50
 
@@ -78,9 +79,7 @@ async function openPeople(act: Act, cases: readonly OutsideCase[]): Promise<Read
   )
   const known = asked.flatMap((one) => {
     const fakta = facts.get(one.individu_id ?? '')
-    return fakta
-      ? [{ one, text: `${fakta.nama_lengkap}, ${fakta.telepon ?? say('luar.tanpa_telepon')}` }]
-      : []
+    return fakta ? [{ one, text: `${shownName(fakta)}, ${fakta.telepon ?? say('luar.tanpa_telepon')}` }] : []
   })
   const isi = { keperluan: 'daftar_usulan' satisfies Keperluan }
   await recordAuditBulk(

@@ -25,7 +25,8 @@ export const ASK_LAHIR: Question = {
 export const ASK_PHONE: Question = {
   nama: 'kabar',
   isBeside: true,
-  kendali: [{ kendali: 'teks', isian: 'telepon', angka: true, autocomplete: 'tel' }],
+  // no autocomplete: a shared telephone would offer a secret number to whoever types next
+  kendali: [{ kendali: 'teks', isian: 'telepon', angka: true }],
   isAsked: () => true,
   read: (typed) => readPhone(typed, 'telepon'),
 }

@@ -32,6 +32,9 @@ const KEPT_PAGES = [
   ),
 ]
 
+/** The quick exit, and where it leads: the national weather service, which anybody may have a reason to read. */
+export const EXIT = { path: '/keluar', to: 'https://www.bmkg.go.id/' } as const
+
 const ICON =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 512 512"><path fill="#b3141b" d="M0 0h512v512H0z"/>' +
   '<path fill="#fff" d="M116 196h280v44H116zm0 76h280v44H116z"/></svg>'
@@ -45,12 +48,12 @@ export const OFFICE_SCRIPT = readModule('kantor', 'office.js')
 export const PASSKEY_SCRIPT = readModule('kunci', 'passkey.js')
 
 function readOfflineFiles(): OfflineFiles {
-  const { path, module } = readModule('ponsel', 'offline.js', 'read-aloud.js')
+  const { path, module } = readModule('ponsel', 'offline.js', 'read-aloud.js', 'exit.js')
   const { path: cariPath, module: cari } = readModule('cari', 'village-search.js')
   const { path: kerjaPath, module: kerja } = readModule('kerja', 'proof-of-work.js')
   const keep = JSON.stringify([...KEPT_PAGES, STYLE.path, path, SURAT_SCRIPT.path])
   const body = read('sw.js')
-  const worker = `self.KEEP = ${keep}\nself.VERSI = '${fingerprint(keep + body)}'\n${body}`
+  const worker = `self.KEEP = ${keep}\nself.VERSI = '${fingerprint(keep + body)}'\nself.EXIT = ${JSON.stringify(EXIT)}\n${body}`
   return { path, module, cariPath, cari, kerjaPath, kerja, worker, icon: ICON }
 }
 

@@ -8,6 +8,7 @@ const LINGUAL = /^\/(?:en|jv|su)(?=\/|$)/
 const QUEUED = /^\/(?:usul|sanggah|aduan)\/(?!keluar|mulai|lanjut)[a-z_-]+$|^\/kasus\/tindakan$/
 /** Acts on the page of a case that may be sent later. A new PIN or a withdrawal may not. */
 const MAY_WAIT = /^(?:addBukti|completeUsulan|answerSanggahan|submitKeberatan|reopenPengaduan|sayUnfinished)$/
+const WITH_DRAFT = /^\/(?:usul|sanggah|aduan|berhenti)(?:\/|$)/
 /** Statuses that say nothing about the form. */
 const LATER = [408, 429]
 
@@ -38,6 +39,7 @@ self.addEventListener('fetch', (event) => {
   if (request.method === 'POST' && request.mode === 'navigate' && QUEUED.test(path))
     event.respondWith(sendOrQueue(request))
   else if (request.method !== 'GET') return
+  else if (path === self.EXIT.path) event.respondWith(leave(event))
   else if (path === '/tersimpan') event.respondWith(fromSaved(request))
   else if (request.mode === 'navigate') event.respondWith(fromNetwork(request, path))
   else if (KEEP.includes(url.pathname))
@@ -49,9 +51,35 @@ self.addEventListener('message', (event) => {
   else if (event.data.hapus) event.waitUntil(remove(event.data.hapus))
 })
 
+/**
+ * The quick exit also removes the saved case and the refused forms. Forms that still wait are sent first, because the exit
+ * ends the cookie that they need: it then waits behind them, as it does without a connection.
+ */
+async function leave(event) {
+  await caches.delete(SAVED)
+  const kept = await all().catch(() => [])
+  for (const { id, isRefused } of kept) if (isRefused) await remove(id)
+  const answer = kept.every(({ isRefused }) => isRefused)
+    ? await fetch(event.request).catch(() => null)
+    : null
+  if (answer !== null) return answer
+  event.waitUntil(put({ url: event.request.url, body: '' }).then(sendQueue))
+  return Response.redirect(self.EXIT.to, 303)
+}
+
+/** Whoever opens a page after an exit without a connection finds it carried out. */
+async function finishExit() {
+  if ((await all().catch(() => [])).some(isExit)) await sendQueue()
+}
+
+function isExit({ url }) {
+  return new URL(url).pathname === self.EXIT.path
+}
+
 /** The page from the network. Offline: the cached help page, or else the page that says there is no connection. */
 async function fromNetwork(request, path) {
   try {
+    if (WITH_DRAFT.test(path)) await finishExit()
     const answer = await fetch(request)
     if (answer.ok && (path === '/' || path.startsWith('/bantuan')))
       await (await caches.open(CACHE)).put(request.url, answer.clone())
@@ -103,6 +131,8 @@ async function sendQueue() {
     const answer = await fetch(form.url, sent).catch(() => null)
     if (answer === null || answer.status >= 500 || LATER.includes(answer.status)) return
     await (isAccepted(answer) ? remove(form.id) : put({ ...form, isRefused: true }))
+    // nobody after her may read what was refused
+    if (isExit(form)) for (const { id, isRefused } of await all()) if (isRefused) await remove(id)
   }
 }
 

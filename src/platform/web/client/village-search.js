@@ -57,6 +57,15 @@ function linkTo({ kode, nama, tempat }) {
   link.className = 'govuk-link tautan-besar'
   link.href = `${form.action.replace(/\/desa$/, '')}?wilayah=${kode}`
   link.textContent = `${nama}, ${tempat}`
+  if (form.dataset.tertutup) link.addEventListener('click', (event) => post(event, kode))
   item.append(link)
   return item
+}
+
+/** Sends the choice without putting it into the browser's history. */
+function post(event, wilayah) {
+  event.preventDefault()
+  for (const [name, value] of Object.entries({ wilayah, pilih: '' }))
+    form.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }))
+  form.submit()
 }

@@ -1,0 +1,46 @@
+import { COVERS, readProtection, type TypedProtection } from '../lib/form/protection-question.ts'
+import { MAX_NAMA } from '../lib/form/read-fields.ts'
+import { wordsIn } from '../lib/words/words.ts'
+import { Input } from './components/input/input.tsx'
+import { Radios } from './components/radios/radios.tsx'
+import { Helpline } from './exit-this-page.tsx'
+import type { PageContext } from './page.tsx'
+
+interface ProtectionProps {
+  context: PageContext
+  typed: TypedProtection
+  /** On a page with several forms: what the names and the ids of its fields begin with. */
+  prefix?: { name: string; id: string }
+}
+
+/** The question about secrecy and a chosen name, for a form of one page. */
+export function ProtectionFields({ context, typed, prefix = { name: '', id: '' } }: ProtectionProps) {
+  const { isian, pilihan } = wordsIn(context.bahasa).lindung
+  const wish = readProtection(typed)
+  return (
+    <>
+      <Radios
+        name={`${prefix.name}tersegel`}
+        idPrefix={`${prefix.id}tersegel`}
+        fieldset={{ legend: { text: isian.tersegel.label, classes: 'govuk-fieldset__legend--s' } }}
+        hint={{ text: isian.tersegel.petunjuk }}
+        items={COVERS.map((value) => ({
+          value,
+          text: pilihan[value].teks,
+          isChecked: value === wish.tersegel,
+        }))}
+      />
+      <Input
+        name={`${prefix.name}nama_pilihan`}
+        id={`${prefix.id}nama_pilihan`}
+        label={{ children: isian.nama_pilihan.label, classes: 'govuk-label--s' }}
+        hint={{ text: isian.nama_pilihan.petunjuk }}
+        value={wish.nama_pilihan}
+        autocomplete="off"
+        spellcheck={false}
+        attributes={{ maxlength: String(MAX_NAMA) }}
+      />
+      {!context.hasExit && <Helpline context={context} />}
+    </>
+  )
+}
