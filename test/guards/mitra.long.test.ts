@@ -112,7 +112,7 @@ test('the database shows no partner who is protected, whatever a statement asks'
   )
   const see = async () => (await asBank(['select from individu where individu_id = $1', individu_id]))[0]
   assert.equal(await see(), 0)
-  const part = await policyPart(testDb, 'individu', 'lingkup', /\(peran_sesi\(\) <> 'mitra'::text\)/)
+  const part = await policyPart(testDb, 'individu', 'lingkup', "(protection_level <> 'tersegel'::text)")
   for (const text of part.remove) await testDb.owner.query(text)
   assert.equal(await see(), 1, 'the policy hid them')
   for (const text of part.restore) await testDb.owner.query(text)

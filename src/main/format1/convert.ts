@@ -4,12 +4,13 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { splitSql } from '../../platform/db/split-sql.ts'
 import type { DB } from '../../platform/db/tables.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { derive } from '../../platform/keys/derive.ts'
 import { keepFormerPinKey } from '../../platform/keys/key-file.ts'
 import { assembleKeystore } from '../../platform/keys/keys.ts'
-import type { Setara } from '../assembly/setara.ts'
+import { readOwnMigrations, type Setara } from '../assembly/setara.ts'
 import { keyDir } from '../settings/config.ts'
 import { AUDIT } from './audit.ts'
 import { CASE_DETAILS } from './case-details.ts'
@@ -81,6 +82,7 @@ export async function convertRegister(
       if (done?.asal === asal) return requireSame(work, done)
       await requireEmpty(work, setara)
       const report = { asal, ...(await writeParts(work, onPart)) }
+      await protectStored(tx)
       await recordAudit(work.act, { jenis: JENIS, kode_kabkota: NASIONAL, subject_id: null, isi: report })
       keepFormerPinKey(keyDir(setara.config), derive(old.keyFiles.indeks, 'indeks\0pin'))
       await sql`analyze`.execute(tx)
@@ -89,6 +91,12 @@ export async function convertRegister(
   } finally {
     await owner.destroy()
   }
+}
+
+/** The migration that protects stored people ran while this register was still empty. */
+async function protectStored(tx: Tx): Promise<void> {
+  const migration = readOwnMigrations().find(({ nama }) => nama === '0101-segel-tersimpan')
+  for (const statement of splitSql(migration?.sql ?? '')) await sql.raw(statement).execute(tx)
 }
 
 function actOf(tx: Tx, { keystore }: Setara): Act {

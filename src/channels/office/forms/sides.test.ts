@@ -144,7 +144,7 @@ test('the registry is not asked when everything agreed lately, nor about a seale
   await act(regency, 'budi', (a) => sealIndividu(a, { ...source, individu_id: sealed.individu_id }))
   await compare('budi', sealed.perkara_id)
   assert.deepEqual(asked, [])
-  assert.doesNotMatch(await open('rina', `/petugas/kasus/${sealed.perkara_id}`), /Rahasia|Siapa orangnya/)
+  await assert.rejects(open('rina', `/petugas/kasus/${sealed.perkara_id}`), { actual: 404 })
 })
 
 test('neighbours and officers who visit see no comparison', async () => {
