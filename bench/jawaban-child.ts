@@ -33,7 +33,7 @@ const sent = {
   program_jawaban: 'DTKS',
   wilayah: '3201',
   tanggal_jawaban: today,
-  berkas_jawaban: await deps.berkas.receive(await readFile(path)),
+  berkas_jawaban: await deps.berkas.receive(await readFile(path), 'expires'),
 }
 await runAct(deps, verifikator, (act) => checkJawaban.call(act, sent))
 await work()

@@ -237,7 +237,10 @@ async function outlive(place: {
   const { home: first, elsewhere: second } = place
   const before = await open(first)
   const ticket = await workForAMonth(before)
-  const letter = await openFileStore(before.db, before.keystore).put(Buffer.from('Surat pengesahan'))
+  const letter = await openFileStore(before.db, before.keystore).put(
+    Buffer.from('Surat pengesahan'),
+    'nobody',
+  )
   const own = writeOwnProgram(first)
   const kept = await readRegister(before)
   assert.deepEqual([kept.people.length, kept.lists.length], [3, 1])

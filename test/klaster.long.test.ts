@@ -207,6 +207,7 @@ async function backUp(t: TestContext): Promise<void> {
   assert.ok(site)
   const letter = await openFileStore(site.setara.db, site.setara.keystore).put(
     Buffer.from('Surat pengesahan'),
+    'nobody',
   )
   const origin = await untilLogged(getApp())
   let earlier: Served[] = []

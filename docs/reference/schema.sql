@@ -132,6 +132,7 @@ create table berkas (
 create policy baca on berkas for select using true;
 create policy buat on berkas for insert with check true;
 create policy hapus on berkas for delete using starts_with(nama, 'impor/');
+create policy musnah on berkas for delete using (peran_sesi() = 'sistem');
 grant delete, insert, select on berkas to setara_pekerja;
 
 create table audit (
@@ -2278,6 +2279,8 @@ create table impor (
   sidik_lama bytea,
   berjejak boolean,
   anomali_dibuka boolean,
+  kunci_id uuid,
+  dihapus_pada timestamptz,
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -2299,10 +2302,13 @@ create index impor_perbaikan on impor (mengganti_id, mengganti_baris) where (men
 create policy lingkup on impor using (dalam_lingkup(kode_kabkota, null) and ((petugas_id = petugas_sesi())
     or (peran_sesi() = 'sistem') or ((peran_sesi() = 'admin_kabkota') and starts_with(kode_wilayah, kode_kabkota))
       or ((peran_sesi() = 'pusdatin') and (terdaftar_sejak is not null))));
-grant insert, select, update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan,
-    jumlah_diperbarui, jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id,
-      selesai_at, rincian_enc, penolakan_teks, macet_di, berjejak, anomali_dibuka) on impor to setara_nasional,
-      setara_pekerja, setara_petugas;
+grant insert, select on impor to setara_nasional, setara_pekerja, setara_petugas;
+grant update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
+    jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
+      penolakan_teks, macet_di, berjejak, anomali_dibuka) on impor to setara_nasional, setara_petugas;
+grant update (nama_berkas, kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
+    jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
+      penolakan_teks, macet_di, berjejak, anomali_dibuka, kunci_id, dihapus_pada) on impor to setara_pekerja;
 
 create table impor_baris (
   impor_id uuid not null,
@@ -3748,6 +3754,8 @@ create table bpjs_berkas (
   petugas_id uuid,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  kunci_id uuid,
+  dihapus_pada timestamptz,
   primary key (berkas_id, kode_kabkota),
   check ((arah = any (array['kirim', 'jawaban']))),
   constraint bpjs_berkas_dari check (((arah = 'kirim') = (petugas_id is null))),
@@ -3760,7 +3768,10 @@ create policy baca on bpjs_berkas for select using (dalam_lingkup(kode_kabkota, 
 create policy buat on bpjs_berkas for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(waktu)
       and (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'admin_kabkota'])));
+create policy hapus_orang on bpjs_berkas for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
 grant select on bpjs_berkas to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc, kunci_id, dihapus_pada) on bpjs_berkas to setara_pekerja;
 grant insert on bpjs_berkas to setara_pekerja, setara_petugas;
 
 create table bpjs_butir (
@@ -5541,6 +5552,40 @@ create policy lingkup on menunggu_desil using (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['sistem', 'pusdatin', 'verifikator', 'kepala_opd'])));
 grant select on menunggu_desil to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on menunggu_desil to setara_pekerja;
+
+create table berkas_aturan (
+  nama text not null,
+  aturan text,
+  kunci_id uuid,
+  kedaluwarsa timestamptz,
+  nasib text,
+  primary key (nama),
+  check ((aturan = any (array['personKey', 'expires', 'rewritten', 'destroyed', 'nobody']))),
+  constraint berkas_aturan_ditahan check (((nasib is distinct from 'ditahan') or (kedaluwarsa is not null))),
+  constraint berkas_aturan_kunci check (((kunci_id is null) = (not (nasib is distinct from 'dimusnahkan')))),
+  check ((nasib = any (array['ditulis_ulang', 'ditahan', 'dimusnahkan'])))
+);
+create index berkas_aturan_kedaluwarsa on berkas_aturan (kedaluwarsa) where (kedaluwarsa is not null);
+create policy baca on berkas_aturan for select using true;
+create policy buat on berkas_aturan for insert with check true;
+create policy hapus on berkas_aturan for delete using ((peran_sesi() = 'sistem') and (nasib is null)
+    and (kedaluwarsa < jam()));
+create policy ubah on berkas_aturan for update using (peran_sesi() = 'sistem');
+grant delete, insert, select, update (aturan, kunci_id, kedaluwarsa, nasib) on berkas_aturan to setara_pekerja;
+
+create table berkas_dipakai (
+  nama text not null,
+  peristiwa_id uuid not null,
+  aturan text not null,
+  petugas_id uuid,
+  kode_kabkota text not null,
+  primary key (nama, peristiwa_id, kode_kabkota),
+  check ((aturan = any (array['rewritten', 'destroyed', 'nobody'])))
+);
+create policy baca on berkas_dipakai for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on berkas_dipakai for insert with check (not (petugas_id is distinct from petugas_sesi()));
+grant insert on berkas_dipakai to setara_nasional, setara_pekerja, setara_petugas;
+grant select on berkas_dipakai to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -107,7 +107,7 @@ async function signLetter(regency: Regency, id: string, pengesahan_id: string): 
     'select kode_cek from pengesahan where pengesahan_id = $1',
     [pengesahan_id],
   )
-  const berkas = await FILES.put(sign(letter))
+  const berkas = await FILES.put(sign(letter), 'nobody')
   const tanda_tangan = 'elektronik'
   return { peristiwa_id: uuidFrom(id), pengesahan_id, tanda_tangan, berkas, kode_cek: rows[0]?.kode_cek }
 }
@@ -120,7 +120,7 @@ export const FILES: FileStore = {
     kept.set(name, Buffer.from(bytes))
     return name
   },
-  receive: (bytes) => FILES.put(bytes),
+  receive: (bytes) => FILES.put(bytes, 'nobody'),
   get: async (name) => kept.get(name) ?? null,
   measure: async (name) => kept.get(name)?.length ?? 0,
 }

@@ -132,15 +132,15 @@ test('from the attendance list to the signed paper: agreed together, refused one
   const send = async (bytes: Buffer) =>
     fillForm(app, 'rina', upload, [
       ...[['musyawarah_id', musyawarah_id] as [string, string]],
-      ['berkas', await regency.setara.berkas.put(bytes)],
+      ['berkas', await regency.setara.berkas.put(bytes, 'expires')],
     ])
   await assert.rejects(send(Buffer.from('catatan.txt')), /bukan pindaian/)
-  const berkas = await regency.setara.berkas.put(Buffer.from('catatan.txt'))
+  const berkas = await regency.setara.berkas.put(Buffer.from('catatan.txt'), 'expires')
   const refused = await ask('rina', 'POST', upload, { peristiwa_id: randomUUID(), musyawarah_id, berkas })
   assert.match(refused.body, /bukan pindaian/)
   assert.doesNotMatch(refused.body, /sudah diunggah/, 'what was refused has to be chosen again')
   // who knows only the hash of somebody else's letter can't make it their own scan, and so download it
-  const others = await regency.setara.berkas.put(scan('surat orang lain'))
+  const others = await regency.setara.berkas.put(scan('surat orang lain'), 'expires')
   const guess = sidikOf(scan('surat orang lain'))
   assert.notEqual(guess, others)
   const guessed = [...[['musyawarah_id', musyawarah_id] as [string, string]], ['berkas', guess]]

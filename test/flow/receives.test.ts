@@ -193,7 +193,7 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
 test('a late payment reaches the case page, and neither it nor an old register gives the aid back', async () => {
   const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${nikOf('Sariyem')};PKH;2026-07;dibayar;2026-11-05;600000;pos`
   await post('agus', 'pembayaran/recordPembayaran', {
-    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table)),
+    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
   })
   await importRegister('2026-11-09')
   assert.match(

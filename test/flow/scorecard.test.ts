@@ -188,7 +188,10 @@ test('no officer of a village, and no verifikator, can read who answered what', 
 
 async function upload(rows: readonly string[]) {
   const table = ['nik;program;periode;keadaan;tanggal;jumlah;Jatuh Tempo;Jumlah Bulan', ...rows].join('\n')
-  const sent = { peristiwa_id: uuidFrom(table), berkas_pembayaran: await berkas.put(Buffer.from(table)) }
+  const sent = {
+    peristiwa_id: uuidFrom(table),
+    berkas_pembayaran: await berkas.put(Buffer.from(table), 'expires'),
+  }
   return ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
 }
 const csvLines = async (kode: string, periode: string) =>

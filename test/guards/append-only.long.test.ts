@@ -73,7 +73,8 @@ const WRITTEN_ONCE = {
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
   'delete angka_berjalan', // counted again every few minutes
-  'delete berkas', // the file of an import that was not begun; letters and scans stay
+  'delete berkas', // the file of an import that was not begun; by erasure or expiry
+  'delete berkas_aturan', // an upload that no act took
   'delete bukaan', // hours that are over and raised no alarm, by setara_pekerja
   'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
   'delete fakta_butir', // temporary results of a count
@@ -100,6 +101,8 @@ const CHANGEABLE = [
   'update audit', // a text about somebody who is erased, by setara_pekerja
   'update batas_wilayah', // a newer file replaces a region's shape
   'update benih', // published, once
+  'update berkas_aturan', // its expiry; what an erasure did to it
+  'update bpjs_berkas', // written again by an erasure
   'update bukaan', // the number of people whom an officer opened within the hour
   'update daftar_daerah', // the programme's last month, when its file gets one
   'update fakta_keluarga',

@@ -57,6 +57,7 @@ export const BOARD_INPUTS: Readonly<Record<string, Prepare>> = {
   takeLaporan: async ({ regency }) => ({
     berkas_laporan: await getFileStore(regency.setara).put(
       Buffer.from(await fileFromElsewhere(regency, '3202')),
+      'expires',
     ),
     pemasangan_baru: true,
   }),

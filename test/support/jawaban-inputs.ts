@@ -16,7 +16,7 @@ async function fileOf({ regency, periode, hari }: Occasion) {
     head: { terdaftar_sejak: '2026-01' },
   })
   await createFamily(regency, `Tanpa nomor ${periode}`, wilayah, { program: 'PKH', head: { nik: null } })
-  const berkas_jawaban = await regency.setara.berkas.put(Buffer.from(listOf(listed)))
+  const berkas_jawaban = await regency.setara.berkas.put(Buffer.from(listOf(listed)), 'expires')
   return { cakupan: 'lengkap', program_jawaban: 'PKH', wilayah, tanggal_jawaban: hari, berkas_jawaban }
 }
 

@@ -100,7 +100,7 @@ export function createAnswerDesk(regency: Regency) {
   const work = () => continueJawaban(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 
   async function send(file: string | Buffer, wilayah: string, more: object = {}) {
-    const berkas_jawaban = await regency.setara.berkas.put(Buffer.from(file))
+    const berkas_jawaban = await regency.setara.berkas.put(Buffer.from(file), 'expires')
     const peristiwa_id = newId()
     const usual = { cakupan: 'lengkap', program_jawaban: 'PKH', tanggal_jawaban: '2026-11-10' }
     const answer = await ask('budi', 'POST', '/api/v1/jawaban/checkJawaban', {

@@ -81,7 +81,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     await runWithout(regency)
     const list = { peristiwa_id: uuidFrom('daftar padan', periode), isi_padan: 'semua' }
     await sendOffice(regency, 'budi', takeDaftarPadan, list)
-    const berkas_padan = await getFileStore(regency.setara).put(Buffer.from(`NIK,Hasil\n${nik},Sesuai\n`))
+    const berkas_padan = await getFileStore(regency.setara).put(
+      Buffer.from(`NIK,Hasil\n${nik},Sesuai\n`),
+      'expires',
+    )
     return { berkas_padan, tanggal_dokumen: hari }
   },
   startPerubahan: async ({ regency, periode }) => ({
@@ -229,7 +232,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   async recordBeritaAcara({ regency, periode, hari }) {
     const said = { ...meeting(`bertanda tangan ${periode}`), tanggal: hari }
     await sendOffice(regency, 'rina', recordMusyawarah, said)
-    const berkas = await getFileStore(regency.setara).put(scan(`berita acara ${periode}`))
+    const berkas = await getFileStore(regency.setara).put(scan(`berita acara ${periode}`), 'expires')
     return { musyawarah_id: said.peristiwa_id, berkas }
   },
   assignVisits: ({ regency }) => ({ pengunjung_id: regency.petugas.asep, desa_kunjungan: [DESA] }),
@@ -298,7 +301,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { regency, periode, hari } = at
     const { pengesahan_id, kode_cek } = await batchOf(at)
     await print(regency, pengesahan_id, { tanggal_surat: hari })
-    const berkas = await getFileStore(regency.setara).put(scan(`surat ${periode}`))
+    const berkas = await getFileStore(regency.setara).put(scan(`surat ${periode}`), 'expires')
     return { pengesahan_id, tanda_tangan: 'basah', berkas, kode_cek }
   },
   recordPenandatangan: ({ periode, hari }) => ({ ...BOGOR, nama: `Bupati ${periode}`, mulai: hari }),

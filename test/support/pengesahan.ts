@@ -96,7 +96,7 @@ export function readSurat(regency: Regency, pengesahan_id: string): Promise<Buff
 
 /** Stores a file, as an upload does. */
 export function upload(regency: Regency, bytes: Buffer): Promise<string> {
-  return getFileStore(regency.setara).put(bytes)
+  return getFileStore(regency.setara).put(bytes, 'nobody')
 }
 
 /** The letter with a valid signature. Each call gives a different file. */

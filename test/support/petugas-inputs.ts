@@ -104,7 +104,7 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),
   recordPenduduk: () => ({ ...BOGOR, tahun: 2025, tabel_penduduk: 'kode_wilayah,jumlah\n32.01.01,380.000' }),
   loadBatas: async ({ regency }) => ({
-    berkas_batas: await getFileStore(regency.setara).put(geojsonOf([DESA])),
+    berkas_batas: await getFileStore(regency.setara).put(geojsonOf([DESA]), 'expires'),
   }),
   recordKantor: () => ({ ...BOGOR, nomor_telepon: '(021) 875-0000', whatsapp: '+62 812 0000 0000' }),
   askKuota: ({ periode }) => ({ ...BOGOR, periode }),

@@ -17,7 +17,7 @@ const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
 export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
   async recordPembayaran({ regency, periode, hari }) {
     const table = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n3201015708610001,PKH,${periode},SI,${hari},,\n`
-    return { berkas_pembayaran: await getFileStore(regency.setara).put(Buffer.from(table)) }
+    return { berkas_pembayaran: await getFileStore(regency.setara).put(Buffer.from(table), 'expires') }
   },
   async takePenerima({ regency, periode }) {
     await regency.testDb.owner.query(

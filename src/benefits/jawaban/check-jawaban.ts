@@ -35,7 +35,7 @@ export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
     program_jawaban: ProgramField,
     wilayah: Type.String({ pattern: '^[0-9]{4}([0-9]{2}([0-9]{4})?)?$' }),
     tanggal_jawaban: Tanggal,
-    berkas_jawaban: FileField(TABLE_FILES),
+    berkas_jawaban: FileField(TABLE_FILES, 'rewritten'),
   },
   async run(
     act,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import { isErasedFile } from '../../platform/keys/file-store.ts'
 import { Differences } from './differences.ts'
 import { type Found, findMerged } from './find-people.ts'
 import { findStored, type Waiting } from './find-stored.ts'
@@ -17,7 +18,12 @@ import { type Row, readRows } from './read-rows.ts'
  * masukan.tidak_sah for a file that can't be this answer.
  */
 export async function compareFile(act: Act, jawaban: Jawaban): Promise<void> {
-  const bytes = await getFileStore(act).get(jawaban.berkas ?? '')
+  const bytes = await getFileStore(act)
+    .get(jawaban.berkas ?? '')
+    .catch((error: unknown) => {
+      if (isErasedFile(error)) return null
+      throw error
+    })
   if (!bytes) throw wrongFile('galat.jawaban_tanpa_berkas')
   const { selesai } = await findUrutan(act, jawaban.kode_kabkota)
   const merged = await findMerged(act, jawaban.kode_kabkota)

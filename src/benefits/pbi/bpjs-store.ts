@@ -3,8 +3,10 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { createSubjectKeys, getSubjectKey, openedSubjectKey } from '../../platform/keys/keys-store.ts'
+import { findFileKey } from '../../platform/keys/file-content.ts'
+import { createSubjectKeys, openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { bpjsCell } from '../../records/individu/files/erase-in-bpjs.ts'
 
 /** A file to or from BPJS. */
 export interface BpjsFile {
@@ -15,6 +17,8 @@ export interface BpjsFile {
   /** Number of rows. */
   jumlah: number
   waktu: Date
+  /** When an erasure last took somebody out of it. `sidik` stays that of the original. */
+  dihapus_pada: Date | null
   kode_kabkota: string
 }
 
@@ -32,7 +36,7 @@ export async function insertBpjsFile(
     select from bpjs_berkas where berkas_id = ${berkas_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   if (rows.length > 0) return false
   await createSubjectKeys(act, [{ subject_id: berkas_id, kode_kabkota }])
-  const isi_enc = act.keystore.encryptField(openedSubjectKey(act, berkas_id), cellOf(berkas_id), isi)
+  const isi_enc = act.keystore.encryptField(openedSubjectKey(act, berkas_id), bpjsCell(berkas_id), isi)
   const { petugas_id } = act.actor
   await insertRows(act.tx, 'bpjs_berkas', [{ ...file, sidik, isi_enc, petugas_id }])
   const said = { arah, berkas_id, jumlah, sidik }
@@ -42,18 +46,15 @@ export async function insertBpjsFile(
 
 /** The text of a file. Problem pbi.berkas_tidak_ada. */
 export async function openBpjsFile(act: Act, berkas_id: string): Promise<BpjsFile & { isi: string }> {
-  const { rows } = await sql<BpjsFile & { isi_enc: Buffer }>`
-    select berkas_id, arah, sidik, jumlah, waktu, kode_kabkota, isi_enc from bpjs_berkas
+  const { rows } = await sql<BpjsFile & { isi_enc: Buffer; kunci_id: string | null }>`
+    select berkas_id, arah, sidik, jumlah, waktu, dihapus_pada, kode_kabkota, isi_enc, kunci_id from bpjs_berkas
     where berkas_id = ${berkas_id}`.execute(act.tx)
   const [row] = rows
   if (!row) throw new Problem('pbi.berkas_tidak_ada')
-  const { isi_enc, ...file } = row
-  const key = await getSubjectKey(act, berkas_id)
-  return { ...file, isi: act.keystore.decryptField(key, cellOf(berkas_id), isi_enc) }
-}
-
-function cellOf(berkas_id: string) {
-  return { table: 'bpjs_berkas', column: 'isi_enc', id: berkas_id }
+  const { isi_enc, kunci_id, ...file } = row
+  const key = await findFileKey(act, kunci_id ?? berkas_id)
+  if (!key) throw new Problem('berkas.dimusnahkan')
+  return { ...file, isi: act.keystore.decryptField(key, bpjsCell(berkas_id), isi_enc) }
 }
 
 const MOST = 24
@@ -61,7 +62,7 @@ const MOST = 24
 /** The newest files of the officer's regency. */
 export async function listBpjsFiles(act: Act): Promise<BpjsFile[]> {
   const { rows } = await sql<BpjsFile>`
-    select berkas_id, arah, sidik, jumlah, waktu, kode_kabkota from bpjs_berkas
+    select berkas_id, arah, sidik, jumlah, waktu, dihapus_pada, kode_kabkota from bpjs_berkas
     order by waktu desc, berkas_id limit ${MOST}`.execute(act.tx)
   return rows
 }

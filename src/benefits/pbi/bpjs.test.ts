@@ -97,7 +97,10 @@ test('what BPJS could not use is repaired and sent again; then the insurance is 
   const failed = answer(`${id}-2,${NIK.marni},GAGAL,Tanggal lahir berbeda`)
   // as a workbook, which comes by the name of its stored file
   const workbook = workbookOf([{ nama: 'Jawaban', rows: failed.split('\n').map((line) => line.split(',')) }])
-  await upload(await regency.setara.berkas.put(workbook), createHash('sha256').update(workbook).digest('hex'))
+  await upload(
+    await regency.setara.berkas.put(workbook, 'expires'),
+    createHash('sha256').update(workbook).digest('hex'),
+  )
   assert.equal((await readCase(regency, id)).status, 'perlu_perbaikan')
   const page = await act(regency, 'rina', async (a) => {
     const [perkara] = await readPerkara(a, pbi, [id])

@@ -108,8 +108,11 @@ async function lookLedger(act: Act): Promise<Section[]> {
 }
 
 async function lookFiles(act: Act): Promise<Section[]> {
-  const files = (await listBpjsFiles(act)).map(({ berkas_id, arah, waktu, jumlah, sidik }) => {
-    const text = `${arah === 'kirim' ? 'Untuk' : 'Dari'} BPJS`
+  const files = (await listBpjsFiles(act)).map(({ berkas_id, arah, waktu, jumlah, sidik, dihapus_pada }) => {
+    const erased = dihapus_pada
+      ? ' (ditulis ulang tanpa orang yang datanya dihapus; sidiknya milik berkas asli)'
+      : ''
+    const text = `${arah === 'kirim' ? 'Untuk' : 'Dari'} BPJS${erased}`
     const link = { text, href: `/petugas/peserta/${berkas_id}.csv` }
     return { row: [link, dateOf(waktu), formatAngka('id', jumlah)], hash: [text, dateOf(waktu), sidik] }
   })

@@ -16,7 +16,7 @@ const FIELD = 'berkas_jawaban_bpjs'
 export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs', {
   correction: { final: 'jawaban_bpjs' },
   pihak: 'bpjs',
-  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(TABLE_FILES) },
+  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(TABLE_FILES, 'rewritten') },
   hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer(), ...RINCIAN }),
   async preview(act, input) {
     const answer = await readAnswers(act, input[FIELD])

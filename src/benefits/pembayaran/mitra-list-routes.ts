@@ -84,7 +84,7 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     scope.post('/mitra/pembayaran', { ...FOR_MITRA, bodyLimit: FILE_BYTES }, async (request, reply) => {
       const { mitra, run } = await enter(request)
       if (!Buffer.isBuffer(request.body)) throw new Problem('masukan.tidak_sah')
-      const nama_berkas = await getFileStore(deps).receive(request.body)
+      const nama_berkas = await getFileStore(deps).receive(request.body, 'rewritten')
       const berkas_id = uuidFrom('pembayaran', mitra.mitra_id, nama_berkas)
       const sender = { ...mitra, byNik: maySee(mitra, { kolom: 'nik' }) }
       return sendAnswer(

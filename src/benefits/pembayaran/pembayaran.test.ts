@@ -79,7 +79,7 @@ const read = async (nama: string, path = '/kasus') => plain((await openCase(app,
 const HEAD = 'nik;program;periode;keadaan;tanggal;jumlah;lewat'
 let files = 0
 async function upload(table: string | Buffer, who: OfficerName = 'agus') {
-  const berkas_pembayaran = await berkas.put(Buffer.from(table))
+  const berkas_pembayaran = await berkas.put(Buffer.from(table), 'expires')
   const sent = { peristiwa_id: uuidFrom('berkas', String((files += 1))), berkas_pembayaran }
   const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   return { statusCode, body: JSON.parse(body) }

@@ -35,7 +35,7 @@ const PERSONAL: ReadonlySet<string> = new Set(
 export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
   correction: { final: 'keterangan' },
   oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
-  fields: { [FILE_FIELD]: FileField(TABLE_FILES) },
+  fields: { [FILE_FIELD]: FileField(TABLE_FILES, 'rewritten') },
   hands: Type.Object({
     pembayaran_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),

@@ -50,7 +50,7 @@ export const printSurat = defineOfficeAct('pengesahan', 'printSurat', {
     const counts = { jumlah: named.length, keluarga: countFamilies(named) }
     const halaman = act.asal ? `${act.asal.origin.replace(/^https?:\/\//, '')}/surat/pengesahan` : null
     const pdf = await renderSurat({ ...row, ...surat, ...counts, halaman, nama_kabkota, penandatangan })
-    const surat_hash = await getFileStore(act).put(pdf)
+    const surat_hash = await getFileStore(act).put(pdf, 'nobody')
     await updatePengesahan(act, row, { ...surat, surat_hash: Buffer.from(surat_hash, 'hex') })
     const { kode_kabkota } = row
     const { jabatan } = penandatangan

@@ -26,7 +26,7 @@ export const recordPenandatangan = defineOfficeAct('penandatangan', 'recordPenan
     dasar: Dasar,
     mulai: Tanggal,
     sampai: Type.Optional(Tanggal),
-    sertifikat: Type.Optional(FileField('application/pkix-cert,application/x-x509-ca-cert')),
+    sertifikat: Type.Optional(FileField('application/pkix-cert,application/x-x509-ca-cert', 'nobody')),
   },
   async run(act, { peristiwa_id: penandatangan_id, ...said }) {
     const { kode_kabkota, dasar, jabatan, mulai, sampai = null, sertifikat: berkas } = said

@@ -39,7 +39,7 @@ export const recordPengesahan = defineOfficeAct('pengesahan', 'recordPengesahan'
   fields: {
     pengesahan_id: Uuid,
     tanda_tangan: Type.Enum(['elektronik', 'basah']),
-    berkas: FileField('application/pdf,image/jpeg,image/png'),
+    berkas: FileField('application/pdf,image/jpeg,image/png', 'nobody'),
     kode_cek: Type.String({ minLength: 9, maxLength: 20 }),
   },
   async tanda(act, { pengesahan_id }) {

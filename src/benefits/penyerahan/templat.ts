@@ -38,7 +38,7 @@ export const uploadTemplat = defineOfficeAct('penyerahan', 'uploadTemplat', {
   correction: 'again',
   pihak: 'kementerian',
   oleh: ['kepala_opd', 'verifikator'],
-  fields: { ...ABOUT, berkas_templat: FileField(TABLE_FILES) },
+  fields: { ...ABOUT, berkas_templat: FileField(TABLE_FILES, 'expires') },
   async run(act, input) {
     await requirePenyerah(act, input.kode_kabkota)
     const headings = await readHeadings(await getFileStore(act).get(input.berkas_templat))

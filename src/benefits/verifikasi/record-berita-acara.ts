@@ -17,7 +17,7 @@ export const recordBeritaAcara = defineOfficeAct('musyawarah', 'recordBeritaAcar
   isFromRow: true,
   correction: 'again',
   oleh: ['operator_desa'],
-  fields: { musyawarah_id: Uuid, berkas: FileField('application/pdf,image/jpeg,image/png') },
+  fields: { musyawarah_id: Uuid, berkas: FileField('application/pdf,image/jpeg,image/png', 'destroyed') },
   async run(act, { musyawarah_id, berkas }) {
     const { kode_desa, kode_kabkota, petugas_id: perekam_id } = await getMusyawarah(act, musyawarah_id)
     const bytes = await getFileStore(act).get(berkas)

@@ -202,7 +202,7 @@ const FILE_HEAD = Buffer.of(1)
 /** Stores the evidence encrypted with the client's key: deleting the key makes every copy unreadable. */
 async function keepBukti(berkas: FileStore, key: SubjectKey, id: string, bukti: Uint8Array): Promise<Buffer> {
   const sealed = seal(key, `persetujuan\0bukti\0${id}\0${FILE_HEAD[0]}`, Buffer.from(bukti), FILE_HEAD)
-  return Buffer.from(await berkas.put(sealed), 'hex')
+  return Buffer.from(await berkas.put(sealed, 'personKey'), 'hex')
 }
 
 /** A normalised address for comparison: letters and digits, within its village. */

@@ -188,7 +188,7 @@ async function receive(
   { tanda_tangan = 'basah', kode_cek }: Partial<Omit<Signed, 'berkas'>>,
   body: unknown,
 ): Promise<Signed> {
-  const berkas = await getFileStore(act).receive(bytesOf(body))
+  const berkas = await getFileStore(act).receive(bytesOf(body), 'nobody')
   return { tanda_tangan, berkas, kode_cek: kode_cek ?? (tanda_tangan === 'basah' ? '' : row.kode_cek) }
 }
 

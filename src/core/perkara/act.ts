@@ -7,6 +7,7 @@ import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
+import { claimFiles } from './claim-files.ts'
 import type { CaseCorrection, Correction } from './correction.ts'
 import type { Section } from './look.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
@@ -269,6 +270,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
       await spec.check?.(act, input)
       await requireSigned(act, input)
       await proposeAct(act, { noun, tindakan, input })
+      await claimFiles(act, spec.fields, input)
       return [{ perkara_id: '', status: 'diusulkan' }]
     }
     if (proposed?.petugas_id === act.actor.petugas_id) {
@@ -282,7 +284,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     if (answers) await (spec.isClaimedLast ? lockAnswers : claimAnswers)(act, answers)
     const hasil = await spec.run(act, input, proposed)
     if (answers && spec.isClaimedLast) await claimAnswers(act, answers)
-    if (proposed) await endUsul(act, proposed)
+    await (proposed ? endUsul(act, proposed) : claimFiles(act, spec.fields, input))
     return hasil === undefined ? [] : [{ perkara_id: '', hasil }]
   }
   const traced: AnyAct['call'] = (act, sent) => inSpan(`${noun}/${tindakan}`, () => call(act, sent))

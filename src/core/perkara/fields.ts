@@ -1,4 +1,5 @@
-import { Type } from 'typebox'
+import { type TSchema, type TString, Type } from 'typebox'
+import type { Erasure } from '../../platform/keys/file-store.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 
 /** Fields that many acts use. A field name has the same meaning in all acts of a kind. */
@@ -20,15 +21,25 @@ export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
 /** The type of a field for boundaries, and what a browser offers for it. Their format, too, follows from the content. */
 export const SHAPE_TYPE = 'application/geo+json'
 export const SHAPE_FILES = '.geojson,.json,.topojson,.zip'
+/** What erasure does to the file of a field. No upload is encrypted with a person's key. */
+type FieldErasure = Exclude<Erasure, 'personKey'>
+export const ERASURE = 'x-erasure'
+const FIELD_ERASURES: readonly FieldErasure[] = ['expires', 'rewritten', 'destroyed', 'nobody']
 /** A table as the text of a CSV, or as the name of a stored file in any format; `openSentTable` gives its bytes. */
 export const TableField = Type.String({
   minLength: 1,
   maxLength: LIMITS.fileBytes,
   contentMediaType: 'text/csv',
+  [ERASURE]: 'rewritten',
 })
 /**
  * A file of this type. Pages upload it with the form, API clients at POST /api/v1/berkas. The act gets the name
  * of the stored file and reads it with `getFileStore(act).get(...)`.
  */
-export const FileField = (contentMediaType: string) =>
-  Type.String({ pattern: '^[0-9a-f]{64}$', contentMediaType })
+export const FileField = (contentMediaType: string, erasure: FieldErasure): TString =>
+  Type.String({ pattern: '^[0-9a-f]{64}$', contentMediaType, [ERASURE]: erasure })
+
+/** What a field declares for its file; undefined for any other field. */
+export function erasureOf(field: TSchema | undefined): FieldErasure | undefined {
+  return field && ERASURE in field ? FIELD_ERASURES.find((one) => one === field[ERASURE]) : undefined
+}

@@ -16,7 +16,7 @@ import { todayOf } from '../periode/local-day.ts'
 export const DOKUMEN = {
   nomor_dokumen: Dasar,
   tanggal_dokumen: Tanggal,
-  berkas_dokumen: Type.Optional(FileField('application/pdf')),
+  berkas_dokumen: Type.Optional(FileField('application/pdf', 'destroyed')),
 }
 export type Dokumen = Static<TObject<typeof DOKUMEN>>
 

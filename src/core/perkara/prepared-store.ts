@@ -44,7 +44,7 @@ export async function insertPrepared(
     noun: 'perkara',
     tindakan,
     isi: {},
-    isi_enc: act.keystore.encryptField(key, cellOf(input.peristiwa_id), JSON.stringify(input)),
+    isi_enc: act.keystore.encryptField(key, preparedCell(input.peristiwa_id), JSON.stringify(input)),
     perkara_id: perkara.perkara_id,
     urutan: perkara.urutan,
     petugas_id: act.actor.petugas_id,
@@ -71,7 +71,7 @@ export async function findPrepared(
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   return rows.map(({ isi_enc, ...row }) => ({
     ...row,
-    input: JSON.parse(act.keystore.decryptField(key, cellOf(row.usul_id), isi_enc)),
+    input: JSON.parse(act.keystore.decryptField(key, preparedCell(row.usul_id), isi_enc)),
   }))
 }
 
@@ -97,6 +97,6 @@ export async function findWaitingOnEnded(act: Act): Promise<{ perkara_id: string
   return rows
 }
 
-function cellOf(usul_id: string): { table: string; column: string; id: string } {
+export function preparedCell(usul_id: string): { table: string; column: string; id: string } {
   return { table: 'usul_tindakan', column: 'isi_enc', id: usul_id }
 }

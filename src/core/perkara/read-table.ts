@@ -64,7 +64,7 @@ export async function readTable<C extends string>(
   return { rows, account }
 }
 
-const STORED_NAME = /^[0-9a-f]{64}$/
+export const STORED_NAME = /^[0-9a-f]{64}$/
 
 /** The bytes of a `TableField`. Problem masukan.tidak_sah for the name of a file that was never uploaded. */
 export async function openSentTable(act: Act, field: string, sent: string): Promise<Buffer> {

@@ -3,6 +3,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { PIHAK, type Pihak } from '../../platform/db/pihak.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { CaseAct, CaseInput } from './act.ts'
+import { claimFiles } from './claim-files.ts'
 import { findOptions, type Option } from './options.ts'
 import {
   checkBerkas,
@@ -76,6 +77,7 @@ async function prepare(
     input,
   })
   await insertPrepared(act, declared, perkara, input)
+  await claimFiles(act, DOKUMEN, input)
   await recordAudit(act, {
     jenis: 'pencatatan.prepare',
     kode_kabkota: perkara.kode_kabkota,

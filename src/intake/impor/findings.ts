@@ -1,3 +1,4 @@
+import { isErasedFile } from '../../platform/keys/file-store.ts'
 import { CATALOGUE, type CatalogueError } from './check/catalogue.ts'
 import { isHard, type Kode, kodeOf, NOT_STORED } from './read/codes.ts'
 import { describeFinding, type FindingContext, type Galat, placeColumns } from './check/finding.ts'
@@ -36,7 +37,10 @@ export async function groupFindings(run: ImporRun, impor: Impor): Promise<Findin
   const counts = await run.act((act) => countFindings(act, impor))
   if (counts.length === 0) return []
   const wanted = new Set(counts.flatMap(({ baris }) => baris).filter((baris) => baris <= LAST_EXAMPLE))
-  const rows = await readRows(run, impor, wanted)
+  const rows = await readRows(run, impor, wanted).catch((error: unknown) => {
+    if (isErasedFile(error)) return new Map<number, RowNow>()
+    throw error
+  })
   const groups = counts.map(({ kode, jumlah, baris: first }): FindingGroup => {
     const contoh = first.map((baris) => ({
       baris,

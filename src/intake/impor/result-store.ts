@@ -6,8 +6,8 @@ import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-sto
 import { Problem } from '../../platform/lib/problem.ts'
 import { requireTanda } from '../../core/petugas/tanda-kunci.ts'
 import type { ImporRun } from './store/impor-run.ts'
-import { findMasks, findUpdated, type Impor } from './store/impor-store.ts'
-import { openUsulanFile } from './read/open-file.ts'
+import { findMasks, findUpdated, type Impor, isChecked } from './store/impor-store.ts'
+import { openAllRecords, withoutErased } from './read/open-file.ts'
 import type { ResultInput } from './result.ts'
 import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
 import { openKept } from './run-impor.ts'
@@ -20,7 +20,7 @@ const PURPOSE: Keperluan = 'berkas'
  * it shows NIKs and mothers' names. Problem impor.belum_diperiksa before the check has finished.
  */
 export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInput> {
-  if (['disusun', 'diperiksa', 'ditolak'].includes(impor.tahap)) throw new Problem('impor.belum_diperiksa')
+  if (!isChecked(impor)) throw new Problem('impor.belum_diperiksa')
   const { impor_id, kode_kabkota, kamus, tanggal, tujuan } = impor
   await run.act((act) =>
     recordAudit(act, {
@@ -31,10 +31,15 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
     }),
   )
   if (tujuan === 'register') await run.act((act) => noteForPeople(act, impor))
-  const records = await openUsulanFile(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
+  const withErased = await openAllRecords(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
   const perkaraOf = await run.act((act) => findPerkara(act, impor))
   return {
-    ...{ records, kamus, tanggal, tujuan, wilayah: run.wilayah },
+    records: withoutErased(withErased),
+    withErased,
+    kamus,
+    tanggal,
+    tujuan,
+    wilayah: run.wilayah,
     jumlah: impor.jumlah,
     masksOf: (first, last) => run.act((act) => findMasks(act, impor, first, last)),
     tiketOf: (first, last) => run.act((act) => findTiket(act, { first, last, perkaraOf })),

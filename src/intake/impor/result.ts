@@ -11,6 +11,8 @@ import type { ReadRecords } from './read/open-file.ts'
 
 export interface ResultInput {
   records: ReadRecords
+  /** For a stored import: also a record without cells for each person who was erased. */
+  withErased?: ReadRecords
   /** How many records were checked. */
   jumlah: number
   kamus: RelationCodes
@@ -25,18 +27,25 @@ export interface ResultInput {
   tiketOf?(first: number, last: number): Promise<ReadonlyMap<number, string>>
 }
 
+const ERASED_ROW = 'Data orang ini sudah dihapus.'
+
 /**
  * The original file, record by record, with additional columns in front: `baris, kode, temuan, penjelasan`, and the
  * ticket if it was stored. Yields batches of rows; the first row is the header.
  */
 export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]> {
   let describe: ((mask: number, cells: readonly string[]) => Galat[]) | null = null
-  for await (const batch of input.records()) {
+  let width = 0
+  for await (const batch of (input.withErased ?? input.records)()) {
     const rows: string[][] = []
     const [first, last] = [batch[0]?.baris ?? 0, batch.at(-1)?.baris ?? 0]
     const masks = await input.masksOf(first, last)
     const tiket = await input.tiketOf?.(first, last)
     for (const record of batch) {
+      if (describe && record.cells.length === 0) {
+        rows.push([String(record.baris), '', '', ERASED_ROW, ...Array.from({ length: width }, () => '')])
+        continue
+      }
       if (describe) {
         const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input.tujuan)
         rows.push([...front, ...(tiket ? [tiket.get(record.baris) ?? ''] : []), ...record.cells])
@@ -44,6 +53,7 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
       }
       describe = describer(record.cells, input)
       const tiketHead = tiket ? ['tiket'] : []
+      width = tiketHead.length + record.cells.length
       rows.push(['baris', 'kode', 'temuan', 'penjelasan', ...tiketHead, ...record.cells])
     }
     yield rows

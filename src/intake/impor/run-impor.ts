@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { getSubjectKey, keepSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { findFileKey } from '../../platform/keys/file-content.ts'
+import { keepSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { rememberBlindIndex } from '../../platform/keys/remember-blind-index.ts'
 import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -16,6 +17,7 @@ import type { FileKeys } from './check/file-keys.ts'
 import type { ImporDeps, ImporRun } from './store/impor-run.ts'
 import {
   beginImpor,
+  fileKeyIdOf,
   getImpor,
   type Impor,
   lockImpor,
@@ -99,9 +101,11 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
   const mayList = terdaftar_sejak === null || peran === 'pusdatin'
   if (!mayImport(actor, tujuan) || !mayList) throw new Problem('sesi.peran_salah')
   const impor_id = randomUUID()
-  const [made] = deps.keystore.newSubjectKeys(1)
-  if (!made) throw new Error('no key was made')
-  const hash = await deps.files.keep(impor_id, made.key, input.chunks)
+  // erasure replaces the file's key, and the import's own goes on opening its audit entries
+  const kunci_id = randomUUID()
+  const [made, ofFile] = deps.keystore.newSubjectKeys(2)
+  if (!made || !ofFile) throw new Error('no key was made')
+  const hash = await deps.files.keep(impor_id, ofFile.key, input.chunks)
   // the same file may be sent for another purpose
   const sidik = (tujuan === 'usulan' ? '' : `${tujuan}/`) + hash.toString('hex')
   const kode_kabkota = kabkotaOf(actor)
@@ -109,6 +113,7 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
     const begun = await beginImpor(act, {
       ...{ impor_id, petugas_id, peran, kode_kabkota, kode_wilayah: wilayahOf(actor) },
       sidik_bi: deps.keystore.blindIndex('berkas', READING + sidik + tellSaid(input.said)),
+      kunci_id,
       sidik_lama: deps.keystore.blindIndex('berkas', sidik),
       ...{ tujuan, asal, terdaftar_sejak },
       ...{ nama_berkas: input.nama_berkas, kamus: input.kamus ?? 'siak' },
@@ -116,7 +121,10 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
       ...{ mengganti_id: null, mengganti_baris: null, ...input.mengganti },
     })
     if (begun.impor_id === impor_id)
-      await keepSubjectKeys(act, [{ ...made, subject_id: impor_id, kode_kabkota }])
+      await keepSubjectKeys(act, [
+        { ...made, subject_id: impor_id, kode_kabkota },
+        { ...ofFile, subject_id: kunci_id, kode_kabkota },
+      ])
     return begun
   })
   if (impor.impor_id !== impor_id) await deps.files.remove(impor_id)
@@ -168,10 +176,11 @@ async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?:
   return done
 }
 
-/** The original file of an import. */
-export async function openKept({ files, act }: ImporRun, { impor_id }: Impor): Promise<FileSource> {
-  const key = await act((own) => getSubjectKey(own, impor_id))
-  return files.read(impor_id, key)
+/** The stored file of an import. Problem berkas.dimusnahkan. */
+export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<FileSource> {
+  const key = await act((own) => findFileKey(own, fileKeyIdOf(impor)))
+  if (!key) throw new Problem('berkas.dimusnahkan')
+  return files.read(impor.impor_id, key)
 }
 
 async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: FileSource): Promise<void> {

@@ -130,6 +130,17 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-orang-hapus.ts'),
   },
   {
+    nama: 'berkas hapus',
+    opsi: { dasar: { nilai: 'SK', wajib: true } },
+    load: async () => ({ run: (await import('./command-berkas.ts')).runErase }),
+  },
+  {
+    nama: 'berkas ambil',
+    argumen: ['NOMOR', 'BERKAS'],
+    opsi: { dasar: { nilai: 'SK', wajib: true } },
+    load: async () => ({ run: (await import('./command-berkas.ts')).runFetch }),
+  },
+  {
     nama: 'petugas tambah',
     argumen: ['NAMA'],
     opsi: {

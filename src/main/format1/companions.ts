@@ -30,7 +30,10 @@ async function convertConsent(row: Consent, keys: BothKeys, work: Work): Promise
   const evidence = file && unseal(keys.oldKey(individu_id), placeOf(_old_id), file.subarray(FILE_HEAD.length))
   const kept =
     evidence &&
-    (await storeOf(work).put(seal(keys.newKey(individu_id), placeOf(perkara_id), evidence, FILE_HEAD)))
+    (await storeOf(work).put(
+      seal(keys.newKey(individu_id), placeOf(perkara_id), evidence, FILE_HEAD),
+      'personKey',
+    ))
   return {
     ...row,
     saksi_enc: witnesses && keys.seal(individu_id, witnessCell(perkara_id), witnesses),

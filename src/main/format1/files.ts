@@ -52,7 +52,7 @@ const letters: Part = {
   after: 'berkas',
   async write(work) {
     for (const sidik of await listLetters(work))
-      work.files.set(sidik, await storeOf(work).put(readOldFile(work, sidik)))
+      work.files.set(sidik, await storeOf(work).put(readOldFile(work, sidik), 'destroyed'))
   },
 }
 

@@ -32,7 +32,7 @@ export const loadBatas = defineOfficeAct('batas_wilayah', 'loadBatas', {
   correction: 'again',
   oleh: LOADERS,
   fields: {
-    berkas_batas: FileField(SHAPE_TYPE),
+    berkas_batas: FileField(SHAPE_TYPE, 'nobody'),
     sumber_batas: Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' }),
     kolom_kode: Type.Optional(Type.String({ minLength: 1, maxLength: 80 })),
   },

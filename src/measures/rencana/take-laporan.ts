@@ -23,7 +23,10 @@ const AHEAD_MS = HOUR_MS
 export const takeLaporan = defineOfficeAct('papan', 'takeLaporan', {
   correction: 'again',
   oleh: BOARD_KEEPERS,
-  fields: { berkas_laporan: FileField('application/json'), pemasangan_baru: Type.Optional(Type.Boolean()) },
+  fields: {
+    berkas_laporan: FileField('application/json', 'nobody'),
+    pemasangan_baru: Type.Optional(Type.Boolean()),
+  },
   hands: Type.Object({
     laporan_dari: Type.String(),
     laporan_isi: Type.String(),

@@ -124,6 +124,20 @@ export const COLUMNS = {
     isi: 'bytea',
     waktu: 'timestamp with time zone',
   },
+  berkas_aturan: {
+    nama: 'text',
+    aturan: 'text',
+    kunci_id: 'uuid',
+    kedaluwarsa: 'timestamp with time zone',
+    nasib: 'text',
+  },
+  berkas_dipakai: {
+    nama: 'text',
+    peristiwa_id: 'uuid',
+    aturan: 'text',
+    petugas_id: 'uuid',
+    kode_kabkota: 'text',
+  },
   bpjs_berkas: {
     berkas_id: 'uuid',
     arah: 'text',
@@ -133,6 +147,8 @@ export const COLUMNS = {
     petugas_id: 'uuid',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    kunci_id: 'uuid',
+    dihapus_pada: 'timestamp with time zone',
   },
   bpjs_butir: {
     berkas_id: 'uuid',
@@ -434,6 +450,8 @@ export const COLUMNS = {
     sidik_lama: 'bytea',
     berjejak: 'boolean',
     anomali_dibuka: 'boolean',
+    kunci_id: 'uuid',
+    dihapus_pada: 'timestamp with time zone',
   },
   impor_baris: {
     impor_id: 'uuid',

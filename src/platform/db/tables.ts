@@ -139,6 +139,22 @@ export interface Berkas {
   waktu: Generated<Date>
 }
 
+export interface BerkasAturan {
+  nama: string
+  aturan: string | null
+  kunci_id: string | null
+  kedaluwarsa: Date | null
+  nasib: string | null
+}
+
+export interface BerkasDipakai {
+  nama: string
+  peristiwa_id: string
+  aturan: string
+  petugas_id: string | null
+  kode_kabkota: string
+}
+
 export interface BpjsBerkas {
   berkas_id: string
   arah: string
@@ -148,6 +164,8 @@ export interface BpjsBerkas {
   petugas_id: string | null
   waktu: Generated<Date>
   kode_kabkota: string
+  kunci_id: string | null
+  dihapus_pada: Date | null
 }
 
 export interface BpjsButir {
@@ -470,6 +488,8 @@ export interface Impor {
   sidik_lama: Buffer | null
   berjejak: boolean | null
   anomali_dibuka: boolean | null
+  kunci_id: string | null
+  dihapus_pada: Date | null
 }
 
 export interface ImporBaris {
@@ -2758,6 +2778,8 @@ export interface DB {
   batas_wilayah: BatasWilayah
   benih: Benih
   berkas: Berkas
+  berkas_aturan: BerkasAturan
+  berkas_dipakai: BerkasDipakai
   bpjs_berkas: BpjsBerkas
   bpjs_butir: BpjsButir
   bukaan: Bukaan

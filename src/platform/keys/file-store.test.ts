@@ -13,7 +13,7 @@ const storedAs = async (nama: string): Promise<Buffer[]> =>
   (await testDb.owner.query('select isi from berkas where nama = $1', [nama])).rows.map(({ isi }) => isi)
 
 test('a file is encrypted, and its name can’t be guessed from its hash', async () => {
-  const nama = await berkas.put(Buffer.from('Bu Sariyem'))
+  const nama = await berkas.put(Buffer.from('Bu Sariyem'), 'nobody')
   assert.notEqual(nama, createHash('sha256').update('Bu Sariyem').digest('hex'))
   const [isi] = await storedAs(nama)
   assert.ok(isi && !isi.includes('Sariyem'))
@@ -28,7 +28,7 @@ test('an unknown file is null; a name that is not a hash is refused, so that nob
 
 test('the same bytes stored at the same time are one file, which nobody can change or delete', async () => {
   const bytes = Buffer.alloc(1 << 20, 7)
-  const names = await Promise.all(Array.from({ length: 8 }, () => berkas.put(bytes)))
+  const names = await Promise.all(Array.from({ length: 8 }, () => berkas.put(bytes, 'nobody')))
   const [nama = ''] = names
   assert.deepEqual(new Set(names), new Set([nama]))
   const { pekerja, petugas, nasional } = testDb.db.pools
@@ -40,7 +40,7 @@ test('the same bytes stored at the same time are one file, which nobody can chan
 })
 
 test('a file that was changed in the database is not returned', async () => {
-  const nama = await berkas.put(Buffer.from('surat'))
+  const nama = await berkas.put(Buffer.from('surat'), 'nobody')
   await testDb.owner.query(`update berkas set isi = isi || 'x' where nama = $1`, [nama])
   await assert.rejects(berkas.get(nama), /damaged/)
 })

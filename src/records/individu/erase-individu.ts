@@ -13,6 +13,8 @@ import { findTraces, type Traces } from './erasure/find-traces.ts'
 import { passMoves } from './erasure/leave-all.ts'
 import { blankMarks } from './erasure/marks.ts'
 import { eraseMentions } from './erasure/mentions.ts'
+import { eraseFiles } from './files/erase-files.ts'
+import type { ErasedFiles } from './files/erased-files.ts'
 import { findRecord, type Person } from './open-person.ts'
 
 /** What an erasure did, and what it could not. */
@@ -25,6 +27,7 @@ export interface Erased {
   isWaiting: boolean
   /** Whether texts about other things were searched for their name: not if it is unknown by now, or a namesake's too. */
   nameSearch: 'done' | 'unknown' | 'shared'
+  files: ErasedFiles
 }
 
 /**
@@ -74,6 +77,7 @@ async function eraseRecords(
   // the decree stands in the audit without a key, and its title may name the person
   const { dasar } = asked.actor
   const act = { ...asked, actor: { ...asked.actor, ...(dasar && { dasar: blankMarks(dasar, marks) }) } }
+  const files = await eraseFiles(act, traces)
   await rewriteColumns(act, traces)
   for (const { records, kode_kabkota } of people)
     for (const id of records) noteAbout(act.tx, 'diubah', id, kode_kabkota)
@@ -91,12 +95,12 @@ async function eraseRecords(
       isi: { individu_id, kunci },
     })
   const searched = marks.hasNamesake ? 'shared' : 'done'
-  return { kunci, isWaiting, nameSearch: marks.names === null ? 'unknown' : searched }
+  return { kunci, files, isWaiting, nameSearch: marks.names === null ? 'unknown' : searched }
 }
 
 async function rewriteColumns(act: Act, traces: Traces): Promise<void> {
   const tables = Object.entries(ERASURE)
-  for (const [, { custom }] of tables) await custom?.erase(act, traces)
+  for (const [, { custom }] of tables) await custom?.erase?.(act, traces)
   for (const [table, { mentions, rewritten }] of tables) {
     if (mentions) await eraseMentions(act, traces, table, mentions)
     if (rewritten)

@@ -11,6 +11,7 @@ import { DESIL_JOB, runDesil } from './copy-desil.ts'
 import { correctIndividu } from './correct-individu.ts'
 import { finishErasures } from './erase-individu.ts'
 import { recordPerceraian, recordPerkawinan, reportKelahiran } from './family-events.ts'
+import { expireFiles, FILES_JOB } from './files/expire-files.ts'
 import { eraseOldFotoHunian } from './foto-hunian.ts'
 import {
   recordDisabilitas,
@@ -148,6 +149,11 @@ export const feature: Feature<unknown, { alamat: string }> = {
       about: 'Deletes old photos of proposals and dwellings.',
       cron: '40 17 * * *',
       run: () => deletePhotos(deps, sistem),
+    },
+    [FILES_JOB]: {
+      about: 'Deletes uploads that no act took in 30 days, and destroys scans that were withheld for a year.',
+      cron: '42 17 * * *',
+      run: () => runAct(deps, sistem, expireFiles),
     },
   }),
   routes: async () => {

@@ -69,7 +69,7 @@ async function post(who: OfficerName, fields: Record<string, string>) {
 }
 
 async function formOf(file: string | Buffer, tanggal_dokumen = '2026-11-10') {
-  const berkas_padan = await regency.setara.berkas.put(Buffer.from(file))
+  const berkas_padan = await regency.setara.berkas.put(Buffer.from(file), 'expires')
   return { peristiwa_id: randomUUID(), berkas_padan, nomor_dokumen: '470/12/2026', tanggal_dokumen }
 }
 

@@ -25,7 +25,7 @@ interface SentFile {
 export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
   correction: { final: 'jawaban_dukcapil' },
   pihak: 'dukcapil',
-  fields: { [ANSWER_FIELD]: FileField(TABLE_FILES) },
+  fields: { [ANSWER_FIELD]: FileField(TABLE_FILES, 'rewritten') },
   // who signs sees the preview with it, and signs these very answers
   tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),
   async preview(act, input) {

@@ -252,7 +252,7 @@ function fileOperation({ acts }: OfficeDeps): Operation {
       if (!asking.some((one) => hasPart(one, act.actor.peran))) throw new Problem('sesi.peran_salah')
       if (!Buffer.isBuffer(body) || body.length === 0)
         throw new Problem('masukan.tidak_sah', { isian: 'berkas' })
-      return { sidik: await getFileStore(act).receive(body) }
+      return { sidik: await getFileStore(act).receive(body, 'expires') }
     },
   }
 }

@@ -56,7 +56,7 @@ test('a record waits for a verifikator, then for a head who reads it, and the hi
   )
   const queues = async () => [await waitsFor('budi', perkara_id), await waitsFor('hendra', perkara_id)]
   assert.deepEqual(await queues(), [true, false])
-  const berkas_dokumen = await regency.setara.berkas.put(PDF)
+  const berkas_dokumen = await regency.setara.berkas.put(PDF, 'expires')
   for (const _ of [1, 2]) assert.equal(await prepare('budi', perkara_id, { berkas_dokumen }), 'diproses')
   assert.deepEqual(await queues(), [false, true])
   assert.match(

@@ -101,10 +101,10 @@ export async function keepFiles(
   const kept: Record<string, string | readonly string[]> = {}
   for (const [name, value] of Object.entries(body))
     if (Buffer.isBuffer(value) && inline.has(name)) kept[name] = value.toString('base64')
-    else if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value)
+    else if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value, 'expires')
     // a browser would change the line breaks of a text that the preview sends again
     else if (texts.has(name) && typeof value === 'string' && value.includes('\n'))
-      kept[name] = await getFileStore(deps).receive(Buffer.from(value))
+      kept[name] = await getFileStore(deps).receive(Buffer.from(value), 'expires')
     else kept[name] = value
   return kept
 }

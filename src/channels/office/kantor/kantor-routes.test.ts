@@ -56,9 +56,12 @@ test('the logo of the office is made small for the top of every page, and stays 
     },
   }
   const record = (more: object) => send('agus', 'kantor/recordKantor', { ...kantor, ...more })
-  const wrong = await record({ logo: await berkas.receive(Buffer.from('bukan gambar')) })
+  const wrong = await record({ logo: await berkas.receive(Buffer.from('bukan gambar'), 'expires') })
   assert.deepEqual([wrong.statusCode, wrong.json().isian], [422, { logo: 'galat.gambar' }])
-  assert.equal((await record({ logo: await berkas.receive(await wide.png().toBuffer()) })).statusCode, 200)
+  assert.equal(
+    (await record({ logo: await berkas.receive(await wide.png().toBuffer(), 'expires') })).statusCode,
+    200,
+  )
   await testDb.setJam('2026-11-10T09:02:00+07:00')
   assert.equal((await record({ nomor_telepon: '021 8750000' })).statusCode, 200)
   const { listKantor, findLogo } = kantorFrom(testDb.db.publik)

@@ -32,7 +32,7 @@ export const recordKantor = defineOfficeAct('kantor', 'recordKantor', {
     kode_kabkota: KodeKabkota,
     ...CONTACT,
     nomor_sms: Nomor,
-    logo: Type.Optional(FileField('image/png,image/jpeg,image/webp')),
+    logo: Type.Optional(FileField('image/png,image/jpeg,image/webp', 'nobody')),
   },
   async run(act, { kode_kabkota, logo: berkas, ...said }) {
     const logo = berkas === undefined ? await keepLogo(act, kode_kabkota) : await readLogo(act, berkas)

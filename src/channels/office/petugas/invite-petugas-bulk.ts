@@ -23,7 +23,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
   oleh: ADMIN,
   fields: {
     daftar_petugas: Type.Optional(Type.String({ maxLength: MOST_LETTERS })),
-    berkas_petugas: Type.Optional(FileField(TABLE_FILES)),
+    berkas_petugas: Type.Optional(FileField(TABLE_FILES, 'rewritten')),
     mulai: Tanggal,
     sampai: Type.Optional(Tanggal),
     dasar: Dasar,

@@ -7,7 +7,7 @@ import { LIMITS } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { KodeKabkota } from '../../../core/perkara/fields.ts'
+import { ERASURE, KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { openSentTable, readTable } from '../../../core/perkara/read-table.ts'
 import { accountSection, firstRowsSection, handAccount, RINCIAN } from '../../../core/perkara/tell-table.ts'
@@ -28,7 +28,9 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
     tahun: Type.Integer({ minimum: 2000, maximum: 2100 }),
     sumber_penduduk: Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' }),
     jumlah_penduduk: Type.Integer({ minimum: 1, maximum: MOST_PEOPLE }),
-    [FIELD]: Type.Optional(Type.String({ maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv' })),
+    [FIELD]: Type.Optional(
+      Type.String({ maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv', [ERASURE]: 'nobody' }),
+    ),
   },
   hands: Type.Object({ dicatat: Type.Integer(), ...RINCIAN }),
   async preview(act, input) {

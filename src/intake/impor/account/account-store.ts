@@ -1,14 +1,15 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { findFileKey } from '../../../platform/keys/file-content.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
-import type { Impor } from '../store/impor-store.ts'
+import { fileKeyIdOf, type Impor } from '../store/impor-store.ts'
 import type { Account } from './account.ts'
 
 const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
 
 /** It quotes the file, so it is encrypted with the file's key. */
 export async function saveAccount(act: Act, impor: Impor, account: Account): Promise<void> {
-  const key = await getSubjectKey(act, impor.impor_id)
+  const key = await getSubjectKey(act, fileKeyIdOf(impor))
   const sealed = act.keystore.encryptField(key, cellOf(impor), JSON.stringify(account))
   await sql`update impor set rincian_enc = ${sealed}, macet_di = null
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
@@ -17,7 +18,8 @@ export async function saveAccount(act: Act, impor: Impor, account: Account): Pro
 /** Null before the check, and for a file that an earlier version has checked. */
 export async function findAccount(act: Act, impor: Impor): Promise<Account | null> {
   if (!impor.rincian_enc) return null
-  const key = await getSubjectKey(act, impor.impor_id)
+  const key = await findFileKey(act, fileKeyIdOf(impor))
+  if (!key) return null
   const account: Account = JSON.parse(act.keystore.decryptField(key, cellOf(impor), impor.rincian_enc))
   return account
 }

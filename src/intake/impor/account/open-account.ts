@@ -1,5 +1,5 @@
 import type { ImporRun } from '../store/impor-run.ts'
-import type { Impor } from '../store/impor-store.ts'
+import { type Impor, isChecked } from '../store/impor-store.ts'
 import type { Account } from './account.ts'
 import { findAccount } from './account-store.ts'
 import { tellImpor } from './tell-account.ts'
@@ -9,7 +9,6 @@ export async function openAccount(
   run: ImporRun,
   impor: Impor,
 ): Promise<{ account: Account | null; told: string[] }> {
-  const isChecked = !['disusun', 'diperiksa', 'ditolak'].includes(impor.tahap)
-  const account = isChecked ? await run.act((act) => findAccount(act, impor)) : null
+  const account = isChecked(impor) ? await run.act((act) => findAccount(act, impor)) : null
   return { account, told: account ? tellImpor(account, { ...impor, wilayah: run.wilayah }) : [] }
 }

@@ -186,6 +186,7 @@ export function ImporPage(props: ImporProps) {
         </p>
       )}
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
+      {impor.dihapus_pada && !penolakan && <Erased />}
       <AccountSection told={props.told} />
       <Families families={props.families} />
       {tahap === 'ditinjau' && <ApproveText impor={impor} isForOther={isForOther} />}
@@ -207,6 +208,15 @@ export function ImporPage(props: ImporProps) {
       <Outcome {...props} at={at} />
       {mayTakeBack && <AfterUsulan impor_id={impor_id} />}
     </Page>
+  )
+}
+
+function Erased() {
+  return (
+    <p class="govuk-body">
+      Berkas ini ditulis ulang karena data seseorang di dalamnya dihapus. Baris orang lain tetap ada. Angka di
+      halaman ini masih menghitung berkas aslinya.
+    </p>
   )
 }
 

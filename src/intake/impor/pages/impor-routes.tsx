@@ -267,7 +267,7 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
     if (!mayImport(requireActor(request)) || impor.tujuan !== 'usulan') throw new Problem('sesi.peran_salah')
     requireFinished(impor)
     const row = await readRow(run, impor, baris)
-    if (!row) throw new Problem('impor.tidak_ada')
+    if (!row) throw new Problem(impor.dihapus_pada ? 'impor.baris_dihapus' : 'impor.tidak_ada')
     const cells = Object.fromEntries(
       COLUMNS.map((kolom) => [kolom, readCell(row.cells[row.header[kolom]] ?? '')]),
     )

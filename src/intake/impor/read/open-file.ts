@@ -1,4 +1,5 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import { openRowsFile } from '../../../platform/lib/formats/rows-file.ts'
 import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
@@ -26,8 +27,25 @@ export interface Reading {
   wilayah: Pick<WilayahList, 'values' | 'nama'>
 }
 
-/** The file of an import, as its check has read it. Throws what `explainFault` explains. */
-export async function openUsulanFile(source: FileSource, reading: Reading): Promise<ReadRecords> {
+/** `dihapus_pada`: an erasure has replaced the file by its records. */
+type StoredReading = Reading & { dihapus_pada?: Date | null }
+
+/** The file of an import, as its check has read it, without the people who were erased since. Throws what `explainFault` explains. */
+export async function openUsulanFile(source: FileSource, reading: StoredReading): Promise<ReadRecords> {
+  const records = await openAllRecords(source, reading)
+  return reading.dihapus_pada ? withoutErased(records) : records
+}
+
+export function withoutErased(records: ReadRecords): ReadRecords {
+  return async function* () {
+    for await (const batch of records()) yield batch.filter(({ cells }) => cells.length > 0)
+  }
+}
+
+/** The same with a record for each erased person, which has no cells. */
+export async function openAllRecords(source: FileSource, reading: StoredReading): Promise<ReadRecords> {
+  const [rows] = reading.dihapus_pada ? (await openRowsFile(source)).sheets : []
+  if (rows) return rows.read
   const { layout, susunan } = await layOutAs(source, reading)
   return arrangeRecords(layout, { ...reading, susunan })
 }

@@ -38,6 +38,11 @@ const ALASAN = {
     pesan: 'Berkas ini tidak punya kolom desil.',
     langkah: 'Beri nama "desil" pada kolom yang berisi peringkat 1 sampai 10, lalu kirim lagi.',
   },
+  dimusnahkan: {
+    pesan:
+      'Berkas ini dimusnahkan karena data seseorang dihapus, dan berkas ini mungkin menyebutnya. Belum ada isinya yang disimpan.',
+    langkah: 'Bila masih diperlukan, kirim lagi berkasnya tanpa orang yang datanya dihapus.',
+  },
   kosong: {
     pesan: 'Berkas ini kosong.',
     langkah: 'Periksa apakah berkas yang dipilih sudah benar, lalu kirim lagi.',

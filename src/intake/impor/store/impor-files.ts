@@ -8,7 +8,7 @@ import { readOnce } from '../../../platform/lib/read-once.ts'
 
 const PIECE = 256 * 1024
 const HEAD = Buffer.alloc(0)
-/** What their names in the table `berkas` begin with. Only these files may be deleted. */
+/** What their names in the table `berkas` begin with. */
 const START = 'impor/'
 
 /**
@@ -58,6 +58,23 @@ export function createImporFiles(db: FileDb): ImporFiles {
       return rows.map(({ nama }) => nama.slice(START.length))
     },
   }
+}
+
+/** Puts other content in a file's place, within a transaction. `chunks` may come from reading the old one. */
+export async function replaceImporFile(
+  db: FileDb,
+  impor_id: string,
+  key: SubjectKey,
+  chunks: AsyncIterable<Buffer>,
+): Promise<void> {
+  const [nama, draft] = [START + impor_id, `${START}${impor_id}/baru`]
+  let n = 0
+  for await (const piece of sealPieces(chunks, { impor_id, key, see() {} }))
+    await writePiece(db, draft, n++, piece)
+  await sql`delete from berkas where nama = ${nama}`.execute(db.pekerja)
+  n = 0
+  for await (const piece of readPieces(db, draft)) await writePiece(db, nama, n++, piece)
+  await sql`delete from berkas where nama = ${draft}`.execute(db.pekerja)
 }
 
 async function* sealPieces(

@@ -56,6 +56,10 @@ export interface Impor {
   berjejak: true | null
   /** How the file is read; null for a file that is read plainly, or was not looked at yet. */
   susunan: Susunan | null
+  /** See `fileKeyIdOf`. */
+  kunci_id: string | null
+  /** When an erasure last changed its file. Since then the file holds the rows that were read, or is destroyed. */
+  dihapus_pada: Date | null
   kode_wilayah: string
   kode_kabkota: string
 }
@@ -65,6 +69,7 @@ export type NewImpor = Pick<
   | 'impor_id'
   | 'sidik_bi'
   | 'sidik_lama'
+  | 'kunci_id'
   | 'nama_berkas'
   | 'tujuan'
   | 'asal'
@@ -79,14 +84,25 @@ export type NewImpor = Pick<
   | 'kode_kabkota'
 >
 
+/** The subject whose key encrypts the file and its account. Earlier versions used the import's own, which also opens its audit entries. */
+export function fileKeyIdOf({ kunci_id, impor_id }: Impor): string {
+  return kunci_id ?? impor_id
+}
+
+/** Has its check ended with a code for each row? */
+export function isChecked({ tahap }: Pick<Impor, 'tahap'>): boolean {
+  return !['disusun', 'diperiksa', 'ditolak'].includes(tahap)
+}
+
 /** Starts an import, or finds the one that this officer started with the same file. */
 export async function beginImpor(act: Act, baru: NewImpor): Promise<Impor> {
   const { rows } = await sql<Impor>`select * from impor
     where petugas_id = ${baru.petugas_id} and sidik_bi = ${baru.sidik_bi} and kode_wilayah = ${baru.kode_wilayah}
       and kode_kabkota = ${baru.kode_kabkota}`.execute(act.tx)
   const [begun] = rows
-  // a file whose import was taken back starts a new one, and one of ranks too: more families may be here by now
-  if (begun?.tahap === 'ditarik' || (begun?.tahap === 'selesai' && begun.tujuan === 'desil'))
+  // a file whose import was taken back or destroyed starts a new one, and one of ranks too: more families may be here by now
+  const isDestroyed = begun?.tahap === 'ditolak' && begun.dihapus_pada !== null
+  if (begun?.tahap === 'ditarik' || isDestroyed || (begun?.tahap === 'selesai' && begun.tujuan === 'desil'))
     return beginImpor(act, { ...baru, sidik_bi: act.keystore.blindIndex('berkas', begun.impor_id) })
   if (begun?.tahap === 'disimpan' || begun?.tahap === 'selesai') return begun
   // the same goes for another officer's import of this file, whose ids are spent

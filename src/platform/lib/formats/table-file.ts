@@ -1,5 +1,6 @@
 import { checkLimit } from '../limits.ts'
 import { detectEncoding, type FileSource, readChunks, readCsv, readText } from './csv-file.ts'
+import { openRowsFile, ROWS_START } from './rows-file.ts'
 import { FormatFault } from './table-fault.ts'
 import type { TableSheet } from './table-sheet.ts'
 import { readXlsxSheets } from './xlsx.ts'
@@ -46,6 +47,7 @@ export async function openTableFile(
   countKnown: (cells: readonly string[]) => number,
 ): Promise<TableFile> {
   const start = await readStart(source)
+  if (start.startsWith(ROWS_START)) return openRowsFile(source)
   if (start.startsWith(ZIP)) return openPackage(source)
   if (start.startsWith(COMPOUND)) return openOldExcel(source)
   const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start))

@@ -1,8 +1,22 @@
+import { UPLOAD_DAYS } from '../../../platform/keys/file-store.ts'
+import { FILES_JOB } from '../files/expire-files.ts'
 import type { Declarations } from './declare.ts'
 
 /** Stored files, and the rows that were read from them. */
 export const FILES: Declarations = {
+  berkas: { custom: { columns: 'isi' }, stays: 'nama' },
+  berkas_aturan: {
+    expires: {
+      columns: 'nama',
+      job: FILES_JOB,
+      days: UPLOAD_DAYS,
+      what: 'unggahan yang tidak jadi dipakai, sejak versi ini',
+    },
+  },
+  berkas_dipakai: { stays: 'nama' },
+  bpjs_berkas: { custom: { columns: 'isi_enc' }, stays: 'sidik' },
   impor: {
+    custom: { columns: 'nama_berkas rincian_enc' },
     nobody: 'sidik_bi sidik_lama asal terdaftar_sejak susunan penolakan penolakan_kolom penolakan_teks',
   },
   impor_tarik: { mentions: { column: 'sebab', id: 'tarik_id' }, nobody: 'sidik_bi' },

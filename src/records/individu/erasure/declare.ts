@@ -22,8 +22,8 @@ export interface Reach {
   rewritten?: Rewrite
   /** Text about something else, in which erasure replaces the person's name and numbers. */
   mentions?: Mentions
-  /** Rewritten by a function. It runs first, while every key and name is there. */
-  custom?: { columns: Columns; erase(act: Act, traces: Traces): Promise<void> }
+  /** Rewritten by a function. It runs first, while every key and name is there. Without one: by `eraseFiles`. */
+  custom?: { columns: Columns; erase?(act: Act, traces: Traces): Promise<void> }
   /** Codes, figures and hashes under a person's id. They stay, and name nobody. */
   stays?: Columns
   /** Nothing about a person of the register: a code, a document's number, an officer, an institution. */

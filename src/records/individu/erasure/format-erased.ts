@@ -1,4 +1,5 @@
 import type { Erased } from '../erase-individu.ts'
+import { formatErasedFiles } from '../files/erased-files.ts'
 import { ERASURE } from './columns.ts'
 
 const NAME_SEARCH: Readonly<Record<Erased['nameSearch'], string>> = {
@@ -10,7 +11,7 @@ const NAME_SEARCH: Readonly<Record<Erased['nameSearch'], string>> = {
 }
 
 /** What an erasure did, what stays, and what expires when: lines for the operator. */
-export function formatErased({ kunci, elsewhere, isWaiting, nameSearch }: Erased): string[] {
+export function formatErased({ kunci, files, elsewhere, isWaiting, nameSearch }: Erased): string[] {
   const expiring = Object.values(ERASURE).flatMap(({ expires }) =>
     expires ? [`- ${expires.what}: ${expires.days} hari`] : [],
   )
@@ -18,6 +19,7 @@ export function formatErased({ kunci, elsewhere, isWaiting, nameSearch }: Erased
     `Datanya sudah dihapus: ${kunci} kunci dihancurkan.`,
     NAME_SEARCH[nameSearch],
     ...(elsewhere.erased > 0 ? [`Datanya di kabupaten lain ikut dihapus: ${elsewhere.erased} catatan.`] : []),
+    ...formatErasedFiles(files),
     'Yang tetap tersimpan:',
     '- desanya, keputusan, pembayaran, dan catatan kerja petugas, tanpa nama',
     '- data orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
