@@ -70,5 +70,5 @@ async function findCovered(
   { sekeluarga, anggota_ikut = [] }: Answered,
 ): Promise<string[]> {
   const along = sekeluarga ? (await findFamily(act, person)).map((one) => one.individu_id) : anggota_ikut
-  return [...(await findChildren(act, person)), ...along]
+  return [...(await findChildren(act, person, dateOf(act.now))), ...along]
 }
