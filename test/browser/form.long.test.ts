@@ -101,6 +101,7 @@ test('a complete form with the keyboard alone, without scripts, takes clearly fe
     await tick([false, false, false, true, false, false, false, false, false])
     await press('Tab') // not pregnant
     await tick([true, true, true, true])
+    for (let stop = 0; stop < 3; stop += 1) await press('Tab') // secrecy, chosen name, helpline
     await fill('0800000001234')
     for (let box = 0; box < 3; box += 1) await press('Tab') // nothing to correct
     await press('Space')

@@ -23,7 +23,7 @@ export const USUL_UJI: FormAnswers = {
   ibu: { nama_ibu_kandung: '' },
   keadaan: { keadaan: ['lantai_tanah'] },
   kesulitan: { kesulitan: ['berjalan'] },
-  cara: { cara: ['isyarat'], cerita: '' },
+  cara: { cara: [], cerita: '' },
   kabar: { telepon: '' },
 }
 
