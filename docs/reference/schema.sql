@@ -5587,6 +5587,83 @@ create policy buat on berkas_dipakai for insert with check (not (petugas_id is d
 grant insert on berkas_dipakai to setara_nasional, setara_pekerja, setara_petugas;
 grant select on berkas_dipakai to setara_pekerja;
 
+create table log_baris (
+  baris_id uuid not null,
+  tabel text not null,
+  sidik uuid not null,
+  tanda uuid,
+  blok bigint,
+  kode_kabkota text not null,
+  primary key (baris_id, tabel, kode_kabkota),
+  constraint log_baris_dijamin check (((tanda is not null) or (blok is not null)))
+);
+create index log_baris_baru on log_baris (tabel, kode_kabkota, baris_id) where (blok is null);
+create index log_baris_blok on log_baris (tabel, kode_kabkota, blok) where (blok is not null);
+create policy baca on log_baris for select to setara_pekerja using (peran_sesi() = 'sistem');
+create policy buat on log_baris for insert with check (dalam_lingkup(kode_kabkota, null) and ((blok is null)
+    or (peran_sesi() = 'sistem')));
+create policy ubah on log_baris for update to setara_pekerja using ((blok is null) and (peran_sesi() = 'sistem'))
+    with check (blok is not null);
+grant insert on log_baris to setara_nasional, setara_pekerja, setara_petugas;
+grant select, update (blok) on log_baris to setara_pekerja;
+
+create table log_keadaan (
+  satu boolean default true not null,
+  isi text not null,
+  tanda uuid not null,
+  primary key (satu),
+  check (satu)
+);
+grant insert, select, update on log_keadaan to setara_pekerja;
+
+create table log_daftar (
+  periode text not null,
+  program text not null,
+  isi text not null,
+  tanda uuid not null,
+  kode_kabkota text not null,
+  primary key (periode, program, kode_kabkota)
+);
+create policy baca on log_daftar for select to setara_pekerja using (peran_sesi() = 'sistem');
+create policy buat on log_daftar for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['menteri', 'sistem'])));
+create policy ubah on log_daftar for update to setara_pekerja using (peran_sesi() = 'sistem');
+grant insert on log_daftar to setara_nasional, setara_pekerja;
+grant select, update (isi, tanda) on log_daftar to setara_pekerja;
+
+create table log_selisih (
+  selisih_id uuid not null,
+  hal text not null,
+  kode_wilayah text not null,
+  bagian text not null,
+  keadaan text not null,
+  waktu timestamptz not null,
+  selesai_pada timestamptz,
+  dasar text,
+  petugas_id uuid,
+  petugas_kedua_id uuid,
+  tanda uuid,
+  primary key (selisih_id),
+  check ((hal = any (array['daftar', 'catatan', 'peristiwa', 'audit', 'log']))),
+  check ((keadaan = any (array['berbeda', 'berubah', 'cocok', 'diterima']))),
+  check (kode_wilayah ~ '^[0-9]{4}$'),
+  constraint selisih_dua_orang check (((keadaan <> 'diterima')
+      or ((num_nulls(dasar, petugas_id, petugas_kedua_id, tanda) = 0) and (petugas_id <> petugas_kedua_id))))
+);
+create policy baca on log_selisih for select using true;
+create policy buat on log_selisih for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (keadaan = 'berbeda'));
+create policy terima on log_selisih for update to setara_nasional, setara_petugas using ((keadaan = 'berbeda')
+    and (peran_sesi() = any (array['menteri', 'kepala_opd'])) and ((kode_wilayah = '0000')
+      or dalam_lingkup(kode_wilayah, null))) with check ((keadaan = 'diterima') and (petugas_id = petugas_sesi()));
+create policy ubah on log_selisih for update to setara_pekerja using (peran_sesi() = 'sistem')
+    with check (keadaan <> 'diterima');
+grant select on log_selisih to setara_nasional, setara_pekerja, setara_petugas;
+grant update (keadaan, selesai_pada, dasar, petugas_id, petugas_kedua_id, tanda) on log_selisih to setara_nasional,
+    setara_petugas;
+grant insert, update (keadaan, waktu, selesai_pada) on log_selisih to setara_pekerja;
+grant select (hal, kode_wilayah, bagian, keadaan, waktu, selesai_pada) on log_selisih to setara_publik;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -5958,13 +6035,14 @@ create or replace function bulan_daftar(bulan text)
 #variable_conflict use_column
 begin
   return query
-    select a.kode_kabkota from public.angka_berjalan a where a.periode = bulan order by 1;
+    select a.kode_kabkota from public.angka_berjalan a where a.periode = bulan and a.isi -> 'per_status' <> '[]' order by 1;
 end $$;
 -- may call it: setara_publik
 
 create or replace function bulan_kini() returns text language sql stable security definer set search_path to 'pg_catalog', 'public' as $$
     select coalesce(max(a.periode), to_char(public.jam() at time zone 'Asia/Jakarta', 'YYYY-MM'))
-    from public.angka_berjalan a where a.periode <= to_char(public.jam() at time zone 'Asia/Jakarta', 'YYYY-MM')
+    from public.angka_berjalan a
+    where a.periode <= to_char(public.jam() at time zone 'Asia/Jakarta', 'YYYY-MM') and a.isi -> 'per_status' <> '[]'
   $$;
 -- may call it: setara_publik
 

@@ -23,8 +23,17 @@ const request: Prepare = async ({ regency, periode }) => {
   return { daftar_salinan: `3201 ${periode}`, kunci_auditor: createRecoveryKey().publik }
 }
 
-/** What the acts about an auditor's copy need (office-inputs.ts). */
+/** What the acts about an auditor's copy and the log need (office-inputs.ts). */
 export const SALINAN_INPUTS: Readonly<Record<string, Prepare>> = {
+  async acceptSelisih({ regency, periode }) {
+    const selisih_id = uuidFrom('selisih', periode)
+    await regency.testDb.owner.query(
+      `insert into log_selisih (selisih_id, hal, kode_wilayah, bagian, keadaan, waktu)
+       values ($1, 'daftar', '3201', $2, 'berbeda', jam())`,
+      [selisih_id, periode],
+    )
+    return { selisih_id }
+  },
   requestSalinan: request,
   async releaseSalinan(occasion) {
     const salinan_id = uuidFrom('salinan', occasion.periode)

@@ -69,7 +69,7 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
     return sendDownload(
       reply,
-      listFile(taken, { run, written, mark: openMark(deps.keystore, pengambil_id), columns }),
+      await listFile(taken, { deps, run, written, mark: openMark(deps.keystore, pengambil_id), columns }),
     )
   })
   routes.get('/mitra/penerima/:berkas_id/sidik', { ...FOR_MITRA, schema: ONE }, async (request, reply) => {

@@ -194,6 +194,7 @@ test('who answers for a programme sends news of that one only, and sees only the
   // Bu Yati is registered and gets no PKH: for this programme she is as unknown as anybody
   const { body } = await upload([HEAD, row('PKH'), row('PKH', 'Bu Yati')].join('\n'), 'galih')
   assert.deepEqual(body.hasil, { pembayaran_dicatat: 1, sudah_tercatat: 0, tanpa_orang: '3' })
+  await testDb.owner.query(`delete from penetapan_butir where program = 'PKH'`)
   const other = await upload([HEAD, row('BPNT')].join('\n'), 'galih')
   assert.deepEqual(
     [other.statusCode, Object.keys(other.body.isian).at(-1)],

@@ -1,8 +1,10 @@
 import { Readable } from 'node:stream'
+import type { ActDeps } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { findDiffering, requireLogged } from '../../oversight/log/require-logged.ts'
 import { type Column, TYPES, writeList } from './list-file.ts'
 import type { Mark } from './mark.ts'
-import { readRecipients, type RunAct, type Written } from './recipients.ts'
+import { readRecipients, type Recipient, type RunAct, type Written } from './recipients.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
 
 interface ListFile {
@@ -13,16 +15,34 @@ interface ListFile {
 
 /** How a list is read and for whom. */
 interface Sending {
+  deps: ActDeps
   run: RunAct
   written: readonly Written[]
   mark: Mark
   columns: readonly Column[]
 }
 
-/** A list that is sent while it is being read. */
-export function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): ListFile {
-  const { run, written, mark, columns } = sending
-  const pieces = writeList({ ...taken, columns }, readRecipients(run, taken, written, mark), (sent) =>
+/** A list that is sent while it is being read. Problem log.selisih; a change made meanwhile breaks the download off. */
+export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): Promise<ListFile> {
+  const { deps, run, written, mark, columns } = sending
+  const compare = ({ kode_kabkota, periode_lalu, isRecorded }: Written) => {
+    const months = periode_lalu === null ? [taken.periode] : [taken.periode, periode_lalu]
+    return requireLogged(deps, [
+      { kode_kabkota, program: taken.program, months, isRecorded: isRecorded === true },
+    ])
+  }
+  // Of many regencies the later ones are compared when their turn comes: nobody would wait for them all.
+  const differing = await findDiffering(deps)
+  for (const [n, regency] of written.entries())
+    if (n === 0 || differing.has(regency.kode_kabkota)) await compare(regency)
+  async function* readCompared(): AsyncGenerator<Recipient[]> {
+    for (const [n, regency] of written.entries()) {
+      if (n > 0) await compare(regency)
+      yield* readRecipients(run, taken, [regency], mark)
+      await compare(regency)
+    }
+  }
+  const pieces = writeList({ ...taken, columns }, readCompared(), (sent) =>
     run((act) => noteSent(act, taken.berkas_id, sent)),
   )
   return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }

@@ -20,7 +20,7 @@ export interface ListName {
 
 /** The hash of each village's lines. The village as a number is sorted twice as fast. */
 export function villagesSql(
-  { kode_kabkota, periode }: Scope,
+  { kode_kabkota, periode }: Pick<Scope, 'kode_kabkota' | 'periode'>,
   from: LineTable,
   codes: readonly string[],
 ): RawBuilder<unknown> {

@@ -21,6 +21,7 @@ import { findRules, type Listed, type MonthRules } from './programs.ts'
 import { seedOf } from './propose-daerah.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { RULES, saveFacts } from './saved-facts.ts'
+import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { FEW, MANY } from './write-list.ts'
@@ -57,6 +58,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
   }
   await insertRows(act.tx, 'daftar_daerah', [row])
   await setLocal(act.tx, FEW)
+  await signList(act, { kode_kabkota, periode, program, akar: akar.toString('hex'), manifes })
   const usulan = await determineUsulanDaerah(act, scope, own, penetapan_id)
   await determineKelayakanDaerah(act, leaving, penetapan_id)
   const told = new Set([...usulan, ...leaving].map(({ individu_id }) => individu_id))

@@ -20,6 +20,7 @@ import { findRules } from './programs.ts'
 import { DTKS } from './rule.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { saveFacts } from './saved-facts.ts'
+import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 
 /** The part of the ministry's decision that the lists need. */
@@ -62,6 +63,7 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
   await insertRows(act.tx, 'penetapan_kabkota', [row])
   await setRegistered(act, scope)
   await setLocal(act.tx, FEW)
+  await signList(act, { kode_kabkota, periode, program: '', akar: akar.toString('hex'), manifes })
   const usulan = await determineUsulan(act, scope, penetapan_id)
   // by a correction nobody leaves before the next month, neither a programme (findLeaving) nor the insurance
   const pbi = isCorrection(periode) ? 0 : await determineInsurance(act, scope, penetapan_id)

@@ -1,5 +1,6 @@
 import type { SharedCounts } from '../../platform/http/shared-count.ts'
 import type { RouteDeps, Routes } from '../../core/perkara/declare-feature.ts'
+import { requireLogged } from '../../oversight/log/require-logged.ts'
 import { addAngkaRoutes } from './angka/angka-routes.tsx'
 import { addBulanRoutes } from './bulan/bulan-routes.tsx'
 import { findBulan, findCurrentPeriode, findKabkotaList } from './bulan/bulan-store.ts'
@@ -26,7 +27,10 @@ export function openRoutes({ db, keystore, wilayah, sharedCounts }: RouteDeps & 
         wilayah,
         sharedCounts,
         findDasar: (kode_kabkota) => findDasar(db.publik, kode_kabkota),
-        listRecipients: (kode_desa, halaman) => listRecipients(db.publik, kode_desa, halaman),
+        async listRecipients(kode_desa, halaman) {
+          await requireLogged(setara, [{ kode_kabkota: kode_desa.slice(0, 4), villages: [kode_desa] }])
+          return listRecipients(db.publik, kode_desa, halaman)
+        },
       }),
     (app) =>
       addBulanRoutes(app, {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
+import { insertGuarded } from '../../platform/audit/ledger.ts'
 import { toldSql } from './receives.ts'
 
 /** `ikut`: receives; `berhenti`: no longer receives; `menolak`: does not want it. */
@@ -27,11 +27,10 @@ export interface NewKepesertaan extends Kepesertaan {
 /** Stores facts; one whose id exists is not stored again. Writes no audit entry. Returns how many are new. */
 export async function recordKepesertaanBulk(act: Act, rows: readonly NewKepesertaan[]): Promise<number> {
   const { petugas_id } = act.actor
-  return insertRows(
-    act.tx,
+  return insertGuarded(
+    act,
     'kepesertaan',
     rows.map((row) => ({ pencatatan_id: null, ...row, petugas_id, created_at: act.now })),
-    sql`do nothing`,
   )
 }
 
@@ -42,7 +41,7 @@ export async function cancelPencatatan(
   kode_kabkota: string,
 ): Promise<void> {
   const row = { pencatatan_id, pembatal_id: act.pencatatan.pencatatan_id, kode_kabkota }
-  await insertRows(act.tx, 'pencatatan_batal', [row], sql`do nothing`)
+  await insertGuarded(act, 'pencatatan_batal', [row])
 }
 
 /** What the sources say about these people and families, also where an own list overrules them: see `toldSql`. */

@@ -58,7 +58,7 @@ export const ACT_ORDER: readonly string[] = [
   'recordMitra', 'renewKunciMitra', 'stopMitra',
   'recordKantor', 'askKuota', 'askPerpanjangan', 'refusePermintaan', 'retryKerja', 'discardKerja',
   'addPenyedia', 'changePenyedia', 'endPenyedia',
-  'recordPenduduk', 'recordPenjangkauan', 'requestSalinan', 'releaseSalinan',
+  'recordPenduduk', 'recordPenjangkauan', 'requestSalinan', 'releaseSalinan', 'acceptSelisih',
   'announceSurvei', 'recordKerangka', 'drawBlok', 'uploadCacah', 'addCacah', 'drawKeluarga',
     'uploadWawancara', 'addWawancara', 'reviewTautan', 'publishSurvei', 'recordTawaran',
   'loadBatas', 'addHoliday', 'removeHoliday', 'testSambungan',

@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findMisfit } from '../../oversight/log/check-log.ts'
 import { readOpenLeaf } from '../../oversight/log/leaves.ts'
-import { openCheckpoint } from '../../oversight/log/note.ts'
+import { openCheckpoint, type Verifier } from '../../oversight/log/note.ts'
+import { Announced } from '../../oversight/log/open-differences.ts'
+import { leafOfList } from '../../oversight/log/open-leaves.ts'
+import { openProof } from '../../oversight/log/receipt.ts'
 import { openRemoteLog } from '../../oversight/log/remote-log.ts'
 import { computeSalinan, notACopy, type Recomputed } from '../../oversight/salinan/compute-salinan.ts'
 import { keyOf } from '../../oversight/salinan/salinan-store.ts'
@@ -54,9 +57,26 @@ export async function runCompute({ options, arguments: [path = ''] }: CommandInp
   console.log(`${fitsManifest ? 'SAMA' : 'BERBEDA'}: data, aturan, kuota, dan benih dengan manifes daftarnya`)
   const isSame = compare('sidik daftar dengan yang disebut salinan ini', akar, about.akar)
   const { situs, kunci } = options
-  if (situs === undefined) console.log('Belum dicocokkan dengan log publik: sebutkan --situs.')
-  const isLogged = situs === undefined || (await compareLog(situs, kunci, computed))
+  const isLogged =
+    situs === undefined ? compareProof(readLogKey(kunci), computed) : await compareLog(situs, kunci, computed)
   return isLogged && isSame && fitsManifest ? 0 : 1
+}
+
+/** Without the site: the copy's own proof that the log has the list as it was computed here. */
+function compareProof(key: Verifier | null, { about, akar }: Recomputed): boolean {
+  if (!key || !about.bukti) {
+    console.log(`Belum dicocokkan dengan log publik: sebutkan --situs${about.bukti ? ', atau --kunci' : ''}.`)
+    return true
+  }
+  const proof = openProof(about.bukti, key, () =>
+    leafOfList({ ...about, akar, program: about.program ?? '' }),
+  )
+  console.log(
+    proof
+      ? `SAMA: sidik daftar dan manifes dengan entri ${proof.index} log publik, menurut bukti dalam salinan ini`
+      : 'BERBEDA: bukti dalam salinan ini bukan untuk daftar ini, atau bukan dari log dengan kunci ini',
+  )
+  return proof !== null
 }
 
 function readIdentity(path: string): KeyObject {
@@ -127,8 +147,10 @@ async function compareLog(
   const key = readLogKey(typedKey) ?? (await log.readKey())
   const checkpoint = openCheckpoint(await log.readNote(), key)
   const found = new Map<number, Readonly<Record<string, unknown>>>()
+  const announced = new Announced()
   const see = (entries: readonly Buffer[], first: number) => {
-    for (const [n, leaf] of entries.map(readOpenLeaf).entries())
+    for (const [n, leaf] of entries.map(readOpenLeaf).entries()) {
+      announced.see(leaf)
       if (
         leaf?.['t'] === 'daftar' &&
         leaf['kode_kabkota'] === about.kode_kabkota &&
@@ -136,6 +158,7 @@ async function compareLog(
         (leaf['program'] ?? null) === about.program
       )
         found.set(first + n, leaf)
+    }
   }
   if (!checkpoint || (await findMisfit(checkpoint, log.readTile, see)) !== null) {
     console.log(
@@ -149,7 +172,12 @@ async function compareLog(
     compare(`manifes dengan entri ${index} log publik`, sidikOf(Buffer.from(about.manifes)), leaf['manifes']),
     compare(`sidik daftar dengan entri ${index} log publik`, akar, leaf['akar']),
   ])
+  const differing = (['berbeda', 'diterima'] as const).flatMap((one) =>
+    announced.list(one, `daftar ${keyOf(about)}`),
+  )
+  for (const line of differing)
+    console.log(`BERBEDA: situsnya mengumumkan bahwa baris yang tersimpan diubah: ${line}`)
   if (typedKey === undefined)
     console.log('Kunci log diambil dari situsnya sendiri. Cocokkan dengan kunci pada seorang saksi.')
-  return found.size > 0 && results.every(Boolean)
+  return found.size > 0 && differing.length === 0 && results.every(Boolean)
 }

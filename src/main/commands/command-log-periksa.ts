@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { kodeCekOf } from '../../benefits/pengesahan/pengesahan.ts'
 import { findMisfit } from '../../oversight/log/check-log.ts'
 import { findFalseClaim, readClaims } from '../../oversight/log/check-table.ts'
-import { readOpenLeaf } from '../../oversight/log/leaves.ts'
+import { leafOfSmallLetter, readOpenLeaf } from '../../oversight/log/leaves.ts'
 import {
   type Checkpoint,
   LOG_KEY,
@@ -11,8 +11,10 @@ import {
   readVerifier,
   type Verifier,
 } from '../../oversight/log/note.ts'
+import { Announced } from '../../oversight/log/open-differences.ts'
 import { openPromise, openProof } from '../../oversight/log/receipt.ts'
 import { openRemoteLog, type RemoteLog } from '../../oversight/log/remote-log.ts'
+import { isStatementFile, openStatements } from '../../oversight/log/statement-tree.ts'
 import { findLeaf, isConsistent, openTree } from '../../oversight/log/tree.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { sidikOf } from '../../platform/keys/file-store.ts'
@@ -29,15 +31,22 @@ interface Site {
 /** Without its check character. */
 const CODE_LENGTH = 8
 
-/** Checks a site's whole log, or a receipt, a letter or a table against it. It opens no database. Exit code 1: not valid. */
-export async function run({ options, arguments: [address] }: CommandInput): Promise<number> {
+/** Checks a site's whole log, or a receipt, a letter or a table against it. Only `--register` opens a database. Exit code 1: not valid. */
+export async function run(input: CommandInput): Promise<number> {
+  if (!input.switches.has('register')) return checkOutside(input)
+  const { runCompare } = await import('./compare-register.ts')
+  const code = await runCompare(input.config)
+  return input.arguments.length === 0 ? code : Math.max(code, await checkOutside(input))
+}
+
+async function checkOutside({ options, arguments: [address] }: CommandInput): Promise<number> {
   const { bukti, surat, tabel } = options
   const given = readLogKey(options['kunci'])
   if (address === undefined) {
     if (given && bukti && !surat && !tabel) return checkReceipt(bukti, given, null)
     throw new LaunchProblem(
       'Alamat situsnya belum disebut.',
-      'Tanpa alamat hanya --bukti dengan --kunci yang bisa diperiksa.',
+      'Tanpa alamat hanya --bukti dengan --kunci yang bisa diperiksa, atau di servernya --register.',
     )
   }
   const log = openRemoteLog(address)
@@ -54,6 +63,7 @@ export async function run({ options, arguments: [address] }: CommandInput): Prom
 
 async function checkReceipt(path: string, key: Verifier, site: Site | null): Promise<number> {
   const file = (await readGiven(path)).toString()
+  if (isStatementFile(file)) return checkStatements(file, key, site)
   const proof = openProof(file, key)
   if (proof) {
     if (site && !(await isContinued(proof.checkpoint, site)))
@@ -75,6 +85,18 @@ async function checkReceipt(path: string, key: Verifier, site: Site | null): Pro
   return accept(`${named} asli, dengan batas ${until}. Belum diketahui apakah ditepati.`)
 }
 
+async function checkStatements(file: string, key: Verifier, site: Site | null): Promise<number> {
+  const statements = openStatements(file, key)
+  if (!statements) return refuse('bukti ini rusak, atau bukan dari log dengan kunci ini.')
+  for (const { checkpoint } of statements)
+    if (site && !(await isContinued(checkpoint, site)))
+      return refuse(
+        'bukti ini asli, tetapi log di situs tidak lagi memuatnya. Simpan berkasnya: riwayat diubah.',
+      )
+  for (const { text, index } of statements) accept(`${text} (entri ${index}).`)
+  return 0
+}
+
 async function isContinued(older: Checkpoint, { log, checkpoint }: Site): Promise<boolean> {
   if (older.size > checkpoint.size) return false
   return isConsistent(
@@ -90,16 +112,21 @@ async function checkLeaves(
   key: Verifier,
   { surat, tabel }: CommandInput['options'],
 ): Promise<number> {
-  const isLetter = surat ? await readLetter(surat) : null
+  const letter = surat ? await readLetter(surat) : null
   const table = tabel ? await readClaims(await readGiven(tabel)) : null
   const leaves: OpenLeaf[] = []
+  const small: number[] = []
   const misfit = await findMisfit(checkpoint, log.readTile, (entries, first) => {
-    for (const [n, leaf] of entries.map(readOpenLeaf).entries())
+    for (const [n, entry] of entries.entries()) {
+      const leaf = readOpenLeaf(entry)
       if (leaf) leaves.push({ ...leaf, index: first + n })
+      if (letter?.hidden.equals(entry)) small.push(first + n)
+    }
   })
   if (misfit !== null) return refuse(`entri-entrinya tidak cocok dengan ${misfit}.`)
-  if (isLetter) {
-    const found = leaves.find((leaf) => leaf['t'] === 'surat' && isLetter(leaf))
+  if (small[0] !== undefined) accept(`surat ini tercatat sebagai entri ${small[0]}.`)
+  else if (letter) {
+    const found = leaves.find((leaf) => leaf['t'] === 'surat' && letter.isOpen(leaf))
     if (!found)
       return refuse('surat ini tidak ada di log. Untuk surat kertas atau pindaian lain, sebut kode ceknya.')
     accept(
@@ -115,19 +142,28 @@ async function checkLeaves(
         `${table.others} baris tidak diperiksa: jumlah penduduk, survei, atau yang tidak diketahui.`,
       )
   }
-  if (!isLetter && !table)
+  const announced = new Announced()
+  for (const leaf of leaves) announced.see(leaf)
+  const differing = letter || table ? [] : announced.list('berbeda')
+  for (const line of differing) refuse(`situsnya mengumumkan bahwa registernya berbeda dari log: ${line}`)
+  if (!letter && !table && differing.length === 0)
     accept(`${checkpoint.size} entri cocok dengan checkpoint yang ditandatangani ${key.vkey}`)
+  for (const line of announced.list('diterima')) console.log(`Dua petugas menerima sebuah selisih: ${line}`)
   for (const { index } of leaves.filter(({ t, lama }) => t === 'mulai' && lama))
     console.log(`Pada entri ${index} register dipulihkan dari cadangan, dan log baru dimulai.`)
-  return 0
+  return differing.length === 0 ? 0 : 1
 }
 
 /** A letter is named by its signed file, or by the code that is printed on it. */
-async function readLetter(typed: string): Promise<(leaf: OpenLeaf) => boolean> {
+async function readLetter(typed: string): Promise<{ hidden: Buffer; isOpen(leaf: OpenLeaf): boolean }> {
   const code = existsSync(typed) ? null : readChecked(typed, CODE_LENGTH)
-  if (code !== null) return ({ akar }) => kodeCekOf(Buffer.from(String(akar), 'hex')) === code
+  if (code !== null)
+    return {
+      hidden: leafOfSmallLetter(code),
+      isOpen: ({ akar }) => kodeCekOf(Buffer.from(String(akar), 'hex')) === code,
+    }
   const own = sidikOf(await readGiven(typed))
-  return ({ sidik }) => sidik === own
+  return { hidden: leafOfSmallLetter(own), isOpen: ({ sidik }) => sidik === own }
 }
 
 /** A file that an option names. */

@@ -29,6 +29,7 @@ export async function run({ options, switches, arguments: [address = ''] }: Comm
     openRemoteLog(address),
     readLogKey(options['kunci']),
   )
+  witness.onSelisih = (line) => console.log(`Situsnya mengumumkan selisih dengan log: ${line}`)
   await witness.follow()
   if (options['janji']) await takePromise(witness, options['janji'])
   if (witness.alarm === '')

@@ -21,7 +21,13 @@ export const LOG_COMMANDS: readonly Command[] = [
   {
     nama: 'log periksa',
     argumen: ['[ALAMAT]'],
-    opsi: { kunci: KEY, bukti: { nilai: 'BERKAS' }, surat: { nilai: 'BERKAS' }, tabel: { nilai: 'BERKAS' } },
+    opsi: {
+      kunci: KEY,
+      bukti: { nilai: 'BERKAS' },
+      surat: { nilai: 'BERKAS' },
+      tabel: { nilai: 'BERKAS' },
+      register: {},
+    },
     load: () => import('./command-log-periksa.ts'),
   },
   {

@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { SERVED_SQL } from '../../platform/db/layanan.ts'
+import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Stored } from './publish.ts'
 import { isTriwulan } from './triwulan.ts'
@@ -48,21 +50,28 @@ export async function findRemovals(
   return rows
 }
 
-/** The first month in which the register had a person; null while it is empty. */
+/** The first month of the published figures: that of the first officer, since that of the first person would tell of them. */
 export async function findFirstMonth({ tx }: Act): Promise<string | null> {
   const { rows } = await sql<{ periode: string | null }>`
-    select to_char(min(created_at) at time zone 'Asia/Jakarta', 'YYYY-MM') as periode from individu`.execute(
-    tx,
-  )
+    select to_char(least((select min(created_at) from petugas), (select min(created_at) from individu))
+      at time zone 'Asia/Jakarta', 'YYYY-MM') as periode`.execute(tx)
   return rows[0]?.periode ?? null
 }
 
-/** The regencies with people in the register, each with all its villages. */
-export async function findVillages({ tx }: Act): Promise<Map<string, string[]>> {
-  const found = await sql<{
-    kode_kabkota: string
-  }>`select distinct kode_kabkota from individu order by 1`.execute(tx)
-  const codes = found.rows.map(({ kode_kabkota }) => kode_kabkota)
+/** The regencies that get published figures: every served one, also an empty one, and any other with ten people or more. */
+export async function findPublished({ tx }: Act): Promise<string[]> {
+  const served = await sql<{ kode: string }>`${sql.raw(SERVED_SQL)}`.execute(tx)
+  const others = await sql<{ kode: string }>`
+    select kode_kabkota as kode from individu group by kode_kabkota having count(*) >= ${SMALLEST}`.execute(
+    tx,
+  )
+  return [...new Set([...served.rows, ...others.rows].map(({ kode }) => kode))].toSorted()
+}
+
+/** Those regencies, each with all its villages. */
+export async function findVillages(act: Act): Promise<Map<string, string[]>> {
+  const { tx } = act
+  const codes = await findPublished(act)
   const { rows } = await sql<{ kode_kabkota: string; desa: string[] }>`
     select k.kode_induk as kode_kabkota, array_agg(d.kode) as desa from wilayah k join wilayah d on d.kode_induk = k.kode
     where k.kode_induk = any (${codes}::text[]) group by 1`.execute(tx)

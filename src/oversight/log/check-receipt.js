@@ -7,6 +7,8 @@ const KEYS = result.dataset.kunci.split(' ').filter(Boolean).map(readKey)
 const SALT_BYTES = 16
 const PROOF = /^c2sp\.org\/tlog-proof@v1\nextra (\S+)\nindex (0|[1-9]\d*)\n((?:\S{44}\n)*)\n([^]+)$/
 const PROMISE = /^extra (\S+)\n(setara janji v1\n[^]+)$/
+const STATEMENT_HEAD = 'setara catatan v1\n'
+const STATEMENT = /^([^\n]+)\n([0-9a-f]{64})\n((?:[0-9a-f]{64})+)\n([^]+)$/
 
 function bytesOf(base64) {
   return Uint8Array.from(atob(base64.replace(/-/g, '+').replace(/_/g, '/')), (one) => one.charCodeAt(0))
@@ -92,8 +94,33 @@ function show(judul, text, file) {
   link.download = PROOF.test(file) ? 'bukti.tlog-proof' : 'janji.txt'
 }
 
+const hashText = async (text) =>
+  Array.from(await sha256(...encode(text)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+
+/** A file of steps and places: the same checks as statement-tree.ts. */
+async function checkStatements(file) {
+  const texts = []
+  for (const part of file.split(STATEMENT_HEAD).slice(1)) {
+    const [, text, salt, path, proof] = STATEMENT.exec(part)
+    let root = await hashText(`0${salt}${text}`)
+    for (const other of path.match(/.{64}/g))
+      root = await hashText(root < other ? `1${root}${other}` : `1${other}${root}`)
+    const said = await openReceipt(proof)
+    const expected = base64Of(root.match(/../g).map((pair) => Number.parseInt(pair, 16)))
+    if (!said || said.until || new TextDecoder().decode(said.opening.slice(SALT_BYTES)) !== expected)
+      return show(kata.tidakSah, kata.rusak)
+    texts.push(text)
+  }
+  show(kata.sah, kata.langkah)
+  for (const textContent of texts)
+    result.appendChild(
+      Object.assign(document.createElement('p'), { className: 'govuk-body-s', lang: 'id', textContent }),
+    )
+}
+
 async function checkFile(typed) {
   const file = `${typed.replace(/\r/g, '').trim()}\n`
+  if (file.startsWith(STATEMENT_HEAD)) return checkStatements(file)
   const said = await openReceipt(file)
   if (!said) return show(kata.tidakSah, kata.rusak)
   const tiket = new TextDecoder().decode(said.opening.slice(SALT_BYTES)).replace(/(.{4})(?=.)/g, '$1 ')
@@ -131,7 +158,7 @@ function followLink() {
 }
 
 document.getElementById('berkas').addEventListener('change', ({ target: { files } }) => {
-  if (files[0]) run(async () => checkFile(await files[0].slice(0, 100_000).text()))
+  if (files[0]) run(async () => checkFile(await files[0].slice(0, 1_000_000).text()))
 })
 addEventListener('hashchange', followLink)
 followLink()

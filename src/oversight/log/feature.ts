@@ -1,7 +1,14 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { acceptSelisih } from './accept-selisih.ts'
+import { COMPARE_JOB, compareRegister } from './compare-register.ts'
+import { LINES_JOB, runLogLines } from './log-lines.ts'
+import { chooseSelisih, lookSelisih } from './look-selisih.ts'
 import { LOG_JOB, type LogSettings, runSequencer } from './sequence.ts'
 
 export const feature: Feature<{ logSettings: LogSettings }> = {
+  acts: [acceptSelisih],
+  nouns: { selisih: lookSelisih },
+  choices: { selisih_id: chooseSelisih },
   jobs: (deps, sistem) => ({
     [LOG_JOB]: {
       about: 'Appends new audit entries to the public log, signs it, and asks the witnesses.',
@@ -9,10 +16,24 @@ export const feature: Feature<{ logSettings: LogSettings }> = {
       atStart: true,
       run: () => runSequencer(deps, sistem, deps.logSettings),
     },
+    [LINES_JOB]: {
+      about: 'Logs the lines of a decided list, so that a family can prove its own.',
+      run: (isi) => runLogLines(deps, sistem, deps.logSettings.step, isi),
+    },
+    [COMPARE_JOB]: {
+      about: 'Compares lists, recorded aid, steps and audit entries with the public log.',
+      cron: '40 19 * * *',
+      run: () => compareRegister(deps).then(() => {}),
+    },
   }),
   routes: async () => {
     const { logRoutes } = await import('./log-routes.ts')
     const { receiptRoutes } = await import('./receipt-routes.tsx')
-    return ({ db, keystore }) => [logRoutes(db), receiptRoutes({ db, keystore })]
+    const { selisihRoutes } = await import('./selisih-routes.tsx')
+    return ({ db, keystore, wilayah }) => [
+      logRoutes(db),
+      receiptRoutes({ db, keystore }),
+      selisihRoutes(db.publik, wilayah),
+    ]
   },
 }

@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto'
+import { createHmac, randomBytes } from 'node:crypto'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { canonicalJson, type JsonObject } from '../../platform/lib/jcs.ts'
 
@@ -9,6 +9,7 @@ export interface Logged {
   komitmen: Buffer
   isi: string | null
   perkara_id: string | null
+  waktu: Date
   kode_kabkota: string
 }
 
@@ -24,6 +25,18 @@ export function createLeafMaker(keystore: Keystore): (entry: Logged) => Buffer {
 
 export function writeCommitment(c: Buffer): Buffer {
   return Buffer.from(`{"c":"${c.toString('base64')}","v":1}`)
+}
+
+/** Fills up with random leaves and sorts, so that neither the number nor the order of the leaves tells what happened. */
+export function blur(entries: readonly Buffer[], step: number): Buffer[] {
+  const length = (step - (entries.length % step)) % step
+  const fillers = Array.from({ length }, () => writeCommitment(randomBytes(32)))
+  return [...entries, ...fillers].toSorted((a, b) => a.compare(b))
+}
+
+/** Stands for a letter about fewer than ten people. Only who has its code, or the hash of its file, can recognise it. */
+export function leafOfSmallLetter(known: string): Buffer {
+  return writeCommitment(createHmac('sha256', 'surat').update(known).digest())
 }
 
 /** A leaf that everybody can read. `t` says what it is. */

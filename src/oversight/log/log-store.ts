@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { signatureKeys } from '../../platform/keys/signature.ts'
@@ -87,8 +87,21 @@ export function tilesOf({ tx }: Pick<Act, 'tx'>): ReadTile {
 }
 
 /** The key of a leaf in `log_leaf`. */
-export function markOf(hash: Buffer): string {
+function markOf(hash: Buffer): string {
   return hash.toString('hex', 0, 16)
+}
+
+/** Where a leaf stands; null when it is not in the log. */
+export async function findIndex({ tx }: Pick<Act, 'tx'>, entry: Buffer): Promise<number | null> {
+  const { rows } = await sql<{ nomor: number }>`
+    select nomor::float8 as nomor from log_leaf where sidik = ${markOf(leafHash(entry))}`.execute(tx)
+  return rows[0]?.nomor ?? null
+}
+
+/** The sequencer may not have seen the audit entry `t` yet. */
+export function unsequencedSql({ kursor, celah }: Sequencer): RawBuilder<unknown> {
+  const gaps = celah.map(([from, to]) => sql`t.n between ${from} and ${to}`)
+  return sql`(${sql.join([sql`t.n > ${kursor}`, ...gaps], sql` or `)})`
 }
 
 /** Those of these leaves that are not in the log yet. */

@@ -30,7 +30,7 @@ async function setUp(t: TestContext) {
   }
   const check = () => runCommand('no-register', 'log', 'periksa', log.address)
   const asSystem = <T>(work: (a: Act) => Promise<T>) => act(regency, 'sistem', work)
-  const TABLES = ['log_checkpoint', 'log_tile', 'log_leaf', 'log_sequencer']
+  const TABLES = ['log_checkpoint', 'log_tile', 'log_leaf', 'log_sequencer', 'log_keadaan', 'log_baris']
   /** Returns what puts the log's tables back as they are now. */
   const backUp = async () => {
     for (const name of TABLES) await query(`create temp table kept_${name} as table ${name}`)
@@ -67,10 +67,12 @@ test('every audit entry is in the log once, also one that commits late, and a le
   await log.sequence()
   await log.sequence()
   const [{ n }] = await query(
-    'select ((select count(*) from audit) + (select count(*) from tiket))::int as n',
+    `select ((select count(*) from audit) + (select count(*) from tiket)
+       + (select count(distinct (tabel, blok, kode_kabkota)) from log_baris)
+       + (select count(distinct blok) from log_baris where tabel = 'peristiwa'))::int as n`,
   )
   const size = n + 1 + PROGRAMS.length
-  assert.deepEqual([before, (await head()).size], [size - 3, size])
+  assert.deepEqual([before, (await head()).size], [size - 4, size], 'three entries and their block')
   const [first, ...later] = (await entries()).map(String)
   const others = later.filter((leaf) => !leaf.includes('"t":"aturan"'))
   assert.match(first ?? '', /"t":"mulai"/)
@@ -165,11 +167,11 @@ test('after a restore the log is held until it has caught up from a witness, and
     { code: 'log.tertahan' },
     'no witness answers',
   )
-  assert.equal(await asSystem((a) => catchUp(a, openRemoteLog(witness.url))), 400)
+  assert.equal(await asSystem((a) => catchUp(a, openRemoteLog(witness.url))), 400 + 1)
   await log.sequence(witness)
   await witness.own.follow()
   const now = await head()
-  assert.deepEqual([now.origin, now.size, witness.own.alarm], [published.origin, published.size + 2, ''])
+  assert.deepEqual([now.origin, now.size, witness.own.alarm], [published.origin, published.size + 2 + 1, ''])
   assert.equal((await check()).code, 0)
 })
 

@@ -58,7 +58,12 @@ test('kill -9 between the tiles and the checkpoint loses and doubles nothing', a
   const now = await head()
   assert.deepEqual(
     [now.size, await count('log_leaf')],
-    Array(2).fill((await count('audit')) + 1 + PROGRAMS.length),
+    Array(2).fill(
+      (await count('audit')) +
+        (await count('(select distinct blok, kode_kabkota from log_baris) b')) +
+        1 +
+        PROGRAMS.length,
+    ),
   )
   assert.equal(await findMisfit(now, log.remote.readTile), null)
 })

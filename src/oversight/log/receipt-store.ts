@@ -1,9 +1,8 @@
-import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { leafHash } from '../../platform/lib/merkle.ts'
-import { findCheckpoint, findSequencer, markOf, signersOf, tilesOf } from './log-store.ts'
+import { findCheckpoint, findIndex, findSequencer, signersOf, tilesOf } from './log-store.ts'
 import { type Signer, signNote } from './note.ts'
 import { createOpener, leafOfTicket, writeProof, writePromise } from './receipt.ts'
 import { openTree } from './tree.ts'
@@ -54,25 +53,20 @@ function signPromise(keystore: Keystore, signers: readonly Signer[], tiket: stri
 /** For the page of a maker's case: that the ticket is in the log, or else the promise. */
 export async function findLogReceipt(act: Act, tiket: string): Promise<LogReceipt | null> {
   const opening = createOpener(act.keystore)(tiket)
-  if ((await findIndex(act, opening)) !== null) return { opening, promise: null }
+  if ((await findIndex(act, leafOfTicket(opening))) !== null) return { opening, promise: null }
   return signPromise(act.keystore, await readSigners(act), tiket)
-}
-
-async function findIndex({ tx }: Act, opening: Buffer): Promise<number | null> {
-  const { rows } = await sql<{ nomor: number }>`
-    select nomor::float8 as nomor from log_leaf where sidik = ${markOf(leafHash(leafOfTicket(opening)))}`.execute(
-    tx,
-  )
-  return rows[0]?.nomor ?? null
 }
 
 /** The proof under the newest checkpoint; null when the leaf is not in the log. Only a ticket's holder knows what to ask for. */
 export function findProof(deps: ActDeps, opening: Buffer): Promise<string | null> {
-  return runAct(deps, ANYBODY, async (act) => {
-    const index = await findIndex(act, opening)
-    const checkpoint = await findCheckpoint(act)
-    if (index === null || !checkpoint) return null
-    const proof = await openTree(checkpoint.size, tilesOf(act)).proveInclusion(index)
-    return writeProof(opening, index, proof, checkpoint.note)
-  })
+  return runAct(deps, ANYBODY, (act) => proveLeaf(act, leafOfTicket(opening), opening))
+}
+
+/** `extra`: what lets the reader make the leaf again. */
+export async function proveLeaf(act: Act, leaf: Buffer, extra: Buffer): Promise<string | null> {
+  const index = await findIndex(act, leaf)
+  const checkpoint = await findCheckpoint(act)
+  if (index === null || !checkpoint) return null
+  const proof = await openTree(checkpoint.size, tilesOf(act)).proveInclusion(index)
+  return writeProof(extra, index, proof, checkpoint.note)
 }

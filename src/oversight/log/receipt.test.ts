@@ -129,7 +129,7 @@ test("a regent's letter is checked by its file or its code, and the steps of its
   assert.match(await check(log.address, '--surat', kode_cek), /^1 TIDAK SAH/)
   await log.sequence()
   for (const named of [kode_cek.toLowerCase(), save(letter)])
-    assert.match(await check(log.address, '--surat', named), /^0 SAH: surat wilayah 3201, periode 2026-11/)
+    assert.match(await check(log.address, '--surat', named), /^0 SAH: surat ini tercatat/)
   assert.match(
     await check(log.address, '--surat', save(Buffer.concat([letter, Buffer.of(0)]))),
     /^1 TIDAK SAH/,
@@ -176,19 +176,36 @@ test('no leaf tells anything about a person: it is a bare commitment, or has onl
       else assert.match(String(entry), /^\{"c":"[\w+/]{43}=","v":1\}$/)
       seen.add(leaf?.['t'])
     }
-  assert.deepEqual(seen, new Set([undefined, ...Object.keys(PUBLIC)]))
+  assert.deepEqual(
+    seen,
+    new Set([undefined, ...Object.keys(PUBLIC)]).difference(new Set(['surat'])),
+    'a small letter',
+  )
   const manifes = JSON.stringify({ program: [{ program: 'PKH', aturan: 'ab', kuota: 7 }] })
   const isi = JSON.stringify({ isi: { akar: 'cd', jumlah: 3, keluar: 1, manifes, periode: '2026-11' } })
   const row = { audit_id: '', komitmen: Buffer.of(), perkara_id: null, kode_kabkota: '3201', isi }
-  assert.deepEqual(openLeavesOf({ ...row, jenis: 'penetapan.write_list' }).map(readOpenLeaf), [
-    {
-      t: 'daftar',
-      kode_kabkota: '3201',
-      periode: '2026-11',
-      akar: 'cd',
-      manifes: createHash('sha256').update(manifes).digest('hex'),
-      aturan: { PKH: 'ab' },
-      v: 1,
-    },
-  ])
+  const letterOf = (jumlah: number) =>
+    openLeavesOf(regency.setara, {
+      ...row,
+      waktu: new Date(),
+      jenis: 'pengesahan.record_pengesahan',
+      isi: JSON.stringify({ isi: { akar: 'cd'.repeat(32), sidik: 'ef', jumlah, periode: '2026-11' } }),
+    }).map((leaf) => Object.keys(readOpenLeaf(leaf) ?? {}).join(' '))
+  assert.deepEqual([letterOf(9), letterOf(10)], [['', ''], ['akar kode_kabkota periode sidik t v']])
+  assert.deepEqual(
+    openLeavesOf(regency.setara, { ...row, waktu: new Date(), jenis: 'penetapan.write_list' }).map(
+      readOpenLeaf,
+    ),
+    [
+      {
+        t: 'daftar',
+        kode_kabkota: '3201',
+        periode: '2026-11',
+        akar: 'cd',
+        manifes: createHash('sha256').update(manifes).digest('hex'),
+        aturan: { PKH: 'ab' },
+        v: 1,
+      },
+    ],
+  )
 })

@@ -53,14 +53,17 @@ export interface OpenedProof {
   checkpoint: Checkpoint
 }
 
-/** Null unless this log has signed a tree with the leaf of the ticket that the file names. */
-export function openProof(file: string, log: Verifier): OpenedProof | null {
+/** Null unless this log has signed a tree with the leaf of the ticket that the file names, or with what `leafOf` makes. */
+export function openProof(
+  file: string,
+  log: Verifier,
+  leafOf: (opening: Buffer) => Buffer = leafOfTicket,
+): OpenedProof | null {
   const [, extra = '', index, lines = '', note = ''] = PROOF.exec(tidy(file)) ?? []
   const checkpoint = openCheckpoint(note, log)
   const opening = Buffer.from(extra, 'base64')
   const proof = lines.split('\n').flatMap((line) => (line ? [Buffer.from(line, 'base64')] : []))
-  if (!checkpoint || !isIncluded(leafHash(leafOfTicket(opening)), Number(index), proof, checkpoint))
-    return null
+  if (!checkpoint || !isIncluded(leafHash(leafOf(opening)), Number(index), proof, checkpoint)) return null
   return { tiket: opening.subarray(SALT_BYTES).toString(), index: Number(index), checkpoint }
 }
 

@@ -3,6 +3,7 @@ import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { readOpenLeaf, writeOpenLeaf } from './leaves.ts'
+import { findSignedState, readLedgerState, saveLedgerState } from './ledger-state.ts'
 import {
   append,
   findCheckpoint,
@@ -80,6 +81,7 @@ export async function catchUp(act: Act, copy: RemoteLog): Promise<number> {
     throw refuse('Salinan itu bukan dari log ini, atau kuncinya diganti sesudah cadangan dibuat.')
   // What was published after the backup is known only if the witness has followed the log beyond it.
   if (theirs.size < own.size) throw refuse('Salinan itu lebih pendek daripada log di cadangan.')
+  const isSound = (await readLedgerState(act)) !== 'rusak'
   let size = own.size
   for await (const entries of readEntries(copy.readTile, size, theirs.size)) {
     if (entries.some((entry) => readOpenLeaf(entry)?.['t'] === 'kunci'))
@@ -91,6 +93,9 @@ export async function catchUp(act: Act, copy: RemoteLog): Promise<number> {
     throw refuse('Isi salinan itu tidak menyambung dengan log ini.')
   await publish(act, state, size, own)
   await saveSequencer(act, { ...state, tempat: await readPlace(act) })
+  // the copy has blocks of rows that the backup lacks
+  const ledger = await findSignedState(act)
+  if (ledger && isSound) await saveLedgerState(act, ledger)
   return size - own.size
 }
 

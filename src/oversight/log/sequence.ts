@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { sql } from 'kysely'
 import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
@@ -6,9 +5,13 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { askWitnesses, type Witness } from './ask-witnesses.ts'
 import { recordEarlierSteps } from './earlier-steps.ts'
-import { createLeafMaker, type Logged, writeCommitment } from './leaves.ts'
+import { blur, createLeafMaker, type Logged } from './leaves.ts'
+import { findSignedState, saveLedgerState } from './ledger-state.ts'
+import { type InTurn, logEarlier } from './log-earlier.ts'
+import { enqueueLines } from './log-lines.ts'
+import { logHistory, logSigned, openLedger } from './log-rows.ts'
 import { append, dropKnown, type Gap, lockSequencer, readPlace, saveSequencer } from './log-store.ts'
-import { openLeavesOf, ruleLeaves } from './open-leaves.ts'
+import { listOf, openLeavesOf, ruleLeaves } from './open-leaves.ts'
 import { createOpener, leafOfTicket } from './receipt.ts'
 import { beginLog } from './renew-log.ts'
 import { findTableLeaves } from './table-leaves.ts'
@@ -38,11 +41,33 @@ const GAP_MS = 6 * HOUR_MS
 export async function runSequencer(deps: ActDeps, sistem: Actor, settings: LogSettings): Promise<void> {
   // A disk that was rolled back shows only in what a witness has seen.
   if ((await askWitnesses(deps, sistem, settings.witnesses)) === 'ahead') throw new Problem('log.tertahan')
+  await sequenceAll(deps, sistem, settings)
+  const tahap = (await runAct(deps, sistem, findSignedState))?.tahap ?? 'siap'
+  if (tahap !== 'siap') await logEarlier(tahap, createInTurn(deps, sistem, settings))
+  for (let hasMore = true; hasMore; ) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
+  await askWitnesses(deps, sistem, settings.witnesses)
+}
+
+async function sequenceAll(deps: ActDeps, sistem: Actor, settings: LogSettings): Promise<void> {
   let isDone = false
   for (let isFirst = true; !isDone; isFirst = false)
     isDone = await runAct(deps, sistem, (act) => sequenceNext(act, settings, isFirst))
-  for (let hasMore = true; hasMore; ) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
-  await askWitnesses(deps, sistem, settings.witnesses)
+}
+
+/** Years of history take long, and tickets are promised within minutes: new entries go in between. */
+function createInTurn(deps: ActDeps, sistem: Actor, settings: LogSettings): InTurn {
+  return async (work) => {
+    const hasAdded = await runAct(deps, sistem, async (act) => {
+      const state = await lockSequencer(act)
+      if (!state) throw new Error('the log has begun')
+      const ledger = await openLedger(act, state.kursor)
+      const entries = await dropKnown(act, await work(act, ledger))
+      if (entries.length > 0) await append(act, state, blur(entries, settings.step))
+      await saveLedgerState(act, ledger)
+      return entries.length > 0
+    })
+    if (hasAdded) await sequenceAll(deps, sistem, settings)
+  }
 }
 
 /** Adds changed programme files and the next published table. False when there was nothing. */
@@ -65,28 +90,27 @@ async function sequenceNext(act: Act, settings: LogSettings, withGaps: boolean):
     if (settings.witnesses.length > 0) throw new Problem('log.tertahan')
     state = await beginLog(act, settings.alamat, state)
   }
+  const ledger = await openLedger(act, state.kursor)
   const { last, now } = await readEnd(act)
   const kursor = Math.max(state.kursor, Math.min(last, state.kursor + BATCH))
   const fresh: Gap[] = kursor > state.kursor ? [[state.kursor + 1, kursor, now]] : []
   const asked = [...(withGaps ? state.celah : []), ...fresh]
   const rows = await readEntries(act, asked)
+  const signed = await logSigned(act, ledger)
   const entries = await dropKnown(act, [
     ...rows.map(createLeafMaker(act.keystore)),
-    ...rows.flatMap(openLeavesOf),
+    ...rows.flatMap((row) => openLeavesOf(act, row)),
+    ...(await logHistory(act, ledger, rows)),
+    ...signed.leaves,
     ...(await findTicketLeaves(act, rows)),
   ])
   if (entries.length > 0) await append(act, state, blur(entries, settings.step))
   const open = findGaps(asked, rows).filter(([, , since]) => since > now - GAP_MS)
   const celah = joinGaps([...(withGaps ? [] : state.celah), ...open])
   await saveSequencer(act, { ...state, kursor, celah })
-  return kursor >= last
-}
-
-/** Fills up with random leaves and sorts, so that neither the number nor the order of the leaves tells what happened. */
-function blur(entries: readonly Buffer[], step: number): Buffer[] {
-  const length = (step - (entries.length % step)) % step
-  const fillers = Array.from({ length }, () => writeCommitment(randomBytes(32)))
-  return [...entries, ...fillers].toSorted((a, b) => a.compare(b))
+  await saveLedgerState(act, { ...ledger, kursor })
+  for (const list of rows.flatMap(listOf)) await enqueueLines(act, list)
+  return kursor >= last && !signed.hasMore
 }
 
 /** A maker's ticket is handed out with the first step of its case, which has an audit entry. */
@@ -112,7 +136,7 @@ async function readEntries({ tx }: Act, ranges: readonly Gap[]): Promise<(Logged
   if (ranges.length === 0) return []
   const within = ranges.map(([from, to]) => sql`a.n between ${from} and ${to}`)
   const { rows } = await sql<Logged & { n: number }>`
-    select a.n::float8 as n, audit_id, jenis, komitmen, isi, perkara_id, kode_kabkota from audit a
+    select a.n::float8 as n, audit_id, jenis, komitmen, isi, perkara_id, waktu, kode_kabkota from audit a
     where ${sql.join(within, sql` or `)} order by a.n`.execute(tx)
   return rows
 }

@@ -46,6 +46,8 @@ export interface WitnessAnswer {
 export class LogWitness {
   readonly signer: Signer
   readonly folder: WitnessFolder
+  /** Hears each difference that the site announces. That is no alarm: the log itself is sound. */
+  onSelisih: (line: string) => void = () => {}
   readonly #log: RemoteLog
   #turn: Promise<unknown> = Promise.resolve()
 
@@ -136,8 +138,15 @@ export class LogWitness {
     let size = this.copied?.size ?? 0
     for await (const entries of readEntries(this.#log.readTile, size, upTo)) {
       for (const tile of await appendEntries(size, entries, this.readTile)) this.folder.writeTile(tile)
-      for (const leaf of entries.map(readOpenLeaf))
+      for (const leaf of entries.map(readOpenLeaf)) {
         if (leaf?.['t'] === 'kunci') announced = readVerifier(String(leaf['vkey'])) ?? announced
+        if (leaf?.['t'] === 'selisih')
+          this.onSelisih(
+            ['hal', 'kode_kabkota', 'bagian', 'keadaan', 'waktu']
+              .map((name) => JSON.stringify(leaf[name]))
+              .join(' '),
+          )
+      }
       size += entries.length
     }
     return announced

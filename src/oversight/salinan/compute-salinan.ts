@@ -28,6 +28,8 @@ const About = Type.Object({
   akar: Type.String({ pattern: '^[0-9a-f]{64}$' }),
   manifes: Type.String(),
   versi: Type.String({ pattern: '^[\\w.+-]{1,40}$' }),
+  /** That the list's leaf is in the log; null while it waits for the sequencer. */
+  bukti: Type.Optional(Type.Union([Type.String(), Type.Null()])),
 })
 
 export interface Recomputed {

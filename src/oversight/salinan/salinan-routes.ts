@@ -6,6 +6,7 @@ import { sendDownload } from '../../platform/http/download.ts'
 import { requireActor } from '../../platform/http/session.ts'
 import type { Routes } from '../../core/perkara/declare-feature.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
+import { requireLogged } from '../log/require-logged.ts'
 import { openSalinan } from './acts.ts'
 import { keyOf, SALINAN_PAGE } from './salinan-store.ts'
 import { writeSalinan } from './write-salinan.ts'
@@ -21,6 +22,8 @@ export function salinanRoutes(deps: ActDeps): Routes {
       const { list, kunci_auditor } = await runAct(deps, requireActor(request), (act) =>
         openSalinan(act, salinan_id),
       )
+      const { kode_kabkota, program, periode } = list
+      await requireLogged(deps, [{ kode_kabkota, program: program ?? '', months: [periode] }])
       return sendDownload(reply, {
         name: `salinan-${keyOf(list).replaceAll(' ', '-')}.tar.age`,
         type: 'application/octet-stream',

@@ -3,8 +3,11 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { createHeader, encryptChunks } from '../../platform/cadangan/age.ts'
 import { type Entry, packEntries } from '../../platform/cadangan/bundle.ts'
 import { readRecipient } from '../../platform/cadangan/recovery-key.ts'
+import { leafHash } from '../../platform/lib/merkle.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { partsOf, readPieces, type Saved } from '../../benefits/penetapan/saved-facts.ts'
+import { leafOfList } from '../log/open-leaves.ts'
+import { proveLeaf } from '../log/receipt-store.ts'
 import { type Computed, whichOf } from './salinan-store.ts'
 
 /** The entries of a copy, in their order: which list it is, the pieces of its facts as they were kept, the places of the list before. */
@@ -39,7 +42,9 @@ async function* entriesOf(deps: ActDeps, list: Computed): AsyncGenerator<Entry> 
   // only the system reads the facts; in short transactions, because a download may be slow
   const sistem = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: kode_kabkota, desa: '' }
   const run = <T>(fn: (act: Act) => Promise<T>) => runAct(deps, sistem, fn)
-  const about = { kode_kabkota, periode, program, akar, manifes, versi: VERSI }
+  const leaf = leafOfList({ ...list, program: program ?? '' })
+  const bukti = await run((act) => proveLeaf(act, leaf, leafHash(leaf)))
+  const about = { kode_kabkota, periode, program, akar, manifes, versi: VERSI, bukti }
   yield { nama: ABOUT, isi: Buffer.from(JSON.stringify(about)) }
   let saved: Saved | undefined
   let n = 0

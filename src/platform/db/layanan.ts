@@ -33,3 +33,8 @@ export async function recordLayanan(owner: pg.Client, layanan: readonly string[]
     [layanan],
   )
 }
+
+/** The regencies that take cases. Public pages list them all, since a list of those with people or cases would tell of a single one. */
+export const SERVED_SQL = `select w.kode from wilayah w
+  where w.tingkat = 2 and exists (select from layanan l where l.kode_wilayah in ('${WHOLE_NATION}', w.kode))
+    and w.kode <> all ((select tanpa_petugas(null))::text[])`

@@ -1084,6 +1084,15 @@ export interface LintasKeterangan {
   kode_kabkota: string
 }
 
+export interface LogBaris {
+  baris_id: string
+  tabel: string
+  sidik: string
+  tanda: string | null
+  blok: string | null
+  kode_kabkota: string
+}
+
 export interface LogCheckpoint {
   satu: Generated<boolean>
   vkey: string
@@ -1091,9 +1100,37 @@ export interface LogCheckpoint {
   catatan: string
 }
 
+export interface LogDaftar {
+  periode: string
+  program: string
+  isi: string
+  tanda: string
+  kode_kabkota: string
+}
+
+export interface LogKeadaan {
+  satu: Generated<boolean>
+  isi: string
+  tanda: string
+}
+
 export interface LogLeaf {
   sidik: string
   nomor: string
+}
+
+export interface LogSelisih {
+  selisih_id: string
+  hal: string
+  kode_wilayah: string
+  bagian: string
+  keadaan: string
+  waktu: Date
+  selesai_pada: Date | null
+  dasar: string | null
+  petugas_id: string | null
+  petugas_kedua_id: string | null
+  tanda: string | null
 }
 
 export interface LogSequencer {
@@ -2846,8 +2883,12 @@ export interface DB {
   layanan: Layanan
   lembaga: Lembaga
   lintas_keterangan: LintasKeterangan
+  log_baris: LogBaris
   log_checkpoint: LogCheckpoint
+  log_daftar: LogDaftar
+  log_keadaan: LogKeadaan
   log_leaf: LogLeaf
+  log_selisih: LogSelisih
   log_sequencer: LogSequencer
   log_tile: LogTile
   medan_desa: MedanDesa

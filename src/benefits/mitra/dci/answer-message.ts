@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Mitra } from '../mitra.ts'
+import type { Found } from './find-people.ts'
 import { type Action, ANSWERS, type Header, type Message } from './message.ts'
 import { findStatus } from './message-store.ts'
 import type { PageMemory } from './page-memory.ts'
@@ -15,6 +16,8 @@ export interface Answering {
   mitra: Mitra
   korelasi_id: string
   memory: PageMemory
+  /** Collects whom the answer names, for `requireFound`. */
+  named: Found[]
   /** Where the answer goes; none: it is given at once. */
   alamat_balik?: string
 }
@@ -29,10 +32,14 @@ export async function answerMessage(sent: Message<Action>, answering: Answering)
 }
 
 async function answerOf(message: Message<Action>['message'], answering: Answering): Promise<DciRecord> {
-  const { act, mitra, korelasi_id, memory, alamat_balik = '' } = answering
+  const { act, mitra, korelasi_id, memory, named, alamat_balik = '' } = answering
   if ('search_request' in message)
     return {
-      search_response: await answerSearch(act, mitra, message.search_request, { memory, pesan: korelasi_id }),
+      search_response: await answerSearch(act, mitra, message.search_request, {
+        memory,
+        named,
+        pesan: korelasi_id,
+      }),
     }
   if ('txnstatus_request' in message)
     return { txnstatus_response: await answerStatus(act, mitra, message.txnstatus_request) }

@@ -6,11 +6,13 @@ import { findMitra } from '../find-mitra.ts'
 import { isAllowed } from '../alamat-balik.ts'
 import { mitraActor } from '../mitra.ts'
 import { answerMessage } from './answer-message.ts'
+import type { Found } from './find-people.ts'
 import type { Action, Message } from './message.ts'
 import { findWaiting, settleMessage } from './message-store.ts'
 import { notifySubscription } from './notify.ts'
 import { PageMemory } from './page-memory.ts'
 import { postAnswer } from './post-answer.ts'
+import { requireFound } from './require-found.ts'
 import { findSubscriptions } from './subscription-store.ts'
 
 /** Answers one message, at the address that the partner named. */
@@ -32,17 +34,19 @@ export async function runAnswer(deps: ActDeps, sistem: Actor, isi: unknown): Pro
   const settle = (status: 'succ' | 'rjct') =>
     runAct(deps, sistem, (act) => settleMessage(act, mitra_id, korelasi_id, status))
   if (!mitra) return settle('rjct')
+  const named: Found[] = []
   const answer = await runAct(deps, mitraActor(mitra), async (act) => {
     const waiting = await findWaiting(act, mitra_id, korelasi_id)
     if (!waiting) return null
     const { alamat_balik, text } = waiting
     const sent = JSON.parse(text) as Message<Action>
-    const answering = { act, mitra, korelasi_id, alamat_balik, memory: new PageMemory() }
+    const answering = { act, mitra, korelasi_id, alamat_balik, named, memory: new PageMemory() }
     return { alamat_balik, text: await answerMessage(sent, answering) }
   })
   if (!answer) return
   // the permission may have changed since the message came
   if (!isAllowed(answer.alamat_balik, mitra.alamat_balik)) return settle('rjct')
+  await requireFound(deps, named)
   await postAnswer(answer.alamat_balik, answer.text)
   await settle('succ')
 }

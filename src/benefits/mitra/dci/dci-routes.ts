@@ -17,6 +17,8 @@ import { ANSWER_JOB } from './dci-jobs.ts'
 import type { Action, Header } from './message.ts'
 import { takeMessage } from './message-store.ts'
 import { ANSWERED_LATER, ANSWERED_NOW } from './paths.ts'
+import type { Found } from './find-people.ts'
+import { requireFound } from './require-found.ts'
 import { PageMemory } from './page-memory.ts'
 import { MessageFault, readMessage } from './read-message.ts'
 import { jwksOf } from './sign-message.ts'
@@ -56,11 +58,13 @@ export function addDciRoutes(app: FastifyInstance, deps: DciDeps): void {
     for (const [path, action] of ANSWERED_NOW)
       scope.post(path, options, async (request, reply) => {
         const { mitra, sent } = await read(action, request)
+        const named: Found[] = []
         const answer = await runAct(deps, mitraActor(mitra), async (act) => {
           await setLocal(act.tx, PATIENCE)
           const korelasi_id = await takeMessage(act, mitra, sent)
-          return answerMessage(sent, { act, mitra, korelasi_id, memory })
+          return answerMessage(sent, { act, mitra, korelasi_id, memory, named })
         })
+        await requireFound(deps, named)
         return sendAnswer(reply, { ...jsonAnswer(null), body: answer })
       })
     for (const [path, action, callback] of ANSWERED_LATER)

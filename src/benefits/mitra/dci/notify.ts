@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { requireLogged } from '../../../oversight/log/require-logged.ts'
 import { type Mitra, mitraActor } from '../mitra.ts'
 import { compileFilter, narrow } from './attributes.ts'
 import { type Asked, findAsked, findNamed } from './find-asked.ts'
@@ -18,6 +19,7 @@ import {
 } from './find-people.ts'
 import { postAnswer } from './post-answer.ts'
 import { type DciRecord, tellGone, tellPeople } from './records.ts'
+import { requireFound } from './require-found.ts'
 import { readFilter } from './search.ts'
 import { SENDER, signMessage } from './sign-message.ts'
 import type { Subscription } from './subscription-store.ts'
@@ -88,6 +90,7 @@ async function findNewLists(act: Act, telling: Telling): Promise<Regency[]> {
 async function tellList(telling: Telling, regency: Regency): Promise<void> {
   const { deps, mitra, subscription } = telling
   const { kode_kabkota, periode } = regency
+  if (periode !== null) await requireLogged(deps, [{ kode_kabkota, program: '', months: [periode] }])
   if (subscription.peristiwa === 'DEREGISTER') {
     const wanted = monthly(readWanted(mitra, subscription))
     await tellAll(telling, (act, slice) => readGone(act, telling, { wanted, regency, slice }))
@@ -229,6 +232,7 @@ async function tellAll(
       const records = await tellThem(act, mitra, { entity, found, pesan })
       return { found, text: found.length > 0 ? tellEvents(act, mitra, subscription, records) : '' }
     })
+    await requireFound(deps, part.found)
     if (part.text !== '') await postAnswer(subscription.alamat_balik, part.text)
     const last = part.found.at(-1)
     if (!last || part.found.length < AT_ONCE) return

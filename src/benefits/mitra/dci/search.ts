@@ -36,10 +36,10 @@ export async function answerSearch(
   act: Act,
   mitra: Mitra,
   items: readonly Item[],
-  { memory, pesan }: { memory: PageMemory; pesan: string },
+  { memory, pesan, named = [] }: { memory: PageMemory; pesan: string; named?: Found[] },
 ): Promise<DciRecord[]> {
   const answers: DciRecord[] = []
-  const course = { memory, pesan, room: MOST_A_PAGE }
+  const course = { memory, pesan, named, room: MOST_A_PAGE }
   const seen = new Set<string>()
   for (const item of items) {
     const head = { reference_id: item.reference_id, timestamp: act.now.toISOString() }
@@ -69,6 +69,8 @@ function criteriaOf({ search_criteria, pagination }: Item): Criteria {
 interface Course {
   memory: PageMemory
   pesan: string
+  /** Collects whom the answer names. */
+  named: Found[]
   /** So many records can still be in it. */
   room: number
 }
@@ -83,6 +85,7 @@ async function answerItem(act: Act, mitra: Mitra, criteria: Criteria, course: Co
       : await findPage(act, mitra, { entity, criteria, page }, course.memory)
   if (found.length > course.room) throw tooMany()
   course.room -= found.length
+  course.named.push(...found)
   return {
     data: {
       ...{ version: '1.0.0', reg_type: 'ns:org:RegistryType:Social', reg_record_type: entity },

@@ -10,6 +10,7 @@ import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { audienceOf } from '../../../core/perkara/audience.ts'
 import { addFoto, readFoto } from '../../../intake/usulan/foto-store.ts'
 import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
+import { proveOwn, type Shown } from '../../../oversight/log/prove-own.ts'
 import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { readPelayananPart } from '../pelayanan/read-own.ts'
 import { actOnCase, type SentForm } from './act-on-case.ts'
@@ -44,6 +45,8 @@ export interface CaseDesk {
   rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
   /** Begins a correction about the holder's own money, NIK, flag or rank. Null: what was typed is not enough. */
   report(holder: Holder, typed: TypedReport): Promise<Receipt | null>
+  /** The file that proves these steps and places by the public log; '' when none is in it yet. */
+  prove(shown: Shown): Promise<string>
   /** Withdraws the consent given to the companion and returns a new PIN. Null when the case has no companion. */
   revoke(holder: Holder): Promise<Receipt | null>
 }
@@ -88,6 +91,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
     giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
     rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),
     report: (holder, typed) => reportMatter(deps, holder, typed, (act) => readOwnCase(act, holder, acts)),
+    prove: (shown) => proveOwn(deps, shown),
     revoke: (holder) =>
       run(holder, (act) => revokePersetujuan(act, { perkara_id: holder.akar_id, lewat: 'tiket' })).catch(
         (error: unknown) => {

@@ -11,6 +11,7 @@ import { addressOf, fill, textOf, type Words, wordsIn } from '../../../platform/
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
 import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'
+import { ProofSection } from './proof-section.tsx'
 import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
 import { Voice } from '../help/voice.tsx'
 import { PelayananSection, ReferralState } from '../pelayanan/pelayanan-section.tsx'
@@ -184,6 +185,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       )}
       {own.openings && <OpeningsSection context={context} openings={own.openings} />}
       <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
+      <ProofSection {...shared} own={own} />
       <KantorDesaSection context={context} kantor={own.kantorDesa} />
       {own.kantor && (
         <section>

@@ -8,6 +8,7 @@ import {
   redirectAnswer,
   sendAnswer,
 } from '../../../platform/http/answer.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
 import { networkOf } from '../../../platform/http/rate-limit.ts'
 import { equalAnswer } from '../../../platform/http/equal-answer.ts'
 import { acceptsGzip } from '../../../platform/http/headers.ts'
@@ -28,6 +29,7 @@ import type { OwnCase } from './own-case.ts'
 import { PenilaianBody, readAnswers } from './penilaian-section.tsx'
 import { addFotoRoute, type FotoForm } from './photo-route.ts'
 import { readFoto } from '../../../intake/usulan/read-foto.ts'
+import { shownOf } from './proof-section.tsx'
 import { hasSheet, RujukanPage } from './referral-sheet.tsx'
 import { ReportBody } from './report-matter.ts'
 import { SuratPage } from './surat-pages.tsx'
@@ -57,7 +59,7 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
       pages.open(request, reply, request.body),
     )
     // a GET for the page of a sent form, for example after a reload
-    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'lapor', 'nilai'])
+    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'lapor', 'nilai', 'catatan'])
       routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
     routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
       pages.act(request, reply, request.body),
@@ -81,6 +83,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     )
     routes.post(`${path}/nilai`, { schema: { body: PenilaianBody } }, (request, reply) =>
       pages.rate(request, reply, request.body),
+    )
+    routes.post(`${path}/catatan`, { schema: { body: SessionBody } }, (request, reply) =>
+      pages.prove(request, reply, request.body.sesi),
     )
     routes.post(`${path}/rujukan`, { schema: { body: SessionBody } }, (request, reply) =>
       pages.showRujukan(request, reply, request.body.sesi),
@@ -182,6 +187,16 @@ export class CasePages {
     const isDone =
       answers !== null && (await this.#deps.desk.rate(opened.holder, { program, answers, kanal: 'web' }))
     return this.#show(request, reply, opened, { penilaian: { isDone, typed } })
+  }
+
+  /** The proof of what the page shows, as a file. Problem log.belum_tercatat. */
+  async prove(request: FastifyRequest, reply: FastifyReply, sesi: string) {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const { desk } = this.#deps
+    const body = await desk.prove(shownOf(await desk.read(opened.holder), opened.holder.kode_kabkota))
+    if (body === '') throw new Problem('log.belum_tercatat')
+    return sendDownload(reply, { name: 'catatan.txt', type: 'text/plain; charset=utf-8', body })
   }
 
   /** The sheet for the civil registry, or the case itself when no help to get a NIK is in progress. */

@@ -48,6 +48,9 @@ export interface OwnCase {
     jenis: string
     tindakan: string
     waktu: Date
+    /** Which stored step it is. */
+    perkara_id?: string
+    urutan?: number
     /** For the step of a party that is not on this installation. */
     dokumen?: Pick<Pencatatan, 'pihak' | 'nomor' | 'tanggal'> | undefined
   }[]

@@ -95,6 +95,7 @@ function OtherWays({ context }: { context: PageContext }) {
     ['/bantuan', bantuan.judul],
     ['/bulan', depan.bulan],
     ['/daftar', daftar.judul],
+    ['/log', wordsIn(context.bahasa).selisih.judul],
   ] as const
   return (
     <>

@@ -38,6 +38,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   peserta: 'pbi',
   persetujuan: 'pendamping',
   salinan: 'bukaan',
+  selisih: 'bukaan',
   rute: 'kunjungan',
   kiriman: 'kunjungan',
   tawaran: 'survei',

@@ -7,7 +7,7 @@ import type { MenuLink } from './frame.tsx'
  */
 // biome-ignore format: one page, one line
 const JOINED: Readonly<Record<string, readonly string[]>> = {
-  bulan: ['bulan', 'penetapan', 'benih', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'musyawarah', 'perpanjangan'],
+  bulan: ['bulan', 'penetapan', 'benih', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'musyawarah', 'perpanjangan', 'selisih'],
   orang: ['individu', 'cari', 'kematian', 'kelompok'],
   kunjungan: ['giliran', 'kunjungan', 'pendataan', 'penjangkauan'],
   ganda: ['telaah', 'lintas'],

@@ -34,7 +34,7 @@ export function addPenerimaRoutes(scope: FastifyInstance, deps: OfficeDeps): voi
     })
     if (taken.bentuk !== bentuk) throw new Problem('halaman.tidak_ada')
     const mark = openMark(deps.keystore, petugas_id)
-    return sendDownload(reply, listFile(taken, { run, written, mark, columns: ALL_COLUMNS }))
+    return sendDownload(reply, await listFile(taken, { deps, run, written, mark, columns: ALL_COLUMNS }))
   })
   routes.get(`${PENERIMA}/:berkas_id/sidik`, { schema: ofList }, async (request, reply) => {
     const actor = requireActor(request)

@@ -2,9 +2,9 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import { findFirstMonth } from '../../../measures/indikator/indikator-store.ts'
+import { findFirstMonth, findPublished } from '../../../measures/indikator/indikator-store.ts'
 import { type MonthCounts, publishAngka } from './angka.ts'
-import { countAngka, findKabkota, findPeriodeAngka, findFirstPeriode, insertAngka } from './angka-store.ts'
+import { countAngka, findPeriodeAngka, findFirstPeriode, insertAngka } from './angka-store.ts'
 
 export const ANGKA_JOB = 'angka.hitung'
 
@@ -14,19 +14,20 @@ export const ANGKA_JOB = 'angka.hitung'
  */
 export async function runAngka(setara: ActDeps, sistem: Actor): Promise<void> {
   const { awal, ada, kini } = await runAct(setara, sistem, async (act) => ({
-    // a register with people and nothing else has indicators, and their page needs the month
-    awal: (await findFirstPeriode(act)) ?? (await findFirstMonth(act)),
+    awal: [await findFirstPeriode(act), await findFirstMonth(act)]
+      .filter((one) => one !== null)
+      .toSorted()[0],
     ada: await findPeriodeAngka(act),
     kini: periodeOf(act.now),
   }))
-  if (awal === null) return
+  if (awal === undefined) return
   for (let periode = awal; periode < kini; periode = nextPeriode(periode))
     if (!ada.has(periode)) await countMonth(setara, sistem, periode)
 }
 
 async function countMonth(setara: ActDeps, sistem: Actor, periode: string): Promise<void> {
   const months: MonthCounts[] = []
-  for (const kode_kabkota of await runAct(setara, sistem, findKabkota))
+  for (const kode_kabkota of await runAct(setara, sistem, findPublished))
     months.push(await runAct(setara, sistem, (act) => countAngka(act, periode, kode_kabkota)))
   await runAct(setara, sistem, (act) => insertAngka(act, periode, publishAngka(months)))
 }

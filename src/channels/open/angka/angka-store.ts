@@ -9,13 +9,6 @@ import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
 import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
 
-/** Regencies with people in the register. */
-export async function findKabkota({ tx }: Act): Promise<string[]> {
-  const { rows } = await sql<{ kode_kabkota: string }>`
-    select distinct kode_kabkota from individu order by 1`.execute(tx)
-  return rows.map((row) => row.kode_kabkota)
-}
-
 /** A month of one regency. */
 export async function countAngka(act: Act, periode: string, kode_kabkota: string): Promise<MonthCounts> {
   const month = { kode_kabkota, periode, dihitung: act.now, dihitung_lalu: null }

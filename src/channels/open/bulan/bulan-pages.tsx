@@ -156,7 +156,7 @@ function PemadananSection({ context, bulan }: BulanProps) {
   )
 }
 
-/** Lets the reader choose a regency, when several have proposals in the month, or none has. */
+/** Lets the reader choose a regency, when several are served, or none is. */
 export function KabkotaPage(props: {
   context: PageContext
   periode: string

@@ -9,6 +9,7 @@ import { countBulan } from './count-bulan.ts'
 
 let testDb: TestDatabase
 let regency: Regency
+let served: string[]
 before(async () => {
   testDb = await createTestDatabase()
   regency = await createRegency(testDb)
@@ -29,7 +30,8 @@ test('a month without any work yet: its calendar, and no numbers', async () => {
     [usulan?.hari_pertama, usulan?.hari_terakhir, usulan?.keadaan],
     ['2026-11-01', '2026-11-17', 'buka'],
   )
-  assert.deepEqual(await findKabkotaList(testDb.db.publik, '2026-11'), [])
+  served = await findKabkotaList(testDb.db.publik, '2026-11')
+  assert.ok(served.includes('3201'), 'listed without a proposal')
   assert.equal(await findCurrentPeriode(testDb.db.publik), '2026-11')
 })
 
@@ -40,7 +42,11 @@ test('counts under ten are not shown: no status, no act, and nobody’s name', a
   await createCase(regency, 'Ujang', 'tidak_layak')
   const bulan = await readBulan()
   assert.deepEqual([bulan.per_status, bulan.tindakan], [[], []], 'four are too few to be told of in any way')
-  assert.deepEqual(await findKabkotaList(testDb.db.publik, '2026-11'), ['3201'])
+  assert.deepEqual(await findKabkotaList(testDb.db.publik, '2026-11'), served)
+  assert.deepEqual(await findKabkotaList(testDb.db.publik, '2026-10'), served)
+  await testDb.setJam('2026-12-02T09:00:00+07:00')
+  assert.equal(await findCurrentPeriode(testDb.db.publik), '2026-12', 'nor do they choose the month')
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
   const { rows } = await testDb.owner.query('select isi from angka_berjalan')
   const empty = { per_status: [], tindakan: [], anomali: [], pemadanan: null }
   assert.deepEqual(rows, [{ isi: empty }], 'nor are they written down')

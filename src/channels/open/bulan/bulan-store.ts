@@ -1,4 +1,5 @@
 import type pg from 'pg'
+import { SERVED_SQL } from '../../../platform/db/layanan.ts'
 import { calendarOf } from '../../../core/periode/calendar.ts'
 import type { Perpanjangan } from '../../../core/periode/periode.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -29,14 +30,17 @@ export async function findBulan(
   return { ...(isi ?? EMPTY), periode, kode_kabkota, nama_kabkota: wilayah.nama(kode_kabkota), jendela }
 }
 
-/** The newest month that has begun and has proposals; without any, this month. */
+/** The newest month that has begun and shows a figure; without any, this month. */
 export async function findCurrentPeriode(publik: pg.Pool): Promise<string> {
   const { rows } = await publik.query<{ periode: string }>('select bulan_kini() as periode')
   return rows[0]?.periode ?? ''
 }
 
-/** Regencies that have proposals in the month, ordered by code. */
+/** Every regency that is served, and any other whose month shows a figure, ordered by code. */
 export async function findKabkotaList(publik: pg.Pool, periode: string): Promise<string[]> {
-  const { rows } = await publik.query<{ kode: string }>('select * from bulan_daftar($1) as kode', [periode])
+  const { rows } = await publik.query<{ kode: string }>(
+    `${SERVED_SQL} union select * from bulan_daftar($1) order by 1`,
+    [periode],
+  )
   return rows.map((row) => row.kode)
 }

@@ -24,15 +24,17 @@ interface Count<T> {
 export async function countBulan(act: Act): Promise<void> {
   const kini = periodeOf(act.now)
   const months = [-1, 0, 1].map((steps) => addPeriode(kini, steps))
-  const status = await countStatus(act, months)
+  const status = byPlace(await countStatus(act, months))
   const tindakan = byPlace(await countTindakan(act, months))
   const anomali = byPlace(await countAnomali(act, months))
   const pemadanan = byPlace(await findRounds(act, months))
-  const rows = status.map(({ kode_kabkota, periode, list }) => {
-    const place = `${kode_kabkota} ${periode}`
+  // each part for itself: one that showed only beside a proposal would tell of that proposal
+  const places = new Set([status, tindakan, pemadanan].flatMap((counts) => [...counts.keys()]))
+  const rows = [...places].map((place) => {
+    const [kode_kabkota, periode] = place.split(' ')
     const [ringkasan] = pemadanan.get(place) ?? []
     const isi: BulanCounts = {
-      per_status: showTens(orderStatus(list)),
+      per_status: showTens(orderStatus(status.get(place) ?? [])),
       tindakan: showTens(tindakan.get(place) ?? []),
       anomali: showTens(anomali.get(place) ?? []),
       pemadanan: ringkasan ? showTens(orderPadan(ringkasan)) : null,

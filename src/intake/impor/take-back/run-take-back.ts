@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { recordRemoval, REMOVED } from '../../../platform/audit/ledger.ts'
 import { isCitus } from '../../../platform/db/citus.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
@@ -95,10 +96,30 @@ async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
   const hasNamed = await recordKept(act, reach, kept)
   const hasEvent =
     first !== undefined && batal_id !== null && (await recordEvent(act, reach, first, batal_id))
-  if (hasNamed || hasEvent) return null
+  const hasAid = await recordLeavingAid(act, reach, kept)
+  if (hasNamed || hasEvent || hasAid) return null
   await sql`select tarik_impor(${impor_id}, ${kode_kabkota}, ${batal_id}, ${leaving(reach.made)}, ${leaving(reach.known)},
     ${leaving(reach.madeFamilies)}, ${leaving(reach.knownFamilies)}, ${!sharesLabel(reach)})`.execute(act.tx)
   return { reach, kept }
+}
+
+/** Tells the public log which facts about aid may go, or it would take them for deleted. Returns whether any was new. */
+async function recordLeavingAid(act: Act, reach: Reach, kept: Kept): Promise<boolean> {
+  const people = uuids(reach.made.union(reach.known).difference(kept.ids))
+  const families = uuids(reach.madeFamilies.union(reach.knownFamilies).difference(kept.ids))
+  const { rows } = await sql<{ id: string }>`
+    select kepesertaan_id as id from kepesertaan
+    where kode_kabkota = ${reach.kode_kabkota} and sumber in ('impor', 'ralat') and pencatatan_id is null
+      and (individu_id = any (${people}) or keluarga_id = any (${families}))
+      and not exists (select from log_baris l where l.baris_id = kepesertaan_id and l.tabel = ${REMOVED}
+        and l.kode_kabkota = ${reach.kode_kabkota} and l.kode_kabkota = kepesertaan.kode_kabkota)`.execute(
+    act.tx,
+  )
+  return recordRemoval(
+    act,
+    reach.kode_kabkota,
+    rows.map(({ id }) => id),
+  )
 }
 
 /** Returns whether anybody was new. */

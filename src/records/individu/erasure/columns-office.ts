@@ -98,6 +98,10 @@ const NOBODY: Readonly<Record<string, string>> = {
   // the public log: commitments only
   log_checkpoint: 'vkey catatan',
   log_tile: 'isi',
+  log_baris: 'tabel',
+  log_keadaan: 'isi',
+  log_daftar: 'isi',
+  log_selisih: 'bagian dasar',
   log_sequencer: 'origin kunci tempat celah',
 }
 
