@@ -1422,13 +1422,15 @@ create table anomali (
   ditutup_pada timestamptz,
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (anomali_id, kode_kabkota),
   check ((status = any (array['terbuka', 'diperbaiki', 'dijelaskan']))),
   constraint anomali_tertutup check (((status = 'terbuka') = (ditutup_pada is null))),
   constraint anomali_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create index anomali_perkara_id on anomali (perkara_id);
-create policy lingkup on anomali using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
+create policy lingkup on anomali using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and segel_tampak(segel));
 grant insert, select, update (status, ditutup_oleh, ditutup_pada) on anomali to setara_nasional, setara_pekerja,
     setara_petugas;
 
@@ -3764,7 +3766,8 @@ create table bpjs_berkas (
 );
 create index bpjs_berkas_waktu on bpjs_berkas (kode_kabkota, waktu);
 create policy baca on bpjs_berkas for select using (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'admin_kabkota'])));
+    and ((peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd'])) or ((peran_sesi() = 'admin_kabkota')
+      and (petugas_id = petugas_sesi()))));
 create policy buat on bpjs_berkas for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(waktu)
       and (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'admin_kabkota'])));

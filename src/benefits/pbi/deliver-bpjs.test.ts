@@ -111,7 +111,7 @@ test('a quota that is recorded from its decree seats those who were insured besi
   assert.deepEqual([ledger?.kuota, ledger?.aktif, ledger?.di_luar], [5, 2, 0])
 })
 
-test('the file for BPJS has the village that a sealed person chose, or none, and never their own', async () => {
+test('the file for BPJS has the village that a sealed person chose, or another, and never their own', async () => {
   const cases: string[] = []
   for (const nama of ['Bu Memilih', 'Bu Sembunyi']) {
     const warga = await createCitizen(regency, nama)
@@ -133,7 +133,7 @@ test('the file for BPJS has the village that a sealed person chose, or none, and
     /berkas_bpjs_id=([\w-]+)/.exec((await budi.browser.get('/petugas/peserta')).body) ?? []
   const { body } = await budi.send(`/petugas/peserta/${berkas_id}.csv`, { isi_tanda: '', tanda: '' })
   assert.match(body, new RegExp(`"Bu Memilih",.*,"${DESA_LAIN}"`))
-  assert.match(body, /"Bu Sembunyi",.*,""\n/)
+  assert.match(body, /"Bu Sembunyi",.*,"3201\d{6}"\n/)
   assert.ok(!body.includes(DESA))
 })
 

@@ -5,6 +5,7 @@ import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { choosePengganti, countPatients, lookPeserta } from './look-peserta.ts'
 import { runPindah } from './move-insured.ts'
+import { PASSED_ON_JOB } from './pass-on.ts'
 import { PLACES_JOB, runPlaces } from './pbi-jobs.ts'
 import { chooseUninsured, proposePbi } from './propose-pbi.ts'
 import { recordDaftarBpjs } from './record-daftar-bpjs.ts'
@@ -14,6 +15,7 @@ import { recordPerawatan } from './record-perawatan.ts'
 import { recordPeserta } from './record-peserta.ts'
 import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
 import { runBpjs } from './send-bpjs.ts'
+import { takePassedOn } from './take-passed-on.ts'
 
 export const feature: Feature = {
   acts: [
@@ -60,6 +62,10 @@ export const feature: Feature = {
     [ANSWER_JOB]: {
       about: 'Records the answers in a file from BPJS.',
       run: (isi) => runAnswers(deps, sistem, isi),
+    },
+    [PASSED_ON_JOB]: {
+      about: 'Takes what a village or hospital sent by NIK to the case team of a protected person.',
+      run: (isi) => takePassedOn(deps, sistem, isi),
     },
     [KELAHIRAN_JOB]: {
       about: 'Insures the newborn of an insured mother, or undoes that.',

@@ -3,6 +3,7 @@ import { HOUR_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
@@ -87,15 +88,17 @@ async function lookLedger(act: Act): Promise<Section[]> {
   const { rows: places } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah where length(kode) = 4`.execute(act.tx)
   const names = new Map(places.map(({ kode, nama }) => [kode, nama]))
+  const isInside = seesProtected(act.actor)
   const { rows: insured } = await sql<{ kode_kabkota: string; aktif: number; menunggu: number }>`
     select kode_kabkota, count(aktif_sejak)::int as aktif, (count(individu_id) - count(aktif_sejak))::int as menunggu
-    from pbi_tempat group by kode_kabkota order by kode_kabkota`.execute(act.tx)
+    from pbi_tempat ${isInside ? sql`` : sql`join individu using (individu_id, kode_kabkota)`}
+    group by kode_kabkota order by kode_kabkota`.execute(act.tx)
   const tell = (kode: string, counts: readonly number[]) => [
     names.get(kode) ?? kode,
     ...counts.map((count) => formatAngka('id', count)),
   ]
   const people = {
-    title: 'Peserta yang dijamin',
+    title: `Peserta yang dijamin${isInside ? '' : ', tanpa orang yang dilindungi'}`,
     columns: ['Daerah', 'Aktif', 'Menunggu BPJS'],
     rows: insured.map(({ kode_kabkota, aktif, menunggu }) => tell(kode_kabkota, [aktif, menunggu])),
   }
@@ -104,7 +107,9 @@ async function lookLedger(act: Act): Promise<Section[]> {
     return tell(kode_kabkota, [kuota, kuota - bebas, bebas, kelahiran, di_luar])
   })
   const columns = ['Daerah', 'Kuota', 'Terisi', 'Bebas', 'Bayi, di luar kuota', 'Lain, di luar kuota']
-  return [people, { title: 'Tempat yang dibayar negara', columns, rows: ledgers }]
+  // taken and free places count the protected too, so an outside role reads only the quota
+  const shown = <T>(cells: T[]) => (isInside ? cells : cells.slice(0, 2))
+  return [people, { title: 'Tempat yang dibayar negara', columns: shown(columns), rows: ledgers.map(shown) }]
 }
 
 async function lookFiles(act: Act): Promise<Section[]> {

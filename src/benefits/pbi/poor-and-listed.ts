@@ -15,7 +15,7 @@ import { askPrograms } from '../program/look-answers.ts'
  */
 export async function requirePoorAndListed(act: Act, individu_id: string): Promise<void> {
   const person = await findRecord(act, individu_id)
-  // a refusal would tell the village about somebody who hides; the verifikator's check follows anyway
+  // nobody would hear the refusal of what is passed on; the verifikator's check follows anyway
   if (person.isSealed && NEIGHBOURS.includes(act.actor.peran)) return
   if (person.terdaftar_sejak === null) throw new Problem('pbi.belum_terdaftar')
   const answer = (await askPrograms(act, person, 'PBI'))?.list.get('PBI')?.answer

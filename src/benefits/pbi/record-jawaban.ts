@@ -4,6 +4,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, requireTugas, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
+import { withProtected } from '../../platform/db/protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -92,7 +93,9 @@ async function readSent(act: Act, sent: { kode_kabkota: string; sidik_bpjs?: str
   if (sidik_bpjs !== undefined && sidik_bpjs.toLowerCase() !== sidikOf(bytes))
     throw wrongTable(ANSWER_FIELD, [['sidik_bpjs', 'galat.sidik']])
   const answer = await readBpjsAnswer(bytes)
-  return { bytes, answer, waiting: await findWaiting(act, kode_kabkota, answer.rows) }
+  // BPJS's answer has the protected among the others: refusing their rows would single them out
+  const waiting = await withProtected(act, () => findWaiting(act, kode_kabkota, answer.rows))
+  return { bytes, answer, waiting }
 }
 
 interface Known {

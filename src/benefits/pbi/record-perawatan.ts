@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal } from '../../core/perkara/fields.ts'
+import { passOn } from './pass-on.ts'
 import { findSubject, WHO } from './subject.ts'
 
 const MOST_DAYS = 366
@@ -19,10 +20,12 @@ export const recordPerawatan = defineOfficeAct('peserta', 'recordPerawatan', {
   correction: { final: 'berakhir_sendiri' },
   oleh: ['petugas_faskes', 'operator_desa', 'verifikator'],
   fields: { individu_id: WHO.individu_id, nik: WHO.nik, dirawat_sampai: Tanggal },
-  async run(act, { peristiwa_id: perawatan_id, dirawat_sampai: sampai, ...who }) {
+  async run(act, input) {
+    const { peristiwa_id: perawatan_id, dirawat_sampai: sampai, ...who } = input
     const last = dateOf(new Date(act.now.getTime() + MOST_DAYS * DAY_MS))
     if (sampai < dateOf(act.now) || sampai > last)
       throw new Problem('masukan.tidak_sah', {}, undefined, { dirawat_sampai: 'galat.setahun' })
+    passOn(act, 'recordPerawatan', input)
     const { individu_id, kode_desa } = await findSubject(act, who)
     const kode_kabkota = kode_desa.slice(0, 4)
     const { petugas_id, peran } = act.actor

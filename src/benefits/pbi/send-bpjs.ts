@@ -11,6 +11,7 @@ import { findChosenPlaces } from '../../records/individu/chosen-place.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { type Change, writeBpjsFile } from './bpjs-file.ts'
 import { insertBpjsFile } from './bpjs-store.ts'
+import { openCoverVillages } from './cover-village.ts'
 import { isDelivered } from './deliver-bpjs.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'
@@ -80,11 +81,14 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
   )
   const sealed = rows.filter(({ isSealed }) => isSealed).map(({ perkara_id }) => perkara_id)
   const chosen = await findChosenPlaces(act, kode_kabkota, sealed)
+  const coverOf = sealed.length > chosen.size ? await openCoverVillages(act, kode_kabkota) : () => ''
   const sent = rows.flatMap((row) => {
     const fakta = people.get(row.individu_id)
     if (!fakta) return []
-    // where a sealed person lives never leaves: the village that they chose, or none
-    const kode_desa = row.isSealed ? (chosen.get(row.perkara_id)?.kode_desa ?? '') : fakta.kode_desa
+    // where a sealed person lives never leaves: the village that they chose, or another
+    const kode_desa = row.isSealed
+      ? (chosen.get(row.perkara_id)?.kode_desa ?? coverOf(fakta))
+      : fakta.kode_desa
     return [{ ...row, fakta: { ...fakta, kode_desa } }]
   })
   if (sent.length === 0) return false

@@ -2,6 +2,7 @@ import { Type } from 'typebox'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { POOR_AND_LISTED, SUMBER_USULAN } from './details.ts'
+import { passOn } from './pass-on.ts'
 import { requirePoorAndListed } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
@@ -17,7 +18,10 @@ export const startPbi = defineAct(pbi, 'startPbi', {
   ke: { calon: {} },
   fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]) },
   hands: Hands,
-  begin: (act, input) => beginFor(act, input, 'tambah'),
+  begin(act, input) {
+    passOn(act, 'startPbi', input)
+    return beginFor(act, input, 'tambah')
+  },
   async check(act, { perkara, input }) {
     const { individu_id, kode_kabkota } = perkara
     await requireNoOther(act, perkara)

@@ -5,6 +5,7 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { REAKTIVASI } from './details.ts'
+import { passOn } from './pass-on.ts'
 import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, Hands, insertPbi, requireNoOther, WHO } from './subject.ts'
@@ -20,12 +21,16 @@ export const startReaktivasi = defineAct(pbi, 'startReaktivasi', {
   ke: { reaktivasi_diusulkan: {} },
   fields: { ...WHO, keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata },
   hands: Hands,
-  begin: (act, input) => beginFor(act, input, input.keperluan_reaktivasi),
-  async check(act, { perkara, input: { bukti } }) {
+  begin(act, input) {
+    // before the person is looked for: what is passed on must not fail for words that its sender could have changed
+    if (findSensitive(input.bukti).length > 0) throw new Problem('catatan.peka')
+    passOn(act, 'startReaktivasi', input)
+    return beginFor(act, input, input.keperluan_reaktivasi)
+  },
+  async check(act, { perkara }) {
     const { individu_id, kode_kabkota } = perkara
     await requireNoOther(act, perkara)
     if (await isDead(act, individu_id)) throw new Problem('pbi.meninggal')
-    if (findSensitive(bukti).length > 0) throw new Problem('catatan.peka')
     const insured = await findInsured(act, kode_kabkota, [individu_id ?? ''])
     if (insured.get(individu_id ?? '')) throw new Problem('pbi.masih_aktif')
   },

@@ -42,10 +42,7 @@ interface Asked {
   nik?: string
 }
 
-/**
- * The data of a new case about this person. By NIK the village and a hospital also find a person whose name is protected: the answer
- * reveals nothing, and nobody is left without a doctor. Problems: see findSubject.
- */
+/** The data of a new case about this person. Problems: see findSubject. */
 export async function beginFor(act: Act, asked: Asked, jalur: string): Promise<Begun> {
   const kanal: Kanal = act.actor.petugas_id === null ? 'web' : 'loket'
   const fresh = { jalur, keluarga_id: null, periode: periodeOf(act.now), kanal }
@@ -75,7 +72,7 @@ export async function findSubject(
   return person
 }
 
-/** Who reads what these cases say of a protected person must be of their case team already. Villages and hospitals don't. */
+/** Who reads what these cases say of a protected person must be of their case team already. For villages and hospitals see pass-on.ts. */
 async function mayAsk(act: Act, individu_id: string): Promise<boolean> {
   return act.actor.peran !== 'verifikator' || mayOpen(act, await findRecord(act, individu_id))
 }

@@ -59,6 +59,7 @@ export async function findRecipients(
       coalesce((select json_agg(json_build_object('keluarga_id', a.keluarga_id, 'dari', a.dari, 'sampai', a.sampai) order by a.dari desc)
         from anggota_keluarga a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota), '[]') as families
     from individu i where i.individu_id = any (${ids}::uuid[])
+    ${mitra_id === null ? sql`` : sql`union all ${sealedMembers(ids)}`}
     union all
     select keluarga_id, null, kode_kabkota, false,
       json_build_array(json_build_object('keluarga_id', keluarga_id, 'dari', '0001-01-01', 'sampai', null))
@@ -70,6 +71,13 @@ export async function findRecipients(
       return one ? [[name, one] as const] : []
     }),
   )
+}
+
+/** A partner's session never reads a sealed person's own row, but what it reports about her is stored (storeAlsoProtected). */
+function sealedMembers(ids: readonly string[]) {
+  return sql`select individu_id, individu_id, kode_kabkota, true,
+      json_agg(json_build_object('keluarga_id', keluarga_id, 'dari', dari, 'sampai', sampai) order by dari desc)
+    from anggota_keluarga where individu_id = any (${ids}::uuid[]) and segel = 2 group by individu_id, kode_kabkota`
 }
 
 interface Named {

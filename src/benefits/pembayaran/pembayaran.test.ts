@@ -327,7 +327,7 @@ test('another system reads its lists and tells what it paid, with its own key an
   const send = async () => (await call('/mitra/pembayaran', news)).json()
   assert.deepEqual(await send(), { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [3, 4] })
   assert.deepEqual(await send(), { dicatat: 0, sudah_tercatat: 1, tanpa_orang: [3, 4] })
-  assert.equal(await countRows(), (before ?? 0) + 1)
+  assert.equal(await countRows(), (before ?? 0) + 2, 'the row about the sealed woman is stored in silence')
   assert.equal((await call('/mitra/pembayaran', news.replaceAll('BPNT', 'PKH'))).statusCode, 422)
   const blind = await createMitra(regency, { kode_mitra: 'tanpa-nik', kolom_mitra: [] })
   const probe = await call('/mitra/pembayaran', [HEAD, paid[1]].join('\n'), blind)

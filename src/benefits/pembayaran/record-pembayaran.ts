@@ -5,6 +5,7 @@ import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { storeAlsoProtected } from '../../platform/db/protection.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
@@ -115,7 +116,7 @@ async function storeNews(
   let dicatat = 0
   const unknown: RowPlace[] = []
   for (let at = 0; at < rows.length; at += BATCH) {
-    const done = await recordPayments(act, rows.slice(at, at + BATCH), source)
+    const done = await storeAlsoProtected(act, () => recordPayments(act, rows.slice(at, at + BATCH), source))
     dicatat += done.dicatat
     unknown.push(...done.unknown)
   }

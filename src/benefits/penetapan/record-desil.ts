@@ -1,6 +1,7 @@
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { storeAlsoProtected } from '../../platform/db/protection.ts'
 import { type Rank, readDesilCell } from '../../core/penduduk/desil.ts'
 import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import type { NewDesil } from '../../core/penduduk/keluarga.ts'
@@ -57,11 +58,14 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     const { read, account } = await readDesil(act, tabel)
     let dicatat = 0
     for (let at = 0; at < read.length; at += BATCH) {
-      const rows = await findFamilies(act, kode_kabkota, new Map(read.slice(at, at + BATCH)))
-      dicatat += await recordDesilBulk(
-        act,
-        rows.map((row) => ({ ...row, sumber, versi, tanggal })),
-      )
+      const desilOf = new Map(read.slice(at, at + BATCH))
+      dicatat += await storeAlsoProtected(act, async () => {
+        const rows = await findFamilies(act, kode_kabkota, desilOf)
+        return recordDesilBulk(
+          act,
+          rows.map((row) => ({ ...row, sumber, versi, tanggal })),
+        )
+      })
     }
     const hasil = { dicatat, dilewati: read.length - dicatat }
     const isi = { ...hasil, sumber, tanggal, versi }

@@ -15,6 +15,7 @@ import { freezeBatch } from '../../benefits/pengesahan/freeze-batch.ts'
 import { download, LETTER_READERS } from '../../benefits/pengesahan/pengesahan-routes.ts'
 import { getPengesahan, type PengesahanRow } from '../../benefits/pengesahan/pengesahan-store.ts'
 import { getSurat, printSurat } from '../../benefits/pengesahan/print-surat.ts'
+import { isSignatory, readListed } from '../../benefits/pengesahan/read-listed.ts'
 import { recordPengesahan } from '../../benefits/pengesahan/record-pengesahan.ts'
 import { requireSigned, type Signed } from '../../benefits/pengesahan/require-signed.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
@@ -173,7 +174,8 @@ async function tellBatch(act: Act, pengesahan_id: string): Promise<Static<typeof
   const row = await getPengesahan(act, pengesahan_id)
   const electronic = row.sidik_kunci === null ? 'belum_diperiksa' : 'tinggi'
   const jaminan = row.tanda_tangan && (row.tanda_tangan === 'basah' ? 'rendah' : electronic)
-  return { ...row, akar: row.akar.toString('hex'), jaminan }
+  const jumlah = isSignatory(act) ? (await readListed(act, row)).length : row.jumlah
+  return { ...row, jumlah, akar: row.akar.toString('hex'), jaminan }
 }
 
 function bytesOf(body: unknown): Buffer {

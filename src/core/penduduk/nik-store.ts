@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { findAkarBulk } from './merged-store.ts'
+import { admitSecondHolders, findHolders } from './second-holder.ts'
 
 export interface NikClaim {
   nik_bi: Buffer
@@ -72,12 +74,12 @@ async function claimHashes(tx: Tx, claims: readonly NikClaim[]): Promise<Map<str
     tx,
     sorted.map(({ nik_bi }) => nik_bi),
   )
-  return new Map(
-    claims.flatMap(({ nik_bi, individu_id }) => {
-      const pemilik = ownerOf.get(nik_bi.toString('hex'))
-      return pemilik && pemilik !== individu_id ? [[individu_id, pemilik]] : []
-    }),
-  )
+  const late = claims.flatMap(({ nik_bi, individu_id }) => {
+    const pemilik = ownerOf.get(nik_bi.toString('hex'))
+    return pemilik && pemilik !== individu_id ? [[individu_id, pemilik] as const] : []
+  })
+  const unseen = claims.filter(({ nik_bi }) => !ownerOf.has(nik_bi.toString('hex')))
+  return new Map([...late, ...(await admitSecondHolders({ tx }, unseen))])
 }
 
 /**
@@ -105,13 +107,25 @@ export async function findNikOwners(act: Act, nikList: readonly string[]): Promi
       act.keystore.blindIndexes('nik', nik).map((bi) => [bi.toString('hex'), nik] as const),
     ),
   )
-  const { rows } = await sql<NikClaim>`select nik_bi, individu_id, kode_kabkota from nik_indeks
-    where nik_bi = any(${[...nikOf.keys()].map((hex) => Buffer.from(hex, 'hex'))}::bytea[])`.execute(act.tx)
+  const rows = await findClaims(
+    act,
+    [...nikOf.keys()].map((hex) => Buffer.from(hex, 'hex')),
+  )
   const found = rows.map(({ nik_bi, individu_id, kode_kabkota }) => {
     const nik = nikOf.get(nik_bi.toString('hex')) ?? ''
     return [nik, { individu_id, kode_kabkota }] as const
   })
   return new Map(found)
+}
+
+/** The claims with these hashes. For an outside role a second holder stands in for a claim that it can't see. */
+export async function findClaims(act: Act, hashes: readonly Buffer[]): Promise<NikClaim[]> {
+  const { rows } = await sql<NikClaim>`select nik_bi, individu_id, kode_kabkota from nik_indeks
+    where nik_bi = any(${hashes}::bytea[])`.execute(act.tx)
+  if (seesProtected(act.actor)) return rows
+  const claimed = new Set(rows.map(({ nik_bi }) => nik_bi.toString('hex')))
+  const unclaimed = hashes.filter((hash) => !claimed.has(hash.toString('hex')))
+  return [...(await findHolders(act, unclaimed)), ...rows]
 }
 
 /** Like `findNikOwners`, but if the owner's record was merged into another, returns the other one. */

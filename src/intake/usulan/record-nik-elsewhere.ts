@@ -21,21 +21,16 @@ export async function recordNikElsewhere(
   act: Act,
   list: readonly { perkara_id: string; individu_id: string; kode_kabkota: string }[],
 ): Promise<void> {
-  const rows = list.map(({ perkara_id, kode_kabkota }) => ({
-    ...{
-      anomali_id: uuidFrom(perkara_id, 'anomali', KODE),
-      perkara_id,
-      kode: KODE,
-      kolom: 'nik',
-      keras: false,
-    },
-    ...{ sumber: 'warga', kode_kabkota },
-  }))
-  await insertRows(act.tx, 'anomali', rows, sql`do nothing`)
+  await insertRows(act.tx, 'anomali', list.map(anomaliOf), sql`do nothing`)
   await enqueueKlaim(
     act,
     list.map(({ individu_id }) => individu_id),
   )
+}
+
+export function anomaliOf({ perkara_id, kode_kabkota }: { perkara_id: string; kode_kabkota: string }) {
+  const anomali_id = uuidFrom(perkara_id, 'anomali', KODE)
+  return { anomali_id, perkara_id, kode: KODE, kolom: 'nik', keras: false, sumber: 'warga', kode_kabkota }
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 import type { IsolationLevel } from 'kysely'
+import { enqueue, type NewJob } from '../db/enqueue.ts'
 import type { Pihak } from '../db/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
@@ -25,6 +26,8 @@ export interface Act {
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Days of duty that are already recorded (duty.ts). */
   duty: ReadonlySet<string>
+  /** Asks for a job that is enqueued also when the act is refused and rolled back. */
+  enqueueAnyway(job: NewJob): void
   /** Files stored outside the database: see `getFileStore`. */
   berkas?: FileStore
   /** Certificate authorities whose electronic signatures are accepted. */
@@ -48,7 +51,21 @@ export interface ActDeps {
  * had to record the officer's day of duty in a regency first.
  */
 export async function runAct<T>(
-  { db, keystore, ...more }: ActDeps,
+  deps: ActDeps,
+  actor: Actor,
+  fn: (act: Act) => Promise<T>,
+  isolation?: IsolationLevel,
+): Promise<T> {
+  const jobs: NewJob[] = []
+  try {
+    return await runRetried({ ...deps, enqueueAnyway: (job) => void jobs.push(job) }, actor, fn, isolation)
+  } finally {
+    for (const job of jobs) await runTx(deps.db, actor, (tx) => enqueue(tx, job))
+  }
+}
+
+async function runRetried<T>(
+  { db, keystore, ...more }: ActDeps & Pick<Act, 'enqueueAnyway'>,
   actor: Actor,
   fn: (act: Act) => Promise<T>,
   isolation?: IsolationLevel,

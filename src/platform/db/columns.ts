@@ -76,6 +76,7 @@ export const COLUMNS = {
     ditutup_pada: 'timestamp with time zone',
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   anomali_individu: {
     individu_id: 'uuid',

@@ -62,6 +62,19 @@ export async function withProtected<T>(
   }
 }
 
+/**
+ * Stores a file of an outside role twice: as it sees the register, which gives the answer, and once more with protected
+ * people visible, so that their rows are not lost. `store` must skip what is stored already.
+ */
+export async function storeAlsoProtected<T>(
+  act: { tx: Tx; actor: Reader },
+  store: () => Promise<T>,
+): Promise<T> {
+  const answer = await store()
+  if (!seesProtected(act.actor)) await withProtected(act, store)
+  return answer
+}
+
 const entered = new WeakMap<Tx, readonly string[]>()
 
 /** An outside role that enters protected people sees them until its transaction ends, to store the rest of their form. */

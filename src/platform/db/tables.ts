@@ -85,6 +85,7 @@ export interface Anomali {
   ditutup_pada: Date | null
   created_at: Generated<Date>
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface AnomaliIndividu {

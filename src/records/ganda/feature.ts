@@ -1,3 +1,4 @@
+import { SECOND_HOLDER_JOB } from '../../core/penduduk/second-holder.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindTasks } from '../../core/petugas/home.ts'
 import { PEMADANAN_KLAIM } from '../../intake/usulan/record-nik-elsewhere.ts'
@@ -8,6 +9,7 @@ import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas-jobs.ts'
 import { countTugasLintas, PERAN_LINTAS, tellLintas } from './lintas-tasks.ts'
 import { countPasangan } from './list-pasangan.ts'
 import { unmergeIndividu } from './merge-individu.ts'
+import { pairSecondHolders } from './pair-second-holders.ts'
 import { PERAN_CARI } from './search/search-fields.ts'
 import { PERAN_TELAAH } from './telaah.ts'
 
@@ -53,6 +55,10 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
     [PEMADANAN_KLAIM]: {
       about: 'Tells both regencies when a NIK of one is claimed in the other.',
       run: (isi) => cariKlaim(deps, sistem, isi),
+    },
+    [SECOND_HOLDER_JOB]: {
+      about: 'Tells the verifiers when an outside role has given a record the NIK of a protected person.',
+      run: (isi) => pairSecondHolders(deps, sistem, isi),
     },
   }),
   officePages: async () => {

@@ -233,5 +233,5 @@ test('the village learns nothing by that reason of whether a sealed person is li
     nik,
     sumber_pbi: 'miskin_terdaftar',
   })
-  assert.equal(answer.statusCode, 200, answer.body)
+  assert.equal(answer.json().code, 'pbi.belum_tercatat', 'as for a NIK that nobody has')
 })

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { storeAlsoProtected } from '../../../platform/db/protection.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
@@ -25,13 +26,15 @@ export async function storeDesil(
   list: readonly RowToStore[],
   { impor, extra }: BatchContext,
 ): Promise<Stored> {
-  const familyOf = await findRanked(act, list)
-  const found = list.flatMap((simpan): NewDesil[] => {
-    const [desil, family] = [readDesil(simpan.cells, extra, impor), familyOf.get(simpan)]
-    return desil && family ? [{ ...desil, ...family }] : []
+  const tersimpan = await storeAlsoProtected(act, async () => {
+    const familyOf = await findRanked(act, list)
+    const found = list.flatMap((simpan): NewDesil[] => {
+      const [desil, family] = [readDesil(simpan.cells, extra, impor), familyOf.get(simpan)]
+      return desil && family ? [{ ...desil, ...family }] : []
+    })
+    for (const kode of new Set(found.map((one) => one.kode_kabkota))) requireDuty(act, kode)
+    return recordRanks(act, found, impor)
   })
-  for (const kode of new Set(found.map((one) => one.kode_kabkota))) requireDuty(act, kode)
-  const tersimpan = await recordRanks(act, found, impor)
   const isi = { impor_id: impor.impor_id, sampai: list.at(-1)?.baris ?? 0, tersimpan }
   await recordAudit(act, {
     jenis: 'impor.store_desil',

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
+import { findClaims } from '../../../core/penduduk/nik-store.ts'
 import type { Stored, StoredIndividu, StoredHead } from '../check/stored.ts'
 
 /** Runs one read-only transaction for the officer who imports. */
@@ -51,9 +52,8 @@ async function selectByNik(
   act: Act,
   hashes: readonly string[],
 ): Promise<(StoredIndividu & { hash: string })[]> {
-  const { rows } = await sql<{ hash: string; individu_id: string }>`
-    select encode(nik_bi, 'hex') as hash, individu_id from nik_indeks
-    where nik_bi = any(${toBytes(hashes)}::bytea[])`.execute(act.tx)
+  const claims = await findClaims(act, toBytes(hashes))
+  const rows = claims.map(({ nik_bi, individu_id }) => ({ hash: nik_bi.toString('hex'), individu_id }))
   if (rows.length === 0) return []
   const ids = rows.map((row) => row.individu_id)
   const people = await sql<{ individu_id: string; nama_lengkap: string | null }>`

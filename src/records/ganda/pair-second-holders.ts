@@ -1,0 +1,74 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, runAct } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { anomaliOf } from '../../intake/usulan/record-nik-elsewhere.ts'
+import type { GandaDeps } from './find-ganda.ts'
+import { putPasangan } from './pasangan-store.ts'
+import { type Both, weighPasangan } from './weigh-pasangan.ts'
+
+const Holders = Type.Object({ individu: Type.String({ minLength: 36 }) })
+
+interface Holder {
+  individu_id: string
+  kode_kabkota: string
+  pemilik_id: string
+  kode_kabkota_pemilik: string
+}
+
+/**
+ * Job pemadanan.nik_dilindungi: an outside role gave these records the NIK of somebody whom it can't see. In her regency
+ * the two records go to the verifiers as a pair. Another regency learns only that the NIK is in use, and only its case team.
+ */
+export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const ids = Value.Parse(Holders, isi).individu.split(',')
+  const holders = await runAct(deps, sistem, (act) => findOwners(act, ids))
+  for (const [kabkota, own] of Map.groupBy(holders, ({ kode_kabkota }) => kode_kabkota))
+    await runAct(deps, { ...sistem, kabkota }, async (act) => {
+      const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota)
+      const far = own.filter((one) => one.kode_kabkota_pemilik !== kabkota)
+      if (near.length > 0)
+        await putPasangan(act, await weighPasangan(act, deps.openModel(), near.map(pairOf)))
+      if (far.length > 0) await markCases(act, kabkota, far)
+    })
+}
+
+/** Two statements, because the claims are not stored by regency. */
+async function findOwners({ tx }: Act, ids: readonly string[]): Promise<Holder[]> {
+  const { rows } = await sql<{ individu_id: string; kode_kabkota: string; nik_bi: Buffer }>`
+    select individu_id, kode_kabkota, nik_bi from individu
+    where individu_id = any (${ids}::uuid[]) and nik_bi is not null`.execute(tx)
+  const { rows: claims } = await sql<{ individu_id: string; kode_kabkota: string; nik_bi: Buffer }>`
+    select individu_id, kode_kabkota, nik_bi from nik_indeks
+    where nik_bi = any (${rows.map(({ nik_bi }) => nik_bi)}::bytea[])`.execute(tx)
+  const ownerOf = new Map(claims.map((claim) => [claim.nik_bi.toString('hex'), claim]))
+  return rows.flatMap(({ individu_id, kode_kabkota, nik_bi }) => {
+    const owner = ownerOf.get(nik_bi.toString('hex'))
+    if (!owner || owner.individu_id === individu_id) return []
+    return {
+      individu_id,
+      kode_kabkota,
+      pemilik_id: owner.individu_id,
+      kode_kabkota_pemilik: owner.kode_kabkota,
+    }
+  })
+}
+
+function pairOf({ individu_id: one, pemilik_id: other, kode_kabkota }: Holder): Both {
+  const [individu_id, individu_id_lain] = one < other ? [one, other] : [other, one]
+  return { individu_id, individu_id_lain, asal: 'nik', kode_kabkota, kode_kabkota_lain: null }
+}
+
+/** The level at which only the case team reads a row (platform/db/protection.ts). */
+const FOR_TEAM = 2
+
+async function markCases(act: Act, kode_kabkota: string, holders: readonly Holder[]): Promise<void> {
+  const { rows } = await sql<{ perkara_id: string; kode_kabkota: string }>`
+    select perkara_id, kode_kabkota from perkara
+    where individu_id = any (${holders.map(({ individu_id }) => individu_id)}::uuid[])
+      and kode_kabkota = ${kode_kabkota} and jenis = 'usulan' and tenggat is not null`.execute(act.tx)
+  const marks = rows.map((row) => ({ ...anomaliOf(row), segel: FOR_TEAM }))
+  await insertRows(act.tx, 'anomali', marks, sql`do nothing`)
+}
