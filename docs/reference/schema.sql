@@ -3436,16 +3436,35 @@ create table kepesertaan (
   kode_kabkota text not null,
   pencatatan_id uuid,
   segel smallint default 0 not null,
+  warisan boolean default false not null,
+  catatan_id uuid,
+  pencatat_id uuid,
+  pindah_id uuid,
+  dasar_id uuid,
+  dasar_urutan integer,
+  dasar_ke text,
   primary key (kepesertaan_id, kode_kabkota),
   constraint kepesertaan_bukan_survei check ((not oleh_peneliti())) not valid,
+  constraint kepesertaan_dasar check (((num_nonnulls(pencatatan_id, catatan_id, pindah_id, dasar_id) <= 1)
+      and (num_nulls(catatan_id, pencatat_id) = any (array[0, 2])) and ((pencatat_id is null) or (petugas_id is null)
+      or (pencatat_id = petugas_id)) and (num_nulls(dasar_id, dasar_urutan, dasar_ke) = any (array[0, 3]))
+      and ((dasar_ke is null) or (dasar_ke = 'dicatat_lagi') or ((dasar_ke = any (array['aktif', 'nonaktif']))
+      and (program = 'PBI'))))) not valid,
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint kepesertaan_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
   check ((status = any (array['ikut', 'berhenti', 'menolak']))),
+  constraint kepesertaan_catatan foreign key (catatan_id, pencatat_id, created_at, kode_kabkota)
+      references catatan_bantuan(catatan_id, pencatat_id, waktu, kode_kabkota) not valid,
   constraint kepesertaan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
   constraint kepesertaan_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota),
+  constraint kepesertaan_langkah foreign key (dasar_id, dasar_urutan, dasar_ke, kode_kabkota)
+      references peristiwa(perkara_id, urutan, ke, kode_kabkota) not valid,
   constraint kepesertaan_pencatatan foreign key (pencatatan_id, kode_kabkota)
-      references pencatatan(pencatatan_id, kode_kabkota) not valid
+      references pencatatan(pencatatan_id, kode_kabkota) not valid,
+  constraint kepesertaan_pindah foreign key (pindah_id, kode_kabkota)
+      references pindah(pindah_id, kode_kabkota) not valid
 );
+create index kepesertaan_catatan_id on kepesertaan (catatan_id) where (catatan_id is not null);
 create index kepesertaan_individu_id on kepesertaan (individu_id) where (individu_id is not null);
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
 create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (program = 'PBI');
@@ -3453,8 +3472,8 @@ create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, 
     or (individu_id = any (individu_sesi()))) and dalam_program(program) and segel_tampak(segel));
 create policy buat on kepesertaan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program)
-      and ((pencatatan_id is null) or (peran_sesi() = 'kepala_opd') or ((peran_sesi() = 'sistem')
-      and (current_user = 'setara_pekerja'))));
+      and (not warisan) and ((num_nonnulls(pencatatan_id, pindah_id, dasar_id) = 0) or ((peran_sesi() = 'kepala_opd')
+      and (pindah_id is null)) or ((peran_sesi() = 'sistem') and (current_user = 'setara_pekerja'))));
 grant insert, select on kepesertaan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table diberitahu (
@@ -3499,8 +3518,8 @@ create table kelayakan (
   check (jenis = 'kelayakan'),
   constraint kelayakan_komponen check (((komponen_bi is null) or (program = 'PKH'))),
   check ((octet_length(komponen_bi) = 16)),
-  check (((program ~ '^[A-Z][A-Z0-9_]{1,23}$') and ((program <> 'PBI')
-      or (sumber_kelayakan = 'kementerian')))) not valid,
+  check (((program ~ '^[A-Z][A-Z0-9_]{1,23}$') and ((program <> 'PBI') or (sumber_kelayakan = 'kementerian')
+      or ((sumber_kelayakan = 'catatan_lain') and (not terbuka))))) not valid,
   constraint kelayakan_sumber check (((jalur = 'keinginan_sendiri') = (sumber_kelayakan = 'keinginan_sendiri'))),
   check ((sumber_kelayakan = any (array['sanggahan', 'lapangan', 'catatan_lain', 'aturan', 'sementara',
       'keinginan_sendiri', 'kementerian']))) not valid,
@@ -5590,6 +5609,81 @@ create policy buat on berkas_dipakai for insert with check (not (petugas_id is d
 grant insert on berkas_dipakai to setara_nasional, setara_pekerja, setara_petugas;
 grant select on berkas_dipakai to setara_pekerja;
 
+create table catatan_bantuan (
+  catatan_id uuid not null,
+  jenis text not null,
+  bundel_id uuid not null,
+  keluarga_id uuid,
+  individu_id uuid,
+  versi integer,
+  pencatat_id uuid not null,
+  peran_pencatat text not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (catatan_id, kode_kabkota),
+  constraint catatan_bantuan_asal unique (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
+  constraint catatan_bantuan_isi unique (catatan_id, pencatat_id, waktu, kode_kabkota),
+  constraint catatan_bantuan_diakui check (((jenis = any (array['penerima', 'identitas'])) or diakui_sesi())),
+  check ((jenis = any (array['petugas', 'impor', 'pembayaran', 'bpjs', 'penerima', 'identitas', 'lama']))),
+  constraint catatan_bantuan_utuh check ((((jenis = 'penerima') = (keluarga_id is not null))
+      and ((jenis = 'identitas') = (versi is not null))
+      and ((jenis = any (array['petugas', 'penerima', 'identitas'])) = (individu_id is not null))))
+);
+create index catatan_bantuan_bundel on catatan_bantuan (bundel_id);
+create index catatan_bantuan_individu on catatan_bantuan (individu_id) where (individu_id is not null);
+create index catatan_bantuan_keluarga on catatan_bantuan (keluarga_id) where (keluarga_id is not null);
+create policy baca on catatan_bantuan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
+create policy buat on catatan_bantuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (jenis <> 'lama') and (peran_pencatat = peran_sesi()) and ((pencatat_id = petugas_sesi())
+      or ((peran_pencatat = 'mitra') and (current_user = 'setara_pekerja'))));
+grant insert, select on catatan_bantuan to setara_nasional, setara_pekerja, setara_petugas;
+
+create table impor_berdua (
+  impor_id uuid not null,
+  pengirim_id uuid not null,
+  penyetuju_id uuid not null,
+  primary key (impor_id),
+  constraint impor_berdua_siapa unique (impor_id, pengirim_id, penyetuju_id),
+  constraint impor_berdua_dua_orang check (((penyetuju_id <> pengirim_id) and diakui_sesi()))
+);
+create policy baca on impor_berdua for select using true;
+create policy buat on impor_berdua for insert with check ((penyetuju_id = petugas_sesi())
+    and (peran_sesi() = 'pusdatin'));
+grant insert, select on impor_berdua to setara_nasional;
+
+create table catatan_putusan (
+  catatan_id uuid not null,
+  diterima boolean not null,
+  putusan_id uuid not null,
+  jenis text not null,
+  bundel_id uuid not null,
+  pencatat_id uuid not null,
+  peran_pencatat text not null,
+  pemutus_id uuid not null,
+  peran_pemutus text not null,
+  impor_id uuid,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (catatan_id, diterima, kode_kabkota),
+  constraint catatan_dua_orang check (pemutus_id <> pencatat_id),
+  constraint catatan_lama_tetap check ((diterima or (jenis <> 'lama'))),
+  constraint catatan_putusan_diakui check (diakui_sesi()),
+  constraint catatan_putusan_peran check (case when (impor_id is null) then ((peran_pemutus = 'kepala_opd')
+      or ((peran_pemutus = 'verifikator') and (peran_pencatat = 'kepala_opd'))) else ((impor_id = bundel_id)
+      and (jenis = 'impor') and (peran_pemutus = 'pusdatin')) end),
+  constraint catatan_putusan_catatan foreign key (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat,
+      kode_kabkota) references catatan_bantuan(catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
+  constraint catatan_putusan_impor foreign key (impor_id, pencatat_id, pemutus_id)
+      references impor_berdua(impor_id, pengirim_id, penyetuju_id)
+);
+create index catatan_putusan_waktu on catatan_putusan (kode_kabkota, waktu);
+create policy baca on catatan_putusan for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on catatan_putusan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (peran_pemutus = peran_sesi()) and (petugas_sesi() = case when (impor_id is null) then pemutus_id else pencatat_id end));
+grant select on catatan_putusan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on catatan_putusan to setara_nasional, setara_petugas;
+
 create table log_baris (
   baris_id uuid not null,
   tabel text not null,
@@ -6083,8 +6177,10 @@ begin
     kata as materialized (
       select distinct on (b.program, b.keluarga_id) b.program, b.keluarga_id, b.status
       from public.keluarga k join public.kepesertaan b on b.keluarga_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota
+      left join public.catatan_putusan c on c.catatan_id = b.catatan_id and c.kode_kabkota = b.kode_kabkota and c.diterima
       left join daftar l on l.program = b.program
       where terbuka and tercatat and k.kode_desa = desa and k.kode_kabkota = kabkota and b.program in ('BPNT', 'PKH')
+        and (b.warisan or c.diterima or num_nonnulls(b.pencatatan_id, b.pindah_id, b.dasar_id) > 0)
         and (l.program is null or b.pencatatan_id is not null and b.tanggal_sumber >= l.hari)
         and not exists (select from public.pencatatan_batal x where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota)
       order by b.program, b.keluarga_id, b.pencatatan_id is null, b.tanggal_sumber desc, b.created_at desc, b.kepesertaan_id),
@@ -6266,13 +6362,17 @@ begin
   update public.individu i set terdaftar_sejak = r.sejak
   from (
     select b.individu_id, to_char(min(b.tanggal_sumber), 'YYYY-MM') as sejak, b.kode_kabkota from (
-      select k.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.kepesertaan k
+      select k.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.warisan, k.catatan_id, k.pindah_id, k.kode_kabkota
+      from public.kepesertaan k
       where k.individu_id = any (orang) and k.kode_kabkota = kabkota
       union all
-      select a.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.kode_kabkota from public.anggota_keluarga a
+      select a.individu_id, k.program, k.status, k.sumber, k.tanggal_sumber, k.warisan, k.catatan_id, k.pindah_id, k.kode_kabkota
+      from public.anggota_keluarga a
       join public.kepesertaan k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
       where a.individu_id = any (orang) and a.kode_kabkota = kabkota and a.sampai is null) b
+    left join public.catatan_putusan p on p.catatan_id = b.catatan_id and p.kode_kabkota = b.kode_kabkota and p.diterima
     where b.program in ('BPNT', 'PKH', 'PBI') and b.status = 'ikut' and b.sumber = 'impor'
+      and (b.warisan or b.pindah_id is not null or p.diterima)
     group by b.individu_id, b.kode_kabkota) r
   where i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and i.kode_kabkota = kabkota and i.terdaftar_sejak is null;
   get diagnostics jumlah = row_count;
@@ -6378,7 +6478,7 @@ begin
 end $$;
 -- may call it: setara_petugas
 
-create or replace function tarik_impor(berkas uuid, kabkota text, batal uuid, dibuat uuid[], lama uuid[],
+create or replace function tarik_baris_impor(berkas uuid, kabkota text, batal uuid, dibuat uuid[], lama uuid[],
     keluarga_dibuat uuid[], keluarga_lama uuid[], senama boolean)
       returns void language plpgsql security definer set search_path to 'pg_catalog',
       'public' set plan_cache_mode to 'force_custom_plan' as $$
@@ -6448,7 +6548,6 @@ begin
   delete from public.desil d where d.keluarga_id = any (keluarga_lama) and d.kode_kabkota = kabkota
     and (d.impor_id = berkas or senama and d.impor_id is null and d.sumber = b.asal and d.versi in (b.versi, b.versi || '.1'));
 end $$;
--- may call it: setara_pekerja
 
 create or replace function tanpa_petugas(daerah text[])
     returns text[] language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
@@ -6677,3 +6776,27 @@ end $$;
 create or replace function menghapus() returns boolean language sql stable parallel safe
     return ((peran_sesi() = 'sistem') and (current_setting('app.menghapus', true) = 'ya'));
 -- may call it: everybody
+
+create or replace function tarik_impor(berkas uuid, kabkota text, batal uuid, dibuat uuid[], lama uuid[],
+    keluarga_dibuat uuid[], keluarga_lama uuid[], senama boolean)
+      returns void language plpgsql security definer set search_path to 'pg_catalog',
+      'public' set plan_cache_mode to 'force_custom_plan' as $$
+declare
+  b record;
+  sejak timestamptz;
+  setuju integer;
+begin
+  select i.created_at, i.selesai_at into b from public.impor i where i.impor_id = berkas and i.kode_kabkota in (kabkota, '0000');
+  select coalesce(min(s.waktu), b.created_at) into sejak from public.impor_setuju s where s.impor_id = berkas;
+  select count(distinct t.petugas_id) into setuju from public.impor_tarik t where t.impor_id = berkas;
+  if setuju < 2 and exists (
+    select f.kepesertaan_id from public.kepesertaan f
+    left join public.catatan_putusan p on p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima
+    where f.kode_kabkota = kabkota and f.sumber in ('impor', 'ralat') and (f.warisan or p.diterima)
+      and (f.individu_id = any (dibuat) or f.keluarga_id = any (keluarga_dibuat) or f.created_at between sejak and b.selesai_at
+        and (f.individu_id = any (lama) or f.keluarga_id = any (keluarga_lama)))) then
+    raise insufficient_privilege using message = 'one officer takes back no aid that counts';
+  end if;
+  perform public.tarik_baris_impor(berkas, kabkota, batal, dibuat, lama, keluarga_dibuat, keluarga_lama, senama);
+end $$;
+-- may call it: setara_pekerja

@@ -19,6 +19,7 @@ import { openOffice } from '../support/small-office.ts'
 import { walk, wayTo } from '../support/walk.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { DOKUMEN_SAMPLE, findFree } from '../support/without.ts'
+import { confirmNotes } from '../support/catatan-bantuan.ts'
 
 // What follows a recorded answer of the ministry: the ledger, appeals, a taking back, and a ministry that joins.
 const testDb = await createTestDatabase()
@@ -148,6 +149,7 @@ async function insure(nama: string): Promise<string> {
   const { individu_id, nik } = await createFamily(regency, nama, DESA)
   const list = { kode_kabkota: '3201', tanggal: '2026-10-01', peserta_bpjs: `nik\n${nik}\n` }
   await post('budi', 'peserta/recordPeserta', list)
+  await confirmNotes(regency)
   return individu_id
 }
 async function countInsured(): Promise<number> {

@@ -17,6 +17,7 @@ import { decideLists } from '../support/recipients.ts'
 import { act, createRegency, DESA, DESA_LAIN, type OfficerName, runWithout } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { DOKUMEN_SAMPLE } from '../support/without.ts'
+import { confirmNotes } from '../support/catatan-bantuan.ts'
 
 // A regency whose ministry decides elsewhere: every page says the same about who receives, and who is stopped can appeal.
 const testDb = await createTestDatabase()
@@ -79,6 +80,8 @@ async function importRegister(tanggal: string): Promise<string> {
   const [at = ''] = String((await impor.form(file, 'agus')).headers.location).split('?')
   await impor.drain()
   await post('agus', 'impor/approveImpor', { impor_id: at.split('/').at(-1) })
+  await impor.drain()
+  await confirmNotes(regency)
   await impor.drain()
   return plain((await impor.get(at, 'agus')).body)
 }

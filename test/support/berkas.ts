@@ -134,7 +134,7 @@ async function findStored({ owner }: TestDatabase, deps: ActDeps) {
   const { fakta, cards, aid } = await runAct(deps, actor('sistem'), async (act) => ({
     fakta: await findFaktaBulk(act, ids),
     cards: await findNoKkBulk(act, ids),
-    aid: await findReceives(act, { kode_kabkota: KABKOTA }),
+    aid: await findReceives(act, { kode_kabkota: KABKOTA, assumed: 'waiting' }),
   }))
   const people = rows.map(({ individu_id, keluarga_id, ...placed }) => {
     const own = fakta.get(individu_id)

@@ -1,10 +1,11 @@
 import pg from 'pg'
 import { setClock } from '../../src/platform/db/clock.ts'
 import { type Database, openDatabase } from '../../src/platform/db/pool.ts'
-import { roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
+import { prepareDatabase, roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
 import { type Role, readRolePasswords } from '../../src/platform/db/roles.ts'
-import { dropDatabase, onDatabase, openServer, type TestServer } from './server.ts'
+import { createEmpty, dropDatabase, onDatabase, openServer, type TestServer, within } from './server.ts'
 import { ensureTemplate } from './template.ts'
+import type { Migration } from '../../src/platform/db/migrate.ts'
 
 export interface TestDatabase {
   db: Database
@@ -39,6 +40,28 @@ async function clone(server: TestServer): Promise<TestDatabase> {
   const from = await template
   const name = `uji_${process.pid}_${Date.now().toString(36)}`
   await onDatabase(server, from, `create database ${name} template ${from} strategy file_copy`)
+  return connect(server, name)
+}
+
+/** A database with only these migrations, for a test of an upgrade. Building it takes some seconds. */
+export async function createEarlierDatabase(migrations: readonly Migration[]): Promise<TestDatabase> {
+  const server = await openServer()
+  const database = `uji_${process.pid}_${Date.now().toString(36)}`
+  await createEmpty(server, database)
+  const { loadReference } = await import('../../src/main/assembly/load-reference.ts')
+  await prepareDatabase({
+    adminUrl: within(server.nodes[0], database),
+    database,
+    keyDir: server.keyDir,
+    prefix: 'setara',
+    migrations,
+    purpose: 'contoh',
+    loadReference,
+  })
+  return connect(server, database)
+}
+
+async function connect(server: TestServer, name: string): Promise<TestDatabase> {
   const passwords = readRolePasswords(server.keyDir)
   const url = (role: Role) => roleUrl(server.nodes[0], role, passwords[role], name, 'setara')
   const owner = new pg.Client({ connectionString: url('setara_migrasi') })

@@ -67,8 +67,8 @@ export async function payFive(
   states: readonly string[],
 ): Promise<void> {
   await testDb.owner.query(
-    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
-     values (gen_random_uuid(), $2, 'ikut', $1, 'program', '2026-01-05', '3201')`,
+    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan)
+     values (gen_random_uuid(), $2, 'ikut', $1, 'program', '2026-01-05', '3201', true)`,
     [keluarga_id, program],
   )
   for (const [n, keadaan] of states.entries())

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { getJawaban } from '../../src/benefits/jawaban/jawaban-store.ts'
 import { continueJawaban } from '../../src/benefits/jawaban/jawaban-jobs.ts'
-import { recordKepesertaanBulk } from '../../src/core/kepesertaan/kepesertaan-store.ts'
 import { findReceives } from '../../src/core/kepesertaan/receives.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { NewIndividu } from '../../src/core/penduduk/individu.ts'
@@ -12,6 +11,7 @@ import { followJoined } from './follow-joined.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from './office-client.ts'
 import { orang } from './people.ts'
 import { act, actor, type Regency } from './regency.ts'
+import { storeEarlier } from './catatan-bantuan.ts'
 
 export interface Relative {
   individu_id: string
@@ -67,7 +67,8 @@ export async function createFamily(
         kode_kabkota,
       })),
     )
-    if (!program) return
+  })
+  if (program) {
     const fact = {
       kepesertaan_id: keluarga_id,
       program,
@@ -75,8 +76,8 @@ export async function createFamily(
       sumber: 'impor',
       tanggal_sumber: '2026-10-01',
     } as const
-    await recordKepesertaanBulk(sistem, [{ ...fact, individu_id: null, keluarga_id, kode_kabkota }])
-  })
+    await storeEarlier(regency, [{ ...fact, individu_id: null, keluarga_id, kode_kabkota }])
+  }
   const [first, ...rest] = people.map(({ individu_id, nama_lengkap, nik }) => ({
     individu_id,
     nama: nama_lengkap,

@@ -1,7 +1,6 @@
 import { handKabar } from '../../src/channels/office/kabar/hand-kabar.ts'
 import { answerKelayakan, assessKelayakan } from '../../src/benefits/kelayakan/assess-kelayakan.ts'
 import { confirmKelayakan } from '../../src/benefits/kelayakan/end-kelayakan.ts'
-import { recordKepesertaanBulk } from '../../src/core/kepesertaan/kepesertaan-store.ts'
 import { openKelayakan } from '../../src/benefits/kelayakan/open-kelayakan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { freeze, print, sign, upload } from './pengesahan.ts'
@@ -10,7 +9,8 @@ import type { CaseAct, CaseInput } from '../../src/core/perkara/act.ts'
 import { takeAll } from '../../src/core/perkara/take.ts'
 import { actOn, createCase, sendOffice, WELL_OFF, type Who } from './cases.ts'
 import { type Month, playMonth } from './ministry.ts'
-import { act, actor, type Citizen, createCitizen, DESA, listCitizen, type Regency } from './regency.ts'
+import { actor, type Citizen, createCitizen, DESA, listCitizen, type Regency } from './regency.ts'
+import { storeEarlier } from './catatan-bantuan.ts'
 
 export const NOVEMBER: Month = {
   ...{ periode: '2026-11', benih: 'padi menguning', dasar: 'Kepmensos 210/HUK/2026', kuota: 100 },
@@ -44,9 +44,7 @@ export async function createRecipient(regency: Regency, nama: string): Promise<C
 export async function giveAid(regency: Regency, nama: string, program: string): Promise<void> {
   const fact = { program, status: 'ikut', sumber: 'siks', tanggal_sumber: '2026-10-01' } as const
   const whose = { individu_id: null, keluarga_id: uuidFrom('keluarga', nama), kode_kabkota: DESA.slice(0, 4) }
-  await act(regency, 'sistem', (a) =>
-    recordKepesertaanBulk(a, [{ ...fact, ...whose, kepesertaan_id: uuidFrom('bantuan', nama, program) }]),
-  )
+  await storeEarlier(regency, [{ ...fact, ...whose, kepesertaan_id: uuidFrom('bantuan', nama, program) }])
 }
 
 /** Takes a step of a case through its own act. */

@@ -5,13 +5,23 @@ import { proposeAct } from '../../src/core/perkara/usul-store.ts'
 import { DAERAH_INPUTS } from './daerah.ts'
 import { prepareMonth } from './ministry.ts'
 import { idOfMitra, IZIN } from './mitra.ts'
-import type { Prepare } from './occasion.ts'
+import type { Occasion, Prepare } from './occasion.ts'
 import { createPenerima } from './recipients.ts'
-import { act, DESA } from './regency.ts'
+import { act, createCitizen, DESA } from './regency.ts'
 import { SALINAN_INPUTS } from './salinan.ts'
+import { sendOffice } from './cases.ts'
+import { recordKepesertaan } from '../../src/records/individu/record-kepesertaan.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
+
+/** A family about whose aid a note waits. */
+async function noteOf({ regency, periode, hari }: Occasion, name: string) {
+  const { individu_id, keluarga_id } = await createCitizen(regency, `Catatan ${name} ${periode}`)
+  const said = { program_bantuan: 'PKH', status_kepesertaan: 'ikut', mulai: hari, bukti: 'Kartunya.' }
+  await sendOffice(regency, 'budi', recordKepesertaan, { individu_id, ...said })
+  return { catatan_dipilih: [keluarga_id] }
+}
 
 /** What the acts about programmes, monthly decisions and other systems need (office-inputs.ts). */
 export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
@@ -27,6 +37,8 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { program: 'BLT_DESA', periode }
   },
+  confirmCatatan: (at) => noteOf(at, 'disetujui'),
+  refuseCatatan: (at) => noteOf(at, 'ditolak'),
   ...DAERAH_INPUTS,
   ...SALINAN_INPUTS,
   traceDaftar: () => ({ potongan: `K7QF93MX-${'0'.repeat(32)}` }),

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import { insertRows } from '../../src/platform/db/insert-rows.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { NewIndividu } from '../../src/core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
@@ -15,6 +14,7 @@ import { cacahIdOf } from '../../src/measures/survei/survei-store.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { orang } from './people.ts'
 import { act, DESA, type OfficerName, type Regency } from './regency.ts'
+import { storeEarlier } from './catatan-bantuan.ts'
 
 /** The head of a family in the register. */
 export type Registered = Partial<NewIndividu> & { nama_lengkap: string; no_kk?: string; receives: boolean }
@@ -40,17 +40,17 @@ export async function registerFamilies(regency: Regency, heads: readonly Registe
       sistem,
       rows.map((row) => ({ ...row, hubungan_keluarga: 1, dari: '2026-01-01' })),
     )
-    const told = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-01-01' }
-    const aid = rows
-      .filter(({ receives }) => receives)
-      .map(({ keluarga_id, kode_kabkota }) => ({
-        ...told,
-        kepesertaan_id: keluarga_id,
-        keluarga_id,
-        kode_kabkota,
-      }))
-    await insertRows(sistem.tx, 'kepesertaan', aid)
   })
+  const told = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-01-01' }
+  const aid = rows
+    .filter(({ receives }) => receives)
+    .map(({ keluarga_id, kode_kabkota }) => ({
+      ...told,
+      kepesertaan_id: keluarga_id,
+      keluarga_id,
+      kode_kabkota,
+    }))
+  await storeEarlier(regency, aid)
   await regency.testDb.owner.query(
     `update individu set terdaftar_sejak = '2026-01' where individu_id = any ($1)`,
     [rows.map((row) => row.individu_id)],

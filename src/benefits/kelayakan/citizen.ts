@@ -7,7 +7,14 @@ import { sayProgram } from '../program/program-name.ts'
 import type { Kelayakan } from './details.ts'
 
 /** The eligibility that was in doubt holds, or holds again. */
-const STAYS: readonly string[] = ['layak', 'dipulihkan', 'dilanjutkan', 'dibatalkan', 'menunggu_daftar']
+const STAYS: readonly string[] = [
+  'layak',
+  'dipulihkan',
+  'dilanjutkan',
+  'dibatalkan',
+  'menunggu_daftar',
+  'dicatat_lagi',
+]
 
 export const citizen: CitizenPage<Kelayakan> = {
   title: 'kasus.perkara.kelayakanJudul',

@@ -14,6 +14,7 @@ import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
 import { retractNotices } from '../../core/perkara/retract-notices.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { restoreAid } from './catatan-berhenti.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -89,13 +90,15 @@ export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
 
 /** The same after a granted appeal. A ministry that decides elsewhere gives the place back by its own list. */
 export const grantKelayakan = defineAct(kelayakan, 'grantKeberatan', {
-  ke: { dipulihkan: {}, menunggu_daftar: {} },
+  ke: { dipulihkan: {}, menunggu_daftar: {}, dicatat_lagi: {} },
   through: 'keberatan/decideKeberatan',
-  write: (act, cases) =>
-    oweMissed(
+  async write(act, cases) {
+    await oweMissed(
       act,
       cases.filter(({ input }) => input.ke === 'dipulihkan'),
-    ),
+    )
+    for (const { perkara, input } of cases) if (input.ke === 'dicatat_lagi') await restoreAid(act, perkara)
+  },
 })
 
 /** The person stays, and is told so if they had been told that they may have to leave. */

@@ -81,9 +81,10 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
 
 /** Whether the person still has what they may leave. */
 async function tellPlace(act: Act, { individu_id, status }: Perkara, { program }: Kelayakan): Promise<Cell> {
-  if (status === 'dikecualikan' || status === 'dihentikan') return say('lihat_kelayakan.berakhir')
+  if (['dikecualikan', 'dihentikan', 'dicatat_berhenti'].includes(status))
+    return say('lihat_kelayakan.berakhir')
   if (status === 'menunggu_daftar') return say('lihat_kelayakan.kembali_dicantumkan')
-  if (status === 'dilanjutkan' || status === 'dibatalkan')
+  if (['dilanjutkan', 'dibatalkan', 'dicatat_lagi'].includes(status))
     return say('lihat_kelayakan.lihat_halaman_orangnya')
   if (status === 'dipulihkan') return say('lihat_kelayakan.kembali_ditetapkan')
   if (individu_id === null) return say('lihat_kelayakan.jalan_bila_ada')

@@ -1,11 +1,13 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, type TObject, Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { retractKabar } from '../../core/kabar/retract-kabar.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import { defineAct } from '../../core/perkara/act.ts'
+import { type Case, defineAct } from '../../core/perkara/act.ts'
+import type { Begun, Perkara } from '../../core/perkara/perkara-store.ts'
 import { Kata, KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import type { RecordingAct } from '../../core/perkara/pencatatan.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
@@ -48,7 +50,10 @@ export async function openPenghentian(act: RecordingAct, list: readonly Penghent
 }
 
 /** Those of these people who came by the special path, and those of these families that have such a member. */
-async function findHidden(act: RecordingAct, list: readonly Penghentian[]): Promise<Set<string | null>> {
+export async function findHidden(
+  act: Act,
+  list: readonly Omit<Penghentian, 'kata'>[],
+): Promise<Set<string | null>> {
   const [first] = list
   if (!first) return new Set()
   const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
@@ -62,41 +67,44 @@ async function findHidden(act: RecordingAct, list: readonly Penghentian[]): Prom
   return new Set(rows.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id ?? individu_id]))
 }
 
+const STOP_FIELDS = {
+  individu_id: Uuid,
+  keluarga_id: Type.Union([Uuid, Type.Null()]),
+  kode_desa: KodeDesa,
+  program_dihentikan: Type.String({ maxLength: 24 }),
+  jalur: Type.Enum(['lain', 'khusus']),
+}
+type Stop = Static<TObject<typeof STOP_FIELDS>>
+
 export const recordPenghentian = defineAct(kelayakan, 'recordPenghentian', {
   ke: { dihentikan: { alasan: Type.String({ maxLength: 100 }), kata: Type.Optional(Kata) } },
   through: THROUGH,
-  fields: {
-    individu_id: Uuid,
-    keluarga_id: Type.Union([Uuid, Type.Null()]),
-    kode_desa: KodeDesa,
-    program_dihentikan: Type.String({ maxLength: 24 }),
-    jalur: Type.Enum(['lain', 'khusus']),
-  },
-  begin: (act, { individu_id, keluarga_id, kode_desa, jalur }) => {
-    return {
-      jalur,
-      individu_id,
-      keluarga_id,
-      kode_desa,
-      periode: periodeOf(act.now),
-      kanal: 'sistem',
-    }
-  },
-  async write(act, cases) {
-    const rows = cases.map(({ perkara, input: { program_dihentikan: program } }) => {
-      const { perkara_id, jalur, individu_id, kode_desa, kode_kabkota } = perkara
-      const source = { sumber_kelayakan: 'kementerian', terbuka: false }
-      return { perkara_id, jalur, individu_id, program, ...source, kode_desa, kode_kabkota }
-    })
-    await insertRows(act.tx, 'kelayakan', rows)
-    await handTiket(
-      act,
-      rows.map(({ perkara_id, kode_kabkota }) => {
-        return { perkara_id, kode_kabkota, kiriman_id: uuidFrom(perkara_id, 'subjek'), sebagai: 'subjek' }
-      }),
-    )
-  },
+  ...stopRules('kementerian'),
 })
+
+/** How the case of a stop begins, whoever has said it. It is never open: nobody here examines it. */
+export function stopRules(sumber_kelayakan: 'kementerian' | 'catatan_lain') {
+  return {
+    fields: STOP_FIELDS,
+    begin: (act: Act, { individu_id, keluarga_id, kode_desa, jalur }: Stop): Begun => {
+      return { jalur, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal: 'sistem' }
+    },
+    async write(act: Act, cases: readonly Case<Perkara, Stop>[]): Promise<void> {
+      const rows = cases.map(({ perkara, input: { program_dihentikan: program } }) => {
+        const { perkara_id, jalur, individu_id, kode_desa, kode_kabkota } = perkara
+        const source = { sumber_kelayakan, terbuka: false }
+        return { perkara_id, jalur, individu_id, program, ...source, kode_desa, kode_kabkota }
+      })
+      await insertRows(act.tx, 'kelayakan', rows)
+      await handTiket(
+        act,
+        rows.map(({ perkara_id, kode_kabkota }) => {
+          return { perkara_id, kode_kabkota, kiriman_id: uuidFrom(perkara_id, 'subjek'), sebagai: 'subjek' }
+        }),
+      )
+    },
+  }
+}
 
 export const endPenghentian = defineAct(kelayakan, 'endPenghentian', {
   ke: { dilanjutkan: {} },
@@ -113,6 +121,21 @@ interface Stopped {
 
 /** Ends the cases of those whom the ministry lists again. Call it when the facts of the act's record are written. */
 export async function resumePenghentian(act: RecordingAct, kode_kabkota: string): Promise<void> {
+  const back = await findResumed(act, kode_kabkota, ['dihentikan', 'menunggu_daftar', 'dicatat_berhenti'])
+  await endPenghentian.take(
+    act,
+    back.map((perkara_id) => {
+      return { perkara_id, peristiwa_id: stepId(act, 'endPenghentian', perkara_id), ke: 'dilanjutkan' }
+    }),
+  )
+}
+
+/** The cases of stops with these statuses whose people receive again. */
+export async function findResumed(
+  act: Act,
+  kode_kabkota: string,
+  statuses: readonly string[],
+): Promise<string[]> {
   const { rows } = await sql<Stopped>`
     select p.perkara_id, p.individu_id, coalesce(a.keluarga_id, p.keluarga_id) as keluarga_id, k.program,
       i.terdaftar_sejak is not null as "isListed"
@@ -120,8 +143,8 @@ export async function resumePenghentian(act: RecordingAct, kode_kabkota: string)
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-    where k.kode_kabkota = ${kode_kabkota} and p.status in ('dihentikan', 'menunggu_daftar')`.execute(act.tx)
-  if (rows.length === 0) return
+    where k.kode_kabkota = ${kode_kabkota} and p.status = any (${statuses}::text[])`.execute(act.tx)
+  if (rows.length === 0) return []
   const receiving = await findReceives(act, {
     kode_kabkota,
     individuIds: rows.map(({ individu_id }) => individu_id),
@@ -135,23 +158,18 @@ export async function resumePenghentian(act: RecordingAct, kode_kabkota: string)
   const back = rows.filter(({ program, individu_id, keluarga_id, isListed }) =>
     program === 'DTKS' ? isListed : [individu_id, keluarga_id].some((id) => places.has(`${program} ${id}`)),
   )
-  await endPenghentian.take(
-    act,
-    [...new Set(back.map(({ perkara_id }) => perkara_id))].map((perkara_id) => {
-      return { perkara_id, peristiwa_id: stepId(act, 'endPenghentian', perkara_id), ke: 'dilanjutkan' }
-    }),
-  )
+  return [...new Set(back.map(({ perkara_id }) => perkara_id))]
 }
 
 export const undoPenghentian = defineAct(kelayakan, 'undoPenghentian', {
-  ke: { dibatalkan: {}, dihentikan: {}, menunggu_daftar: {} },
+  ke: { dibatalkan: {}, dihentikan: {}, menunggu_daftar: {}, dicatat_berhenti: {} },
   through: THROUGH,
 })
 
 interface Touched {
   perkara_id: string
   individu_id: string
-  ke: 'dibatalkan' | 'dihentikan' | 'menunggu_daftar'
+  ke: 'dibatalkan' | 'dihentikan' | 'menunggu_daftar' | 'dicatat_berhenti'
 }
 
 /**

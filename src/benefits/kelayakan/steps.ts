@@ -17,7 +17,8 @@ const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
  * (docs/panduan/kelayakan.md) The aid goes on until the month's decision takes it away, and that needs a notice that
  * reached the person, time to answer, a second officer and the regent's letter. The branch `keinginan_sendiri` is the
  * person's own wish to leave. Where the ministry is not on the installation, a stop in its recorded answer is a case of this kind
- * too: it begins at `dihentikan` (penghentian.ts). The branch `khusus` has only such stops, which the village must not see.
+ * too: it begins at `dihentikan` (penghentian.ts); one by a confirmed note at `dicatat_berhenti` (catatan-berhenti.ts).
+ * The branch `khusus` has only such stops, which the village must not see.
  */
 export const kelayakan = defineKind('kelayakan', {
   jalur: [...EXAMINED, 'khusus'],
@@ -41,6 +42,8 @@ export const kelayakan = defineKind('kelayakan', {
     dipulihkan: 'kelayakan.dipulihkan',
     dihentikan: 'kelayakan.dihentikan',
     dilanjutkan: 'kelayakan.dilanjutkan',
+    dicatat_berhenti: 'kelayakan.dicatat_berhenti',
+    dicatat_lagi: 'kelayakan.dicatat_lagi',
   },
   citizen,
   // biome-ignore format: one row of the table, one line
@@ -75,6 +78,10 @@ export const kelayakan = defineKind('kelayakan', {
     { dari: ['belum_ada'], tindakan: 'recordPenghentian', oleh: MINISTRY, ke: { dihentikan: 'alasan' }, jalur: STOPPED },
     { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'endPenghentian', oleh: MINISTRY, ke: { dilanjutkan: '' } },
     { dari: ['dihentikan', 'menunggu_daftar'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '' }, jalur: STOPPED },
-    { dari: ['dilanjutkan'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '', dihentikan: '', menunggu_daftar: '' } },
+    { dari: ['dilanjutkan'], tindakan: 'undoPenghentian', oleh: MINISTRY, ke: { dibatalkan: '', dihentikan: '', menunggu_daftar: '', dicatat_berhenti: '' } },
+    { dari: ['belum_ada'], tindakan: 'recordStop', oleh: { ...HEADS, ...VERIFIKATOR }, ke: { dicatat_berhenti: 'alasan' }, jalur: STOPPED },
+    { dari: ['dicatat_berhenti'], tindakan: 'endStop', oleh: { ...HEADS, ...VERIFIKATOR }, ke: { dicatat_lagi: '' }, jalur: STOPPED },
+    { dari: ['dicatat_berhenti'], tindakan: 'endPenghentian', oleh: MINISTRY, ke: { dilanjutkan: '' }, jalur: STOPPED },
+    { dari: ['dicatat_berhenti'], tindakan: 'grantKeberatan', oleh: { kepala_opd: 'pemutus' }, ke: { dicatat_lagi: '' }, kedua: { verifikator: 'penelaah' }, jalur: STOPPED },
   ],
 })

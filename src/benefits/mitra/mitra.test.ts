@@ -21,7 +21,6 @@ import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
 import { recordKematian } from '../../core/penduduk/record-kematian.ts'
-import { noteInsured } from '../pbi/note-insured.ts'
 import { insureBeside } from '../pbi/tempat.ts'
 import { isAllowed, isOuter, readAddress } from './alamat-balik.ts'
 import { ANSWER_JOB, NOTIFY_JOB, runAnswer, runNotify } from './dci/dci-jobs.ts'
@@ -30,6 +29,7 @@ import { ANSWERED_LATER } from './dci/paths.ts'
 import { postAnswer } from './dci/post-answer.ts'
 import { lookMitra } from './look-mitra.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from './record-mitra.ts'
+import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -774,8 +774,11 @@ async function changeLives(): Promise<void> {
     const [aktif_sejak, kode_kabkota] = ['2026-11-25', '3201']
     const [begun, ended] = [uuidFrom('individu', 'Bu Sariyem'), uuidFrom('individu', 'Pak Made')]
     await insureBeside(a, kode_kabkota, 'di_luar', [{ individu_id: begun, perkara_id: null, aktif_sejak }])
-    await noteInsured(a, { kode_kabkota, tanggal: aktif_sejak, status: 'ikut' }, [begun])
-    await noteInsured(a, { kode_kabkota, tanggal: aktif_sejak, status: 'berhenti' }, [ended])
+    const said = { program: 'PBI', sumber: 'bpjs', tanggal_sumber: aktif_sejak, kode_kabkota }
+    await storeEarlier(regency, [
+      { ...said, kepesertaan_id: begun, individu_id: begun, status: 'ikut' },
+      { ...said, kepesertaan_id: ended, individu_id: ended, status: 'berhenti' },
+    ])
   })
 }
 

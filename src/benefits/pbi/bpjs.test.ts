@@ -7,7 +7,6 @@ import { askAgain, createByNik, createInsured, payFor, step } from '../../../tes
 import { act, actor, createCitizen, createRegency, type Regency } from '../../../test/support/regency.ts'
 import { reportKelahiran } from '../../records/individu/family-events.ts'
 import { undoPeristiwa } from '../../records/individu/undo-peristiwa.ts'
-import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { listBpjsFiles, openBpjsFile } from './bpjs-store.ts'
@@ -21,6 +20,7 @@ import { repairPbi } from './repair-pbi.ts'
 import { runBpjs } from './send-bpjs.ts'
 import { pbi } from './steps.ts'
 import { findInsured, readLedger } from './tempat.ts'
+import { confirmNotes, storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -132,7 +132,9 @@ test('BPJS’s own list fills the ledger and ends nobody’s insurance; people w
   const hasil = await act(regency, 'budi', (a) => recordPeserta.run(a, sent, null))
   const rincian =
     '3 baris: 2 baris data, 1 judul.\nKolom yang dibaca: "nik".\nKolom berisi yang tidak dibaca: "nama".'
-  assert.deepEqual(hasil, { peserta_dicatat: 1, peserta_belum_tercatat: 1, baris_dilewati: 0, rincian })
+  const counts = { peserta_dicatat: 1, peserta_belum_tercatat: 1, baris_dilewati: 0 }
+  assert.deepEqual(hasil, { ...counts, keadaan_catatan: 'menunggu', rincian })
+  await confirmNotes(regency)
   assert.equal((await act(regency, 'budi', readLedger))[0]?.aktif, 2)
 })
 
@@ -178,9 +180,7 @@ test('the baby is insured also when only the file of an imported register says t
   const birth = { individu_id: ibu_id, jenis_kelamin: 'P', mulai: '2026-11-02', bukti: 'Surat bidan.' }
   const bear = async (status: 'ikut' | 'berhenti', tanggal_sumber: string) => {
     const said = { ...BOGOR, program: 'PBI', status, individu_id: ibu_id, keluarga_id: null, tanggal_sumber }
-    await act(regency, 'sistem', (a) =>
-      recordKepesertaanBulk(a, [{ ...said, kepesertaan_id: uuidFrom('PBI', status), sumber: 'impor' }]),
-    )
+    await storeEarlier(regency, [{ ...said, kepesertaan_id: uuidFrom('PBI', status), sumber: 'impor' }])
     const peristiwa_id = uuidFrom('lahir', status)
     await sendOffice(regency, 'rina', reportKelahiran, { ...birth, peristiwa_id, kembar: true })
     const individu_id = uuidFrom('kelahiran', peristiwa_id)

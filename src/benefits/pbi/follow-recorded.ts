@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { insureBeside, releasePlaces, takePlaces } from './tempat.ts'
+import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 
 interface Held {
   individu_id: string
@@ -40,7 +41,7 @@ async function findHeld(
     select i.individu_id, t.tempat_id is not null as "hasPlace" from individu i
     left join pbi_tempat t on t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota
     where i.individu_id = any (${ids}::uuid[]) and i.kode_kabkota = ${kode_kabkota}
-      and (t.tempat_id is not null or i.status_hidup = 'hidup' and 'ikut' = (select b.status from kepesertaan b
+      and (t.tempat_id is not null or i.status_hidup = 'hidup' and 'ikut' = (select b.status from ${countedSql()} b
         where b.individu_id = i.individu_id and b.kode_kabkota = i.kode_kabkota and b.program = 'PBI' and b.sumber = 'bpjs'
         order by b.tanggal_sumber desc, b.created_at desc limit 1))
       and not exists (select from perkara p where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota

@@ -43,8 +43,10 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
         active.map((individu_id) => ({ individu_id, perkara_id: null })),
       )
       await confirmInsured(act, kode_kabkota, active, said.tanggal)
-      await noteInsured(act, { ...said, status: 'berhenti' }, ended)
-      await noteInsured(act, { ...said, status: 'ikut' }, active)
+      for (const ke of ['nonaktif', 'aktif'] as const) {
+        const answered = own.flatMap(({ perkara, input }) => (input.ke === ke ? perkara : []))
+        await noteInsured(act, { tanggal: said.tanggal, ke }, answered)
+      }
     }
   },
 })

@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
@@ -12,14 +13,15 @@ import {
   RINCIAN,
   tellSkipped,
 } from '../../core/perkara/tell-table.ts'
-import { noteInsured } from './note-insured.ts'
-import { confirmInsured, findInsured, insureBeside, takePlaces } from './tempat.ts'
+import { findInsured, insureBeside, takePlaces } from './tempat.ts'
+import { answerWaiting, MENUNGGU, noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 const FIELD = 'peserta_bpjs'
 
 /**
- * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. It fills the ledger when a
- * regency begins, and adds who is missing later. It ends nobody's insurance. People who are not in the register are
+ * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. Once confirmed, it fills the
+ * ledger when a regency begins, and adds who is missing later. It ends nobody's insurance. People who are not in the register are
  * counted. Problem masukan.tidak_sah.
  */
 export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
@@ -34,6 +36,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     peserta_dicatat: Type.Integer(),
     peserta_belum_tercatat: Type.Integer(),
     baris_dilewati: Type.Integer(),
+    ...MENUNGGU,
     ...RINCIAN,
   }),
   async preview(act, { kode_kabkota, peserta_bpjs }) {
@@ -44,26 +47,45 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
       firstRowsSection(['NIK'], rows, ({ nik }) => [nik]),
     ]
   },
-  async run(act, { kode_kabkota, tanggal, peserta_bpjs }) {
+  async run(act, { peristiwa_id: bundel_id, kode_kabkota, tanggal, peserta_bpjs }) {
     const { rows, account, owners } = await readPeserta(act, kode_kabkota, peserta_bpjs)
     const own = [...owners.values()].filter((one) => one.kode_kabkota === kode_kabkota)
     const ids = [...new Set(own.map(({ individu_id }) => individu_id))]
     const known = await findInsured(act, kode_kabkota, ids)
-    const fresh = ids.filter((id) => !known.has(id)).map((individu_id) => ({ individu_id, perkara_id: null }))
-    const seated = await takePlaces(act, kode_kabkota, fresh)
-    const others = fresh.filter(({ individu_id }) => !seated.has(individu_id))
-    await insureBeside(act, kode_kabkota, 'di_luar', others)
-    const insured = fresh.map(({ individu_id }) => individu_id)
-    await confirmInsured(act, kode_kabkota, insured, tanggal)
-    await noteInsured(act, { kode_kabkota, tanggal, status: 'ikut' }, insured)
+    const fresh = ids.filter((id) => !known.has(id))
+    const said = { program: 'PBI', status: 'ikut', keluarga_id: null, sumber: 'bpjs' } as const
+    const facts = fresh.map((individu_id) => {
+      const kepesertaan_id = uuidFrom(bundel_id, individu_id)
+      return { ...said, kepesertaan_id, individu_id, tanggal_sumber: tanggal, kode_kabkota }
+    })
+    await noteKepesertaan(act, { jenis: 'bpjs', bundel_id }, facts)
     const [peserta_dicatat, peserta_belum_tercatat] = [fresh.length, rows.length - own.length]
     const baris_dilewati = own.length - fresh.length
     const hasil = { peserta_dicatat, peserta_belum_tercatat, baris_dilewati }
     const isi = { ...hasil, tanggal }
     await recordAudit(act, { jenis: 'pbi.record_peserta', kode_kabkota, subject_id: null, isi })
-    return { ...hasil, ...handAccount(account) }
+    return { ...hasil, ...(await answerWaiting(act, bundel_id)), ...handAccount(account) }
   },
 })
+
+/** Gives places in the ledger to the people of these confirmed notes. Whose insurance BPJS has ended since then gets none. */
+export async function seatPeserta(
+  act: Act,
+  kode_kabkota: string,
+  catatanIds: readonly string[],
+): Promise<void> {
+  const { rows } = await sql<{ individu_id: string; aktif_sejak: string }>`
+    select b.individu_id, b.tanggal_sumber as aktif_sejak from kepesertaan b
+    join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
+    where b.kode_kabkota = ${kode_kabkota} and b.catatan_id = any (${catatanIds}::uuid[]) and i.status_hidup <> 'pindah'
+      and not exists (select e.kepesertaan_id from kepesertaan e
+        where e.individu_id = b.individu_id and e.kode_kabkota = b.kode_kabkota and e.dasar_ke = 'nonaktif'
+          and e.created_at > b.created_at)`.execute(act.tx)
+  const people = [...new Map(rows.map((row) => [row.individu_id, { ...row, perkara_id: null }])).values()]
+  const seated = await takePlaces(act, kode_kabkota, people)
+  const others = people.filter(({ individu_id }) => !seated.has(individu_id))
+  await insureBeside(act, kode_kabkota, 'di_luar', others)
+}
 
 async function readPeserta(act: Act, kode_kabkota: string, sent: string) {
   requireTugas(act, kode_kabkota)

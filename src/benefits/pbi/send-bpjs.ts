@@ -15,6 +15,7 @@ import { openCoverVillages } from './cover-village.ts'
 import { isDelivered } from './deliver-bpjs.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'
+import { hasKeptIdentitySql } from '../../core/penduduk/identitas-penerima.ts'
 
 /** What the ministry has decided goes to BPJS. */
 export const sendBpjs = defineAct(pbi, 'sendBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
@@ -60,7 +61,7 @@ interface Unsent {
   isSealed: boolean
 }
 
-/** Returns whether a file was written. */
+/** Returns whether a file was written. An addition or removal waits while one officer alone has changed its name or NIK. */
 async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
   await sendDecided(act, kode_kabkota)
   const { rows } = await sql<Unsent>`
@@ -74,6 +75,7 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
     left join bpjs_butir b on b.perkara_id = p.perkara_id and b.urutan = p.urutan and b.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs'
       and p.tenggat is not null and b.perkara_id is null and not ${isDelivered}
+      and (p.jalur not in ('tambah', 'hapus') or not ${hasKeptIdentitySql('p')})
     order by p.tenggat, p.perkara_id limit ${MOST_ROWS}`.execute(act.tx)
   const people = await findFaktaBulk(
     act,

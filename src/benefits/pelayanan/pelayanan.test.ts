@@ -17,7 +17,6 @@ import {
   runWithout,
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
-import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import { nomorSementara } from '../../core/penduduk/individu.ts'
 import { changeSurel } from '../../core/petugas/surel.ts'
@@ -26,6 +25,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { joinKeluarga } from '../../records/individu/change-keluarga.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { remindOwners } from './remind-owners.ts'
+import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -213,9 +213,7 @@ test('the family’s page has its facts by date; a shelter stands on no relative
     ] as const)
       await recordDesilBulk(a, [{ ...of, desil, tanggal, sumber: 'dtsen', versi: tanggal }])
     const aid = { ...of, individu_id: null, program: 'PKH', status: 'ikut', sumber: 'program' } as const
-    await recordKepesertaanBulk(a, [
-      { ...aid, kepesertaan_id: uuidFrom('pkh'), tanggal_sumber: '2025-09-01' },
-    ])
+    await storeEarlier(regency, [{ ...aid, kepesertaan_id: uuidFrom('pkh'), tanggal_sumber: '2025-09-01' }])
   })
   const [shelter, training] = [uuidFrom('aman'), uuidFrom('latihan')]
   const ticket = await askFor(regency, shelter, ibu, 'tempat_aman')

@@ -9,6 +9,7 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
+import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact<Said extends Cell = Cell> {
@@ -67,7 +68,7 @@ export async function findAidFacts({ tx }: Act, whose: Whose): Promise<Fact[]> {
   >`
     select hari, program, status, sumber, siapa from (
       select b.tanggal_sumber as hari, b.created_at, b.program, b.status, b.sumber, coalesce(b.individu_id, b.keluarga_id) as siapa
-      from kepesertaan b
+      from ${countedSql()} b
       where b.kode_kabkota = ${kode_kabkota} and b.program <> all (${['DTKS', ...whose.withheld]}::text[])
         and (b.individu_id = any (${people}::uuid[]) or b.keluarga_id = any (${familiesOf(whose)}::uuid[]))
         and not exists (select from pencatatan_batal x

@@ -5,10 +5,14 @@ import { lookPenerima } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
 import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
+import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
+import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
-  acts: [recordPembayaran, takePenerima, traceDaftar],
-  nouns: { pembayaran: lookPembayaran, penerima: lookPenerima },
+  acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
+  nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
+  choices: { catatan_dipilih: chooseCatatan },
+  menu: [CATATAN_SECTION],
   routes: async () => {
     const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
     return ({ db, keystore, berkas, findMitra }) => [

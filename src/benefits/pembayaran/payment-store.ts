@@ -1,16 +1,13 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
-import {
-  findKepesertaan,
-  type NewKepesertaan,
-  recordKepesertaanBulk,
-} from '../../core/kepesertaan/kepesertaan-store.ts'
+import { findKepesertaan, type NewKepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { familyOn, findRecipients, findServed, whoseOf } from './find-recipients.ts'
 import { KEADAAN } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
+import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 
 /** What a programme said about somebody's aid. */
 export interface Payment
@@ -78,6 +75,7 @@ export async function recordPayments(
   const fresh = found.filter(({ row }) => isNew.delete(row.pembayaran_id))
   await noteServed(
     act,
+    berkas_id,
     found.map(({ row }) => row),
   )
   await tellPayments(
@@ -92,8 +90,10 @@ export async function recordPayments(
 
 type Found = Omit<Payment, 'jumlah' | 'lewat'> & { pembayaran_id: string; kode_kabkota: string }
 
-/** Who takes part in a programme, as far as this news says it and the register does not know it yet. */
-async function noteServed(act: Act, rows: readonly Found[]): Promise<void> {
+/** Notes who takes part in a programme, as far as this news says it and no fact or waiting note does. */
+async function noteServed(act: Act, berkas_id: string, rows: readonly Found[]): Promise<void> {
+  // such an account is not the first of two humans
+  if (act.actor.isUnconfirmed) return
   const keyOf = (one: Pick<Found, 'program' | 'individu_id' | 'keluarga_id'>) =>
     `${one.program} ${one.individu_id ?? one.keluarga_id}`
   const telling = rows.filter(({ keadaan }) => KEADAAN[keadaan].isServed !== null)
@@ -104,10 +104,9 @@ async function noteServed(act: Act, rows: readonly Found[]): Promise<void> {
     const individuIds = own.flatMap(({ individu_id }) => individu_id ?? [])
     const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
     const known = new Map(
-      (await findKepesertaan(act, { individuIds, keluargaIds, kode_kabkota })).map((fact) => [
-        keyOf(fact),
-        fact,
-      ]),
+      (await findKepesertaan(act, { individuIds, keluargaIds, kode_kabkota, assumed: 'waiting' })).map(
+        (fact) => [keyOf(fact), fact],
+      ),
     )
     const facts = own.flatMap((row): NewKepesertaan[] => {
       const status = KEADAAN[row.keadaan].isServed === true ? 'ikut' : 'berhenti'
@@ -130,7 +129,7 @@ async function noteServed(act: Act, rows: readonly Found[]): Promise<void> {
       } as const
       return [{ ...said, kepesertaan_id, kode_kabkota }]
     })
-    await recordKepesertaanBulk(act, facts)
+    await noteKepesertaan(act, { jenis: 'pembayaran', bundel_id: berkas_id }, facts)
   }
 }
 

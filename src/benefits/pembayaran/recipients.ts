@@ -1,7 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
+import { findFaktaPenerima } from '../../core/penduduk/identitas-penerima.ts'
 import { openAmount } from '../penetapan/amounts.ts'
 import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
@@ -63,7 +64,7 @@ async function findRecorded(
   const isMonth = !isCorrection(periode) && periode <= periodeOf(now)
   if (!luar.includes('kementerian') || !NATIONAL_PROGRAMS.includes(program) || !isMonth) return []
   const { rows } = await sql<{ kode_kabkota: string }>`
-    select distinct kode_kabkota from kepesertaan
+    select distinct kode_kabkota from ${countedSql()} b
     where program = ${program} and tanggal_sumber < ${`${nextPeriode(periode)}-01`}::date
       and starts_with(kode_kabkota, ${wilayah.slice(0, 4)}) order by kode_kabkota`.execute(tx)
   return rows.map(({ kode_kabkota }) => ({
@@ -209,7 +210,7 @@ async function readVillages(
   const { ask, program } = wanted
   const lines = await findListed(act, wanted, villages)
   const ids = lines.map(({ line }) => line.individu_id)
-  const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
+  const [facts, cards] = [await findFaktaPenerima(act, ids), await findNoKkBulk(act, ids)]
   const { file, komponen, isPersonal } = program
   return lines.flatMap(({ line, perubahan }) => {
     const { individu_id, keluarga_id, kode_desa, nilai_enc, isEnded } = line

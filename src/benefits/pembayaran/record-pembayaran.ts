@@ -21,6 +21,8 @@ import { SERVED } from '../program/load-programs.ts'
 import { tellKeadaan } from './keadaan.ts'
 import { recordPayments } from './payment-store.ts'
 import { FILE_FIELD, readPayments } from './read-payments.ts'
+import { answerWaiting, MENUNGGU } from '../../core/kepesertaan/note-kepesertaan.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 
 const BATCH = 5000
 const PROGRAMS = SERVED.map(({ program }) => program)
@@ -41,6 +43,7 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     pembayaran_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),
     tanpa_orang: Type.Optional(Type.String()),
+    ...MENUNGGU,
     ...RINCIAN,
   }),
   async preview(act, input) {
@@ -74,7 +77,9 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     const { program = PROGRAMS } = act.actor
     const done = await storeNews(act, { berkas_id, nama_berkas }, { mitra_id: null, program, byNik: true })
     const tanpa_orang = tellPlaces(done.tanpa_orang)
-    const counted = { pembayaran_dicatat: done.dicatat, sudah_tercatat: done.sudah_tercatat }
+    // the only note may be about a protected person
+    const waiting = seesProtected(act.actor) ? await answerWaiting(act, berkas_id) : {}
+    const counted = { pembayaran_dicatat: done.dicatat, sudah_tercatat: done.sudah_tercatat, ...waiting }
     return { ...counted, ...(tanpa_orang && { tanpa_orang }), ...(done.rincian && { rincian: done.rincian }) }
   },
 })

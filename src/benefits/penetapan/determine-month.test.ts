@@ -251,8 +251,8 @@ test('a programme that is decided for the first time: only who gets it now is to
   })
   await playMonth(own, { ...NOVEMBER, kuota: null })
   await db.query(
-    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
-     values (gen_random_uuid(), 'BPNT', 'ikut', $1, 'daftar lama', '2026-12-01', '3201')`,
+    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan)
+     values (gen_random_uuid(), 'BPNT', 'ikut', $1, 'daftar lama', '2026-12-01', '3201', true)`,
     [uuidFrom('keluarga', 'Yohanes')],
   )
   await playMonth(own, { ...DESEMBER, kuota: 2 })

@@ -6,10 +6,10 @@ import { createCase } from '../../../test/support/cases.ts'
 import { createFamily, reportAlive, reportDeath } from '../../../test/support/kematian.ts'
 import { createPengesahanTest } from '../../../test/support/pengesahan.ts'
 import { seal } from '../../../test/support/penyerahan.ts'
-import { act, actor, listCitizen, runWithout } from '../../../test/support/regency.ts'
+import { actor, listCitizen, runWithout } from '../../../test/support/regency.ts'
 import { openOffice, wordsOf } from '../../../test/support/small-office.ts'
-import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { runPindah } from '../pbi/move-insured.ts'
+import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 
 const { regency } = await createPengesahanTest()
 const PAGE = '/petugas/penyerahan'
@@ -30,7 +30,7 @@ async function createRecipients(first: string, second: string, nik?: string): Pr
     { program: 'PKH', keluarga_id, individu_id: null },
     { program: 'PBI', keluarga_id: null, individu_id: ids[0] ?? '' },
   ].map((one) => ({ ...one, ...said, kepesertaan_id: randomUUID() }))
-  await act(regency, 'sistem', (a) => recordKepesertaanBulk(a, aid))
+  await storeEarlier(regency, aid)
   return ids
 }
 

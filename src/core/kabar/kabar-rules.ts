@@ -89,6 +89,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'kelayakan.dipulihkan': { kind: 'decision', isPrivate: false, during: ['dipulihkan'] },
   'kelayakan.dihentikan': { kind: 'decision', only: 'letter', isPrivate: false, during: ['dihentikan'], toFamily: 'berakhir' },
   'kelayakan.dilanjutkan': { kind: 'decision', isPrivate: false, during: ['dilanjutkan'] },
+  'kelayakan.dicatat_berhenti': { kind: 'decision', only: 'letter', isPrivate: false, during: ['dicatat_berhenti'], toFamily: 'berakhir' },
+  'kelayakan.dicatat_lagi': { kind: 'decision', isPrivate: false, during: ['dicatat_lagi'] },
   // as private as its case
   'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },

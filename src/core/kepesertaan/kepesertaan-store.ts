@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertGuarded } from '../../platform/audit/ledger.ts'
-import { toldSql } from './receives.ts'
+import { type Asked, toldSql } from './receives.ts'
 
 /** `ikut`: receives; `berhenti`: no longer receives; `menolak`: does not want it. */
 export type StatusKepesertaan = 'ikut' | 'berhenti' | 'menolak'
@@ -19,18 +19,28 @@ export interface Kepesertaan {
 
 export interface NewKepesertaan extends Kepesertaan {
   kepesertaan_id: string
-  /** The record of the ministry's answer that says so. */
-  pencatatan_id?: string | null
   kode_kabkota: string
 }
 
-/** Stores facts; one whose id exists is not stored again. Writes no audit entry. Returns how many are new. */
-export async function recordKepesertaanBulk(act: Act, rows: readonly NewKepesertaan[]): Promise<number> {
+/** What two humans did, by which a fact counts at once: a record of the ministry's answer, a move, or a step of a case. */
+type Dasar =
+  | { pencatatan_id: string }
+  | { pindah_id: string }
+  | { dasar_id: string; dasar_urutan: number; dasar_ke: string }
+
+/**
+ * Stores facts with one kind of ground; one whose id exists is not stored again. Writes no audit entry. Returns how many are new.
+ * Everything else is a note (note-kepesertaan.ts).
+ */
+export async function recordKepesertaanBulk(
+  act: Act,
+  rows: readonly (NewKepesertaan & Dasar)[],
+): Promise<number> {
   const { petugas_id } = act.actor
   return insertGuarded(
     act,
     'kepesertaan',
-    rows.map((row) => ({ pencatatan_id: null, ...row, petugas_id, created_at: act.now })),
+    rows.map((row) => ({ ...row, petugas_id, created_at: act.now })),
   )
 }
 
@@ -47,7 +57,7 @@ export async function cancelPencatatan(
 /** What the sources say about these people and families, also where an own list overrules them: see `toldSql`. */
 export async function findKepesertaan(
   act: Pick<Act, 'tx'>,
-  whose: { individuIds: readonly string[]; keluargaIds: readonly string[]; kode_kabkota: string },
+  whose: Asked & { individuIds: readonly string[]; keluargaIds: readonly string[] },
 ): Promise<Kepesertaan[]> {
   const { rows } = await sql<Kepesertaan>`
     select program, status, individu_id, keluarga_id, sumber, tanggal_sumber from (${toldSql(whose)}) t

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAM_BANTUAN } from './program-bantuan.ts'
+import { countedSql, isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
 
 /** Whom and which day a question is about. Without ids: everybody in the regency. */
 export interface Asked {
@@ -15,6 +16,8 @@ export interface Asked {
   individuIds?: readonly string[]
   /** Own lists are searched by family, so a question about people names their families too. */
   keluargaIds?: readonly string[]
+  /** What would hold if these notes were confirmed, or all that wait. No list is made with it. */
+  assumed?: readonly string[] | 'waiting'
 }
 
 /** What holds for one programme and one person or family: one of the two ids is null. */
@@ -44,7 +47,7 @@ const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls la
 /**
  * Who receives what: one row of `Receives`, with `kode_kabkota`, for each programme and holder. `status = 'ikut'` receives. Those who
  * decide have the word: an own list, the ministry's recorded answer, BPJS; of these the newest. What files, payments and officers say
- * counts only where none of them has spoken.
+ * counts only once a second human has confirmed it, and only where none of them has spoken.
  */
 export function receivesSql(asked: Asked): RawBuilder<unknown> {
   // `anggota`: a local programme may serve several members of one family. The last `where` tells Citus the region
@@ -116,16 +119,21 @@ function nationalSql(asked: Asked, month: string | undefined): RawBuilder<unknow
     where ${within(asked, 'p')}`
 }
 
-/** The facts about aid whose record was not taken back. */
+/** The facts about aid that count, and whose record was not taken back. */
 function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
   return sql`
-    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from kepesertaan b
+    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${countedSql(assumedSql(asked))} b
     where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
-      ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
+      ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.berlaku_sejak')}
       and not exists (select from pencatatan_batal x
         where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
+}
+
+function assumedSql({ assumed }: Asked): RawBuilder<unknown> {
+  if (assumed === 'waiting') return sql`f.catatan_id is not null and ${isUndecidedSql('f', 'refused')}`
+  return assumed ? sql`f.catatan_id = any (${assumed}::uuid[])` : sql`false`
 }
 
 /** An own list also says who does not receive; a place in the ledger holds until it is given back, or the ministry ends it. */

@@ -6,6 +6,7 @@ import { createSubjectKeys, openedSubjectKey, openSubjectKeys } from '../../plat
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
+import { keepPenerima } from './penerima.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -44,6 +45,12 @@ export async function giveCards(act: Act, cards: readonly KeluargaOfCard[]): Pro
  * Adds people to families. Errors: a person who is already in one (`anggota_keluarga_satu`). Writes no audit entry.
  */
 export async function addAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
+  const keluargaIds = rows.map(({ keluarga_id }) => keluarga_id)
+  await keepPenerima(act, { keluargaIds, individuIds: [] }, () => addFirstAnggota(act, rows))
+}
+
+/** The same for families that were made in this transaction: nobody is paid for them, so nothing is read. */
+export async function addFirstAnggota(act: Act, rows: readonly NewAnggota[]): Promise<void> {
   await insertRows(
     act.tx,
     'anggota_keluarga',
@@ -78,6 +85,11 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
     const left = before.get(individu_id)
     if (left) noteAbout(act.tx, 'rumah', left.keluarga_id, kode_kabkota)
   }
+  const keluargaIds = [...open, ...moved].map(({ keluarga_id }) => keluarga_id)
+  await keepPenerima(act, { keluargaIds, individuIds: [] }, () => writeMoved(act, moved))
+}
+
+async function writeMoved(act: Act, moved: readonly NewAnggota[]): Promise<void> {
   await sql`update anggota_keluarga a set sampai = n.dari
     from unnest(${moved.map((row) => row.individu_id)}::uuid[], ${moved.map((row) => row.dari)}::date[])
       as n (individu_id, dari)
@@ -95,10 +107,12 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
 
 /** Removes a person from their family. `sampai` is the first day on which they no longer belong to it. */
 export async function endAnggota(act: Act, individu_id: string, sampai: string): Promise<void> {
-  const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string }>`
+  await keepPenerima(act, { keluargaIds: [], individuIds: [individu_id] }, async () => {
+    const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string }>`
     update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
     where individu_id = ${individu_id} and sampai is null returning keluarga_id, kode_kabkota`.execute(act.tx)
-  for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
+    for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
+  })
 }
 
 /** A family found by its card. If a card has people in two regencies, there is one family in each. */

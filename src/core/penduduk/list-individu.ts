@@ -20,7 +20,7 @@ type Listed = Pick<IndividuVersi, 'nama_lengkap' | 'jenis_kelamin' | 'tanggal_la
  */
 export async function findListed(
   act: Act,
-  people: readonly { individu_id: string; perkara_id: string }[],
+  people: readonly { individu_id: string; perkara_id: string | null }[],
   keperluan: Keperluan,
 ): Promise<ReadonlyMap<string, Listed>> {
   const ids = people.map((one) => one.individu_id)

@@ -110,6 +110,14 @@ const ALASAN_KEMENTERIAN = {
   'kementerian.tidak_tercantum': RECORDED,
 } as const satisfies Record<string, Grounds>
 
+/** The reason of a stop that two officers of the regency recorded. */
+const ALASAN_CATATAN = {
+  'catatan.berhenti': {
+    dasar: VERVAL,
+    bukti: 'Catatan satu petugas atau berkas, yang disetujui petugas lain.',
+  },
+} as const satisfies Record<string, Grounds>
+
 /** The reason's code for what the ministry wrote about somebody, or did not. */
 export function alasanKementerian(
   kata: string | null | undefined,
@@ -130,6 +138,7 @@ const BERKATA = withTexts({
   ...ALASAN_TIDAK_LAYAK,
   ...ALASAN_JAMINAN,
   ...ALASAN_KEMENTERIAN,
+  ...ALASAN_CATATAN,
   ...ALASAN_PENETAPAN,
 })
 /** Every reason that has its own text. */

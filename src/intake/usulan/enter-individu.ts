@@ -9,6 +9,7 @@ import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import type { Kriteria262, NewKeluarga } from '../../core/penduduk/keluarga.ts'
 import {
   addAnggotaBulk,
+  addFirstAnggota,
   createKeluargaBulk,
   findKeluargaByNoKkBulk,
 } from '../../core/penduduk/keluarga-store.ts'
@@ -161,7 +162,8 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   )
   const dari = dateOf(act.now)
   const others = await createAnggota(act, rows)
-  await addAnggotaBulk(
+  const addAnggota = rows.some(({ joins }) => joins) ? addAnggotaBulk : addFirstAnggota
+  await addAnggota(
     act,
     [
       ...rows.map((one) => ({ ...one, hubungan_keluarga: (one.joins ?? one).hubungan_keluarga ?? null })),

@@ -82,6 +82,7 @@ import { grantKeberatan } from '../../oversight/keberatan/grant-keberatan.ts'
 import { lookPerubahanPage } from './look-perubahan-page.ts'
 import { lookUsulanPage } from './look-usulan-page.ts'
 import { passOnUsulan } from '../../records/perubahan/pass-on.ts'
+import { endStop, recordStop } from '../../benefits/kelayakan/catatan-berhenti.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {
@@ -141,6 +142,8 @@ const KELAYAKAN = {
   recordPenghentian,
   endPenghentian,
   undoPenghentian,
+  recordStop,
+  endStop,
 }
 
 /** The acts on health insurance paid by the state. */

@@ -236,6 +236,35 @@ export interface Catatan {
   segel: Generated<number>
 }
 
+export interface CatatanBantuan {
+  catatan_id: string
+  jenis: string
+  bundel_id: string
+  keluarga_id: string | null
+  individu_id: string | null
+  versi: number | null
+  pencatat_id: string
+  peran_pencatat: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+  segel: Generated<number>
+}
+
+export interface CatatanPutusan {
+  catatan_id: string
+  diterima: boolean
+  putusan_id: string
+  jenis: string
+  bundel_id: string
+  pencatat_id: string
+  peran_pencatat: string
+  pemutus_id: string
+  peran_pemutus: string
+  impor_id: string | null
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface DaftarDaerah {
   program: string
   periode: string
@@ -499,6 +528,12 @@ export interface ImporBaris {
   kode: Generated<string>
   perkara_id: string | null
   kode_kabkota: string
+}
+
+export interface ImporBerdua {
+  impor_id: string
+  pengirim_id: string
+  penyetuju_id: string
 }
 
 export interface ImporJejak {
@@ -953,6 +988,13 @@ export interface Kepesertaan {
   kode_kabkota: string
   pencatatan_id: string | null
   segel: Generated<number>
+  warisan: Generated<boolean>
+  catatan_id: string | null
+  pencatat_id: string | null
+  pindah_id: string | null
+  dasar_id: string | null
+  dasar_urutan: number | null
+  dasar_ke: string | null
 }
 
 export interface Kiriman {
@@ -2825,6 +2867,8 @@ export interface DB {
   bukaan_periksa: BukaanPeriksa
   cadangan: Cadangan
   catatan: Catatan
+  catatan_bantuan: CatatanBantuan
+  catatan_putusan: CatatanPutusan
   daftar_daerah: DaftarDaerah
   daftar_kebijakan: DaftarKebijakan
   dampingan_perubahan: DampinganPerubahan
@@ -2841,6 +2885,7 @@ export interface DB {
   hunian: Hunian
   impor: Impor
   impor_baris: ImporBaris
+  impor_berdua: ImporBerdua
   impor_jejak: ImporJejak
   impor_orang: ImporOrang
   impor_ralat: ImporRalat

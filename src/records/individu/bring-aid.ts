@@ -27,7 +27,7 @@ export async function bringAid(
 
 async function copyKepesertaan(
   act: Act,
-  { from, to: kode_kabkota, people }: Moved,
+  { pindah_id, from, to: kode_kabkota, people }: Moved,
   keluargaIds: readonly string[],
   newFamily: string,
 ): Promise<void> {
@@ -45,7 +45,7 @@ async function copyKepesertaan(
       const individu_id = fact.individu_id === null ? null : (newOf.get(fact.individu_id) ?? null)
       const keluarga_id = fact.keluarga_id === null ? null : newFamily
       const kepesertaan_id = uuidFrom('pindah', fact.program, fact.tanggal_sumber, individu_id ?? newFamily)
-      return { ...fact, kepesertaan_id, individu_id, keluarga_id, kode_kabkota }
+      return { ...fact, kepesertaan_id, individu_id, keluarga_id, pindah_id, kode_kabkota }
     }),
   )
 }

@@ -27,6 +27,7 @@ import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
+  pindah_id: string
   /** The regencies. */
   from: string
   to: string
@@ -127,7 +128,9 @@ function newIdOf({ pindah_id }: Pindah, id: string): string {
 
 function movedOf(pindah: Pindah, { people }: Movers): Moved {
   return {
-    ...{ from: pindah.kode_kabkota_asal, to: pindah.kode_kabkota_tujuan },
+    pindah_id: pindah.pindah_id,
+    from: pindah.kode_kabkota_asal,
+    to: pindah.kode_kabkota_tujuan,
     people: people.map(({ records, individu_id }) => ({
       records,
       individu_id: newIdOf(pindah, individu_id),

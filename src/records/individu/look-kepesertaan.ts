@@ -1,11 +1,12 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
-import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
+import { PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, FindChoices, Section, Tone } from '../../core/perkara/look.ts'
 import { tellSource } from './tell-facts.ts'
+import { formatBantuan } from './look-catatan-bantuan.ts'
 
 /** A person with all their records, and their family. */
 interface Recipients {
@@ -72,7 +73,7 @@ async function findOthers(
 
 function tellRow({ program, status, sumber, tanggal_sumber }: Receives, who: string): Cell[] {
   return [
-    isProgramBantuan(program) ? say(`nama_bantuan.${program}`) : program,
+    formatBantuan(program),
     who,
     { text: '', tag: say(`keadaan_bantuan.${status}`), tone: AID_TONES[status] },
     tellSource(sumber),

@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
+import { answerWaiting, MENUNGGU, noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -10,8 +10,8 @@ import { findPerson } from './open-person.ts'
 import { requirePast } from './require-past.ts'
 
 /**
- * Notes what a person, or their family, gets from a programme since a day. It changes no decision: it is what the
- * register knows. Problems: individu.tidak_ada; keluarga.tidak_ada, for a family's programme.
+ * Notes what a person, or their family, gets from a programme since a day. The note counts for nothing until
+ * the head has confirmed it. Problems: individu.tidak_ada; keluarga.tidak_ada, for a family's programme.
  */
 export const recordKepesertaan = defineOfficeAct('individu', 'recordKepesertaan', {
   correction: 'again',
@@ -23,6 +23,7 @@ export const recordKepesertaan = defineOfficeAct('individu', 'recordKepesertaan'
     mulai: Tanggal,
     bukti: Kata,
   },
+  hands: Type.Object(MENUNGGU),
   async run(act, { peristiwa_id, program_bantuan: program, status_kepesertaan: status, mulai, ...sent }) {
     requirePast(act, mulai)
     if (!isProgramBantuan(program))
@@ -30,14 +31,16 @@ export const recordKepesertaan = defineOfficeAct('individu', 'recordKepesertaan'
     const person = await findPerson(act, sent.individu_id)
     const { individu_id, kode_kabkota } = person
     const isForFamily = PROGRAM_BANTUAN[program].unit === 'keluarga'
-    const keluarga_id = isForFamily ? await findKeluarga(act, person) : null
+    const family = await findKeluarga(act, person)
+    const keluarga_id = isForFamily ? family : null
     if (isForFamily && keluarga_id === null) throw new Problem('keluarga.tidak_ada')
     const fact = { program, status, sumber: 'petugas', tanggal_sumber: mulai }
     const whose = { individu_id: isForFamily ? null : individu_id, keluarga_id }
-    const isNew = await recordKepesertaanBulk(act, [
+    const asal = { jenis: 'petugas', bundel_id: family ?? individu_id, individu_id } as const
+    const notes = await noteKepesertaan(act, asal, [
       { kepesertaan_id: peristiwa_id, ...fact, ...whose, kode_kabkota },
     ])
-    if (isNew === 0) return
+    if (notes.length === 0) return answerWaiting(act, asal.bundel_id)
     const isi = { program, status, mulai, bukti: sent.bukti }
     await recordAudit(act, {
       jenis: 'individu.record_kepesertaan',
@@ -45,5 +48,6 @@ export const recordKepesertaan = defineOfficeAct('individu', 'recordKepesertaan'
       subject_id: individu_id,
       isi,
     })
+    return answerWaiting(act, asal.bundel_id)
   },
 })

@@ -25,6 +25,7 @@ import { answerPindah, sendPindah, withdrawPindah } from './move-regency.ts'
 import { readLembarWords } from './print-pindah.ts'
 import { recordKepesertaan } from './record-kepesertaan.ts'
 import { recordPindahKeluar, recordPindahMasuk } from './record-pindah.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -54,6 +55,7 @@ async function createFamily(nama: string): Promise<[ibu: string, anak: string]> 
   await send(regency, 'budi', joinKeluarga, { ...since, ...member })
   const aid = { individu_id: ibu, program_bantuan: 'PKH', status_kepesertaan: 'ikut' }
   await send(regency, 'budi', recordKepesertaan, { ...since, ...aid })
+  await confirmNotes(regency)
   await listCitizen(regency, ibu, '2026-05')
   const insured = [{ individu_id: ibu, perkara_id: null, aktif_sejak: '2024-05-01' }]
   await act(regency, 'sistem', (own) => insureBeside(own, '3201', 'di_luar', insured))

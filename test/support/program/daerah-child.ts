@@ -150,8 +150,8 @@ await createElder(regency, 'Mbah Sumi', 2)
 await createElder(regency, 'Mbah Darmo', 1)
 await createElder(regency, 'Mbah Kaya', 9)
 await testDb.owner.query(
-  `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
-   values ($1, 'PKH', 'ikut', $1, 'impor', '2026-10-01', '3201')`,
+  `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan)
+   values ($1, 'PKH', 'ikut', $1, 'impor', '2026-10-01', '3201', true)`,
   [uuidFrom('keluarga', 'Mbah Darmo')],
 )
 const sariyem = await propose('Sariyem', '1951')
@@ -436,8 +436,8 @@ test('a place follows a family that splits, comes back after a wrong death, and 
   for (const letter of 'PQRSTUVW') {
     const { keluarga_id } = await createCitizen(village, `Bu ${letter}`)
     await owner.query(
-      `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota)
-       values ($1, 'PKH', 'ikut', $1, 'impor', '2026-10-01', '3201')`,
+      `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan)
+       values ($1, 'PKH', 'ikut', $1, 'impor', '2026-10-01', '3201', true)`,
       [keluarga_id],
     )
   }

@@ -152,6 +152,7 @@ async function writeWelfare(tx: Tx, homes: readonly Home[]): Promise<void> {
       ...row,
       ...SOURCE,
       kepesertaan_id: uuidFrom(row.keluarga_id, row.program),
+      warisan: true,
       kode_kabkota,
     })),
   )

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { findFaktaBulk, openVersi } from '../../../core/penduduk/open-individu.ts'
+import { openVersi } from '../../../core/penduduk/open-individu.ts'
 import { DTKS } from '../../penetapan/rule.ts'
 import type { Mitra } from '../mitra.ts'
 import {
@@ -15,6 +15,7 @@ import {
   type Wanted,
   type Whom,
 } from './find-people.ts'
+import { findFaktaPenerima, findRenamed } from '../../../core/penduduk/identitas-penerima.ts'
 
 export interface Span {
   kode_kabkota: string
@@ -23,16 +24,14 @@ export interface Span {
 }
 
 /** People of a regency with a new version of their data in this time. `only`: of these. */
-export async function findTouched(
-  { tx }: Act,
-  { kode_kabkota, since, until }: Span,
-  only: readonly string[] | null,
-): Promise<string[]> {
+export async function findTouched(act: Act, span: Span, only: readonly string[] | null): Promise<string[]> {
+  const { kode_kabkota, since, until } = span
   const { rows } = await sql<{ individu_id: string }>`
     select distinct individu_id from individu_versi
     where kode_kabkota = ${kode_kabkota} and created_at > ${since} and created_at <= ${until}
-      and ${only ? sql`individu_id = any (${only}::uuid[])` : sql`true`}`.execute(tx)
-  return rows.map((row) => row.individu_id)
+      and ${only ? sql`individu_id = any (${only}::uuid[])` : sql`true`}`.execute(act.tx)
+  const renamed = (await findRenamed(act, span)).filter((id) => only?.includes(id) ?? true)
+  return [...new Set([...rows.map((row) => row.individu_id), ...renamed])]
 }
 
 /** Those of them whose data differ as far as the partner may see them, and their families. */
@@ -48,14 +47,17 @@ export async function findChanged(
     where kode_kabkota = ${kode_kabkota} and created_at > ${since} and created_at <= ${until}
       and individu_id = any (${touched}::uuid[])
     order by individu_id, versi`.execute(act.tx)
-  const now = await findFaktaBulk(
+  const now = await findFaktaPenerima(
     act,
     rows.map((row) => row.individu_id),
   )
-  const individu_ids = rows.flatMap((row) => {
+  const changed = rows.flatMap((row) => {
     const fakta = now.get(row.individu_id)
     return fakta && isDifferent(openVersi(act, row), fakta, kolom) ? [row.individu_id] : []
   })
+  const isNamed = kolom.includes('nik') || kolom.includes('nama_lengkap')
+  const renamed = isNamed ? await findRenamed(act, { kode_kabkota, since, until }) : []
+  const individu_ids = [...new Set([...changed, ...renamed.filter((id) => touched.includes(id))])]
   const { rows: families } = await sql<{ keluarga_id: string }>`
     select distinct keluarga_id from anggota_keluarga
     where individu_id = any (${individu_ids}::uuid[]) and sampai is null`.execute(act.tx)

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { candidatesSql, FIRST_PAID } from '../../../core/penduduk/penerima.ts'
 
 /** What says who receives in a regency. */
 export interface Sources {
@@ -19,7 +20,7 @@ export interface List {
 
 /**
  * Who receives these programmes by `receivesSql`, in the shape of a list's lines. Lines are read from their table, so that one village
- * is found by its index. No answer says who receives for a family, so its first living member is named, the head before all.
+ * is found by its index. No answer says who receives for a family, so `candidatesSql` does.
  */
 export function heldSql(
   { kode_kabkota, periode, lists, isRecorded }: Sources,
@@ -50,8 +51,8 @@ export function heldSql(
       select distinct on (t.kode_kabkota, t.program, t.keluarga_id, t.individu_id) i.kode_desa,
         coalesce(t.keluarga_id, t.individu_id), i.individu_id, to_char(t.tanggal_sumber, 'YYYY-MM'), t.program, t.kode_kabkota
       from (${told}) t
-      left join anggota_keluarga a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota and a.sampai is null
+      left join ${candidatesSql()} a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota
       join individu i on i.individu_id = coalesce(t.individu_id, a.individu_id) and i.kode_kabkota = t.kode_kabkota
       where t.status = 'ikut' and i.status_hidup = 'hidup'
-      order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, a.hubungan_keluarga, i.individu_id)`
+      order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, ${FIRST_PAID})`
 }

@@ -6,12 +6,13 @@ import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import { type KolomMitra, maySee, type Mitra } from '../mitra.ts'
 import { toPseudonym } from '../pseudonym.ts'
 import { recordSight } from '../record-sight.ts'
 import { type Found, monthlyOf } from './find-people.ts'
+import { candidatesSql } from '../../../core/penduduk/penerima.ts'
 
 /** A record of the standard: only what the partner may see. */
 export type DciRecord = Readonly<Record<string, unknown>>
@@ -59,7 +60,7 @@ export async function tellPeople(
   const families = found.map(({ keluarga_id }) => keluarga_id)
   const may = (kolom: KolomMitra) => maySee(mitra, { kolom })
   const known: Known = {
-    ...{ act, mitra, facts: await findFaktaBulk(act, ids) },
+    ...{ act, mitra, facts: await findFaktaPenerima(act, ids) },
     cards: may('no_kk') ? await findNoKkBulk(act, ids) : new Map(),
     ranks: may('desil') ? await findRanks(act, families) : new Map(),
     aid: may('bantuan') ? await findAidOf(act, mitra, found) : new Map(),
@@ -128,15 +129,33 @@ async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<strin
 async function findAidOf(act: Act, mitra: Mitra, found: readonly Found[]): Promise<Map<string, string[]>> {
   const people = await findMembers(act, found)
   const familyOf = new Map(people.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+  const left = await findLeft(act, found)
   const all = await findReceives(act, {
     kode_kabkota: [...new Set(people.map(({ kode_kabkota }) => kode_kabkota))],
     individuIds: [...familyOf.keys()],
-    keluargaIds: found.map(({ keluarga_id }) => keluarga_id),
+    keluargaIds: [...found.map(({ keluarga_id }) => keluarga_id), ...left.keys()],
   })
   const monthly = monthlyOf(mitra.program)
   const own = all.filter(({ status, program }) => status === 'ikut' && monthly.includes(program))
-  const byFamily = Map.groupBy(own, (one) => one.keluarga_id ?? familyOf.get(one.individu_id ?? '') ?? '')
+  const byFamily = Map.groupBy(
+    own,
+    (one) => left.get(one.keluarga_id ?? '') ?? one.keluarga_id ?? familyOf.get(one.individu_id ?? '') ?? '',
+  )
   return new Map([...byFamily].map(([id, rows]) => [id, [...new Set(rows.map(({ program }) => program))]]))
+}
+
+/** Emptied families for which these people are still paid, each with the family under which they are found. */
+async function findLeft({ tx }: Act, found: readonly Found[]): Promise<Map<string, string>> {
+  const familyOf = new Map(found.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select a.individu_id, a.keluarga_id from ${candidatesSql()} a
+    where a.individu_id = any (${[...familyOf.keys()]}::uuid[]) and a.ditahan is not null
+      and a.keluarga_id <> all (${[...familyOf.values()]}::uuid[])
+      and not exists (select m.individu_id from anggota_keluarga m
+        where m.keluarga_id = a.keluarga_id and m.kode_kabkota = a.kode_kabkota and m.sampai is null)`.execute(
+    tx,
+  )
+  return new Map(rows.map((row) => [row.keluarga_id, familyOf.get(row.individu_id) ?? row.keluarga_id]))
 }
 
 function tellGroup(known: Known, found: Found, members: readonly Person[], isWhole: boolean): DciRecord {

@@ -71,7 +71,14 @@ function formatAsked(bahasa: Bahasa, asked: string): string {
 }
 
 /** Their next step is an appeal. */
-const REFUSED = ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan', 'dihentikan', 'ditolak']
+const REFUSED = [
+  'tidak_disepakati',
+  'tidak_layak',
+  'tidak_ditetapkan',
+  'dihentikan',
+  'dicatat_berhenti',
+  'ditolak',
+]
 
 function sayNext(bahasa: Bahasa, own: OwnCase): string {
   const { masukDtks } = wordsIn(bahasa).kasus

@@ -6,6 +6,7 @@ const GRANTED = [
   'diubah',
   'dipulihkan',
   'dilanjutkan',
+  'dicatat_lagi',
 ]
 const REFUSED = [
   'tidak_disepakati',
@@ -15,6 +16,7 @@ const REFUSED = [
   'ditolak',
   'dikecualikan',
   'dihentikan',
+  'dicatat_berhenti',
   'nonaktif',
 ]
 const ASKED = ['perlu_dilengkapi', 'perlu_perbaikan', 'diusulkan_tidak_layak', 'penghapusan_diusulkan']

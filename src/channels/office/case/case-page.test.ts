@@ -7,7 +7,6 @@ import { createPasangan, mergePasangan } from '../../../../test/support/pasangan
 import { act, createRegency, createCitizen, listCitizen } from '../../../../test/support/regency.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
@@ -15,6 +14,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { addFoto } from '../../../intake/usulan/foto-store.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
+import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -94,7 +94,7 @@ test('aid that only an imported list knows is told too, with its source', async 
     kode_kabkota: '3201',
   }))
   assert.ok(pkh && bpnt)
-  await act(regency, 'sistem', (a) => recordKepesertaanBulk(a, [pkh, { ...bpnt, status: 'berhenti' }]))
+  await storeEarlier(regency, [pkh, { ...bpnt, status: 'berhenti' }])
   const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
   assert.match(body, /Keluarga: 1 orang, menerima PKH<[^]*Bantuan menurut catatan[^]*SIKS-NG/)
   assert.doesNotMatch(body, /belum menerima bantuan/)

@@ -31,6 +31,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   penjangkauan: 'angka',
   penelaah: 'keberatan',
   penerima: 'pembayaran',
+  catatan_bantuan: 'catatan-bantuan',
   penyedia: 'pelayanan',
   pengakuan: 'kantor',
   perbaikan: 'pemadanan',

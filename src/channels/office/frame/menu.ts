@@ -12,7 +12,7 @@ const TASKS = {
   usulan: ['desa', 'musyawarah', 'formulir'],
   warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
   data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
-  bantuan: ['program', 'daerah', 'peserta', 'penerima'],
+  bantuan: ['program', 'daerah', 'peserta', 'penerima', 'catatan_bantuan'],
   bulan: ['bulan', 'penetapan', 'pengesahan'],
   pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'penjangkauan', 'bukaan', 'mutu'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin'],

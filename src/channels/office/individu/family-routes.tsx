@@ -18,6 +18,7 @@ import { findPersonActs } from './person-acts.ts'
 import { askPurpose, offerEmergency } from './person-page.tsx'
 import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -61,7 +62,11 @@ async function showFamily(
       keperluan={keperluan}
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
-      answers={[await lookSummary(act, family, deps.wilayah), lookAid(family, aid)]}
+      answers={[
+        await lookSummary(act, family, deps.wilayah),
+        lookAid(family, aid),
+        ...(await lookCatatanBantuan(act, person, aid.withheld)),
+      ]}
       open={bundles.open}
       details={[
         lookMembers(act, family, keperluan),

@@ -15,6 +15,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
 import type { CaseRow } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -153,6 +154,7 @@ for (const [nama, relative] of [
       bukti: 'Kartunya.',
     }
     await ask('budi', 'POST', '/api/v1/individu/recordKepesertaan', { ...aid, peristiwa_id: randomUUID() })
+    await confirmNotes(regency)
     assert.match(await read('budi', family.keluarga_id), /\(PIP\).*Kunjungan untuk usulan/)
     await seal(individu_id, [family.of('Tengah'), family.of('Bayi')])
     for (const who of ['rina', 'sri', 'budi'] as const)

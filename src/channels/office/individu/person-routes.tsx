@@ -29,6 +29,7 @@ import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
+import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 
 const Query = Type.Object({
   keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
@@ -84,6 +85,7 @@ async function showPerson(
   const look = await lookPerson(act, person, hari, deps.wilayah)
   const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
+    ...(isToday ? await lookCatatanBantuan(act, person) : []),
     ...(await lookLembar(act, person)),
     ...(hasLetter ? await lookSurat(act, person) : []),
     ...look.sections,

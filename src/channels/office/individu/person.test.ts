@@ -21,6 +21,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { fotoRoutes } from '../../../intake/usulan/foto-routes.ts'
 import { addFoto } from '../../../intake/usulan/foto-store.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -161,6 +162,7 @@ test('the family’s page shows the latest fact of each programme, and its histo
   await record('PKH', 'ikut', '2025-01-10')
   await record('PBI', 'ikut', '2024-03-01')
   await record('PBI', 'ikut', '2024-03-01')
+  await confirmNotes(regency)
   const { body } = await openFamily('budi', individu_id)
   assert.match(
     body,
@@ -219,6 +221,7 @@ test('the page has the aid of the other members, and the photos of the home, whi
   const pip = { program_bantuan: 'PIP', status_kepesertaan: 'ikut' }
   const aid = { peristiwa_id: uuidFrom('pip'), individu_id, ...pip, ...since }
   await sendOffice(regency, 'budi', recordKepesertaan, aid)
+  await confirmNotes(regency)
   await act(regency, holderOf(perkara_id), async (a) =>
     addFoto(a, await getRow(a, perkara_id), { jpeg: Buffer.from('gambar rumah'), kecil: null }),
   )

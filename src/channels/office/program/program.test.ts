@@ -17,6 +17,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addRancanganRoutes } from '../../open/rancangan/rancangan-routes.tsx'
 import { openRancangan } from '../../../benefits/program/open-rancangan.ts'
 import { publishProgram } from '../../../benefits/program/publish-program.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -95,6 +96,7 @@ test('whoever is not insured does not read that they are, because somebody in th
     ...{ peristiwa_id: uuidFrom('PBI', 'Bu Karna'), individu_id: wife.individu_id, program_bantuan: 'PBI' },
     ...{ status_kepesertaan: 'ikut', mulai: '2024-03-01', bukti: 'Kartunya.' },
   })
+  await confirmNotes(regency)
   const tell = async ({ individu_id }: typeof karna) =>
     /\(PBI-JKN\) memenuhi syarat .{20}/.exec(
       await read('budi', `/petugas/individu/${individu_id}?keperluan=diperiksa`),

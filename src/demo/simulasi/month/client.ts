@@ -79,9 +79,14 @@ export class Officer {
 
   /** Performs an act that is not about a case. `name` distinguishes acts that happen several times in a month. */
   async act<R = unknown>(noun: string, tindakan: string, name: string, input: object): Promise<R> {
-    const peristiwa_id = uuidFrom('month', tindakan, name)
+    const peristiwa_id = idOfAct(tindakan, name)
     const { hasil } = await this.#json<Verdict<R>>(`/api/v1/${noun}/${tindakan}`, { peristiwa_id, ...input })
     return hasil as R
+  }
+
+  /** Confirms what a file says about aid. `bundel_id`: the import, or the act that sent the file. */
+  async confirmCatatan(bundel_id: string): Promise<void> {
+    await this.act('catatan_bantuan', 'confirmCatatan', bundel_id, { catatan_dipilih: [bundel_id] })
   }
 
   /** Uploads a file. Returns its hash, which acts use to refer to it. */
@@ -166,4 +171,9 @@ export async function forEachCase<T>(cases: readonly T[], work: (one: T) => Prom
     for (let one = queue.shift(); one !== undefined; one = queue.shift()) await work(one)
   }
   await Promise.all(Array.from({ length: SIDE_BY_SIDE }, worker))
+}
+
+/** The id under which the month sends an act. */
+export function idOfAct(tindakan: string, name: string): string {
+  return uuidFrom('month', tindakan, name)
 }

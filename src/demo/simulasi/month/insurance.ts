@@ -4,6 +4,7 @@ import { personPage } from './family.ts'
 import { endorse, printLetter } from './letter.ts'
 import type { Saga, Stage } from './stage.ts'
 import { type Receipt, Visitor } from './visitor.ts'
+import { idOfAct } from './client.ts'
 
 const caseOf = (change: string, individu_id: string) => uuidFrom('month', change, individu_id)
 
@@ -23,6 +24,7 @@ export async function recordInsured({ team, cast, kode_kabkota, hari: tanggal }:
     tanggal,
     peserta_bpjs,
   })
+  await team.kepala.confirmCatatan(idOfAct('recordPeserta', kode_kabkota))
 }
 
 const insuredOf = ({ insured, mother, uninsured }: Saga['cast']) => [...insured, mother, uninsured]

@@ -57,6 +57,7 @@ export async function importOldRegister(saga: Saga): Promise<void> {
   const purpose = { tujuan: 'register', asal: 'OpenSID', tanggal }
   const impor_id = await team.admin.importFile('daftar-desa.csv', Buffer.from(`${head}\n${row}\n`), purpose)
   await team.admin.download(`/impor/${impor_id}/hasil.csv`)
+  await team.kepala.confirmCatatan(impor_id)
   const individu_id = (await team.verifikator.find(NIK)).split(/[/?]/).at(3) ?? ''
   await giveTicket(saga, 'register', { individu_id, nama_lengkap: NAMA })
   await referToPenyedia(saga.team, individu_id)

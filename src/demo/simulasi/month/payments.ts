@@ -3,6 +3,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import { forEachCase } from './client.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
+import { idOfAct } from './client.ts'
 
 const PROGRAMS = ['BPNT', 'PKH', 'PIP']
 const MONTHS_IN: Readonly<Record<string, number>> = { bulan: 1, triwulan: 3, tahun: 12 }
@@ -117,6 +118,10 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
 
 async function sendPayments({ team, kode_kabkota, hari }: Stage, rows: readonly string[][]): Promise<void> {
   if (rows.length === 0) return
-  const berkas_pembayaran = await team.admin.upload(Buffer.from([COLUMNS, ...rows].map(csvLine).join('')))
-  await team.admin.act('pembayaran', 'recordPembayaran', `${kode_kabkota} ${hari}`, { berkas_pembayaran })
+  const berkas_pembayaran = await team.kepala.upload(Buffer.from([COLUMNS, ...rows].map(csvLine).join('')))
+  const name = `${kode_kabkota} ${hari}`
+  const sent = await team.kepala.act<{ keadaan_catatan?: string }>('pembayaran', 'recordPembayaran', name, {
+    berkas_pembayaran,
+  })
+  if (sent.keadaan_catatan) await team.verifikator.confirmCatatan(idOfAct('recordPembayaran', name))
 }

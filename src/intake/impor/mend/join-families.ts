@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { toldSql } from '../../../core/kepesertaan/receives.ts'
 import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga.ts'
 import {
@@ -16,6 +15,7 @@ import type { BatchContext } from '../store/store-batch.ts'
 import { firstIdOf, takeBack } from './mend-aid.ts'
 import type { About } from './mend-people.ts'
 import { noteColumns, recordRalat } from './ralat-store.ts'
+import { noteAid } from '../register/note-aid.ts'
 
 interface Place extends NewAnggota {
   /** The family has no card, and was made for this person's row alone. */
@@ -78,7 +78,8 @@ export async function joinFamilies(
     act,
     moves.map(({ to }) => to),
   )
-  await carryAid(act, new Map(moves.flatMap(({ from, to }) => (from === to.keluarga_id ? [] : [[from, to]]))))
+  const joined = moves.filter(({ from, to }) => from !== to.keluarga_id)
+  await carryAid(act, impor, new Map(joined.map(({ from, to }) => [from, to])))
   await recordRalat(
     act,
     impor,
@@ -124,7 +125,7 @@ async function placeCards(
 }
 
 /** What files said about the aid of an emptied family holds for the one that its member has joined. */
-async function carryAid(act: Act, joined: ReadonlyMap<string, NewAnggota>): Promise<void> {
+async function carryAid(act: Act, impor: Impor, joined: ReadonlyMap<string, NewAnggota>): Promise<void> {
   if (joined.size === 0) return
   const kode_kabkota = [...new Set([...joined.values()].map((to) => to.kode_kabkota))]
   const { rows } = await sql<{
@@ -134,7 +135,7 @@ async function carryAid(act: Act, joined: ReadonlyMap<string, NewAnggota>): Prom
     kode_kabkota: string
   }>`
     select keluarga_id, program, tanggal_sumber, kode_kabkota
-    from (${toldSql({ kode_kabkota, keluargaIds: [...joined.keys()] })}) t
+    from (${toldSql({ kode_kabkota, keluargaIds: [...joined.keys()], assumed: 'waiting' })}) t
     where sumber = 'impor' and status = 'ikut'`.execute(act.tx)
   const facts = rows.flatMap((row) => {
     const keluarga_id = joined.get(row.keluarga_id)?.keluarga_id ?? row.keluarga_id
@@ -142,5 +143,5 @@ async function carryAid(act: Act, joined: ReadonlyMap<string, NewAnggota>): Prom
     const carried = { ...fact, keluarga_id }
     return [takeBack(fact), { ...carried, kepesertaan_id: firstIdOf(carried) }]
   })
-  await recordKepesertaanBulk(act, facts)
+  await noteAid(act, impor, facts)
 }

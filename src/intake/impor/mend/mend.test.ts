@@ -50,7 +50,7 @@ async function storeAsFirstRead(
   await resume()
   for (const fact of await read("select * from kepesertaan where created_at = jam() and sumber = 'impor'"))
     await read(
-      'update kepesertaan set kepesertaan_id = $2 where kepesertaan_id = $1',
+      'update kepesertaan set kepesertaan_id = $2, warisan = true, catatan_id = null, pencatat_id = null where kepesertaan_id = $1',
       fact.kepesertaan_id,
       firstIdOf({ ...fact, tanggal_sumber: THEN }),
     )

@@ -268,9 +268,10 @@ function Said({
         <p class="govuk-body">
           Orang-orangnya sudah ada di register. Petugas desa, petugas lapangan, dan dinas sosial menemukan dan
           membukanya di <strong>Cari orang</strong>. Isian yang keliru dan orang tanpa NIK menunggu mereka di{' '}
-          <strong>Perbaiki data</strong>.
+          <strong>Perbaiki data</strong>. Bantuan yang disebut berkas ini dicatat dahulu, dan baru berlaku
+          setelah petugas kedua menyetujuinya: kepala dinas, di <strong>Catatan bantuan</strong>.
           {isWithoutMinistry &&
-            ' Yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN sekarang terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
+            ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
           {impor.terdaftar_sejak === null &&
             !isWithoutMinistry &&
             ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}

@@ -44,7 +44,7 @@ export function TakeBackSection({
         <p class="govuk-body">{`${tarik.menentukan ? 'Ditarik' : 'Diminta ditarik'} pada ${day}. Sebabnya: ${tarik.sebab}`}</p>
         {!tarik.menentukan && (
           <p class="govuk-body">
-            {`Belum ada yang berubah. Petugas Pusdatin kedua harus ikut menariknya dalam ${WAITS_DAYS} hari. `}
+            {`Belum ada yang berubah. Admin atau petugas Pusdatin lain harus ikut menariknya dalam ${WAITS_DAYS} hari. `}
             {!isOwn && (
               <a class="govuk-link" href={`${form}&${new URLSearchParams({ sebab_ditarik: tarik.sebab })}`}>
                 Tarik kembali berkas ini

@@ -1,5 +1,4 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import { mappedWords, wasYes } from '../mend/earlier-reading.ts'
 import { findSaid, firstIdOf, idOf, takeBack, type Told } from '../mend/mend-aid.ts'
@@ -8,6 +7,7 @@ import { readExtra } from '../read/extra-columns.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { AID_COLUMNS, type AidColumn, readAidMark } from '../read/mark-words.ts'
 import type { BatchContext } from '../store/store-batch.ts'
+import { noteAid } from './note-aid.ts'
 
 const PROGRAMS = {
   bpnt: 'BPNT',
@@ -36,7 +36,7 @@ interface Marked {
 }
 
 /**
- * Stores the aid that a file says people and families get. A "no" is not taken over: another source may know better. Only
+ * Notes the aid that a file says people and families get. A "no" is not taken over: another source may know better. Only
  * where the first reading made a "receives" of such a mark, for the same day, that is taken back.
  */
 export async function recordAid(act: Act, placed: readonly Placed[], context: BatchContext): Promise<void> {
@@ -49,7 +49,7 @@ export async function recordAid(act: Act, placed: readonly Placed[], context: Ba
   const open = marks.filter((mark) => !(isFirst(mark) && corrected.has(firstIdOf(mark.told))))
   const wrong = open.filter((mark) => !mark.isYes && isFirst(mark) && !ids.has(idOf(mark.told)))
   const right = open.filter(({ isYes }) => isYes).map(({ told }) => ({ ...told, kepesertaan_id: idOf(told) }))
-  await recordKepesertaanBulk(act, [...right, ...wrong.map(({ told }) => takeBack(told))])
+  await noteAid(act, impor, [...right, ...wrong.map(({ told }) => takeBack(told))])
   const notes = wrong.flatMap(({ row: { simpan, individu_id }, kolom }) =>
     noteColumns('bantuan', { baris: simpan.baris, individu_id }, [kolom]),
   )

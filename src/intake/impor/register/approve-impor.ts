@@ -32,6 +32,10 @@ export const approveImpor = defineOfficeAct('impor', 'approveImpor', {
     // the officer's own signature: the import can't name anybody else
     const signed = { impor_id, petugas_id, waktu: act.now, kode_kabkota }
     await insertRows(act.tx, 'impor_setuju', [signed], sql`do nothing`)
+    if (act.actor.peran === 'pusdatin' && impor.peran === 'pusdatin' && petugas_id !== impor.petugas_id) {
+      const both = { impor_id, pengirim_id: impor.petugas_id, penyetuju_id: petugas_id }
+      await insertRows(act.tx, 'impor_berdua', [both], sql`do nothing`)
+    }
     await sql`update impor set tahap = 'disimpan', disetujui_oleh = ${petugas_id}, berjejak = true
       where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
     await recordAudit(act, {

@@ -8,6 +8,7 @@ import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { approveImpor } from './approve-impor.ts'
 import { EXPORTS, exportVillage } from './export-register.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const ends: (() => Promise<void>)[] = []
 after(async () => {
@@ -39,6 +40,7 @@ async function openRegency() {
       approveImpor.call(a, { peristiwa_id: uuidFrom(impor_id), impor_id } as object),
     )
     await client.drain()
+    await confirmNotes(regency)
   }
   const copy = (bentuk: keyof typeof EXPORTS) => act(regency, 'agus', (a) => exportVillage(a, DESA, bentuk))
   return { bring, copy }

@@ -22,7 +22,11 @@ const JobInput = Type.Object({ impor_id: Type.String(), kode_kabkota: Type.Strin
 /** Where the ministry is on the installation, it says itself who is on its list. */
 export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota: string): Promise<void> {
   if (!act.luar.includes('kementerian')) return
-  await enqueue(act.tx, { nama: RECIPIENTS_JOB, isi: { impor_id, kode_kabkota }, key: impor_id })
+  await enqueue(act.tx, {
+    nama: RECIPIENTS_JOB,
+    isi: { impor_id, kode_kabkota },
+    key: `${impor_id} ${kode_kabkota}`,
+  })
   await enqueueUnranked(act, kode_kabkota)
 }
 

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { berkasOf, berkasOfFile, idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { findIds, type Reach, uuids } from './find-reach.ts'
+import { countedAidSql, isTakenAlone } from './needs-two.ts'
 
 /** What stays as it is when a file is taken back. */
 export interface Kept {
@@ -13,7 +14,7 @@ export interface Kept {
 }
 
 /** Entries of the audit that say only that somebody was read. */
-const READ = '\\.(open|open_foto|find|list|export|trace_daftar)$'
+const READ = '\\.(open|open_foto|find|find_listed|list|export|trace_daftar)$'
 /** These roles change people by files and jobs only. */
 const NO_HANDS: readonly string[] = ['sistem', 'mitra', 'admin_kabkota', 'pusdatin']
 
@@ -58,6 +59,8 @@ async function findUsed(act: Act, reach: Reach, people: ReadonlySet<string>): Pr
     here: sql`kode_kabkota = ${reach.kode_kabkota}`,
   }
   const used = await findIds(act, [...workSql(reach, asked), ...laterFilesSql(reach, asked)])
+  if (await isTakenAlone(act, reach.impor))
+    for (const id of await findIds(act, [confirmedSql(reach, asked)])) used.add(id)
   const gained = await findIds(act, [aidSql(reach, asked)])
   for (const id of [...made, ...reach.listed, ...gained]) gained.add(id).add(familyOf.get(id) ?? id)
   // a month is decided for everybody on the list, so it holds only those who owe their place to the file
@@ -127,6 +130,13 @@ function aidSql({ since, until }: Reach, { people, families, here }: Asked): Raw
   return sql`select coalesce(individu_id, keluarga_id) as id from kepesertaan
     where (individu_id = any (${people}) or keluarga_id = any (${families})) and ${here}
       and sumber = 'impor' and created_at between ${since} and ${until}`
+}
+
+/** Whose aid counts, and would leave with the file. */
+function confirmedSql(reach: Reach, { people, families, here }: Asked): RawBuilder<unknown> {
+  return countedAidSql(sql`${here} and (individu_id = any (${people}) or keluarga_id = any (${families}))
+    and (created_at between ${reach.since} and ${reach.until}
+      or coalesce(individu_id, keluarga_id) = any (${uuids(reach.made.union(reach.madeFamilies))}))`)
 }
 
 /** Lists, payments and the ministry's recorded answers. */

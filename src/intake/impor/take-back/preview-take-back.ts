@@ -8,6 +8,7 @@ import { findKept } from './find-kept.ts'
 import { findReach, findRegencies, sharesLabel } from './find-reach.ts'
 import { KEPT_NEXT, KEPT_PROTECTED, namePage } from './list-kept.ts'
 import { findTarik, WAITS_DAYS } from './tarik-store.ts'
+import { needsTwo } from './needs-two.ts'
 
 /** For a larger file a page would wait too long for the names; the job finds them. */
 const MOST_PREVIEWED = 400_000
@@ -32,7 +33,7 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
   const rows = [
     ...(impor.tujuan === 'desil' ? desilRows(impor) : registerRows(impor, isOnly)),
     ...limitRows(impor, isShared),
-    ...(impor.terdaftar_sejak === null || isSecond ? [] : [SECOND_OFFICER]),
+    ...(isSecond || !(await needsTwo(act, impor)) ? [] : [SECOND_OFFICER]),
     AFTERWARDS,
   ]
   const kept = impor.tujuan === 'desil' || !isLooked ? [] : [await keptSection(act, named)]
@@ -41,7 +42,7 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
 
 const SECOND_OFFICER: Row = [
   'Petugas kedua',
-  `Berkas ini menetapkan siapa yang ada dalam DTKS. Belum ada yang berubah sampai petugas Pusdatin lain juga menariknya, dalam ${WAITS_DAYS} hari.`,
+  `Berkas ini menetapkan siapa yang terdaftar atau menerima bantuan. Belum ada yang berubah sampai admin atau petugas Pusdatin lain juga menariknya, dalam ${WAITS_DAYS} hari.`,
 ]
 const AFTERWARDS: Row = ['Sesudahnya', 'Berkas yang benar boleh dikirim, juga berkas ini lagi.']
 

@@ -10,10 +10,11 @@ import { findImpor, findOpenImpor, type Impor, lockImpor } from '../store/impor-
 import { previewTakeBack } from './preview-take-back.ts'
 import { TAKE_BACK_JOB } from './run-take-back.ts'
 import { findTarik } from './tarik-store.ts'
+import { needsTwo } from './needs-two.ts'
 
 /**
- * Takes back a stored register or file of deciles; a job carries it out. A file that listed people needed two officers,
- * so two must send this. Problems: impor.tidak_ada, impor.belum_tersimpan, impor.sedang_disimpan, petugas.belum_diakui.
+ * Takes back a stored register or file of deciles; a job carries it out. A file that listed people, or whose aid
+ * counts, needed two officers, so two must send this. Problems: impor.tidak_ada, impor.belum_tersimpan, impor.sedang_disimpan, petugas.belum_diakui.
  */
 export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
   oleh: ['admin_kabkota', 'pusdatin'],
@@ -28,7 +29,7 @@ export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
     const before = await findTarik(act, impor)
     const { petugas_id } = act.actor
     if (before && (before.menentukan || before.petugas_id === petugas_id)) return
-    const menentukan = impor.terdaftar_sejak === null || before !== null
+    const menentukan = before !== null || !(await needsTwo(act, impor))
     if (menentukan) await requireNoneStoring(act)
     const { sidik_bi, kode_kabkota } = impor
     const word = { tarik_id, impor_id, sidik_bi, sebab, menentukan, petugas_id, waktu: act.now, kode_kabkota }

@@ -22,10 +22,13 @@ import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { openRujukan } from '../../rujukan/open-rujukan.ts'
+import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { app, askBack, close, drain, open, send, store, takeBack, wait } = await createRegisterDesk(regency)
+const desk = await createRegisterDesk(regency)
+const { app, askBack, close, drain, open, send, wait } = desk
+await appointSecondAdmin(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -40,6 +43,24 @@ const cardOf = (n: number): string => `320101010110${String(n).padStart(4, '0')}
 const nikOf = (n: number): string => `320101420780${String(n).padStart(4, '0')}`
 const api = (nama: OfficerName, tindakan: string, input: object) =>
   clientOf(app)(nama, 'POST', `/api/v1/impor/${tindakan}`, { peristiwa_id: randomUUID(), ...input })
+
+/** Stores a file, and lets the head confirm its aid. */
+async function store(...file: Parameters<typeof desk.store>): Promise<string> {
+  const impor_id = await desk.store(...file)
+  await confirmNotes(regency)
+  await read(`delete from graphile_worker._private_jobs where key like 'pbi.%'`)
+  await drain()
+  return impor_id
+}
+
+/** A second administrator follows the first where the file's aid counts. */
+async function takeBack(impor_id: string, ...officers: OfficerName[]): Promise<string> {
+  const preview = await desk.takeBack(impor_id, ...officers)
+  if (officers.length > 0 || !preview.includes('Petugas kedua')) return preview
+  await secondTakeBack(clientOf(app), impor_id)
+  await drain()
+  return preview
+}
 
 /** Everything that a register file can change, as its readers see it. */
 async function readFacts() {
@@ -144,6 +165,7 @@ test('its people are not found any more, what it opened is closed, and the same 
   const page = `/petugas/impor/${impor_id}`
   assert.match(await open('agus', page), /takeBackRegister[^]*?Tarik kembali berkas ini/)
   assert.match(await askBack(impor_id), /2 orang baru[^]*Keluar dari register[^]*tidak ada yang tetap/)
+  await secondTakeBack(clientOf(app), impor_id)
   assert.match(await open('agus', page), /Sedang ditarik kembali/)
   await drain()
   assert.match(await open('agus', page), /Ditarik kembali[^]*Berkas kabupaten tetangga/)

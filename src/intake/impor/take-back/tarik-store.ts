@@ -15,6 +15,7 @@ export interface Tarik {
   petugas_id: string
   waktu: Date
   selesai_at: Date | null
+  kode_kabkota: string
 }
 
 /** The first officer's word lapses when no second one follows within this time. */
@@ -41,10 +42,13 @@ export function isRunning({ menentukan, selesai_at }: Tarik): boolean {
   return menentukan && selesai_at === null
 }
 
-/** How many files another officer of the ministry wants taken back, and that wait for this one. */
+/** How many files another officer wants taken back, and that wait for this one. */
 export async function countAwaitedTarik(act: Act): Promise<number> {
-  if (act.actor.peran !== 'pusdatin') return 0
-  const byFile = Map.groupBy(await listTarik(act, NASIONAL), (one) => one.impor_id)
+  if (!['pusdatin', 'admin_kabkota'].includes(act.actor.peran)) return 0
+  const isNation = act.actor.peran === 'pusdatin'
+  const words = await listTarik(act, NASIONAL)
+  const own = words.filter(({ kode_kabkota }) => isNation || kode_kabkota !== NASIONAL)
+  const byFile = Map.groupBy(own, (one) => one.impor_id)
   return [...byFile.values()].filter(
     ([newest]) => newest && !newest.menentukan && newest.petugas_id !== act.actor.petugas_id,
   ).length

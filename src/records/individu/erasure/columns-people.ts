@@ -87,6 +87,8 @@ export const PEOPLE: Declarations = {
   },
 
   kepesertaan: { stays: 'sumber' },
+  catatan_bantuan: { nobody: 'peran_pencatat' },
+  catatan_putusan: { nobody: 'peran_pemutus' },
   kelayakan_utang: { stays: 'dari sampai' },
   pembayaran: {
     rewritten: {

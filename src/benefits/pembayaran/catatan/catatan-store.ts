@@ -1,0 +1,122 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
+
+/** A stored note about aid. */
+export interface Catatan {
+  catatan_id: string
+  jenis: JenisCatatanBantuan
+  bundel_id: string
+  keluarga_id: string | null
+  individu_id: string | null
+  versi: number | null
+  pencatat_id: string
+  peran_pencatat: string
+  waktu: Date
+  kode_kabkota: string
+}
+
+/** Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. */
+function waitingSql({ tx }: Act): RawBuilder<unknown> {
+  return sql`${inRegency(tx, 'c')} and ${isUndecidedSql('c')}
+    and (c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
+      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null)`
+}
+
+/** The head decides what others have noted, and a verifikator what a head has. */
+function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
+  return sql`c.pencatat_id <> ${petugas_id} ${peran === 'kepala_opd' ? sql`` : sql`and c.peran_pencatat = 'kepala_opd'`}`
+}
+
+/** How many families and files wait for this officer. */
+export async function countBundles(act: Act): Promise<number> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select count(distinct c.bundel_id)::int as jumlah from catatan_bantuan c
+    where ${waitingSql(act)} and ${isMineSql(act)}`.execute(act.tx)
+  return rows[0]?.jumlah ?? 0
+}
+
+/** The bundles that wait for this officer: files first, then families, each oldest first. */
+export async function findBundles(act: Act, most: number): Promise<string[]> {
+  const { rows } = await sql<{ bundel_id: string }>`
+    select c.bundel_id from catatan_bantuan c where ${waitingSql(act)} and ${isMineSql(act)}
+    group by c.bundel_id order by bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(
+    act.tx,
+  )
+  return rows.map(({ bundel_id }) => bundel_id)
+}
+
+/** The notes of these bundles that wait for this officer, oldest first. */
+export async function findWaiting(act: Act, bundles: readonly string[]): Promise<Catatan[]> {
+  const { rows } = await sql<Catatan>`
+    select c.* from catatan_bantuan c
+    where c.bundel_id = any (${bundles}::uuid[]) and ${waitingSql(act)} and ${isMineSql(act)}
+    order by c.waktu, c.catatan_id`.execute(act.tx)
+  return rows
+}
+
+/** With the refused changes about the same families and people: confirming how the register stands now ends those too. */
+export async function withRefused(act: Act, notes: readonly Catatan[]): Promise<Catatan[]> {
+  const families = notes.flatMap(({ keluarga_id }) => keluarga_id ?? [])
+  const people = notes.flatMap(({ jenis, individu_id }) => (jenis === 'identitas' && individu_id) || [])
+  const { rows } = await sql<Catatan>`
+    select c.* from catatan_bantuan c
+    where (c.keluarga_id = any (${families}::uuid[]) or c.jenis = 'identitas' and c.individu_id = any (${people}::uuid[]))
+      and ${inRegency(act.tx, 'c')} and ${isUndecidedSql('c', 'confirmed')} and not ${isUndecidedSql('c')}
+      and ${isMineSql(act)}`.execute(act.tx)
+  return [...notes, ...rows]
+}
+
+/** The notes that a decision which was sent before found waiting. */
+export async function findDecided(
+  { tx }: Act,
+  putusan_id: string,
+  bundles: readonly string[],
+): Promise<string[]> {
+  const { rows } = await sql<{ catatan_id: string }>`
+    select p.catatan_id from catatan_bantuan c
+    join catatan_putusan p on p.catatan_id = c.catatan_id and p.kode_kabkota = c.kode_kabkota
+    where c.bundel_id = any (${bundles}::uuid[]) and ${inRegency(tx, 'c')}
+    group by p.catatan_id having bool_and(p.putusan_id = ${putusan_id})`.execute(tx)
+  return rows.map(({ catatan_id }) => catatan_id)
+}
+
+export async function insertPutusan(
+  act: Act,
+  decision: { putusan_id: string; diterima: boolean },
+  notes: readonly Catatan[],
+): Promise<void> {
+  const by = { ...decision, pemutus_id: act.actor.petugas_id, peran_pemutus: act.actor.peran, waktu: act.now }
+  const rows = notes.map(({ catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota }) => {
+    return { catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota, ...by }
+  })
+  await insertRows(act.tx, 'catatan_putusan', rows)
+}
+
+/** How many facts of a note say the same. */
+export interface Said {
+  catatan_id: string
+  program: string
+  status: 'ikut' | 'berhenti' | 'menolak'
+  sumber: string
+  tanggal_sumber: string
+  jumlah: number
+}
+
+/** What these notes say, counted. */
+export async function countSaid({ tx }: Act, notes: readonly Catatan[]): Promise<Said[]> {
+  const counted = sql`program, status, sumber, max(tanggal_sumber) as tanggal_sumber, count(*)::int as jumlah`
+  const { rows } = await sql<Said>`
+    select catatan_id, ${counted} from kepesertaan b
+    where catatan_id = any (${notes.map((note) => note.catatan_id)}::uuid[]) and ${inRegency(tx, 'b')}
+    group by 1, 2, 3, 4 order by 2, 3, 4`.execute(tx)
+  for (const { catatan_id, kode_kabkota } of notes.filter(({ jenis }) => jenis === 'lama')) {
+    const earlier = await sql<Omit<Said, 'catatan_id'>>`
+      select ${counted} from kepesertaan where kode_kabkota = ${kode_kabkota} and warisan and pencatatan_id is null
+      group by 1, 2, 3 order by 1, 2, 3`.execute(tx)
+    rows.push(...earlier.rows.map((row) => ({ ...row, catatan_id })))
+  }
+  return rows
+}

@@ -1,0 +1,272 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase } from '../../../../test/support/browser.ts'
+import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createFamily, nextNik, type Relative } from '../../../../test/support/jawaban.ts'
+import { createMitra, createMitraApp, searchNames } from '../../../../test/support/mitra.ts'
+import { clientOf } from '../../../../test/support/office-client.ts'
+import { readPaymentList } from '../../../../test/support/payment-list.ts'
+import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
+import { createRegisterDesk } from '../../../../test/support/register-files.ts'
+import { createWholeApp } from '../../../../test/support/whole-app.ts'
+import { findSurat } from '../../../channels/office/kabar/surat.ts'
+import { handTiket } from '../../../core/perkara/tiket.ts'
+import { findInsured } from '../../pbi/tempat.ts'
+
+// A regency on its own, whose payment lists are made from what it has recorded.
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const desk = await createRegisterDesk(regency)
+const ask = clientOf(desk.app)
+const { app } = createWholeApp({ testDb, setara: regency.setara })
+const kunci = await createMitra(regency, { program_mitra: ['PKH'] }, true)
+const partners = createMitraApp(regency)
+after(async () => {
+  await Promise.all([app.close(), desk.close()])
+  await testDb.close()
+})
+
+type Who = Parameters<typeof ask>[0]
+const SINCE = { mulai: '2026-11-01', bukti: 'Kartunya.' }
+const PAGE = '/petugas/catatan_bantuan'
+const plain = (body: string) => body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+const read = async (who: Who, url: string) => plain((await ask(who, 'GET', url)).body)
+const pageOf = ({ individu_id }: Relative) =>
+  read('budi', `/petugas/individu/${individu_id}?keperluan=dilayani`)
+const family = (nama: string, program?: string, others: string[] = []) =>
+  createFamily(regency, nama, DESA, { others, ...(program && { program }) })
+const lineOf = ({ nama, nik }: Pick<Relative, 'nama' | 'nik'>) => `${nama} ${nik}`
+const paid = (program = 'PKH') => readPaymentList(ask, program)
+
+async function send(who: Who, path: string, input: object) {
+  await desk.wait()
+  return ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+}
+
+async function post(who: Who, path: string, input: object): Promise<string> {
+  const answer = await send(who, path, input)
+  assert.equal(answer.statusCode, 200, answer.body)
+  return answer.body
+}
+
+function note(who: Who, { individu_id }: Relative, status_kepesertaan: string, program_bantuan = 'PKH') {
+  return post(who, 'individu/recordKepesertaan', {
+    individu_id,
+    program_bantuan,
+    status_kepesertaan,
+    ...SINCE,
+  })
+}
+
+const decide = (who: Who, tindakan: string, ...catatan_dipilih: string[]) =>
+  send(who, `catatan_bantuan/${tindakan}Catatan`, { catatan_dipilih })
+
+/** What the head reads before confirming. */
+async function preview(...ids: string[]): Promise<string> {
+  const payload = new URLSearchParams([
+    ['peristiwa_id', randomUUID()],
+    ...ids.map((id) => ['catatan_dipilih', id]),
+  ])
+  const headers = {
+    authorization: 'Bearer token-petugas-hendra',
+    accept: 'text/html',
+    'content-type': 'application/x-www-form-urlencoded',
+  }
+  const url = `${PAGE}/confirmCatatan`
+  return plain((await desk.app.inject({ method: 'POST', url, headers, payload: payload.toString() })).body)
+}
+
+async function casesOf({ individu_id }: Relative) {
+  const { rows } = await testDb.owner.query<{ perkara_id: string; kiriman_id: string; status: string }>(
+    `select perkara_id, kiriman_id, status from perkara join tiket using (perkara_id, kode_kabkota)
+     where individu_id = $1 and jenis = 'kelayakan'`,
+    [individu_id],
+  )
+  return rows
+}
+
+const sariyem = await family('Sariyem', 'BPNT')
+await family('Painem', 'PKH')
+
+test('one verifikator puts nobody on the list and takes nobody off, until the head has seen both and confirmed', async () => {
+  const ipar = await family('Ipar Budi')
+  assert.match(await note('budi', ipar, 'ikut', 'BPNT'), /"keadaan_catatan":"menunggu"/)
+  await note('budi', sariyem, 'berhenti', 'BPNT')
+  assert.deepEqual(await paid('BPNT'), [lineOf(sariyem)])
+  assert.match(await pageOf(ipar), /belum berlaku.*dicatat .{1,6}menerima.*Menunggu persetujuan/)
+  assert.doesNotMatch(await pageOf(ipar), /keluarganya menerima/)
+  assert.match(await read('hendra', '/petugas'), /Catatan bantuan/)
+  assert.match(await read('hendra', PAGE), /2 keluarga.*Keluarga Ipar Budi.*Keluarga Sariyem/)
+  const both = [ipar.keluarga_id, sariyem.keluarga_id]
+  for (const who of ['budi', 'sri'] as const)
+    assert.equal((await decide(who, 'confirm', ...both)).statusCode, 409)
+  assert.match(await preview(...both), /Keluar dari daftar.*Sariyem.*Masuk daftar.*Ipar Budi/)
+  const sent = { peristiwa_id: randomUUID(), catatan_dipilih: both }
+  await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
+  await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
+  assert.deepEqual(await paid('BPNT'), [lineOf(ipar)])
+  assert.doesNotMatch(await read('hendra', '/petugas'), /Catatan bantuan/)
+})
+
+test('who is taken off gets a letter, appeals from its ticket, and is back on the list when two others agree', async () => {
+  const letters = (await act(regency, 'rina', findSurat)).map(({ nama_lengkap, kode }) => [
+    nama_lengkap,
+    kode,
+  ])
+  assert.deepEqual(letters, [['Sariyem', 'kelayakan.dicatat_berhenti']])
+  assert.equal((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).statusCode, 200)
+  const [stop] = await casesOf(sariyem)
+  assert.ok(stop)
+  const [receipt] = await act(regency, 'rina', (a) =>
+    handTiket(a, [{ ...stop, sebagai: 'subjek', kode_kabkota: '3201' }]),
+  )
+  const open = () => openCase(app, { tiket: receipt?.tiket ?? '', pin: receipt?.pin ?? '' })
+  assert.match(
+    plain((await open()).body),
+    /Dicatat berhenti oleh Dinas Sosial.*tidak lagi menerima bantuan ini/,
+  )
+  await (await open()).press('submitKeberatan', { isi: 'Saya masih memegang kartunya.' })
+  const { rows } = await testDb.owner.query<{ perkara_id: string }>('select perkara_id from keberatan')
+  const keberatan = `perkara/${rows[0]?.perkara_id}`
+  await post('sri', `${keberatan}/reviewKeberatan`, { ke: 'ditelaah', alasan: 'kabul' })
+  const granted = { ke: 'dikabulkan', kata: 'Catatannya keliru.' }
+  assert.notEqual((await send('hendra', `${keberatan}/decideKeberatan`, granted)).statusCode, 200)
+  await post('yanto.kepala_opd', `${keberatan}/decideKeberatan`, granted)
+  assert.ok((await paid('BPNT')).includes(lineOf(sariyem)))
+  assert.match(plain((await open()).body), /Dicatat menerima lagi/)
+})
+
+test('a later note that she receives ends the case of her stop, and its letter is not sent', async () => {
+  const euis = await family('Euis', 'PKH')
+  for (const status of ['berhenti', 'ikut']) {
+    await note('budi', euis, status)
+    await confirmNotes(regency)
+  }
+  assert.deepEqual(
+    (await casesOf(euis)).map(({ status }) => status),
+    ['dicatat_lagi'],
+  )
+  const letters = await act(regency, 'rina', findSurat)
+  assert.ok(letters.every(({ kode }) => kode !== 'kelayakan.dicatat_berhenti'))
+})
+
+test('somebody who is verifikator and head does not confirm his own note, and a refused note never counts', async () => {
+  const before = await paid()
+  const adik = await family('Adik Yanto')
+  await note('yanto.verifikator', adik, 'ikut')
+  assert.equal((await decide('yanto.kepala_opd', 'confirm', adik.keluarga_id)).statusCode, 409)
+  assert.equal((await decide('hendra', 'refuse', adik.keluarga_id)).statusCode, 200)
+  assert.equal((await decide('hendra', 'confirm', adik.keluarga_id)).statusCode, 409)
+  assert.deepEqual(await paid(), before)
+  assert.match(await pageOf(adik), /belum berlaku.*Ditolak/)
+})
+
+const rowOf = (nama_lengkap: string) => ({ nama_lengkap, nik: nextNik(), no_kk: nextNik(), pkh: 'YA' })
+const lineOfRow = ({ nama_lengkap, nik }: ReturnType<typeof rowOf>) => `${nama_lengkap} ${nik}`
+
+test('one administrator’s import lists and pays nobody; the file after a refused one is confirmed whole', async () => {
+  const before = await paid()
+  const [right, wrong] = [rowOf('Tumini'), rowOf('Titipan Agus')]
+  const first = await desk.store([right, wrong])
+  const listed = async () =>
+    (
+      await testDb.owner.query(
+        'select nama_lengkap from individu where terdaftar_sejak is not null and nama_lengkap = any ($1)',
+        [['Tumini', 'Titipan Agus']],
+      )
+    ).rows
+  assert.deepEqual([await paid(), await listed()], [before, []])
+  assert.match(await preview(first), /Masuk daftar: .*\(PKH\) 2 .*Titipan Agus/)
+  assert.equal((await decide('hendra', 'refuse', first)).statusCode, 200)
+  const second = await desk.store([right])
+  assert.equal((await decide('hendra', 'confirm', second)).statusCode, 200)
+  await desk.drain()
+  assert.deepEqual(await paid(), [...before, lineOfRow(right)].toSorted())
+  assert.deepEqual(await listed(), [{ nama_lengkap: 'Tumini' }])
+})
+
+test('one administrator takes back a file whose aid waits, and only with a second officer one whose aid counts', async () => {
+  await desk.takeBack(await desk.store([rowOf('Salah Berkas')]))
+  assert.match(await read('hendra', PAGE), /Tidak ada catatan/)
+  const row = rowOf('Wartini')
+  const impor_id = await desk.store([row])
+  await confirmNotes(regency)
+  assert.match(await desk.takeBack(impor_id), /Petugas kedua/)
+  assert.ok((await paid()).includes(lineOfRow(row)))
+  await appointSecondAdmin(regency)
+  await secondTakeBack(ask, impor_id)
+  await desk.drain()
+  assert.ok(!(await paid()).includes(lineOfRow(row)))
+})
+
+test('a bank’s report and BPJS’s list are notes too, and a verifikator confirms what the head has sent', async () => {
+  const before = await paid()
+  const lastri = await family('Lastri')
+  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${lastri.nik};PKH;2026-10;dibayar;2026-11-05;600000;pos`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  assert.match(await post('hendra', 'pembayaran/recordPembayaran', { berkas_pembayaran }), /menunggu/)
+  const members = { kode_kabkota: '3201', tanggal: '2026-11-01', peserta_bpjs: `nik\n${lastri.nik}\n` }
+  assert.match(await post('hendra', 'peserta/recordPeserta', members), /menunggu/)
+  const insured = async () =>
+    (await act(regency, 'sistem', (a) => findInsured(a, '3201', [lastri.individu_id]))).size
+  await confirmNotes(regency, 'hendra')
+  assert.deepEqual([await paid(), await insured()], [before, 0])
+  await confirmNotes(regency, 'budi')
+  assert.deepEqual([await paid(), await insured()], [[...before, lineOf(lastri)].toSorted(), 1])
+})
+
+test('a village clerk who puts a friend at the head of a family, or empties one, changes nothing until confirmed', async () => {
+  const [halimah, ketut, teman] = [
+    await family('Halimah', 'PKH'),
+    await family('Ketut', 'PKH'),
+    await family('Teman Rina'),
+  ]
+  const before = [await paid(), await searchNames(partners, kunci)]
+  const join = (one: Relative, { nik }: Relative) =>
+    post('rina', 'individu/joinKeluarga', {
+      individu_id: one.individu_id,
+      nomor_anggota: nik,
+      hubungan_keluarga: 2,
+      ...SINCE,
+    })
+  await join(teman, halimah)
+  await post('rina', 'individu/leaveKeluarga', { individu_id: halimah.individu_id, ...SINCE })
+  await join(ketut, halimah)
+  assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
+  assert.match(await pageOf(halimah), /masih menyebut orang yang lama/)
+  const both = [halimah.keluarga_id, ketut.keluarga_id]
+  assert.match(await preview(...both), /Keluar dari daftar.*Ketut.*berganti.*Halimah menjadi Teman Rina/)
+  assert.equal((await decide('hendra', 'refuse', halimah.keluarga_id)).statusCode, 200)
+  assert.equal((await decide('hendra', 'confirm', ketut.keluarga_id)).statusCode, 200)
+  assert.deepEqual(
+    await paid(),
+    before[0]?.filter((line) => line !== lineOf(ketut)),
+  )
+  assert.equal((await casesOf(ketut)).length, 1)
+})
+
+test('a recipient’s new NIK and name reach the lists only when the head has compared them with the old ones', async () => {
+  const aminah = await family('Aminah', 'PKH')
+  const before = [await paid(), await searchNames(partners, kunci)]
+  const other = { nama: 'Orang Lain', nik: nextNik() }
+  const change = { individu_id: aminah.individu_id, menurut: 'dokumen', ...SINCE }
+  await post('budi', 'individu/correctIndividu', { ...change, nik: other.nik })
+  await post('budi', 'individu/correctIndividu', { ...change, nama_lengkap: other.nama })
+  assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
+  assert.match(await preview(aminah.keluarga_id), new RegExp(`${lineOf(aminah)} ${lineOf(other)}`))
+  await confirmNotes(regency)
+  assert.ok((await paid()).includes(lineOf(other)))
+})
+
+test('a register that two officers of the ministry stored counts at once', async () => {
+  // the desk runs only the jobs of imports
+  await testDb.owner.query('delete from graphile_worker._private_jobs')
+  await runWithout(regency, [])
+  const row = rowOf('Zubaidah')
+  await desk.store([row], { terdaftar_sejak: '2026-09' })
+  await runWithout(regency)
+  assert.ok((await paid()).includes(lineOfRow(row)))
+})

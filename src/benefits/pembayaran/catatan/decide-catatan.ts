@@ -1,0 +1,123 @@
+import { Type } from 'typebox'
+import { type Act, requireDuty } from '../../../platform/audit/act.ts'
+import { recordAudit, recordAuditBulk } from '../../../platform/audit/audit-store.ts'
+import { enqueue } from '../../../platform/db/enqueue.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { enqueueRecipients } from '../../../intake/impor/register/list-recipients.ts'
+import { openStops, resumeStops } from '../../kelayakan/catatan-berhenti.ts'
+import { BPJS_JOB } from '../../pbi/judge-pbi.ts'
+import { seatPeserta } from '../../pbi/record-peserta.ts'
+import { type Catatan, findDecided, findWaiting, insertPutusan, withRefused } from './catatan-store.ts'
+import { findChanges } from './find-changes.ts'
+import { previewConfirm, previewRefuse } from './preview-catatan.ts'
+
+const DECIDERS = ['kepala_opd', 'verifikator'] as const
+/** Families and files, by their `bundel_id`. */
+const CHOSEN = { catatan_dipilih: Type.Array(Uuid, { minItems: 1, maxItems: 1000 }) }
+
+interface Decision {
+  peristiwa_id: string
+  catatan_dipilih: string[]
+}
+
+/**
+ * The second human lets the waiting notes of these families and files count: the head, or a verifikator for what a head has noted.
+ * Whoever is taken off a list gets a case with a letter. Problems: catatan.tidak_menunggu, petugas.belum_diakui.
+ */
+export const confirmCatatan = defineOfficeAct('catatan_bantuan', 'confirmCatatan', {
+  correction: { final: 'catatan_disetujui' },
+  oleh: DECIDERS,
+  fields: CHOSEN,
+  tanda: signNotes,
+  preview: async (act, input) => previewConfirm(act, await withRefused(act, await getWaiting(act, input))),
+  async run(act, input) {
+    const { peristiwa_id: putusan_id } = input
+    const notes = await withRefused(act, await lockWaiting(act, input))
+    for (const [kode_kabkota, own] of Map.groupBy(notes, (note) => note.kode_kabkota)) {
+      const { added, removed, joined, replaced } = await findChanges(act, kode_kabkota, own)
+      await insertPutusan(act, { putusan_id, diterima: true }, own)
+      await followNotes(act, kode_kabkota, own)
+      await openStops(act, putusan_id, removed)
+      if (added.length > 0) await resumeStops(act, putusan_id, kode_kabkota)
+      const isi = {
+        putusan_id,
+        masuk: added.length,
+        keluar: removed.length + joined.length,
+        diganti: replaced.length,
+      }
+      const jenis = 'catatan_bantuan.confirm_catatan'
+      await recordAudit(act, { jenis, kode_kabkota, subject_id: null, isi })
+    }
+  },
+})
+
+/**
+ * The notes never count, and no list changes. Problems: catatan.tidak_menunggu, petugas.belum_diakui; catatan.lama for the notes from
+ * before the upgrade, which count already.
+ */
+export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan', {
+  correction: { final: 'ditolak' },
+  oleh: DECIDERS,
+  fields: CHOSEN,
+  preview: async (act, input) => previewRefuse(act, requireNew(await getWaiting(act, input))),
+  async run(act, input) {
+    const { peristiwa_id: putusan_id } = input
+    const notes = requireNew(await lockWaiting(act, input))
+    await insertPutusan(act, { putusan_id, diterima: false }, notes)
+    await recordAuditBulk(
+      act,
+      [...Map.groupBy(notes, (note) => note.kode_kabkota)].map(([kode_kabkota, own]) => {
+        const isi = { putusan_id, jumlah: own.length }
+        return { jenis: 'catatan_bantuan.refuse_catatan', kode_kabkota, subject_id: null, isi }
+      }),
+    )
+  },
+})
+
+/** The signature covers the notes that were shown, so that one which arrives meanwhile is not confirmed unseen. */
+async function signNotes(act: Act, input: Decision): Promise<{ catatan: string[] }> {
+  const { peristiwa_id, catatan_dipilih } = input
+  const done = await findDecided(act, peristiwa_id, catatan_dipilih)
+  const notes = done.length > 0 ? done : (await getWaiting(act, input)).map(({ catatan_id }) => catatan_id)
+  return { catatan: notes.toSorted() }
+}
+
+async function getWaiting(act: Act, { catatan_dipilih }: Decision): Promise<Catatan[]> {
+  if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+  const notes = await findWaiting(act, catatan_dipilih)
+  const found = new Set(notes.map(({ bundel_id }) => bundel_id))
+  if (catatan_dipilih.some((id) => !found.has(id.toLowerCase())))
+    throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
+  return notes
+}
+
+/** The notes to decide, once no list is being written and nobody else decides any. None when the decision was sent before. */
+async function lockWaiting(act: Act, input: Decision): Promise<Catatan[]> {
+  const first = await findWaiting(act, input.catatan_dipilih)
+  for (const kode_kabkota of new Set(first.map((note) => note.kode_kabkota).toSorted())) {
+    requireDuty(act, kode_kabkota)
+    await holdLists(act, kode_kabkota)
+  }
+  if ((await findDecided(act, input.peristiwa_id, input.catatan_dipilih)).length > 0) return []
+  const seen = new Set(first.map(({ catatan_id }) => catatan_id))
+  return (await getWaiting(act, input)).filter(({ catatan_id }) => seen.has(catatan_id))
+}
+
+function requireNew(notes: Catatan[]): Catatan[] {
+  if (notes.some(({ jenis }) => jenis === 'lama'))
+    throw new Problem('catatan.lama', { isian: 'catatan_dipilih' })
+  return notes
+}
+
+/** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */
+async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<void> {
+  const { bpjs = [], impor = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
+  const lists = bpjs.map(({ catatan_id }) => catatan_id)
+  if (lists.length > 0) await seatPeserta(act, kode_kabkota, lists)
+  for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
+    await enqueueRecipients(act, impor_id, kode_kabkota)
+  if (identitas) await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}

@@ -1,0 +1,135 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
+import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import { findListed } from '../../../core/penduduk/list-individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
+import type { Catatan, Said } from './catatan-store.ts'
+import { findChanges, findPaid, type Holder, idOf, type Place } from './find-changes.ts'
+import { describeBundles, findNames } from './tell-catatan.ts'
+
+/** Names in one table of a page. A larger change is told by its counts too. */
+const MOST_NAMED = 200
+
+/** The notes, and who is added to a list, taken off it or replaced on it when they count. */
+export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
+  const changes: Section[] = []
+  const earlier: Section[] = []
+  for (const [kode_kabkota, own] of Map.groupBy(notes, (note) => note.kode_kabkota)) {
+    const { added, removed, joined, replaced } = await findChanges(act, kode_kabkota, own)
+    const before = new Map(replaced.map((one) => [one.after, one.before.individu_id]))
+    changes.push(
+      ...(await lookPlaces(act, 'keluar', removed)),
+      ...(await lookPlaces(act, 'bergabung', joined)),
+      ...(await lookPlaces(act, 'diganti', [...before.keys()], before)),
+      ...(await lookPlaces(act, 'masuk', added)),
+    )
+    if (own.some(({ jenis }) => jenis === 'lama')) earlier.push(await lookEarlier(act, kode_kabkota))
+  }
+  changes.push(...(await lookIdentities(act, notes)))
+  const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
+  return [await lookNotes(act, notes), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
+}
+
+export async function previewRefuse(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
+  const effect = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.bila_ditolak')]] }
+  return [await lookNotes(act, notes), effect]
+}
+
+async function lookNotes(act: Act, notes: readonly Catatan[]): Promise<Section> {
+  return {
+    title: say('catatan_bantuan.dipilih'),
+    columns: [say('catatan_bantuan.tentang'), say('catatan'), say('catatan_bantuan.oleh')],
+    rows: (await describeBundles(act, notes)).map(({ title, lines, by }) => [title, lines.join('\n'), by]),
+  }
+}
+
+/** `before`: who was paid for each place until now. */
+async function lookPlaces(
+  act: Act,
+  change: 'masuk' | 'keluar' | 'bergabung' | 'diganti',
+  places: readonly Place[],
+  before: ReadonlyMap<Place, string> = new Map(),
+): Promise<Section[]> {
+  if (places.length === 0) return []
+  const named = places.toSorted((a, b) => a.kode_desa.localeCompare(b.kode_desa)).slice(0, MOST_NAMED)
+  const ids = named.flatMap((place) => [place.individu_id, before.get(place) ?? place.individu_id])
+  const nameOf = await findNames(act, ids)
+  const villageOf = await findVillages(act, named)
+  const rows = named.map((place): Cell[] => {
+    const [nama, old] = [nameOf(place.individu_id), before.get(place)]
+    const who = old ? say('catatan_bantuan.menjadi', { semula: nameOf(old), nama }) : nama
+    const isHidden = nama === nameOf(null)
+    return [who, formatBantuan(place.program), isHidden ? '' : (villageOf.get(place.kode_desa) ?? '')]
+  })
+  const counts = [...Map.groupBy(places, ({ program }) => program)].map(([program, own]) =>
+    say('catatan_bantuan.per_program', { bantuan: formatBantuan(program), jumlah: own.length }),
+  )
+  const rest = places.length - named.length
+  return [
+    {
+      title: say(`catatan_bantuan.${change}`, { rincian: counts.join(', ') }),
+      columns: [say('nama'), say('label.program'), say('catatan_bantuan.desa')],
+      rows: rest > 0 ? [...rows, [say('catatan_bantuan.lainnya', { jumlah: rest }), '', '']] : rows,
+    },
+  ]
+}
+
+async function findVillages({ tx }: Act, places: readonly Place[]): Promise<Map<string, string>> {
+  const { rows } = await sql<{ kode: string; nama: string }>`
+    select kode, nama from wilayah where kode = any (${places.map((one) => one.kode_desa)}::text[])`.execute(
+    tx,
+  )
+  return new Map(rows.map(({ kode, nama }) => [kode, nama]))
+}
+
+/** The name and NIK that lists show, beside those that they will. */
+async function lookIdentities(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
+  const ids = [
+    ...new Set(notes.flatMap(({ jenis, individu_id }) => (jenis === 'identitas' && individu_id) || [])),
+  ]
+  if (ids.length === 0) return []
+  const people = ids.map((individu_id) => ({ individu_id, perkara_id: null }))
+  const listed = await findListed(act, people, 'penyaluran')
+  const [before, after] = [await findFaktaPenerima(act, ids), await findFaktaBulk(act, ids)]
+  const format = (id: string, fakta: IndividuFakta | undefined) =>
+    fakta && listed.has(id) ? `${fakta.nama_lengkap}\n${fakta.nik ?? ''}` : say('catatan_bantuan.tanpa_nama')
+  return [
+    {
+      title: say('catatan_bantuan.identitas_berubah'),
+      columns: [say('catatan_bantuan.semula'), say('catatan_bantuan.sesudahnya')],
+      rows: ids.map((id) => [format(id, before.get(id)), format(id, after.get(id))]),
+    },
+  ]
+}
+
+/** Of the earlier facts, those that one officer typed in, newest first: a mistake or a favour is most likely among them. */
+async function lookEarlier(act: Act, kode_kabkota: string): Promise<Section> {
+  const { rows } = await sql<Holder & Said & { pencatat: string | null }>`
+    select b.individu_id, b.keluarga_id, b.program, b.status, b.tanggal_sumber, g.nama as pencatat
+    from kepesertaan b left join petugas g on g.petugas_id = b.petugas_id
+    where b.kode_kabkota = ${kode_kabkota} and b.warisan and b.sumber = 'petugas'
+    order by b.created_at desc, b.kepesertaan_id limit ${MOST_NAMED}`.execute(act.tx)
+  const paid = await findPaid(act, kode_kabkota, rows)
+  const nameOf = await findNames(
+    act,
+    [...paid.values()].map(({ individu_id }) => individu_id),
+  )
+  return {
+    title: say('catatan_bantuan.lama_diketik'),
+    columns: [say('catatan'), say('catatan_bantuan.oleh')],
+    rows: rows.map((row) => [
+      say('catatan_bantuan.satu', {
+        nama: nameOf(paid.get(idOf(row))?.individu_id ?? null),
+        bantuan: formatBantuan(row.program),
+        keadaan: say(`keadaan_bantuan.${row.status}`),
+        tanggal: formatTanggal(row.tanggal_sumber),
+      }),
+      row.pencatat ?? '',
+    ]),
+  }
+}

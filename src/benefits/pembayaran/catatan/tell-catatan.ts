@@ -1,0 +1,94 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { findListed } from '../../../core/penduduk/list-individu.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
+import { tellSource } from '../../../records/individu/tell-facts.ts'
+import { type Catatan, countSaid, type Said } from './catatan-store.ts'
+
+/** The waiting notes of a family or a file, in words. */
+export interface Bundle {
+  bundel_id: string
+  title: string
+  /** The family's page. */
+  href: string | null
+  lines: string[]
+  /** Who noted it, and when first. */
+  by: string
+}
+
+/** In the order of the notes. */
+export async function describeBundles(act: Act, notes: readonly Catatan[]): Promise<Bundle[]> {
+  const said = Map.groupBy(await countSaid(act, notes), ({ catatan_id }) => catatan_id)
+  const nameOf = await findNames(
+    act,
+    notes.flatMap(({ individu_id }) => individu_id ?? []),
+  )
+  const senders = await findSenders(act, notes)
+  return [...Map.groupBy(notes, ({ bundel_id }) => bundel_id)].flatMap(([bundel_id, own]) => {
+    const [first] = own
+    if (!first) return []
+    const { individu_id, jenis } = first
+    const factsOf = ({ catatan_id }: Catatan) => said.get(catatan_id) ?? []
+    const lines =
+      individu_id === null
+        ? formatCounts(own.flatMap(factsOf))
+        : own.flatMap((note) => formatNote(note, nameOf(note.individu_id), factsOf(note)))
+    const who = new Set(own.map((note) => senders.get(note.pencatat_id) ?? say('catatan_bantuan.mitra')))
+    const isEarlier = jenis === 'lama'
+    return {
+      bundel_id,
+      title:
+        individu_id === null
+          ? say([`catatan_bantuan.jenis.${jenis}`])
+          : say('catatan_bantuan.keluarga', { nama: nameOf(individu_id) }),
+      href: individu_id === null ? null : familyHref(bundel_id, 'diperiksa'),
+      lines: [...new Set(lines)],
+      by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(dateOf(first.waktu))}`,
+    }
+  })
+}
+
+/** Names for a page. Each person can read that theirs was shown; a protected one's is not. */
+export async function findNames(act: Act, ids: readonly string[]): Promise<(id: string | null) => string> {
+  const people = [...new Set(ids)].map((individu_id) => ({ individu_id, perkara_id: null }))
+  const listed = await findListed(act, people, 'penyaluran')
+  return (id) => listed.get(id ?? '')?.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')
+}
+
+async function findSenders({ tx }: Act, notes: readonly Catatan[]): Promise<Map<string, string>> {
+  const ids = [...new Set(notes.map(({ pencatat_id }) => pencatat_id))]
+  const { rows } = await sql<{ petugas_id: string; nama: string }>`
+    select petugas_id, nama from petugas where petugas_id = any (${ids}::uuid[])`.execute(tx)
+  return new Map(rows.map(({ petugas_id, nama }) => [petugas_id, nama]))
+}
+
+function formatCounts(facts: readonly Said[]): string[] {
+  const alike = Map.groupBy(facts, ({ program, status, sumber }) => `${program} ${status} ${sumber}`)
+  return [...alike.values()].flatMap((same) => {
+    const [first] = same
+    if (!first) return []
+    return say('catatan_bantuan.sekian', {
+      bantuan: formatBantuan(first.program),
+      keadaan: say(`keadaan_bantuan.${first.status}`),
+      jumlah: sumBy(same, ({ jumlah }) => jumlah),
+      sumber: tellSource(first.sumber),
+    })
+  })
+}
+
+function formatNote({ jenis }: Catatan, nama: string, facts: readonly Said[]): string[] {
+  if (jenis === 'penerima' || jenis === 'identitas') return [say(`catatan_bantuan.${jenis}`, { nama })]
+  return facts.map(({ program, status, tanggal_sumber }) =>
+    say('catatan_bantuan.satu', {
+      nama,
+      bantuan: formatBantuan(program),
+      keadaan: say(`keadaan_bantuan.${status}`),
+      tanggal: formatTanggal(tanggal_sumber),
+    }),
+  )
+}

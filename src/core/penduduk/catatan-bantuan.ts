@@ -1,0 +1,65 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+
+/** Who or what said it. `penerima` and `identitas` are changes in the register (penerima.ts); `lama`: all facts from before the upgrade. */
+export type JenisCatatanBantuan =
+  | 'petugas'
+  | 'impor'
+  | 'pembayaran'
+  | 'bpjs'
+  | 'penerima'
+  | 'identitas'
+  | 'lama'
+
+/** What one sender says about aid. No list follows it before a second human has confirmed it. */
+export interface NewCatatanBantuan {
+  catatan_id: string
+  jenis: JenisCatatanBantuan
+  /** What is decided together: a file, a family, or somebody without one. */
+  bundel_id: string
+  keluarga_id?: string
+  individu_id?: string
+  versi?: number
+  kode_kabkota: string
+}
+
+/** The officer or partner whose notes this act writes. */
+export function getPencatat({ actor }: Pick<Act, 'actor'>): string {
+  const id = actor.petugas_id ?? actor.mitra?.mitra_id
+  if (id === undefined) throw new Error('a note needs an officer or a partner')
+  return id
+}
+
+export async function insertCatatanBantuan(act: Act, notes: readonly NewCatatanBantuan[]): Promise<void> {
+  const rows = notes.map((note) => ({
+    keluarga_id: null,
+    individu_id: null,
+    versi: null,
+    ...note,
+    pencatat_id: getPencatat(act),
+    peran_pencatat: act.actor.peran,
+    waktu: act.now,
+  }))
+  await insertRows(act.tx, 'catatan_bantuan', rows)
+}
+
+/**
+ * The rows of `kepesertaan` that count, with `berlaku_sejak`: those that the database ties to two humans, and those from before it
+ * did. Every reader of aid goes through it. `assumed`: a condition on the row `f`, for notes that count as if they were confirmed.
+ */
+export function countedSql(assumed: RawBuilder<unknown> = sql`false`): RawBuilder<unknown> {
+  return sql`(
+    select f.*, coalesce(p.waktu, f.created_at) as berlaku_sejak from kepesertaan f
+    left join catatan_putusan p on p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima
+    where f.warisan or p.diterima or f.pencatatan_id is not null or f.pindah_id is not null or f.dasar_id is not null
+      or ${assumed})`
+}
+
+/** A condition on a row with `catatan_id`: nobody has confirmed its note, or refused it; by default neither. */
+export function isUndecidedSql(table: string, only?: 'confirmed' | 'refused'): RawBuilder<unknown> {
+  const row = sql.ref(table)
+  return sql`not exists (select d.catatan_id from catatan_putusan d
+    where d.catatan_id = ${row}.catatan_id and d.kode_kabkota = ${row}.kode_kabkota
+      ${only === undefined ? sql`` : sql`and d.diterima = ${sql.lit(only === 'confirmed')}`})`
+}

@@ -1,0 +1,105 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { countedSql, insertCatatanBantuan, isUndecidedSql } from './catatan-bantuan.ts'
+import type { IndividuVersi } from './individu.ts'
+import { findFaktaBulk, findVersionsBulk } from './open-individu.ts'
+import { findAided, findPenerima, isOneHand } from './penerima.ts'
+
+/** Somebody whose name or NIK is being replaced, with the version that still has the old ones. */
+interface Renamed {
+  individu_id: string
+  versi: number
+  kode_kabkota: string
+}
+
+/** A bank pays by name and NIK. When one officer changes those of somebody who is paid, a note keeps the old ones in the lists. */
+export async function keepIdentity(act: Act, renamed: readonly Renamed[]): Promise<void> {
+  if (!isOneHand(act)) return
+  for (const [kode_kabkota, people] of Map.groupBy(renamed, (one) => one.kode_kabkota)) {
+    const bundles = await findPaid(
+      act,
+      kode_kabkota,
+      people.map(({ individu_id }) => individu_id),
+    )
+    await insertCatatanBantuan(
+      act,
+      people.flatMap(({ individu_id, versi }) => {
+        const bundel_id = bundles.get(individu_id)
+        if (bundel_id === undefined) return []
+        return { catatan_id: uuid7(act.now), jenis: 'identitas', bundel_id, individu_id, versi, kode_kabkota }
+      }),
+    )
+  }
+}
+
+/** Those of these people whom a list in force names, or who are on their way to BPJS: each with their family, or their own id. */
+async function findPaid(act: Act, kode_kabkota: string, ids: string[]): Promise<Map<string, string>> {
+  const whose = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${ids}::uuid[])`
+  const { rows: lists } = await sql<{ periode: string }>`
+    select distinct max(periode) as periode from penetapan_program where kode_kabkota = ${kode_kabkota}
+    group by program`.execute(act.tx)
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from penetapan_butir
+    where ${whose} and periode = any (${lists.map(({ periode }) => periode)}::text[]) and nomor is not null
+    union all
+    select individu_id from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
+    union all
+    select individu_id from perkara where ${whose} and jenis = 'pbi' and jalur in ('tambah', 'hapus')
+      and status in ('menunggu_pengesahan', 'disahkan', 'ditetapkan')`.execute(act.tx)
+  const isRecorded = act.luar.includes('kementerian')
+  const families = isRecorded ? await findAided(act, { keluargaIds: [], individuIds: ids }) : []
+  const paid = [...rows, ...(await findPenerima(act, families)).values()].map(
+    ({ individu_id }) => individu_id,
+  )
+  if (paid.length === 0) return new Map()
+  const { rows: members } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from anggota_keluarga where ${whose} and sampai is null`.execute(act.tx)
+  const familyOf = new Map(members.map((one) => [one.individu_id, one.keluarga_id]))
+  return new Map(paid.map((id) => [id, familyOf.get(id) ?? id]))
+}
+
+/** A condition on a row with `individu_id`: no second officer has confirmed a change of that person's name or NIK. */
+export function hasKeptIdentitySql(table: string): RawBuilder<unknown> {
+  const row = sql.ref(table)
+  return sql`exists (select c.catatan_id from catatan_bantuan c
+    where c.individu_id = ${row}.individu_id and c.kode_kabkota = ${row}.kode_kabkota and c.jenis = 'identitas'
+      and ${isUndecidedSql('c', 'confirmed')})`
+}
+
+/** Those whose new name or NIK was confirmed in this time. */
+export async function findRenamed(
+  { tx }: Act,
+  { kode_kabkota, since, until }: { kode_kabkota: string; since: Date; until: Date },
+): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select distinct c.individu_id from catatan_putusan p
+    join catatan_bantuan c on c.catatan_id = p.catatan_id and c.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and p.waktu > ${since} and p.waktu <= ${until} and p.diterima
+      and p.jenis = 'identitas'`.execute(tx)
+  return rows.map(({ individu_id }) => individu_id)
+}
+
+/** As `findFaktaBulk`, for lists of recipients: with the name and NIK from before a change that no second officer has confirmed. */
+export async function findFaktaPenerima(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<ReadonlyMap<string, IndividuVersi>> {
+  const facts = new Map(await findFaktaBulk(act, individuIds))
+  const { rows } = await sql<{ individu_id: string; versi: number }>`
+    select c.individu_id, min(c.versi) as versi from catatan_bantuan c
+    where c.individu_id = any (${individuIds}::uuid[]) and c.jenis = 'identitas' and ${isUndecidedSql('c', 'confirmed')}
+      and ${inRegency(act.tx, 'c')}
+    group by c.individu_id`.execute(act.tx)
+  const versions = await findVersionsBulk(
+    act,
+    rows.map(({ individu_id }) => individu_id),
+  )
+  for (const { individu_id, versi } of rows) {
+    const now = facts.get(individu_id)
+    const kept = versions.get(individu_id)?.find((one) => one.versi === versi)
+    if (now && kept) facts.set(individu_id, { ...now, nik: kept.nik, nama_lengkap: kept.nama_lengkap })
+  }
+  return facts
+}

@@ -1,0 +1,42 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
+import type { Impor } from '../store/impor-store.ts'
+
+/** Two officers take back a file that listed people, or whose aid counts. */
+export async function needsTwo({ tx }: Act, impor: Impor): Promise<boolean> {
+  const { impor_id, terdaftar_sejak, tujuan, kode_kabkota, created_at, selesai_at } = impor
+  if (terdaftar_sejak !== null) return true
+  if (tujuan !== 'register' || isSendersAlone(impor)) return false
+  const { rows: confirmed } = await sql`
+    select p.catatan_id from catatan_putusan p where p.kode_kabkota = ${kode_kabkota} and p.bundel_id = ${impor_id} and p.diterima limit 1`.execute(
+    tx,
+  )
+  if (confirmed.length > 0) return true
+  const { rows: earlier } = await sql`
+    select b.kepesertaan_id from kepesertaan b
+    where b.kode_kabkota = ${kode_kabkota} and b.warisan and b.sumber in ('impor', 'ralat') and b.created_at between ${created_at} and ${selesai_at}
+    limit 1`.execute(tx)
+  return earlier.length > 0
+}
+
+/** Another officer of the ministry sees a file only when it lists people. */
+function isSendersAlone({ kode_kabkota, terdaftar_sejak }: Impor): boolean {
+  return kode_kabkota === NASIONAL && terdaftar_sejak === null
+}
+
+/** Does one officer alone take this file back? Then those stay whose aid counts: it may have been confirmed meanwhile. */
+export async function isTakenAlone({ tx }: Act, impor: Impor): Promise<boolean> {
+  if (isSendersAlone(impor)) return true
+  const { impor_id } = impor
+  const { rows } = await sql<{ petugas_id: string; menentukan: boolean }>`
+    select petugas_id, menentukan from impor_tarik where impor_id = ${impor_id}`.execute(tx)
+  return rows.some((one) => one.menentukan) && new Set(rows.map((one) => one.petugas_id)).size < 2
+}
+
+/** The people and families with a fact from a file that counts, among the rows that `condition` selects. */
+export function countedAidSql(condition: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`select coalesce(individu_id, keluarga_id) as id from ${countedSql()} b
+    where sumber in ('impor', 'ralat') and ${condition}`
+}

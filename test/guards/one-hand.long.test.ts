@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { isOffered, officeActsOf } from '../../src/channels/office/frame/office.ts'
+import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
+import { takersOf } from '../../src/core/perkara/act.ts'
+import { ACTS } from '../../src/main/assembly/features.ts'
+import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { sampleOf } from '../support/forms.ts'
+import { createOfficeClient } from '../support/office-client.ts'
+import { OFFICE_INPUTS, usualInputs } from '../support/office-inputs.ts'
+import { readPaymentList } from '../support/payment-list.ts'
+import { actor, createCitizen, createRegency, runWithout } from '../support/regency.ts'
+import { playerOf } from '../support/walk.ts'
+
+// In a regency on its own, one officer takes each act about people who all receive aid. The payment list stays as it is.
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+await loadCalendar(testDb.owner, '2060-12')
+await createCitizen(regency, 'Bu Sariyem')
+
+/** Acts of one officer that change the list, each with the reason why it may. */
+const EXEMPT: Readonly<Record<string, string>> = {
+  confirmCatatan: 'this officer is the second human',
+}
+
+const ALONE = officeActsOf(ACTS).flatMap((declared) => {
+  const { oleh, kedua } = takersOf(declared, PIHAK)
+  const peran = oleh.find((one) =>
+    isOffered(declared, { actor: { ...actor('budi'), peran: one }, luar: PIHAK }),
+  )
+  return peran && !kedua && !(declared.tindakan in EXEMPT) ? { declared, peran } : []
+})
+
+const FIRST_MONTH = 2026 * 12 + 10
+for (const [n, { declared, peran }] of ALONE.entries())
+  test(`${declared.tindakan} by one ${peran} changes no line of a payment list`, async () => {
+    const month = FIRST_MONTH + n
+    const periode = `${Math.floor(month / 12)}-${String((month % 12) + 1).padStart(2, '0')}`
+    await testDb.setJam(`${periode}-10T09:00:00+07:00`)
+    await runWithout(regency, [])
+    const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
+    const own = await prepare({ regency, periode, hari: `${periode}-10`, isStandIn: 'instead' in declared })
+    await runWithout(regency)
+    await testDb.owner.query(`
+      insert into kepesertaan (kepesertaan_id, keluarga_id, program, status, sumber, tanggal_sumber, warisan, kode_kabkota)
+      select keluarga_id, keluarga_id, 'PKH', 'ikut', 'impor', '2020-01-01', true, kode_kabkota from keluarga on conflict do nothing`)
+    const before = await readPaymentList(ask, 'PKH', periode)
+    assert.ok(before.length > 0)
+    const harmful = declared.tindakan === 'recordKepesertaan' && { status_kepesertaan: 'berhenti' }
+    const sent = {
+      ...sampleOf(declared.fields, { dasar: 'SK 9/2026', ...own, ...harmful }),
+      peristiwa_id: randomUUID(),
+    }
+    const answer = await ask(playerOf(peran), 'POST', `/api/v1/${declared.noun}/${declared.tindakan}`, sent)
+    assert.equal(answer.statusCode, 200, answer.body)
+    assert.deepEqual(await readPaymentList(ask, 'PKH', periode), before)
+  })
