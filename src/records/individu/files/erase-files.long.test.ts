@@ -301,6 +301,12 @@ test('somebody whose key an earlier version destroyed is found by the row that m
   assert.deepEqual(await findMarked(her.marker), [])
 })
 
+test('a short name that stands in a picture by chance destroys nothing', async () => {
+  const picture = await upload('rina', scan(' #aNi! '))
+  await erase((await createCitizen(regency, 'Ani')).individu_id)
+  assert.ok(await regency.setara.berkas.get(picture))
+})
+
 test('a document that waits for the head is destroyed; one that a relative or a stranger shares is withheld', async () => {
   await runWithout(regency)
   const family = await createFamily(regency, 'Pak Darto', DESA, { others: ['Bu Darto'] })

@@ -96,7 +96,7 @@ async function search(act: Act, one: SearchedImpor, marks: Marks): Promise<void>
   const hasNumber = await searchPieces(readChunks(source), marks.number)
   // nobody reads a refused file again, so one that can't be searched need not be kept
   const isUnsearchable =
-    !table && (one.impor.tahap === 'ditolak' || (await searchPieces(readChunks(source), marks.any)))
+    !table && (one.impor.tahap === 'ditolak' || (await searchPieces(readChunks(source), marks.inBytes)))
   const isPacked = table?.format === 'xlsx' || table?.format === 'ods'
   one.isNamed =
     hasNumber ||

@@ -44,7 +44,8 @@ async function listSearched({ tx }: Act): Promise<string[]> {
       and a.nasib is distinct from 'ditahan' order by b.nama`.execute(tx)
   const { rows: nameless } = await sql<{ nama: string }>`
     select nama from berkas_dipakai group by nama having every(aturan = 'nobody')
-    union select unnest(array[berkas, encode(surat_hash, 'hex')]) from pengesahan`.execute(tx)
+    union select unnest(array[berkas, encode(surat_hash, 'hex')]) from pengesahan
+    union select berkas from usul_tindakan where noun = 'pengesahan'`.execute(tx)
   const skipped = new Set(nameless.map(({ nama }) => nama))
   return rows.map(({ nama }) => nama).filter((nama) => !skipped.has(nama))
 }
@@ -69,7 +70,7 @@ async function eraseByContent(act: Act, opened: Opened, marks: Marks, done: Eras
   const { file, bytes } = opened
   const table = scanType(bytes) ? null : await eraseInTable(sourceOf(bytes), marks)
   // a workbook also has comments, and texts that no cell shows
-  const isNamed = table?.isChanged || (await searchBytes(bytes, table ? marks.number : marks.any))
+  const isNamed = table?.isChanged || (await searchBytes(bytes, table ? marks.number : marks.inBytes))
   if (!isNamed) return false
   if ((await findUses(act, [file.nama])).length > 0) {
     // somebody else's document is not taken away for a name, which may be a namesake's

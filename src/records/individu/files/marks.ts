@@ -36,7 +36,11 @@ export interface Marks {
   name: RegExp
   /** Finds these, or one of `ownCards`: a text without a match says nothing about the person. */
   any: RegExp
+  /** The same for bytes that are no table, without names so short that a picture or a ciphertext has them by chance. */
+  inBytes: RegExp
 }
+
+const SHORTEST_IN_BYTES = 8
 
 export function nameKey(nama: string): string {
   return (nama.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join(' ')
@@ -57,6 +61,8 @@ export async function createMarks(act: Act, sought: Sought, spellings: readonly 
   const ownCards = families.filter(({ isOwn }) => isOwn).map(({ no_kk }) => no_kk)
   const ids = [...sought.records, ...sought.cases]
   const numbers = [...nikList.map(numberPattern), ...ids]
+  const withCards = [...numbers, ...ownCards.map(numberPattern)]
+  const longNames = names.filter((key) => key.length >= SHORTEST_IN_BYTES)
   return {
     ids,
     nikList,
@@ -69,7 +75,8 @@ export async function createMarks(act: Act, sought: Sought, spellings: readonly 
     ownCards,
     number: anyOf(numbers),
     name: anyOf(names.map(namePattern)),
-    any: anyOf([...numbers, ...ownCards.map(numberPattern), ...names.map(namePattern)]),
+    any: anyOf([...withCards, ...names.map(namePattern)]),
+    inBytes: anyOf([...withCards, ...longNames.map(namePattern)]),
   }
 }
 
