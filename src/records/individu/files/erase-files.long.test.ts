@@ -279,7 +279,7 @@ test('a corrected row goes with its person, and a namesake and her child stay', 
 
 test('somebody whose row was refused is erased by their own details, and somebody in the register is not', async () => {
   const [her, other] = [marked('zqtolak'), marked('xvtolak')]
-  const file = csvOf({ cells: her.cells.with(-1, '9999999999') }, other)
+  const file = csvOf({ cells: her.cells.with(8, '9999999999') }, other)
   const impor_id = await sendImpor('rina', file)
   assert.equal(await idOf(her.nik), '')
   const eraseBy = ({ nik, nama, born }: typeof her) =>
