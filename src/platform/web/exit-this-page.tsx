@@ -8,16 +8,17 @@ const HELPLINE = '129'
 
 /** GOV.UK Frontend's "Exit this page". It is a link, so it needs no script; offline.js adds the Shift key. */
 export function ExitThisPage({ context }: { context: PageContext }) {
+  const { keluar } = wordsIn(context.bahasa).lindung
   return (
-    <div class="govuk-exit-this-page tak-cetak">
+    <nav class="govuk-exit-this-page tak-cetak" aria-label={keluar}>
       <Button
         href={EXIT.path}
         classes="govuk-exit-this-page__button"
         attributes={{ rel: 'nofollow noreferrer' }}
       >
-        {wordsIn(context.bahasa).lindung.keluar}
+        {keluar}
       </Button>
-    </div>
+    </nav>
   )
 }
 
@@ -36,7 +37,7 @@ export function Helpline({ context }: { context: PageContext }) {
 /** Whom to call, what the exit does, and what it can't do. */
 export function SafetyNote({ context }: { context: PageContext }) {
   return (
-    <div class="tak-cetak aman">
+    <div class="tak-cetak">
       <Helpline context={context} />
       <p class="govuk-body">{wordsIn(context.bahasa).lindung.keluarKata}</p>
     </div>

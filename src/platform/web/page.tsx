@@ -116,15 +116,14 @@ export function Page(props: PageProps): VNode {
       <body class="govuk-template__body">
         <Header context={context} />
         <div class="govuk-width-container">
+          {context.hasExit && <ExitThisPage context={context} />}
           {props.kembali && (
             <nav aria-label={kata.umum.kembali}>
               <BackLink href={props.kembali}>{kata.umum.kembali}</BackLink>
             </nav>
           )}
           <main class="govuk-main-wrapper" id="isi" {...(props.isSave && { 'data-simpan': 'simpan' })}>
-            {context.hasExit && <ExitThisPage context={context} />}
             {props.children}
-            {context.hasExit && <SafetyNote context={context} />}
           </main>
         </div>
         <Footer context={context} />
@@ -237,6 +236,7 @@ function Footer({ context }: { context: PageContext }) {
   return (
     <footer class="kaki">
       <div class="govuk-width-container">
+        {context.hasExit && <SafetyNote context={context} />}
         <p class="govuk-body">
           <strong>{umum.gratis}</strong> {umum.bantuan}
         </p>

@@ -15,7 +15,7 @@ interface ProtectionProps {
 
 /** The question about secrecy and a chosen name, for a form of one page. */
 export function ProtectionFields({ context, typed, prefix = { name: '', id: '' } }: ProtectionProps) {
-  const { isian, pilihan } = wordsIn(context.bahasa).lindung
+  const { isian, pilihan, sesudahPeriksa, namaKtp } = wordsIn(context.bahasa).lindung
   const wish = readProtection(typed)
   return (
     <>
@@ -23,7 +23,7 @@ export function ProtectionFields({ context, typed, prefix = { name: '', id: '' }
         name={`${prefix.name}tersegel`}
         idPrefix={`${prefix.id}tersegel`}
         fieldset={{ legend: { text: isian.tersegel.label, classes: 'govuk-fieldset__legend--s' } }}
-        hint={{ text: isian.tersegel.petunjuk }}
+        hint={{ text: `${isian.tersegel.petunjuk} ${sesudahPeriksa}` }}
         items={COVERS.map((value) => ({
           value,
           text: pilihan[value].teks,
@@ -34,7 +34,7 @@ export function ProtectionFields({ context, typed, prefix = { name: '', id: '' }
         name={`${prefix.name}nama_pilihan`}
         id={`${prefix.id}nama_pilihan`}
         label={{ children: isian.nama_pilihan.label, classes: 'govuk-label--s' }}
-        hint={{ text: isian.nama_pilihan.petunjuk }}
+        hint={{ text: `${isian.nama_pilihan.petunjuk} ${namaKtp}` }}
         value={wish.nama_pilihan}
         autocomplete="off"
         spellcheck={false}

@@ -197,7 +197,7 @@ function SaveLink({ context, dasar }: FormContext) {
 /** All answers, each with a link to change it, before the form is sent. */
 export function ReviewPage(props: FormContext & { rows: readonly { nama: string; value: string }[] }) {
   const { context, kata, dasar, rows } = props
-  const { usul, umum } = wordsIn(context.bahasa)
+  const { usul, umum, lindung } = wordsIn(context.bahasa)
   const last = rows.at(-1)?.nama ?? ''
   return (
     <Page
@@ -222,7 +222,7 @@ export function ReviewPage(props: FormContext & { rows: readonly { nama: string;
       />
       {props.isSecret && (
         <p class="govuk-body">
-          {fill(wordsIn(context.bahasa).lindung.tutupSendiri, { menit: SECRET_MINUTES })}
+          {lindung.sesudahPeriksa} {fill(lindung.tutupSendiri, { menit: SECRET_MINUTES })}
         </p>
       )}
       <p class="govuk-body">{kata.kirimKata}</p>

@@ -18,9 +18,9 @@
   columns: (auto, 1fr), column-gutter: 0.5em, align: horizon,
   pdf.artifact(box(width: 1.05em, height: 1.05em, stroke: 1pt)), kata,
 )
-// Short answers in two columns, in large print below each other.
-#let pilihan(daftar) = grid(
-  columns: if besar { 1fr } else { (1fr, 1fr) }, column-gutter: 0.8em, row-gutter: 0.55em,
+// Short answers in columns, in large print below each other.
+#let pilihan(daftar, lajur: 2) = grid(
+  columns: if besar { 1fr } else { (1fr,) * lajur }, column-gutter: 0.8em, row-gutter: 0.55em,
   ..daftar.map(centang),
 )
 #let kotakan(jumlah) = pdf.artifact(grid(
@@ -112,8 +112,7 @@
     *#k.lindung.judul* #k.lindung.petunjuk
     #pilihan(k.lindung.pilihan)
 
-    #k.lindung.nama
-    #garis
+    #grid(columns: (auto, 1fr), column-gutter: 0.6em, align: bottom, k.lindung.nama, garis)
   ]
 
   #bagian[
@@ -124,7 +123,7 @@
   #bagian[
     == 11. #k.keliru
     #k.keliruPetunjuk
-    #pilihan(k.keliruKata)
+    #pilihan(k.keliruKata, lajur: 3)
 
     #k.salah
     #garis
@@ -138,7 +137,7 @@
 
     #grid(
       columns: (1fr, 1fr), column-gutter: 1cm,
-      [#k.tanda \ #pdf.artifact(rect(width: 100%, height: 2.4cm, stroke: 0.8pt))],
+      [#k.tanda \ #pdf.artifact(rect(width: 100%, height: 1.7cm, stroke: 0.8pt))],
       [#k.tanggal \ #pdf.artifact(rect(width: 100%, height: 1.2cm, stroke: 0.8pt))],
     )
   ]
