@@ -229,12 +229,12 @@ const TABLES = {
   kabar: 'kabar_id::text',
 }
 
-/** Every row of the register as text. */
+/** Every row of the register as text, without `segel`, which only follows its person. */
 async function readAll(): Promise<Map<string, string>> {
   const all = new Map<string, string>()
   for (const [table, id] of Object.entries(TABLES)) {
     const { rows } = await testDb.owner.query<{ id: string; isi: string }>(
-      `select '${table} ' || ${id} as id, row_to_json(t)::text as isi from ${table} t`,
+      `select '${table} ' || ${id} as id, regexp_replace(row_to_json(t)::text, ',"segel":\\d', '') as isi from ${table} t`,
     )
     for (const row of rows) all.set(row.id, row.isi)
   }
@@ -248,7 +248,7 @@ type Orang = Awaited<ReturnType<typeof createOrang>>
 function live(one: Orang, kind: (typeof ACTS)[number]): Promise<unknown> {
   const source = { individu_id: one.individu_id, sumber: 'musdes', tanggal_sumber: '2026-11-09' }
   if (kind === 'kasus') return startCase(one.individu_id, one.keluarga_id)
-  return act(regency, 'rina', (a) =>
+  return act(regency, 'budi', (a) =>
     kind === 'segel' ? sealIndividu(a, source) : changeIndividu(a, { ...source, fakta: { pekerjaan: 9 } }),
   )
 }
