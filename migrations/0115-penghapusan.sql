@@ -51,3 +51,11 @@ create policy hapus_baca on tanggapan for select to setara_pekerja using (mengha
 create policy hapus_orang on tanggapan for update to setara_pekerja using (menghapus());
 grant select, update (isi_enc) on tanggapan to setara_pekerja;
 grant update (saringan_enc) on mitra_langganan to setara_pekerja;
+create policy hapus_orang on catatan for update to setara_pekerja using (menghapus());
+grant update (isi_enc) on catatan to setara_pekerja;
+create policy hapus_orang on verifikasi for update to setara_pekerja using (menghapus());
+grant update (bukti_enc) on verifikasi to setara_pekerja;
+create policy hapus_orang on peristiwa_penting for update to setara_pekerja using (menghapus());
+grant update (isi_enc) on peristiwa_penting to setara_pekerja;
+grant update (isi_enc) on keberatan to setara_pekerja;
+grant update (isi_enc) on perubahan to setara_pekerja;

@@ -1200,7 +1200,9 @@ create policy baca on catatan for select using (dalam_lingkup(kode_kabkota, null
       and segel_tampak(segel));
 create policy buat on catatan for insert with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus_orang on catatan for update to setara_pekerja using menghapus();
 grant insert, select on catatan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc) on catatan to setara_pekerja;
 
 create table foto (
   foto_id uuid not null,
@@ -1502,7 +1504,9 @@ create unique index keberatan_satu on keberatan (akar_id, atas_urutan, coalesce(
     kode_kabkota) where berlaku;
 create policy lingkup on keberatan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id));
 create policy penelaah_baca on keberatan for select to setara_petugas using ditelaah_sesi(perkara_id);
-grant insert, select, update (berlaku) on keberatan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select on keberatan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (berlaku) on keberatan to setara_nasional, setara_petugas;
+grant update (isi_enc, berlaku) on keberatan to setara_pekerja;
 
 create table pengaduan (
   perkara_id uuid not null,
@@ -1682,9 +1686,11 @@ create policy baca on verifikasi for select using (dalam_lingkup(kode_kabkota, n
     and ((peran_sesi() <> 'perguruan_tinggi') or (petugas_id = petugas_sesi())));
 create policy buat on verifikasi for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and baru_saja(waktu));
+create policy hapus_orang on verifikasi for update to setara_pekerja using menghapus();
 create policy penelaah_baca on verifikasi for select to setara_petugas using ditelaah_sesi(perkara_id);
 grant select on verifikasi to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on verifikasi to setara_nasional, setara_petugas;
+grant update (bukti_enc) on verifikasi to setara_pekerja;
 
 create table pembagian_kunjungan (
   pembagian_id uuid not null,
@@ -3188,7 +3194,9 @@ create policy baca on peristiwa_penting for select using (dalam_lingkup(kode_kab
 create policy buat on peristiwa_penting for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and (peran = peran_sesi()) and baru_saja(waktu)
       and ((peran <> 'sistem') or (current_user = 'setara_pekerja')));
+create policy hapus_orang on peristiwa_penting for update to setara_pekerja using menghapus();
 grant select on peristiwa_penting to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc) on peristiwa_penting to setara_pekerja;
 grant insert on peristiwa_penting to setara_pekerja, setara_petugas;
 
 create table kunjungan_keluarga (
@@ -3828,8 +3836,9 @@ create table perubahan (
 );
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_pekerja,
-    setara_petugas;
+grant update (isi_enc, hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_pekerja;
+grant insert on perubahan to setara_pekerja, setara_petugas;
+grant update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_petugas;
 
 create table program_nilai (
   program_nilai_id uuid not null,

@@ -104,6 +104,7 @@ const CHANGEABLE = [
   'update berkas_aturan', // its expiry; what an erasure did to it
   'update bpjs_berkas', // written again by an erasure
   'update bukaan', // the number of people whom an officer opened within the hour
+  'update catatan', // a text about somebody who is erased, by setara_pekerja
   'update daftar_daerah', // the programme's last month, when its file gets one
   'update fakta_keluarga',
   'update fakta_orang',
@@ -163,6 +164,7 @@ const CHANGEABLE = [
   'update penyerahan', // the record of its delivery, once
   'update penyerahan_butir', // the tick of who types it
   'update penyerahan_mutasi', // likewise
+  'update peristiwa_penting', // a text about somebody who is erased, by setara_pekerja
   'update perkara', // the status that results from its steps
   'update permintaan', // a text about somebody who is erased, by setara_pekerja
   'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja
@@ -192,6 +194,7 @@ const CHANGEABLE = [
   'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message
+  'update verifikasi', // a text about somebody who is erased, by setara_pekerja
 ]
 
 /** Removes both protections for the role: the missing grant, and the policies if there are any. */

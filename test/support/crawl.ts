@@ -9,6 +9,7 @@ interface Visitor {
 interface Visit {
   url: string
   statusCode: number
+  body: string
   links: string[]
 }
 
@@ -47,7 +48,8 @@ async function visit(app: FastifyInstance, url: string, { cookies }: Visitor): P
   const links = [...answer.body.matchAll(/ (?:href|src)="([^"#]+)/g)].map(([, link = '']) =>
     link.replaceAll('&amp;', '&'),
   )
-  return { url, statusCode: answer.statusCode, links: [answer.headers.location ?? '', ...links] }
+  const { statusCode, body } = answer
+  return { url, statusCode, body, links: [answer.headers.location ?? '', ...links] }
 }
 
 /** An address without its ids and values. The length of a region's code stays: a province's page is not a village's. */

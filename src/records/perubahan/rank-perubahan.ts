@@ -4,6 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { defineAct } from '../../core/perkara/act.ts'
+import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Kata, Uuid } from '../../core/perkara/fields.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { inForce } from '../../core/petugas/petugas-store.ts'
@@ -33,6 +34,10 @@ export const visitPerubahan = defineAct(perubahan, 'visitPerubahan', {
   },
   async write(act, cases) {
     for (const { perkara, input } of cases) await sendVisit(act, perkara, input)
+    const notes = cases.map(({ perkara, input }) => {
+      return { catatan_id: input.peristiwa_id, perkara, jenis: 'bukti' as const, isi: input.bukti }
+    })
+    await recordCatatan(act, perubahan, notes)
   },
 })
 

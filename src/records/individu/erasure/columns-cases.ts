@@ -1,6 +1,15 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Declarations, ERASED, isAmong, NO_HASH, ofPerson, type Reach } from './declare.ts'
+import {
+  type Declarations,
+  ERASED,
+  inRegencies,
+  isAmong,
+  type Mentions,
+  NO_HASH,
+  ofPerson,
+  type Reach,
+} from './declare.ts'
 import { erasePlainAudit, eraseProposals } from './erase-proposals.ts'
 import type { Traces } from './find-traces.ts'
 
@@ -10,16 +19,23 @@ function underSubject(columns: string): Reach {
 }
 
 /** The text of a case about somebody else. */
-function inCase(table: string): NonNullable<Reach['mentions']> {
+function inCase(table: string): Mentions {
   return {
     column: 'isi_enc',
     id: 'perkara_id',
-    key: 'own',
+    key: 'perkara_id',
     near: ({
       villages,
     }) => sql`exists (select from perkara p where p.perkara_id = ${sql.table(table)}.perkara_id
       and p.kode_kabkota = ${sql.table(table)}.kode_kabkota and p.kode_desa = any (${villages}::text[]))`,
   }
+}
+
+/** A family is proposed and visited together, so the texts in one member's case name the others. */
+function ofRelatives(column: string, id: string): Mentions {
+  const rows = (traces: Traces) =>
+    sql`${isAmong('perkara_id', [...traces.relativesCases.keys()])} and ${inRegencies(traces)}`
+  return { column, id, key: 'perkara_id', rows }
 }
 
 /** Jobs carry ids. One that carries more is sealed under the id of a person or case (`sealJob`). */
@@ -51,17 +67,25 @@ export const CASES: Declarations = {
   pelaku: { nobody: 'kelas' },
   paraf: { nobody: 'tindakan' },
   peristiwa: { ...underSubject('kata_enc'), stays: 'alasan', nobody: 'dasar' },
-  catatan: underSubject('isi_enc'),
+  catatan: { ...underSubject('isi_enc'), mentions: ofRelatives('isi_enc', 'catatan_id') },
   foto: { ...underSubject('isi_enc kecil_enc'), stays: 'sidik_bi' },
-  verifikasi: { ...underSubject('bukti_enc titik_enc'), stays: 'hasil kunjungan jawaban' },
+  verifikasi: {
+    ...underSubject('bukti_enc titik_enc'),
+    mentions: ofRelatives('bukti_enc', 'verifikasi_id'),
+    stays: 'hasil kunjungan jawaban',
+  },
   jawaban_luar: underSubject('kata_enc'),
   tiket: { stays: 'tiket pin_bi' },
   tiket_gagal: { stays: 'tiket' },
   anomali: { stays: 'kode kolom sumber' },
-  usulan: { keyed: { records: 'pesan_enc' } },
-  keberatan: { keyed: { records: 'isi_enc' } },
+  usulan: { keyed: { records: 'pesan_enc' }, mentions: ofRelatives('pesan_enc', 'perkara_id') },
+  keberatan: { keyed: { records: 'isi_enc' }, mentions: ofRelatives('isi_enc', 'perkara_id') },
   izin_penyerahan: { keyed: { records: 'tempat_enc' } },
-  perubahan: { keyed: { cases: 'isi_enc hasil_enc' }, stays: 'kolom desil_semula' },
+  perubahan: {
+    keyed: { cases: 'isi_enc hasil_enc' },
+    mentions: ofRelatives('isi_enc', 'perkara_id'),
+    stays: 'kolom desil_semula',
+  },
   pelayanan: { keyed: { cases: 'isi_enc' } },
   kelayakan: { stays: 'komponen_bi alasan' },
   pengaduan: { keyed: { cases: 'isi_enc' }, mentions: inCase('pengaduan') },
@@ -86,7 +110,10 @@ export const CASES: Declarations = {
   panggilan_balik: { stays: 'sebab' },
   pengesahan_butir: { stays: 'daun' },
 
-  musyawarah: { mentions: { column: 'beda_pendapat_enc', id: 'musyawarah_id', key: 'own' }, nobody: 'nomor' },
+  musyawarah: {
+    mentions: { column: 'beda_pendapat_enc', id: 'musyawarah_id', key: 'musyawarah_id' },
+    nobody: 'nomor',
+  },
   musyawarah_kelompok: { mentions: { column: 'keterangan', id: 'musyawarah_id kelompok' } },
   musyawarah_izin: { mentions: { column: 'keterangan', id: 'musyawarah_id' } },
   musyawarah_beda: { keyed: { records: 'isi_enc' } },

@@ -49,6 +49,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   petugas_sesi: 'sesi_hash perangkat perangkat_hash',
   petugas_perangkat: 'perangkat_hash perangkat',
   tanda_kunci: 'sidik acak tanda',
+  pengakuan: 'hash_diakui',
   temuan_bukaan: 'dasar',
   penelaah_luar: 'dasar',
   ponsel: 'kunci_enc',

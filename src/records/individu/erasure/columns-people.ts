@@ -41,7 +41,15 @@ export const PEOPLE: Declarations = {
   foto_hunian: { keyed: { records: 'isi_enc kecil_enc' }, stays: 'sidik_bi' },
   desil: { nobody: 'sumber versi' },
   kematian_keterangan: { keyed: { records: 'bukti_enc' } },
-  peristiwa_penting: { keyed: { records: 'isi_enc' } },
+  peristiwa_penting: {
+    keyed: { records: 'isi_enc' },
+    mentions: {
+      column: 'isi_enc',
+      id: 'peristiwa_penting_id',
+      key: 'individu_id',
+      rows: ({ relatives, regencies }) => ofPerson({ records: relatives, regencies }),
+    },
+  },
   pindah: {
     keyed: { records: 'lembar_enc' },
     rewritten: {
@@ -56,7 +64,7 @@ export const PEOPLE: Declarations = {
     },
   },
   pindah_program: { stays: 'sejak terakhir dipakai' },
-  kelompok: { mentions: { column: 'kontak_enc', id: 'kelompok_id', key: 'own' }, nobody: 'nama' },
+  kelompok: { mentions: { column: 'kontak_enc', id: 'kelompok_id', key: 'kelompok_id' }, nobody: 'nama' },
   anomali_individu: { stays: 'kode' },
 
   kabar: {

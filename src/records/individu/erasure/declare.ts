@@ -52,8 +52,11 @@ export interface Mentions {
   column: string
   /** The columns that identify a row. A ciphertext is bound to the first. */
   id: Columns
-  /** For a ciphertext: `own` is the key of the row's id, a pair names a key of the installation. */
-  key?: 'own' | readonly [tujuan: string, secret: string]
+  /**
+   * For a ciphertext: the column with the id of the key's subject, where a relative's case without a key stands for the
+   * relative. Or the name of a key of the installation.
+   */
+  key?: string | readonly [tujuan: string, secret: string]
   /** The rows to read. By default those of the person's regencies. */
   rows?(traces: Traces): RawBuilder<unknown>
   /** Rows in which a name alone means the person. In others, only a text that has one of their numbers is changed. */

@@ -21,6 +21,9 @@ export interface Traces {
   families: readonly string[]
   /** Those, and the families whose last member they are. */
   emptied: readonly string[]
+  /** Who has been in a family with them, and is not erased; and their cases, each with its person. */
+  relatives: readonly string[]
+  relativesCases: ReadonlyMap<string, string>
   /** Moves that were recorded on their page, or in which only erased people went. */
   moves: readonly string[]
   /** Of these, the moves in which nobody else went. */
@@ -43,9 +46,9 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
   const where = { records, regencies: [...new Set(people.map((one) => one.kode_kabkota))] }
   const facts = [...(await findVersionsBulk(act, records)).values()].flat()
   const villages = [...new Set([...people, ...facts].map((one) => one.kode_desa))]
-  const { families, emptied, lastMembers } = await findFamilies(act, where)
+  const { families, emptied, relatives, lastMembers } = await findFamilies(act, where)
   const cards = [...(await findNoKkBulk(act, lastMembers)).values()]
-  const marks = await findMarks(act, { facts, cards, records, villages })
+  const marks = await findMarks(act, { facts, cards, records, relatives, villages })
   const { cases, isWaiting } = await findCases(act, { ...where, families, villages, marks })
   const answers = await findAnswers(act, where)
   const moves = await findMoves(act, where)
@@ -73,6 +76,8 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
     isWaiting,
     families,
     emptied,
+    relatives,
+    relativesCases: await findRelativesCases(act, where, relatives),
     surveyed,
     fieldWork,
     proposals,
@@ -103,7 +108,7 @@ async function keepOthers<T extends { individu_id: string }>(
 async function findFamilies(
   act: Act,
   where: Where,
-): Promise<Pick<Traces, 'families' | 'emptied'> & { lastMembers: string[] }> {
+): Promise<Pick<Traces, 'families' | 'emptied' | 'relatives'> & { lastMembers: string[] }> {
   const ever = await findIds(
     act,
     sql`select distinct keluarga_id as id from anggota_keluarga where ${ofPerson(where)}`,
@@ -120,7 +125,18 @@ async function findFamilies(
       !others.some((one) => one.isMember && one.keluarga_id === keluarga_id),
   )
   const emptied = [...families, ...last.map((row) => row.keluarga_id)]
-  return { families, emptied, lastMembers: last.map((row) => row.individu_id) }
+  const relatives = [...new Set(others.map((row) => row.individu_id))]
+  return { families, emptied, relatives, lastMembers: last.map((row) => row.individu_id) }
+}
+
+async function findRelativesCases(
+  { tx }: Act,
+  { regencies }: Where,
+  records: readonly string[],
+): Promise<Map<string, string>> {
+  const { rows } = await sql<{ perkara_id: string; individu_id: string }>`
+    select perkara_id, individu_id from perkara where ${ofPerson({ records, regencies })}`.execute(tx)
+  return new Map(rows.map((row) => [row.perkara_id, row.individu_id]))
 }
 
 async function findMoves(act: Act, where: Where): Promise<Pick<Traces, 'moves' | 'ownMoves'>> {

@@ -3,11 +3,11 @@ import { formatErasedFiles } from '../files/erased-files.ts'
 import { ERASURE } from './columns.ts'
 
 const NAME_SEARCH: Readonly<Record<Erased['nameSearch'], string>> = {
-  done: 'Nama, NIK, dan teleponnya dihapus dari notulen, alasan petugas, aduan, dan sanggahan.',
+  done: 'Nama, NIK, dan teleponnya dihapus dari notulen, alasan petugas, aduan, sanggahan, dan catatan kasus keluarganya.',
   shared:
-    'NIK dan teleponnya dihapus dari notulen, alasan petugas, aduan, dan sanggahan. Namanya di sana tetap, kecuali di samping nomor itu: tetangga atau petugas ada yang bernama sama.',
+    'NIK dan teleponnya dihapus dari notulen, alasan petugas, aduan, sanggahan, dan catatan kasus keluarganya. Namanya di sana tetap, kecuali di samping nomor itu: tetangga atau petugas ada yang bernama sama.',
   unknown:
-    'Namanya sudah tidak diketahui, jadi tidak bisa dicari lagi dalam notulen, alasan petugas, aduan, dan sanggahan.',
+    'Namanya sudah tidak diketahui, jadi tidak bisa dicari lagi dalam notulen, alasan petugas, aduan, sanggahan, dan catatan kasus keluarganya.',
 }
 
 /** What an erasure did, what stays, and what expires when: lines for the operator. */
@@ -22,7 +22,7 @@ export function formatErased({ kunci, files, elsewhere, isWaiting, nameSearch }:
     ...formatErasedFiles(files),
     'Yang tetap tersimpan:',
     '- desanya, keputusan, pembayaran, dan catatan kerja petugas, tanpa nama',
-    '- data orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
+    '- data dan riwayat orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
     '- salinan yang sudah dicetak, diunduh, atau dikirim ke pihak lain',
     ...(elsewhere.served > 0
       ? ['- datanya di kabupaten lain, karena di sana ia masih terdaftar atau kasusnya masih berjalan']

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { ERASED, isAmong } from './declare.ts'
 
 /** How a text can name a person. Each is null when nothing of the kind is known. */
@@ -16,15 +17,20 @@ interface Known {
   facts: readonly IndividuFakta[]
   cards: readonly string[]
   records: readonly string[]
+  relatives: readonly string[]
   villages: readonly string[]
 }
 
 const FEWEST_DIGITS = 8
 
-export async function findMarks({ tx }: Act, { facts, cards, records, villages }: Known): Promise<Marks> {
-  const numbers = [...facts.flatMap(({ nik, telepon }) => [nik ?? '', telepon ?? '']), ...cards]
-    .map((one) => one.replace(/\D/g, ''))
-    .filter((one) => one.length >= FEWEST_DIGITS)
+export async function findMarks(
+  act: Act,
+  { facts, cards, records, relatives, villages }: Known,
+): Promise<Marks> {
+  const { tx } = act
+  // a family often has one telephone
+  const shared = spellNumbers([...(await findFaktaBulk(act, relatives)).values()])
+  const numbers = [...spellNumbers(facts).filter((one) => !shared.includes(one)), ...cards.map(spellNumber)]
   const names = matchAny(
     facts.map(({ nama_lengkap }) => spellName(nama_lengkap)),
     '[\\p{L}\\p{N}]',
@@ -35,7 +41,7 @@ export async function findMarks({ tx }: Act, { facts, cards, records, villages }
       and not ${isAmong('individu_id', records)}`.execute(tx)
   const { rows: officers } = await sql<{ nama: string }>`select nama from petugas`.execute(tx)
   const hasNamesake = [...neighbours, ...officers].some(({ nama }) => has(nama, names))
-  return { numbers: matchAny(numbers.map(spellNumber), '\\d'), names, hasNamesake }
+  return { numbers: matchAny(numbers, '\\d'), names, hasNamesake }
 }
 
 /**
@@ -80,8 +86,14 @@ function spellName(nama: string): string {
   return words.join('').length < 3 ? '' : words.join('[^\\p{L}\\p{N}]{0,3}')
 }
 
+function spellNumbers(facts: readonly IndividuFakta[]): string[] {
+  return facts.flatMap(({ nik, telepon }) => [spellNumber(nik ?? ''), spellNumber(telepon ?? '')])
+}
+
 /** People write a number in groups, and a telephone with or without the country's code. */
-function spellNumber(digits: string): string {
+function spellNumber(number: string): string {
+  const digits = number.replace(/\D/g, '')
+  if (digits.length < FEWEST_DIGITS) return ''
   const [, local] = /^(?:62|0)(8\d{6,11})$/.exec(digits) ?? []
   const grouped = (local ?? digits).replace(/\d(?=\d)/g, '$&[ .-]?')
   return local ? `(?:\\+?62[ .-]?|0)${grouped}` : grouped

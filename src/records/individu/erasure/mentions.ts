@@ -8,6 +8,7 @@ import { blankMarks } from './marks.ts'
 
 interface Row {
   id: string[]
+  subject_id: string
   stored: string | Buffer
   isNear: boolean
 }
@@ -20,12 +21,12 @@ export async function eraseMentions(act: Act, traces: Traces, table: string, of:
   const scope = (of.rows ?? inRegencies)(traces)
   const { rows } = await sql<Row>`
     select array[${sql.join(ids.map((id) => sql`${id}::text`))}] as id, ${sql.ref(column)} as stored,
-      ${of.near?.(traces) ?? sql`true`} as "isNear"
+      ${of.near?.(traces) ?? sql`true`} as "isNear", ${typeof of.key === 'string' ? sql.ref(of.key) : sql`''`} as subject_id
     from ${sql.table(table)} where ${sql.ref(column)} is not null and ${scope}`.execute(act.tx)
-  const keyOf = await openKeys(act, of, rows)
-  for (const { id, stored, isNear } of rows) {
+  const keyOf = await openKeys(act, traces, of, rows)
+  for (const { id, subject_id, stored, isNear } of rows) {
     const cell = { table, column, id: id[0] ?? '' }
-    const key = keyOf(cell.id)
+    const key = keyOf(subject_id)
     const text = typeof stored === 'string' ? stored : key && act.keystore.decryptField(key, cell, stored)
     const blanked = text && blankMarks(text, traces.marks, isNear)
     if (!blanked || blanked === text) continue
@@ -37,13 +38,11 @@ export async function eraseMentions(act: Act, traces: Traces, table: string, of:
 
 async function openKeys(
   act: Act,
+  { relatives, relativesCases }: Traces,
   { key }: Mentions,
   rows: readonly Row[],
-): Promise<(id: string) => SubjectKey | undefined> {
-  if (key !== 'own') return () => key && act.keystore.sharedKey(...key)
-  const keys = await openSubjectKeys(
-    act,
-    rows.flatMap(({ id }) => id[0] ?? []),
-  )
-  return (id) => keys.get(id)
+): Promise<(subject_id: string) => SubjectKey | undefined> {
+  if (typeof key !== 'string') return () => key && act.keystore.sharedKey(...key)
+  const keys = await openSubjectKeys(act, [...relatives, ...rows.map((row) => row.subject_id)])
+  return (id) => keys.get(id) ?? keys.get(relativesCases.get(id) ?? '')
 }
