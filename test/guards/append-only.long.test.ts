@@ -207,6 +207,24 @@ function open(privilege: string, table: string, role: Role): Removal {
   return together(grant(privilege, table, role), ...walls)
 }
 
+// First: taking back a grant on a table, as the next tests do, also takes those on its columns.
+test('roles that serve requests can update, delete or truncate only what is in this list', async () => {
+  const { rows } = await testDb.owner.query<{ hak: string }>(
+    `select distinct lower(privilege_type) || ' ' || table_name as hak from (
+       select privilege_type, table_name, grantee, table_schema from information_schema.table_privileges
+       union select privilege_type, table_name, grantee, table_schema from information_schema.column_privileges
+       -- a cluster lets the caller of ikuti_segel() write the level
+       where column_name <> 'segel' or ${CITUS_RIGHTS.length === 0}) as h
+     where grantee in ('setara_petugas', 'setara_nasional', 'setara_pekerja', 'setara_publik', 'PUBLIC')
+       and privilege_type in ('UPDATE', 'DELETE', 'TRUNCATE') and table_schema in ('public', 'keys')
+     order by 1`,
+  )
+  assert.deepEqual(
+    rows.map((row) => row.hak).filter((hak) => !CITUS_RIGHTS.includes(hak)),
+    CHANGEABLE,
+  )
+})
+
 for (const [table, column] of Object.entries(WRITTEN_ONCE)) {
   test(`${table} is written once: no role that serves requests can update, delete or truncate it`, async () => {
     for (const [role, who] of SESSIONS) {
@@ -243,23 +261,6 @@ test('a claim to a NIK stays as long as the person has the NIK, so nobody can em
 test('deleting needs a grant, and only the missing grant prevents it', async () => {
   const remove = () => direct(testDb, actor('hendra'), [['delete from audit']])
   await assertGuard(testDb, remove, DENIED, open('delete', 'audit', 'setara_petugas'))
-})
-
-test('roles that serve requests can update, delete or truncate only what is in this list', async () => {
-  const { rows } = await testDb.owner.query<{ hak: string }>(
-    `select distinct lower(privilege_type) || ' ' || table_name as hak from (
-       select privilege_type, table_name, grantee, table_schema from information_schema.table_privileges
-       union select privilege_type, table_name, grantee, table_schema from information_schema.column_privileges
-       -- a cluster lets the caller of ikuti_segel() write the level
-       where column_name <> 'segel' or ${CITUS_RIGHTS.length === 0}) as h
-     where grantee in ('setara_petugas', 'setara_nasional', 'setara_pekerja', 'setara_publik', 'PUBLIC')
-       and privilege_type in ('UPDATE', 'DELETE', 'TRUNCATE') and table_schema in ('public', 'keys')
-     order by 1`,
-  )
-  assert.deepEqual(
-    rows.map((row) => row.hak).filter((hak) => !CITUS_RIGHTS.includes(hak)),
-    CHANGEABLE,
-  )
 })
 
 test('a partition can be used only through its parent table', async () => {
