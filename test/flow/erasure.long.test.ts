@@ -50,7 +50,7 @@ async function send(path: string, answers: FormAnswers) {
   return receipt
 }
 
-function objection(
+function sanggahanOf(
   about: string,
   cerita: string,
   pelapor: { nama_pelapor: string; telepon: string },
@@ -66,7 +66,7 @@ function objection(
 }
 
 test('the web: a proposal with a note, a request that finds nobody, and objections by her and about her', async () => {
-  const proposal = await send('/usul', {
+  const usul = await send('/usul', {
     untuk: { untuk: 'diri' },
     minta: { minta: 'masuk_dtks' },
     tempat: { kode_desa: DESA, alamat_jenis: 'tetap', alamat: markers.word('address') },
@@ -82,7 +82,7 @@ test('the web: a proposal with a note, a request that finds nobody, and objectio
     cara: { cara: [], cerita: markers.word('story') },
     kabar: { telepon: `0${PHONE}` },
   })
-  await (await openCase(web, proposal)).press('addBukti', { isi: markers.word('note') })
+  await (await openCase(web, usul)).press('addBukti', { isi: markers.word('note') })
   const leaving = await send('/berhenti', {
     program: { program: 'BPNT' },
     tempat: { kode_desa: DESA },
@@ -92,12 +92,12 @@ test('the web: a proposal with a note, a request that finds nobody, and objectio
   })
   const about = await send(
     '/sanggah',
-    objection(NAMA, markers.word('objection'), { nama_pelapor: 'Wagimin', telepon: '' }),
+    sanggahanOf(NAMA, markers.word('objection'), { nama_pelapor: 'Wagimin', telepon: '' }),
   )
-  receipts.push(proposal, leaving, about)
+  receipts.push(usul, leaving, about)
   await send(
     '/sanggah',
-    objection('Pak Karto', 'Ia punya dua mobil.', { nama_pelapor: NAMA, telepon: `0${PHONE}` }),
+    sanggahanOf('Pak Karto', 'Ia punya dua mobil.', { nama_pelapor: NAMA, telepon: `0${PHONE}` }),
   )
   await send('/aduan', {
     jenis: { jenis: 'potongan' },
@@ -237,7 +237,11 @@ test('no page or download shows a marker or fails; her page and her ticket say t
   assert.match(his, /\[dihapus\] sedang sakit/)
   const tickets = await Promise.all(receipts.map((receipt) => openCase(web, receipt)))
   assert.deepEqual(
-    tickets.map(({ statusCode, body }) => [statusCode, markers.in(body), body.includes('Data di balik tiket ini tidak bisa dibaca')]),
+    tickets.map(({ statusCode, body }) => [
+      statusCode,
+      markers.in(body),
+      body.includes('Data di balik tiket ini tidak bisa dibaca'),
+    ]),
     // the objector learns nothing
     [true, true, false, true, true].map((isTold) => [200, [], isTold]),
   )

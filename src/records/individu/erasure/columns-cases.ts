@@ -6,7 +6,7 @@ import {
   inRegencies,
   isAmong,
   type Mentions,
-  NO_HASH,
+  noHash,
   ofPerson,
   type Reach,
 } from './declare.ts'
@@ -92,7 +92,7 @@ export const CASES: Declarations = {
   sanggahan: {
     keyed: { cases: 'isi_enc' },
     // an objection that the person made stays a case about somebody else
-    mentions: { ...inCase('sanggahan'), also: { pembuat_bi: NO_HASH } },
+    mentions: { ...inCase('sanggahan'), also: { pembuat_bi: noHash('perkara_id') } },
     stays: 'alasan_sanggahan',
   },
   persetujuan: {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
-import { type Declarations, ERASED, inRegencies, isAmong, NO_HASH, ofPerson } from './declare.ts'
+import { type Declarations, ERASED, inRegencies, isAmong, noHash, ofPerson } from './declare.ts'
 import { leaveAll } from './leave-all.ts'
 
 /** The register: people, families, and what they receive. */
@@ -76,7 +76,11 @@ export const PEOPLE: Declarations = {
     keyed: { records: 'nomor_enc' },
     rewritten: {
       rows: ofPerson,
-      to: { pengirim_bi: NO_HASH, whatsapp_bi: null, berhenti: sql`coalesce(berhenti, created_at)` },
+      to: {
+        pengirim_bi: noHash('individu_id'),
+        whatsapp_bi: null,
+        berhenti: sql`coalesce(berhenti, created_at)`,
+      },
     },
   },
   sms_kirim: { stays: 'pesan_id' },

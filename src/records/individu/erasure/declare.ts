@@ -85,4 +85,6 @@ export function toAssignments(to: Rewrite['to']): RawBuilder<unknown> {
 }
 
 /** For a keyed hash that may not be null: bytes that match nothing. */
-export const NO_HASH = sql`uuid_send(gen_random_uuid())`
+export function noHash(idColumn: string): RawBuilder<unknown> {
+  return sql`uuid_send(${sql.ref(idColumn)})`
+}

@@ -15,7 +15,7 @@ const ABOUT = ['usul_id', 'pencatatan_id', 'jawaban_id']
 
 const FILE_NAME = /^[0-9a-f]{64}$/
 
-interface Proposal {
+interface Stored {
   usul_id: string
   isi: JsonObject
   sebab_penolakan: string | null
@@ -28,13 +28,13 @@ interface Proposal {
  * all others, the person's name and numbers are replaced.
  */
 export async function eraseProposals(act: Act, traces: Traces): Promise<void> {
-  const { rows } = await sql<Proposal>`
+  const { rows } = await sql<Stored>`
     select usul_id, isi, sebab_penolakan, diambil_pada, kode_kabkota from usul_tindakan
     where ${isAmong('usul_id', traces.proposals)} or kode_kabkota = any (${regionsOf(traces)}::text[])`.execute(
     act.tx,
   )
   for (const row of rows) {
-    const to = traces.proposals.includes(row.usul_id) ? strip(act, row) : blankProposal(row, traces)
+    const to = traces.proposals.includes(row.usul_id) ? strip(act, row) : blankUsul(row, traces)
     if (JSON.stringify(to) === JSON.stringify(row)) continue
     await sql`update usul_tindakan
       set isi = ${JSON.stringify(to.isi)}::jsonb, sebab_penolakan = ${to.sebab_penolakan}, diambil_pada = ${to.diambil_pada}
@@ -42,7 +42,7 @@ export async function eraseProposals(act: Act, traces: Traces): Promise<void> {
   }
 }
 
-function strip({ now }: Act, row: Proposal): Proposal {
+function strip({ now }: Act, row: Stored): Stored {
   const kept = Object.entries(row.isi).flatMap(([name, value]): [string, JsonObject[string]][] => {
     // the pages of who moved along name the letter
     if (name === 'nomor_dokumen') return [[name, ERASED]]
@@ -58,7 +58,7 @@ function strip({ now }: Act, row: Proposal): Proposal {
   }
 }
 
-function blankProposal(row: Proposal, { marks }: Traces): Proposal {
+function blankUsul(row: Stored, { marks }: Traces): Stored {
   const typed = Object.entries(row.isi).map(([name, value]) => [
     name,
     // the other fields are codes, dates and ids, in which a short name could be found by chance
