@@ -32,7 +32,10 @@ export async function findMarks(
   const shared = spellNumbers([...(await findFaktaBulk(act, relatives)).values()])
   const numbers = [...spellNumbers(facts).filter((one) => !shared.includes(one)), ...cards.map(spellNumber)]
   const names = matchAny(
-    facts.map(({ nama_lengkap }) => spellName(nama_lengkap)),
+    facts.flatMap(({ nama_lengkap, nama_pilihan }) => [
+      spellName(nama_lengkap),
+      spellName(nama_pilihan ?? ''),
+    ]),
     '[\\p{L}\\p{N}]',
   )
   const { rows: neighbours } = await sql<{ nama: string }>`
