@@ -93,7 +93,7 @@ function pathTo(status: Status, jalur: Jalur): readonly Step[] {
       row.jalur === jalur &&
       row.peran_kedua === '' &&
       row.syarat !== 'kembali' &&
-      row.tindakan !== 'skipPemadanan' &&
+      !['skipPemadanan', 'passOn'].includes(row.tindakan) &&
       // village officers can't see cases on this path
       (jalur !== 'khusus' || row.peran !== 'operator_desa'),
   )

@@ -74,7 +74,7 @@ export function wayTo(
       row.jalur === goal.jalur &&
       row.peran_kedua === '' &&
       row.syarat !== 'kembali' &&
-      row.tindakan !== 'skipPemadanan' &&
+      !['skipPemadanan', 'passOn'].includes(row.tindakan) &&
       (isOfficer(row.peran) || ['sistem', 'luar'].includes(row.peran)),
   )
   for (const [status, way] of ways)
