@@ -180,6 +180,11 @@ test('SMS, a companion, the field app, and the minutes of a meeting', async () =
   await sendOffice(regency, 'darma', allowMusyawarah, { ...izin, keterangan: `Hanya ${NAMA} yang datang.` })
 })
 
+async function compareWithLog(): Promise<unknown[]> {
+  for (const nama of ['log.susun', 'log.bandingkan']) await (jobs[nama] ?? assert.fail(nama)).run({}, nama)
+  return query('select hal, bagian from log_selisih')
+}
+
 async function listPages(): Promise<string[]> {
   const cases = await query('select perkara_id from perkara')
   const people = await query('select individu_id from individu')
@@ -216,11 +221,17 @@ test('each marker is found before the erasure; after it only what is declared to
     husband.individu_id,
   ])
   assert.equal(leaving.length, 4)
+  assert.deepEqual(await compareWithLog(), [])
   await eraseAll(
     regency,
     leaving.map(({ individu_id }) => individu_id),
   )
   assert.deepEqual(await markers.find(), [{ marker: 'unfinished SMS', place: 'sms_dialog.isi_enc' }])
+})
+
+test('an audit entry was rewritten, and the register still matches the public log', async () => {
+  assert.equal((await query(`select from audit where jenis = 'audit.redact'`)).length, 1)
+  assert.deepEqual(await compareWithLog(), [])
 })
 
 test('no page or download shows a marker or fails; her page and her ticket say that she was erased', async () => {
