@@ -126,6 +126,15 @@ test('so does a programme that the regency decides itself', async () => {
   assert.equal(code, 0, stdout)
 })
 
+test('the copy proves offline that the log has the list, and only this list', async () => {
+  const { vkey } = await log.remote.readKey()
+  const offline = (file: string) => runCommand(home, 'auditor', 'hitung', file, '--rahasia', key, '--kunci', vkey)
+  const { code, stdout } = await offline(november)
+  assert.match(`${code} ${stdout}`, /^0 .*SAMA: sidik daftar dan manifes dengan entri \d+/s)
+  const other = await offline(await change(november, /\\nindex \d+/, '\\nindex 0'))
+  assert.match(`${other.code} ${other.stdout}`, /^1 .*BERBEDA: bukti dalam salinan/s)
+})
+
 for (const [what, from, to] of [
   ['fact', /^(fakta_keluarga\n(?:[^\t]+\t){5})2/, '$19'],
   ['rule', /(?<="cel":"[^"]*desil )<=/g, '>'],
