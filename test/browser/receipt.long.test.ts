@@ -50,12 +50,17 @@ test("the QR code's page checks a promise and a proof, also saved and offline, a
   const href = await page.getByRole('link', { name: 'Save this proof' }).getAttribute('href')
   const proof = decodeURIComponent(href?.split(',')[1] ?? '')
 
+  const { reader, sesi } = await openCase(app, made)
+  const steps = (await reader.post('/kasus/catatan', { sesi })).body
+
   writeFileSync(join(folder, 'saved.html'), (await app.inject('/en/bukti')).body)
   await context.setOffline(true)
   for (const [file, verdict] of [
     [proof, 'The proof is valid'],
     [proof.replace(/index (\d+)/, (_, index) => `index ${Number(index) + 1}`), 'The proof is not valid'],
     [proof.slice(0, -20), 'The proof is not valid'],
+    [steps, 'The proof is valid'],
+    [steps.replace('submitUsulan', 'verifyUsulan'), 'The proof is not valid'],
     ['', 'The proof is not valid'],
   ] as const) {
     await page.goto(pathToFileURL(join(folder, 'saved.html')).href)

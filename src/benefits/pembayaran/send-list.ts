@@ -39,7 +39,7 @@ export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending
     for (const [n, regency] of written.entries()) {
       if (n > 0) await compare(regency)
       yield* readRecipients(run, taken, [regency], mark)
-      await compare(regency)
+      await compare({ ...regency, periode_lalu: null })
     }
   }
   const pieces = writeList({ ...taken, columns }, readCompared(), (sent) =>

@@ -41,6 +41,7 @@ export async function recordKepesertaanBulk(
     act,
     'kepesertaan',
     rows.map((row) => ({ ...row, petugas_id, created_at: act.now })),
+    sql`do nothing`,
   )
 }
 
@@ -51,7 +52,7 @@ export async function cancelPencatatan(
   kode_kabkota: string,
 ): Promise<void> {
   const row = { pencatatan_id, pembatal_id: act.pencatatan.pencatatan_id, kode_kabkota }
-  await insertGuarded(act, 'pencatatan_batal', [row])
+  await insertGuarded(act, 'pencatatan_batal', [row], sql`do nothing`)
 }
 
 /** What the sources say about these people and families, also where an own list overrules them: see `toldSql`. */

@@ -39,7 +39,7 @@ export async function noteKepesertaan(
       petugas_id: act.actor.petugas_id,
     }
     const rows = fresh.map((fact) => ({ ...fact, ...by, created_at: act.now }))
-    if ((await insertGuarded(act, 'kepesertaan', rows)) > 0) notes.push(note)
+    if ((await insertGuarded(act, 'kepesertaan', rows, sql`do nothing`)) > 0) notes.push(note)
   }
   return notes
 }

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
+import { insertGuarded } from '../../platform/audit/ledger.ts'
 
 /** Who or what said it. `penerima` and `identitas` are changes in the register (penerima.ts); `lama`: all facts from before the upgrade. */
 export type JenisCatatanBantuan =
@@ -41,7 +41,7 @@ export async function insertCatatanBantuan(act: Act, notes: readonly NewCatatanB
     peran_pencatat: act.actor.peran,
     waktu: act.now,
   }))
-  await insertRows(act.tx, 'catatan_bantuan', rows)
+  await insertGuarded(act, 'catatan_bantuan', rows)
 }
 
 /**

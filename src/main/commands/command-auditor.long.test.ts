@@ -128,7 +128,8 @@ test('so does a programme that the regency decides itself', async () => {
 
 test('the copy proves offline that the log has the list, and only this list', async () => {
   const { vkey } = await log.remote.readKey()
-  const offline = (file: string) => runCommand(home, 'auditor', 'hitung', file, '--rahasia', key, '--kunci', vkey)
+  const offline = (file: string) =>
+    runCommand(home, 'auditor', 'hitung', file, '--rahasia', key, '--kunci', vkey)
   const { code, stdout } = await offline(november)
   assert.match(`${code} ${stdout}`, /^0 .*SAMA: sidik daftar dan manifes dengan entri \d+/s)
   const other = await offline(await change(november, /\\nindex \d+/, '\\nindex 0'))

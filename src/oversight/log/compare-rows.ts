@@ -59,23 +59,32 @@ export async function compareRecorded(
   return found
 }
 
-/** Whether each stored fact about these people and families is as it was signed. It can't see one that is gone. */
+/** Whether each fact about these people and families, and each decision on it, is as it was signed. It can't see one that is gone. */
 export async function areFactsSigned(
   act: Act,
   state: LedgerState | 'belum',
   { kode_kabkota, ids }: { kode_kabkota: string; ids: readonly string[] },
 ): Promise<boolean> {
   const sign = createSign(act.keystore)
-  const { rows } = await sql<LedgerEntry & { tanda: string | null; isListed: boolean }>`
-    select t.kepesertaan_id as baris_id, ${sidikSql('kepesertaan')} as sidik, t.kode_kabkota, l.tanda,
-      l.baris_id is not null as "isListed"
-    from kepesertaan t
-    left join log_baris l on l.baris_id = t.kepesertaan_id and l.tabel = 'kepesertaan' and l.kode_kabkota = t.kode_kabkota
-    where t.kode_kabkota = ${kode_kabkota}
-      and (t.individu_id = any (${ids}::uuid[]) or t.keluarga_id = any (${ids}::uuid[]))`.execute(act.tx)
-  return rows.every((row) =>
-    row.isListed ? row.tanda === signEntry(sign, 'kepesertaan', row) : isBeginning(state),
+  const theirs = sql`(individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))`
+  const { rows: notes } = await sql<{ catatan_id: string }>`
+    select distinct catatan_id from kepesertaan where kode_kabkota = ${kode_kabkota} and ${theirs}`.execute(
+    act.tx,
   )
+  const decided = sql`catatan_id = any (${notes.flatMap(({ catatan_id }) => catatan_id ?? [])}::uuid[])`
+  for (const [tabel, where] of [
+    ['kepesertaan', theirs],
+    ['catatan_putusan', decided],
+  ] as const) {
+    const { rows } = await sql<LedgerEntry & { tanda: string | null; isListed: boolean }>`
+      select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota, l.tanda, l.baris_id is not null as "isListed"
+      from ${sql.table(tabel)} t
+      left join log_baris l on l.baris_id = ${idSql(tabel)} and l.tabel = ${tabel} and l.kode_kabkota = t.kode_kabkota
+      where t.kode_kabkota = ${kode_kabkota} and ${where}`.execute(act.tx)
+    if (!rows.every((row) => (row.isListed ? row.tanda === signEntry(sign, tabel, row) : isBeginning(state))))
+      return false
+  }
+  return true
 }
 
 interface Stream {

@@ -6,6 +6,7 @@ import { after, test } from 'node:test'
 import { direct } from '../../../test/guards/guard.ts'
 import { openCase } from '../../../test/support/browser.ts'
 import { createCase, type TestCase } from '../../../test/support/cases.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 import { runCommand } from '../../../test/support/command.ts'
 import { playList } from '../../../test/support/daerah.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -97,27 +98,34 @@ const night = async () =>
 
 /** As the database's owner, who drops the foreign keys that are in the way. Returns what puts the rows back. */
 async function tamper(tables: readonly string[], change: string): Promise<() => Promise<void>> {
-  const columns = new Map<string, string>()
+  const before = []
   for (const table of tables) {
-    const [{ names }] = await query(`select string_agg(attname, ',') as names from pg_attribute
-      where attrelid = '${table}'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`)
-    columns.set(table, names)
     const keys = await query(`select conrelid::regclass as owner, conname from pg_constraint
       where contype = 'f' and '${table}'::regclass in (conrelid, confrelid)`)
     for (const { owner, conname } of keys) await query(`alter table ${owner} drop constraint ${conname}`)
+    before.push(await readRows(table))
   }
-  const copyAs = (name: string) =>
-    [...columns].map(([table, names]) => `create table ${name}_${table} as select ${names} from ${table}`)
-  await query([...copyAs('before'), change, ...copyAs('after')].join(';'))
-  const undo = [...columns].map(
-    ([table, names]) => `delete from ${table} where row(${names})::text in (
-        select a::text from (table after_${table} except table before_${table}) a);
-      insert into ${table} (${names}) overriding system value (table before_${table} except table after_${table});
-      drop table before_${table}, after_${table}`,
-  )
+  await query(change)
+  const undo: [text: string, values: unknown[]][] = []
+  for (const { table, names, rows } of before) {
+    const now = (await readRows(table)).rows
+    const same = names.map((name, n) => `${name} is not distinct from $${n + 1}`).join(' and ')
+    for (const row of now.difference(rows)) undo.push([`delete from ${table} where ${same}`, JSON.parse(row)])
+    const values = `overriding system value values (${names.map((_, n) => `$${n + 1}`).join()})`
+    for (const row of rows.difference(now))
+      undo.push([`insert into ${table} (${names.join()}) ${values}`, JSON.parse(row)])
+  }
   return async () => {
-    await query(undo.join(';'))
+    for (const [text, values] of undo) await testDb.owner.query(text, values)
   }
+}
+
+async function readRows(table: string): Promise<{ table: string; names: string[]; rows: Set<string> }> {
+  const columns = await query(`select attname from pg_attribute
+    where attrelid = '${table}'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`)
+  const names: string[] = columns.map(({ attname }) => attname)
+  const rows = await query(`select ${names.map((name) => `${name}::text`).join()} from ${table}`)
+  return { table, names, rows: new Set(rows.map((row) => JSON.stringify(Object.values(row)))) }
 }
 
 async function accept(first: OfficerName, second: OfficerName): Promise<void> {
@@ -374,6 +382,35 @@ test('a list made from recorded answers stops when a fact is added, changed or d
       assert.match((await pay('PKH', '2027-01')).body, /Bu Wati/)
     }
   }
+})
+
+test('a note that two officers confirm is paid, and one that the owner confirms stops the list', async () => {
+  const { individu_id } = await createFamily(regency, 'Bu Nunung', DESA)
+  const note = {
+    peristiwa_id: nextId(),
+    individu_id,
+    program_bantuan: 'PKH',
+    status_kepesertaan: 'ikut',
+    mulai: '2027-01-08',
+    bukti: 'Kartu KKS',
+  }
+  const noted = await ask('budi', 'POST', '/api/v1/individu/recordKepesertaan', note)
+  assert.equal(noted.statusCode, 200, noted.body)
+  assert.doesNotMatch((await pay('PKH', '2027-01')).body, /Nunung|ditahan/)
+  const restore = await tamper(
+    ['catatan_putusan'],
+    `insert into catatan_putusan (catatan_id, diterima, putusan_id, jenis, bundel_id, pencatat_id, peran_pencatat, pemutus_id,
+       peran_pemutus, kode_kabkota)
+     select catatan_id, true, catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, '${regency.petugas.hendra}', 'kepala_opd',
+       kode_kabkota from catatan_bantuan where individu_id = '${individu_id}'`,
+  )
+  assert.equal((await DOORS.village()).statusCode, 409)
+  assert.equal((await pay('PKH', '2027-01')).statusCode, 409)
+  await restore()
+  await confirmNotes(regency)
+  assert.match((await pay('PKH', '2027-01')).body, /Bu Nunung/)
+  await log.sequence()
+  assert.deepEqual(await night(), [])
 })
 
 test('an older state of the check, put back to hide the newest rows, is a difference too', async () => {

@@ -13,15 +13,22 @@ const GUARDED = {
   audit: 'audit_id jenis waktu petugas_id peran subject_id perkara_id komitmen isi_enc',
   peristiwa: `peristiwa_id perkara_id urutan jenis dari tindakan ke peran petugas_id petugas_kedua_id dasar alasan kata_enc acuan
     periode waktu pencatatan_id urutan_pulih`,
-  kepesertaan:
-    'kepesertaan_id program status individu_id keluarga_id sumber tanggal_sumber pencatatan_id petugas_id created_at',
+  kepesertaan: `kepesertaan_id program status individu_id keluarga_id sumber tanggal_sumber pencatatan_id petugas_id created_at
+    warisan catatan_id pindah_id dasar_id`,
+  catatan_bantuan: 'catatan_id jenis keluarga_id individu_id versi pencatat_id waktu',
+  catatan_putusan: 'catatan_id diterima pemutus_id waktu',
   pencatatan_batal: 'pencatatan_id pembatal_id',
 } as const
 
 export type Guarded = keyof typeof GUARDED
 
 /** What decides aid where the ministry's list is only recorded. Their writer signs each row, so that none can be added. */
-export const SIGNED = ['kepesertaan', 'pencatatan_batal'] as const satisfies readonly Guarded[]
+export const SIGNED = [
+  'kepesertaan',
+  'catatan_bantuan',
+  'catatan_putusan',
+  'pencatatan_batal',
+] as const satisfies readonly Guarded[]
 
 /** In place of a table's name: this fact about aid may be gone, because its import was taken back. */
 export const REMOVED = 'ditarik'
@@ -44,7 +51,8 @@ function columnsOf(tabel: Guarded): string[] {
 
 /** The id of the row `t`. */
 export function idSql(tabel: Guarded): RawBuilder<unknown> {
-  return sql.ref(`t.${columnsOf(tabel)[0]}`)
+  // a note may be refused and confirmed later, so its decisions have no id but their fingerprint
+  return tabel === 'catatan_putusan' ? sidikSql(tabel) : sql.ref(`t.${columnsOf(tabel)[0]}`)
 }
 
 /** The fingerprint of the row `t`. `insertGuarded` computes the same. */
@@ -62,23 +70,25 @@ export function sidikSql(tabel: Guarded): RawBuilder<unknown> {
 }
 
 /**
- * The only way to write these tables: stores the rows, each with all its guarded columns, and signs them. One whose id exists is
- * not stored again. Returns how many are new.
+ * The only way to write these tables: stores the rows, each with all its guarded columns, and signs them. `conflict`: as of
+ * `insertRows`. Returns how many are new.
  */
 export async function insertGuarded(
   act: Pick<Act, 'tx' | 'keystore'>,
   tabel: (typeof SIGNED)[number],
   rows: readonly { kode_kabkota: string }[],
+  conflict?: RawBuilder<unknown>,
 ): Promise<number> {
-  const count = await insertRows(act.tx, tabel, rows, sql`do nothing`)
+  const count = await insertRows(act.tx, tabel, rows, conflict)
   if (count === 0) return 0
   const types: Readonly<Record<string, string>> = COLUMNS[tabel]
   const names = columnsOf(tabel)
   const entries = rows.map((row) => {
     const cells = names.map((name) => formatCell(Reflect.get(row, name), types[name]))
+    const sidik = asUuid(hash('sha256', cells.join()))
     return {
-      baris_id: cells[0] ?? '',
-      sidik: asUuid(hash('sha256', cells.join())),
+      baris_id: tabel === 'catatan_putusan' ? sidik : (cells[0] ?? ''),
+      sidik,
       kode_kabkota: row.kode_kabkota,
     }
   })
@@ -102,7 +112,8 @@ async function dropOthers(
 /** As the database prints it. */
 function formatCell(value: unknown, type: string | undefined): string {
   if (value instanceof Date) return String(value.getTime())
-  if (typeof value === 'number' || typeof value === 'boolean') return String(value)
+  if (type === 'boolean') return String(value === true)
+  if (typeof value === 'number') return String(value)
   if (typeof value !== 'string') return ''
   return type === 'uuid' ? value.toLowerCase() : value
 }

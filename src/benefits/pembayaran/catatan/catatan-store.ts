@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 
 /** A stored note about aid. */
@@ -92,7 +92,7 @@ export async function insertPutusan(
   const rows = notes.map(({ catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota }) => {
     return { catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota, ...by }
   })
-  await insertRows(act.tx, 'catatan_putusan', rows)
+  await insertGuarded(act, 'catatan_putusan', rows)
 }
 
 /** How many facts of a note say the same. */

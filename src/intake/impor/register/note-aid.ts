@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { noteKepesertaan } from '../../../core/kepesertaan/note-kepesertaan.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -31,7 +31,7 @@ export async function noteAid(act: Act, impor: Impor, facts: readonly NewKepeser
     impor_id,
     waktu: act.now,
   }))
-  await insertRows(act.tx, 'catatan_putusan', rows)
+  await insertGuarded(act, 'catatan_putusan', rows)
 }
 
 async function findSecond({ tx, actor }: Act, { impor_id }: Impor): Promise<string | undefined> {
