@@ -17,11 +17,14 @@ export function ProofSection({
   if (own.steps.length === 0) return null
   const { bukti: kata } = wordsIn(context.bahasa)
   return (
-    <form class="tak-cetak" method="post" action={addressOf(context.bahasa, '/kasus/catatan')}>
-      <p class="govuk-body">{kata.langkah}</p>
-      <input type="hidden" name="sesi" value={session} />
-      <Button classes="tombol-kedua">{kata.simpanLangkah}</Button>
-    </form>
+    <details class="tindakan tak-cetak">
+      <summary>{kata.langkahJudul}</summary>
+      <form method="post" action={addressOf(context.bahasa, '/kasus/catatan')}>
+        <p class="govuk-body">{kata.langkah}</p>
+        <input type="hidden" name="sesi" value={session} />
+        <Button classes="tombol-kedua">{kata.simpanLangkah}</Button>
+      </form>
+    </details>
   )
 }
 
