@@ -355,7 +355,7 @@ test('the quick exit needs no script, ends form and case, and the back button se
   const opening = { ...receipt, putaran: '' }
   const { body } = await reader.post('/kasus', opening)
   for (const page of [body, (await reader.get('/usul')).body, (await reader.get('/en/kunjungi')).body])
-    assert.match(page, /govuk-exit-this-page[^]{0,30}href="\/keluar"[^]*href="tel:129"/)
+    assert.match(page, /govuk-exit-this-page[^>]*><a href="\/keluar"[^]*href="tel:129"/)
   const foreign = await app.inject({ url: EXIT.path, headers: { 'sec-fetch-site': 'cross-site' } })
   assert.deepEqual([foreign.headers.location, foreign.cookies], [EXIT.to, []])
   await reader.get(EXIT.path)
