@@ -296,9 +296,9 @@ test('the month took at most 200 clicks, choices and fields, apart from the visi
   assert.ok(countSteps(all) <= MOST_STEPS.month, formatCounts(all))
 })
 
-test('a wrong register file is taken back, and its people are no longer found', async (t) => {
+test('a wrong register file lists nobody and is taken back; the right one counts when the head has confirmed it', async (t) => {
   const lilis = await importRegister(site, 'keliru.csv', WRONG_REGISTER)
-  await (await check(site, SARIYEM)).sees(LISTED)
+  await (await check(site, SARIYEM)).sees(NOT_FOUND)
   await count(t, 'apart: a register file, taken back', async () => {
     await lilis.go('Tarik kembali berkas')
     await lilis.send({ sebab_ditarik: 'Berkas desa lain.' })
@@ -309,6 +309,13 @@ test('a wrong register file is taken back, and its people are no longer found', 
   const warga = await check(site, SARIYEM)
   await warga.sees(NOT_FOUND)
   await importRegister(site, 'siks.csv', REGISTER)
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Catatan bantuan')
+  await hendra.sees('1 keluarga atau berkas menunggu Anda')
+  await hendra.go('Periksa 1 baris')
+  await hendra.send()
+  await site.work()
+  await (await check(site, { nama_lengkap: 'Karto Wiyono', hari: '2', bulan: '3', tahun: '1965' })).sees(LISTED)
 })
 
 /** An officer records what somebody says about a person's life. */

@@ -53,7 +53,7 @@ async function findFirst(
     select distinct on (a.keluarga_id) a.keluarga_id, a.individu_id, i.kode_desa, a.kode_kabkota from ${candidates} a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${keluargaIds}::uuid[]) and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and ${condition} and ${inRegency(tx, 'a')}
+      and i.dihapus_pada is null and ${condition} and ${inRegency(tx, 'a')}
     order by a.keluarga_id, ${FIRST_PAID}`.execute(tx)
   return new Map(rows.map((row) => [row.keluarga_id, row]))
 }

@@ -106,7 +106,8 @@ export async function findPaid(
   const { rows } = await sql<Paid>`
     select individu_id, kode_desa from individu
     where individu_id = any (${holders.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
-      and kode_kabkota = ${kode_kabkota} and status_hidup = 'hidup' and digabung_ke is null`.execute(act.tx)
+      and kode_kabkota = ${kode_kabkota} and status_hidup = 'hidup' and digabung_ke is null
+      and dihapus_pada is null`.execute(act.tx)
   for (const row of rows) paid.set(row.individu_id, row)
   return paid
 }
