@@ -315,7 +315,9 @@ test('a wrong register file lists nobody and is taken back; the right one counts
   await hendra.go('Periksa 1 baris')
   await hendra.send()
   await site.work()
-  await (await check(site, { nama_lengkap: 'Karto Wiyono', hari: '2', bulan: '3', tahun: '1965' })).sees(LISTED)
+  await (await check(site, { nama_lengkap: 'Karto Wiyono', hari: '2', bulan: '3', tahun: '1965' })).sees(
+    LISTED,
+  )
 })
 
 /** An officer records what somebody says about a person's life. */

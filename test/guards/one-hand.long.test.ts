@@ -11,8 +11,10 @@ import { sampleOf } from '../support/forms.ts'
 import { createOfficeClient } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/office-inputs.ts'
 import { readPaymentList } from '../support/payment-list.ts'
-import { actor, createCitizen, createRegency, runWithout } from '../support/regency.ts'
+import { act, actor, createCitizen, createRegency, runWithout } from '../support/regency.ts'
 import { playerOf } from '../support/walk.ts'
+import { noteKepesertaan } from '../../src/core/kepesertaan/note-kepesertaan.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 
 // In a regency on its own, one officer takes each act about people who all receive aid. The payment list stays as it is.
 const testDb = await createTestDatabase()
@@ -25,15 +27,40 @@ await createCitizen(regency, 'Bu Sariyem')
 /** Acts of one officer that change the list, each with the reason why it may. */
 const EXEMPT: Readonly<Record<string, string>> = {
   confirmCatatan: 'this officer is the second human',
+  sealIndividu: 'safety does not wait: her line leaves the list that others read',
+  unmergeIndividu: 'it restores a line that two officers had merged away',
 }
+
+/** They need another regency, or a local programme's file, which this installation lacks. */
+const isOutOfReach = ({ noun, tindakan }: { noun: string; tindakan: string }): boolean =>
+  ['daerah', 'program'].includes(noun) || tindakan === 'sendPindah'
 
 const ALONE = officeActsOf(ACTS).flatMap((declared) => {
   const { oleh, kedua } = takersOf(declared, PIHAK)
   const peran = oleh.find((one) =>
     isOffered(declared, { actor: { ...actor('budi'), peran: one }, luar: PIHAK }),
   )
-  return peran && !kedua && !(declared.tindakan in EXEMPT) ? { declared, peran } : []
+  return peran && !kedua && !(declared.tindakan in EXEMPT) && !isOutOfReach(declared)
+    ? { declared, peran }
+    : []
 })
+
+/** Every family without a word about PKH gets it, by a confirmed note. */
+async function giveAll(periode: string): Promise<void> {
+  const { rows } = await testDb.owner.query<{ keluarga_id: string }>(`
+    select keluarga_id from keluarga k where kode_kabkota = '3201'
+      and not exists (select from kepesertaan b where b.kepesertaan_id = k.keluarga_id)`)
+  if (rows.length === 0) return
+  const bundel_id = uuidFrom('semua', periode)
+  const said = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2020-01-01' } as const
+  const facts = rows.map(({ keluarga_id }) => {
+    return { ...said, kepesertaan_id: keluarga_id, keluarga_id, individu_id: null, kode_kabkota: '3201' }
+  })
+  await act(regency, 'budi', (own) => noteKepesertaan(own, { jenis: 'impor', bundel_id }, facts))
+  const sent = { peristiwa_id: bundel_id, catatan_dipilih: [bundel_id] }
+  const answer = await ask('hendra', 'POST', '/api/v1/catatan_bantuan/confirmCatatan', sent)
+  assert.equal(answer.statusCode, 200, answer.body)
+}
 
 const FIRST_MONTH = 2026 * 12 + 10
 for (const [n, { declared, peran }] of ALONE.entries())
@@ -45,9 +72,7 @@ for (const [n, { declared, peran }] of ALONE.entries())
     const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
     const own = await prepare({ regency, periode, hari: `${periode}-10`, isStandIn: 'instead' in declared })
     await runWithout(regency)
-    await testDb.owner.query(`
-      insert into kepesertaan (kepesertaan_id, keluarga_id, program, status, sumber, tanggal_sumber, warisan, kode_kabkota)
-      select keluarga_id, keluarga_id, 'PKH', 'ikut', 'impor', '2020-01-01', true, kode_kabkota from keluarga on conflict do nothing`)
+    await giveAll(periode)
     const before = await readPaymentList(ask, 'PKH', periode)
     assert.ok(before.length > 0)
     const harmful = declared.tindakan === 'recordKepesertaan' && { status_kepesertaan: 'berhenti' }

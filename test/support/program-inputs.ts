@@ -19,7 +19,7 @@ const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
 async function noteOf({ regency, periode, hari }: Occasion, name: string) {
   const { individu_id, keluarga_id } = await createCitizen(regency, `Catatan ${name} ${periode}`)
   const said = { program_bantuan: 'PKH', status_kepesertaan: 'ikut', mulai: hari, bukti: 'Kartunya.' }
-  await sendOffice(regency, 'budi', recordKepesertaan, { individu_id, ...said })
+  await sendOffice(regency, 'budi', recordKepesertaan, { peristiwa_id: keluarga_id, individu_id, ...said })
   return { catatan_dipilih: [keluarga_id] }
 }
 

@@ -124,9 +124,9 @@ function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
   return sql`
-    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${countedSql(assumedSql(asked))} b
+    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${countedSql(assumedSql(asked), asked.before)} b
     where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
-      ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.berlaku_sejak')}
+      ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
       and not exists (select from pencatatan_batal x
         where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
 }

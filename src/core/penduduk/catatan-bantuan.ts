@@ -45,15 +45,20 @@ export async function insertCatatanBantuan(act: Act, notes: readonly NewCatatanB
 }
 
 /**
- * The rows of `kepesertaan` that count, with `berlaku_sejak`: those that the database ties to two humans, and those from before it
- * did. Every reader of aid goes through it. `assumed`: a condition on the row `f`, for notes that count as if they were confirmed.
+ * The rows of `kepesertaan` that count: those that the database ties to two humans, and those from before it did. Every reader of aid
+ * goes through it. `assumed`: a condition on the row `f`, for notes that count as if they were confirmed. `before`: as at that instant.
  */
-export function countedSql(assumed: RawBuilder<unknown> = sql`false`): RawBuilder<unknown> {
+export function countedSql(
+  assumed: RawBuilder<unknown> = sql`false`,
+  before?: Date | null,
+): RawBuilder<unknown> {
+  // `exists` is hashed or looked up; under the row policies a join is planned as a loop over all confirmations for each fact
   return sql`(
-    select f.*, coalesce(p.waktu, f.created_at) as berlaku_sejak from kepesertaan f
-    left join catatan_putusan p on p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima
-    where f.warisan or p.diterima or f.pencatatan_id is not null or f.pindah_id is not null or f.dasar_id is not null
-      or ${assumed})`
+    select f.* from kepesertaan f
+    where f.warisan or f.pencatatan_id is not null or f.pindah_id is not null or f.dasar_id is not null or ${assumed}
+      or exists (select p.catatan_id from catatan_putusan p
+        where p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima
+          ${before ? sql`and p.waktu < ${before}::timestamptz` : sql``}))`
 }
 
 /** A condition on a row with `catatan_id`: nobody has confirmed its note, or refused it; by default neither. */

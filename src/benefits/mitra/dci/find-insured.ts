@@ -11,13 +11,13 @@ export async function findInsuredNews(
   { status, only }: { status: 'ikut' | 'berhenti'; only: readonly string[] | null },
 ): Promise<string[]> {
   const { rows: notes } = await sql<{ catatan_id: string }>`
-    select catatan_id from catatan_putusan where kode_kabkota = ${kode_kabkota} and waktu > ${since}`.execute(
-    tx,
-  )
+    select catatan_id from catatan_putusan where kode_kabkota = ${kode_kabkota} and waktu > ${since}
+      and waktu <= ${until} and diterima`.execute(tx)
   const { rows } = await sql<{ individu_id: string }>`
     select distinct individu_id from ${countedSql()} b
-    where kode_kabkota = ${kode_kabkota} and program = 'PBI' and berlaku_sejak > ${since} and berlaku_sejak <= ${until}
-      and (created_at > ${since} or catatan_id = any (${notes.map((one) => one.catatan_id)}::uuid[]))
+    where kode_kabkota = ${kode_kabkota} and program = 'PBI'
+      and (catatan_id is null and created_at > ${since} and created_at <= ${until}
+        or catatan_id = any (${notes.map((one) => one.catatan_id)}::uuid[]))
       and status = ${status} and individu_id is not null
       and ${only ? sql`individu_id = any (${only}::uuid[])` : sql`true`}`.execute(tx)
   return rows.map((row) => row.individu_id)
