@@ -31,9 +31,9 @@ const EXEMPT: Readonly<Record<string, string>> = {
   unmergeIndividu: 'it restores a line that two officers had merged away',
 }
 
-/** They need another regency, or a local programme's file, which this installation lacks. A copy's sample forges a month, which holds every list. */
+/** They need another region, or a local programme's file, which this installation lacks. A copy's sample forges a month, which holds every list. */
 const isOutOfReach = ({ noun, tindakan }: { noun: string; tindakan: string }): boolean =>
-  ['daerah', 'program', 'salinan'].includes(noun) || tindakan === 'sendPindah'
+  ['daerah', 'program', 'salinan'].includes(noun) || ['sendPindah', 'takeLaporan'].includes(tindakan)
 
 const ALONE = officeActsOf(ACTS).flatMap((declared) => {
   const { oleh, kedua } = takersOf(declared, PIHAK)
