@@ -1,0 +1,218 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
+import { INSIDE } from '../../src/platform/db/protection.ts'
+import { KINDS } from '../../src/main/assembly/features.ts'
+import { DESA, runWithout } from '../support/regency.ts'
+import { DOORS, fieldsOf, isOf, nameOf, sendAll, TABLES } from '../support/twin/acts.ts'
+import { MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
+import { askBySms, fillForms, listPosts, postAll } from '../support/twin/posts.ts'
+import { findIds, listRoutes, namesIn, type Params, readAll } from '../support/twin/reads.ts'
+import { PUBLIC, Twins } from '../support/twin/twins.ts'
+
+// Two registers, of which one has protected people. The public, a partner and each role outside the case team ask both
+// for every route and send both every act; the answers must be equal. Routes and acts come from their declarations, so
+// a new one is covered, or fails here until it is declared below.
+const twins = await Twins.open()
+after(() => twins.both((register) => register.close()))
+
+const OFFICERS = PERAN_PETUGAS.filter((peran) => !INSIDE.includes(peran))
+
+/**
+ * Where she may count. Three more exceptions are not asked for:
+ * - Published figures count her, rounded down to tens (floor-tree.test.ts). This register is too small to reach ten.
+ * - BPJS's answer has her row among the others, and an administrator's upload takes it like theirs (twin.test.ts).
+ * - An auditor's copy has her facts under a random id and without a mark, or the list could not be computed again.
+ */
+twins.excepted = [
+  // The process counts its answers, also those that differ for the case team.
+  { label: /^publik GET \/metrics/, text: /^setara_.*\n?/gm },
+  // The regent's letter endorses her too, so its hash and check code cover her. They tell neither who nor how many.
+  {
+    label: /^penandatangan GET (\/petugas)?\/pengesahan\b/,
+    text: /\b[0-9A-Z]{4}-?[0-9A-Z]{4}-?[0-9A-Z]\b|\b[0-9a-f]{64}\b|(\b[0-9a-f]{4,16}\s+){3,}/g,
+  },
+]
+
+/** Parameters that are no ids of rows. */
+const VALUES: Params = new Map([
+  ['bentuk', ['csv', 'xlsx']],
+  ['program', ['BPNT']],
+  ['periode', ['2026-11', '2026-12']],
+  ['kode', ['3201']],
+  ['kode_kabkota', ['3201']],
+  ['kode_desa', [DESA]],
+  ['indikator', ['mutakhir']],
+  ['baris', ['2', '4']],
+  ['nama', ['hasil.csv']],
+  ['nomor', ['1']],
+])
+
+/** Parameters for which this register has no row, with the reason. Their routes are asked with an id that nothing has. */
+const UNFILLED: Readonly<Record<string, readonly string[]>> = {
+  'only the case team opens it (access.long.test.ts)': [
+    'daftar_id',
+    'jawaban_id',
+    'lihat_id',
+    'pencatatan_id',
+    'penyerahan_id',
+    'usulan_id',
+  ],
+  'it holds what its sender wrote, and nothing of the register': [
+    'kiriman_id',
+    'ponsel_id',
+    'sidik',
+    'terima_id',
+  ],
+  'there is no survey here: its tests are in src/measures/survei': ['survei_id', 'tugas_id'],
+  'there is no disaster here: its list is made of proposals, which are read by their ids': ['kejadian_id'],
+  'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
+  'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
+  'it names no person': ['logo_id', 'pertanyaan'],
+  'the acts below make it, and it is read after them': ['impor_id'],
+}
+
+/** Routes that refuse what they are asked with here, with the reason. */
+const UNASKED: Readonly<Record<string, readonly string[]>> = {
+  'published figures': [
+    '/angka/cari',
+    '/angka/indikator/:kode/:jenis',
+    '/angka/:periode/:kode/:jenis',
+    '/angka/kajian/:triwulan/:kode/:jenis',
+  ],
+  'it opens with the link that a provider was given for one referral': ['/penyedia'],
+  'the regency has no programme of its own here': ['/petugas/daerah/:id/lampiran.pdf'],
+  'there is no survey': ['/petugas/survei/:survei_id/berkas/:nama'],
+}
+
+/** Acts that are not sent, with the reason. */
+const UNSENT: Readonly<Record<string, string>> = {
+  'kantor/recordKantor': 'servers read the office’s name by a timer',
+  'sambungan/testSambungan': 'it calls other servers',
+}
+const ACTS = DOORS.filter((declared) => !(nameOf(declared) in UNSENT))
+
+/** Fields for files that name nobody of the register, or whose rows the register never answers. */
+const OTHER_FILES = [
+  ...['berkas', 'logo', 'sertifikat', 'berkas_petugas', 'berkas_batas', 'berkas_laporan', 'tabel_penduduk'],
+  ...['berkas_kerangka', 'berkas_cacah', 'berkas_wawancara'],
+]
+
+const [GETS, POSTS] = [listRoutes(twins.real, 'GET'), listPosts(twins)]
+const NAMES = [...new Set([...GETS, ...POSTS].flatMap(namesIn))]
+const FOR_OFFICERS =
+  /^\/(petugas|api\/v1|impor|dukcapil|sanggahan|keberatan|panggilan|pengesahan|persetujuan)\b/
+
+/**
+ * Each route is asked by those who have its kind of key, and an act's form by the act's roles. access.long.test.ts shows
+ * that the others are refused.
+ */
+function pathsOf(role: string, all: readonly string[]): string[] {
+  const others = DOORS.filter((declared) => !isOf(declared, role))
+  const closed = new Set(others.map((declared) => `/petugas/${nameOf(declared)}`))
+  const paths = all.filter((path) => !closed.has(path))
+  const ownerOf = (path: string) => {
+    if (/^\/(mitra|registry)\b/.test(path)) return 'mitra'
+    return FOR_OFFICERS.test(path) ? 'petugas' : PUBLIC
+  }
+  return paths.filter((path) => ownerOf(path) === ([PUBLIC, 'mitra'].includes(role) ? role : 'petugas'))
+}
+
+async function readParams(): Promise<Params> {
+  const ids = await findIds(twins, NAMES)
+  return new Map([...ids, ...VALUES, ['id', ids.get('pengesahan_id') ?? []]])
+}
+
+function assertSame(): void {
+  const differences = twins.takeDifferences()
+  assert.ok(differences.length === 0, differences.join('\n'))
+}
+
+const params = await readParams()
+
+test('every parameter of a route and every file of an act is filled, or declared with a reason', () => {
+  const unfilled = NAMES.filter((name) => !params.has(name))
+  assert.deepEqual(unfilled.toSorted(), Object.values(UNFILLED).flat().toSorted())
+  const own = ACTS.filter((declared) => OFFICERS.some((role) => isOf(declared, role)))
+  const fields = own.flatMap((declared) => Object.entries(fieldsOf(declared)))
+  const files = fields.filter(([, schema]) => 'contentMediaType' in schema).map(([name]) => name)
+  assert.deepEqual(
+    files.filter((name) => !(name in TABLES) && !OTHER_FILES.includes(name)),
+    [],
+  )
+})
+
+test('the mother has a case of every kind that can be about a person; the protected have aid, payments and notices', async () => {
+  const { rows } = await twins.real.testDb.owner.query(
+    `select array(select distinct jenis from perkara where individu_id = $1) as kinds,
+       exists (select from kabar where individu_id = $1) and exists (select from bpjs_butir join perkara
+         using (perkara_id, kode_kabkota) where individu_id = $1)
+       and exists (select from penetapan_butir join individu using (individu_id, kode_kabkota)
+         where protection_level = 'tersegel' and nomor is not null)
+       and exists (select from pembayaran where segel = 2) as "hasAll"`,
+    [MOTHER.individu_id],
+  )
+  const lacking = KINDS.map(({ kind }) => kind.jenis).filter((jenis) => !rows[0].kinds.includes(jenis))
+  assert.deepEqual(
+    lacking.toSorted(),
+    ['kejadian', 'pengaduan'],
+    'a disaster and a complaint are about no person',
+  )
+  assert.ok(rows[0].hasAll)
+})
+
+test('the comparison sees a leak: for her case team the registers differ, in a page, an answer and a count', async () => {
+  const urls = [`/petugas/individu/${MOTHER.individu_id}?keperluan=dilayani`, '/api/v1/pbi', '/petugas']
+  for (const url of urls) await twins.ask('verifikator', { url })
+  assert.equal(twins.takeDifferences().length, urls.length)
+})
+
+for (const role of [PUBLIC, 'mitra', ...OFFICERS])
+  test(`${role} reads the same in both registers`, async () => {
+    const refused = await readAll(twins, role, pathsOf(role, GETS), params)
+    assertSame()
+    assert.deepEqual(
+      refused.filter((path) => !Object.values(UNASKED).flat().includes(path)),
+      [],
+    )
+  })
+
+test('the check by SMS finds the neighbour, and answers the same about the protected', async () => {
+  const [neighbour, mother] = await askBySms(twins, [NEIGHBOUR, ...twins.hidden])
+  assert.notEqual(neighbour, mother)
+  assertSame()
+})
+
+test('the public gets the same answers to what it sends about her', async () => {
+  await postAll(twins, PUBLIC, pathsOf(PUBLIC, POSTS), params)
+  assertSame()
+})
+
+for (const role of ['mitra', ...OFFICERS])
+  test(`${role} gets the same answers to what it sends about her`, async () => {
+    const unfilled = await sendAll(twins, role, ACTS)
+    await postAll(twins, role, pathsOf(role, POSTS), params)
+    await twins.both((register) => register.work())
+    assertSame()
+    assert.deepEqual(unfilled, [], 'these acts refused every input')
+  })
+
+for (const role of ['operator_desa', 'admin_kabkota', 'petugas_faskes', 'pemilik_program'])
+  test(`after the acts and their jobs ${role} reads the same`, async () => {
+    await readAll(twins, role, pathsOf(role, GETS), await readParams())
+    assertSame()
+  })
+
+test('a regency on its own shows the same to its administrator and its regent', async () => {
+  await twins.both((register) => runWithout(register))
+  for (const role of ['admin_kabkota', 'penandatangan'])
+    await readAll(twins, role, pathsOf(role, GETS), params)
+  assertSame()
+  await twins.both((register) => runWithout(register, []))
+})
+
+// Last, because a draft's id is random. The village's queue is not read again: SECURITY.md names that gap.
+test('whoever fills in a form about her gets the same receipt and the same page of the case', async () => {
+  await fillForms(twins)
+  assertSame()
+})

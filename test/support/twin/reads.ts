@@ -1,0 +1,106 @@
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { DESA } from '../regency.ts'
+import { HUSBAND, MOTHER } from './people.ts'
+import type { Register } from './registers.ts'
+import type { Twins } from './twins.ts'
+
+/** The values of each parameter of a route. */
+export type Params = ReadonlyMap<string, readonly string[]>
+
+/** The same page in another language, and the program's own files: they ask no database. */
+const ASIDE =
+  /^\/(id|en|jv|su|petugas\/panduan|suara)(\/|$)|\.(css|js|png|svg|ico|woff2|webmanifest|mp3|ogg)$/
+
+export function listRoutes({ routes }: Register, method: 'GET' | 'POST'): string[] {
+  const paths = routes.filter((route) => route.startsWith(method)).map((route) => route.split(' ')[1] ?? '')
+  return paths.filter((path) => !ASIDE.test(path))
+}
+
+export function namesIn(path: string): string[] {
+  return [...path.matchAll(/:(\w+)/g)].map(([, name = '']) => name)
+}
+
+/**
+ * For a parameter that is named like a column of ids: every id that only the real register has, and one that both have. So whatever
+ * is stored about a protected person is asked for by its id.
+ */
+export async function findIds(twins: Twins, names: readonly string[]): Promise<Params> {
+  const found = new Map<string, string[]>()
+  for (const name of names) {
+    const [real, twin] = await twins.both((register) => readIds(register, name))
+    const shared = real.filter((id) => twin.includes(id))
+    const own = real.filter((id) => !twin.includes(id))
+    const near = shared.filter((id) => id === HUSBAND.individu_id || id === HUSBAND.keluarga_id)
+    if (real.length > 0) found.set(name, [...(near.length > 0 ? near : shared.slice(0, 1)), ...own])
+  }
+  return found
+}
+
+async function readIds({ testDb: { owner } }: Register, column: string): Promise<string[]> {
+  const { rows: tables } = await owner.query<{ nama: string }>(
+    `select i.indrelid::regclass::text as nama from pg_index i
+     join pg_class c on c.oid = i.indrelid and not c.relispartition and c.relnamespace = 'public'::regnamespace
+     join pg_attribute a on a.attrelid = i.indrelid and a.attnum = i.indkey[0]
+     where i.indisprimary and a.attname = $1 and a.atttypid = 'uuid'::regtype`,
+    [column],
+  )
+  const ids = new Set<string>()
+  for (const { nama } of tables)
+    for (const { id } of (await owner.query(`select ${column} as id from ${nama}`)).rows) ids.add(id)
+  return [...ids].toSorted()
+}
+
+/** The addresses of a route: one for each value of its parameters. */
+export function fillPath(path: string, params: Params): string[] {
+  return namesIn(path).reduce(
+    (urls, name) =>
+      urls.flatMap((url) => (params.get(name) ?? [uuidFrom(name)]).map((id) => url.replace(`:${name}`, id))),
+    [path],
+  )
+}
+
+/** What pages ask for before they show anything. */
+const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/^\/petugas\/(individu|keluarga)\/:\w+$/, ['keperluan=dilayani']],
+  [/^\/petugas\/individu\/\w+$/, [MOTHER, HUSBAND].map(({ individu_id }) => `individu_id=${individu_id}`)],
+  [/ekspor\.csv$/, ['siks', 'opensid', 'dtks'].map((bentuk) => `kode_desa=${DESA}&bentuk=${bentuk}`)],
+  [/^\/mitra\/penerima\/daftar/, ['program=BPNT&periode=2026-11&wilayah=3201']],
+  [/agenda\.pdf$/, [`kode_desa=${DESA}`]],
+  [/^\/mitra\/penerima$/, ['sejak=2026-01-01T00:00:00Z']],
+]
+
+/** A refusal of the role, which comes before anything is read. */
+const REFUSED = [401, 403]
+
+/** Asks for these routes with all their parameters, then follows one link of each shape. Returns the routes that refused the request itself. */
+export async function readAll(twins: Twins, role: string, paths: readonly string[], params: Params) {
+  const seen = new Set<string>()
+  const links: string[] = []
+  const unfilled: string[] = []
+  const read = async (url: string) => {
+    seen.add(shapeOf(url))
+    const { statusCode, body, headers } = await twins.ask(role, { url })
+    const found = [...body.matchAll(/ href="(\/[^"#]*)/g)].map(([, link = '']) =>
+      link.replaceAll('&amp;', '&'),
+    )
+    links.push(...found, ...(headers.location?.startsWith('/') ? headers.location.split('#', 1) : []))
+    return statusCode
+  }
+  for (const path of paths) {
+    const queries = QUERIES.find(([pattern]) => pattern.test(path))?.[1].map((query) => `?${query}`) ?? ['']
+    for (const url of fillPath(path, params).flatMap((filled) => queries.map((query) => filled + query))) {
+      const status = await read(url)
+      if (status === 400 || status === 422) unfilled.push(path)
+      if (REFUSED.includes(status)) break
+    }
+  }
+  const within = new Set(paths.map((path) => path.split('/')[1]))
+  for (const link of links)
+    if (!seen.has(shapeOf(link)) && !ASIDE.test(link) && within.has(link.split(/[/?]/)[1])) await read(link)
+  return [...new Set(unfilled)]
+}
+
+/** An address without its ids and numbers. Words in its query stay: they choose a queue or a part of a page. */
+function shapeOf(url: string): string {
+  return url.replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, ':id').replaceAll(/\d/g, '0')
+}
