@@ -80,6 +80,17 @@ function sealedMembers(ids: readonly string[]) {
     from anggota_keluarga where individu_id = any (${ids}::uuid[]) and segel = 2 group by individu_id, kode_kabkota`
 }
 
+/** The families of these sealed people that the village still sees, because somebody stayed there. */
+export async function findShared({ tx }: Act, people: readonly Recipient[]): Promise<ReadonlySet<string>> {
+  const ids = people.flatMap(({ isSealed, families }) =>
+    isSealed ? families.map((one) => one.keluarga_id) : [],
+  )
+  if (ids.length === 0) return new Set()
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from keluarga where keluarga_id = any (${ids}::uuid[]) and segel < 2`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
+}
+
 interface Named {
   row: Pick<PaymentRow, 'program'>
   one: Recipient | undefined

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
 import { findKepesertaan, type NewKepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { familyOn, findRecipients, findServed, whoseOf } from './find-recipients.ts'
+import { familyOn, findRecipients, findServed, findShared, whoseOf } from './find-recipients.ts'
 import { KEADAAN } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
@@ -41,9 +41,13 @@ export async function recordPayments(
   const isServed = await findServed(act, named)
   const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
   const unknown = about.filter(({ one, whose }) => !whose || one?.isSealed !== false).map(({ row }) => row)
+  const shared = await findShared(act, [...recipients.values()])
   const stored = about.flatMap(
-    ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose }) => {
-      if (!one || !whose) return []
+    ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose: meant }) => {
+      if (!one || !meant) return []
+      // on the page of the family that she has left behind, news under her NIK would tell of her
+      const isApart = one.isSealed && shared.has(meant.keluarga_id ?? '')
+      const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
       const { program, periode, keadaan, tanggal, jumlah, lewat } = said
       const content = [
         whose.individu_id ?? whose.keluarga_id,
@@ -59,7 +63,7 @@ export async function recordPayments(
       ]
       const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
       const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
-      return [{ row, one, keluarga_id: familyOn(one, tanggal) }]
+      return [{ row, one, isApart, keluarga_id: familyOn(one, tanggal) }]
     },
   )
   // others first: whether a member of the family is protected changes no count
@@ -76,7 +80,7 @@ export async function recordPayments(
   await noteServed(
     act,
     berkas_id,
-    found.map(({ row }) => row),
+    found.filter(({ isApart }) => !isApart).map(({ row }) => row),
   )
   await tellPayments(
     act,

@@ -2,6 +2,7 @@ import { openKelayakan } from '../../../src/benefits/kelayakan/open-kelayakan.ts
 import { decideReaktivasi } from '../../../src/benefits/pbi/judge-pbi.ts'
 import { startPbi } from '../../../src/benefits/pbi/start-pbi.ts'
 import { recordPembayaran } from '../../../src/benefits/pembayaran/record-pembayaran.ts'
+import { recordMusyawarah } from '../../../src/benefits/verifikasi/record-musyawarah.ts'
 import { recordDesilBulk } from '../../../src/core/penduduk/hunian-store.ts'
 import { NOT_ASKED } from '../../../src/core/penduduk/individu.ts'
 import { tickedKriteria } from '../../../src/core/penduduk/keluarga.ts'
@@ -15,7 +16,7 @@ import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { openPerbaikan } from '../../../src/records/padan/open-perbaikan.ts'
 import { submitPerubahan } from '../../../src/records/perubahan/submit-perubahan.ts'
-import { actOn, createCase, holderOf, sendOffice, verify, visit } from '../cases.ts'
+import { actOn, createCase, holderOf, meeting, sendOffice, verify, visit } from '../cases.ts'
 import { NOVEMBER, take } from '../kelayakan.ts'
 import { playMonth } from '../ministry.ts'
 import { createMitra, IZIN } from '../mitra.ts'
@@ -26,7 +27,17 @@ import { appointPenandatangan, freeze, print } from '../pengesahan.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../pendamping.ts'
 import { act, DESA, listCitizen, WINDOW_OPEN } from '../regency.ts'
 import { objectTo } from '../sanggahan.ts'
-import { DAUGHTERS, enterFamily, GRANDMOTHER, HUSBAND, MOTHER, NEIGHBOUR, type Sought, seal, woman } from './people.ts'
+import {
+  DAUGHTERS,
+  enterFamily,
+  GRANDMOTHER,
+  HUSBAND,
+  MOTHER,
+  NEIGHBOUR,
+  type Sought,
+  seal,
+  woman,
+} from './people.ts'
 import type { Register } from './registers.ts'
 
 /** Whom the register first meets through the special path, by three doors. */
@@ -78,6 +89,7 @@ async function hidePeople(register: Register): Promise<Sought[]> {
 
 /** A village meeting, and the regent's letter for everybody who is found eligible. */
 async function freezeLetter(register: Register): Promise<void> {
+  await sendOffice(register, 'rina', recordMusyawarah, meeting('kembar'))
   await createCase(register, 'Tuminah Layak', 'layak')
   await appointPenandatangan(register)
   await print(register, (await freeze(register, 'kembar', { periode: '2026-11' })).pengesahan_id)

@@ -73,7 +73,7 @@ export class Twins {
       for (const [n, id] of ids.entries()) if (!this.#twinIds.has(id)) this.#twinIds.set(id, others[n] ?? id)
       return
     }
-    if (ids.length > 1 && inAnyOrder(one) === inAnyOrder(other)) return
+    if ((ids.length > 1 || BY_AUDIT.test(label)) && inAnyOrder(one) === inAnyOrder(other)) return
     let at = 0
     while (one[at] === other[at]) at += 1
     const around = (text: string) => text.slice(Math.max(0, at - 60), at + 90).replaceAll('\n', ' ')
@@ -133,6 +133,9 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
 function withoutChance(text: string): string {
   return CHANCE.reduce((plain, [pattern, name]) => plain.replaceAll(pattern, name), text)
 }
+
+/** The people whom an officer has opened lately stand in the order of audit entries, whose ids are random. */
+const BY_AUDIT = / GET \/petugas\/individu[ ?]/
 
 /** Rows of one instant are ordered by their ids. Where these are random, so is the order. */
 function inAnyOrder(text: string): string {
