@@ -26,6 +26,8 @@ test('a joined page has the parts of the role, and only those that have a use on
   const month = ['pengesahan', 'izin', 'penyerahan', 'jawaban', 'musyawarah', 'perpanjangan']
   assert.deepEqual(partsOf(await read('kepala_opd', '/petugas/bulan')), month)
   assert.deepEqual(partsOf(await read('verifikator', '/petugas/pengesahan')), month)
+  const asked = await read('kepala_opd', '/petugas/bulan?bagian=selisih')
+  assert.deepEqual(partsOf(asked), [...month, 'selisih'])
   assert.deepEqual(partsOf(await read('operator_desa', '/petugas/individu')), ['individu', 'kematian'])
 })
 

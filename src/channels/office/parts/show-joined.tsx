@@ -15,6 +15,9 @@ const ORDER = ['work', 'waiting', 'overview', undefined] as const
 const LONG: readonly string[] = ['petugas', 'hari_libur']
 const FIRST_ROWS = 8
 
+/** Parts that are nearly always empty. Then only their own address shows them. */
+const RARE: readonly string[] = ['selisih']
+
 /** Reads the parts of a joined page, and puts those in which something waits first. */
 export async function showJoined(
   act: Act,
@@ -29,6 +32,7 @@ export async function showJoined(
     const part = all.find((one) => one.name === name)
     if (!part?.mayOpen(act)) continue
     const whole = await part.show(act, name === asked ? query : {})
+    if (name !== asked && RARE.includes(name) && isEmpty(whole)) continue
     const view = name !== asked && LONG.includes(name) ? shorten(name, whole) : whole
     const waiting = part.lead ? countOwn(view) : await countWaiting(act, deps, name, view)
     const rank = ORDER.indexOf(part.lead === 'work' ? 'work' : waiting > 0 ? 'waiting' : part.lead)
@@ -49,6 +53,10 @@ async function countWaiting(act: Act, deps: OfficeDeps, name: string, view: Part
 /** The proposed acts that this officer may confirm. */
 function countOwn({ usulList = [] }: PartView): number {
   return usulList.filter(({ isMine }) => isMine).length
+}
+
+function isEmpty({ sections = [], usulList = [] }: PartView): boolean {
+  return sections.length === 0 && usulList.length === 0
 }
 
 function shorten(name: string, view: PartView): PartView {
