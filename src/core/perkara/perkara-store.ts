@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Act, requireDuty } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { notePlain } from '../../platform/db/follow-protection.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { requireServed } from '../wilayah/require-served.ts'
@@ -133,8 +134,14 @@ export async function lockPerkara(
     // Check this first: if the day of duty is not recorded yet, `runAct` restarts the transaction.
     requireDuty(act, kode_kabkota)
     const own = rows.map((row) => row.perkara_id)
-    await sql`${PLAN_ONCE} select from perkara where perkara_id = any (${own}::uuid[]) and kode_kabkota = ${kode_kabkota}
+    const { rows: held } = await sql<{ perkara_id: string; segel: number }>`${PLAN_ONCE}
+      select perkara_id, segel from perkara where perkara_id = any (${own}::uuid[]) and kode_kabkota = ${kode_kabkota}
       order by perkara_id for update`.execute(act.tx)
+    // Whoever seals the person meanwhile waits for this lock, and then finds the new rows.
+    notePlain(
+      act.tx,
+      held.flatMap(({ perkara_id, segel }) => (segel === 0 ? perkara_id : [])),
+    )
     locked.push(
       ...(await selectPerkara(
         act,

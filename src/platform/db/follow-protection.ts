@@ -36,10 +36,10 @@ export function noteAbout(tx: Tx, kind: Kind, id: string, kode_kabkota: string):
   own[kind].add(id)
 }
 
-/** This transaction has just read that these people are not protected. */
-export function notePlain(tx: Tx, individuIds: readonly string[]): void {
+/** This transaction has just read that these people, or these locked cases, are not protected. */
+export function notePlain(tx: Tx, ids: readonly string[]): void {
   const { settled } = notedIn(tx)
-  for (const id of individuIds) settled.add(id)
+  for (const id of ids) settled.add(id)
 }
 
 type Row = Partial<
