@@ -50,11 +50,19 @@ async function countOnce(
   }
   for (const client of clients) client.on('notice', hear)
   const before = await readBuffers(owner, clients)
-  for (const client of clients) await client.query('set debug_print_plan = on; set client_min_messages = log')
+  await tellOpen(clients, 'set debug_print_plan = on; set client_min_messages = log')
   const { length: statements } = await watchClients(run)
-  for (const client of clients) await client.query('reset debug_print_plan; reset client_min_messages')
+  await tellOpen(clients, 'reset debug_print_plan; reset client_min_messages')
   for (const client of clients) client.off('notice', hear)
   return { statements, plans, buffers: (await readBuffers(owner, clients)) - before }
+}
+
+/** During a slow call the pool closes idle connections. One that closes reports its reads by itself. */
+async function tellOpen(clients: readonly pg.Client[], text: string): Promise<void> {
+  for (const client of clients)
+    await client.query(text).catch((error: unknown) => {
+      if (!/Client was closed|Connection terminated$/.test(String(error))) throw error
+    })
 }
 
 /** What a Citus cluster did for the program. */
@@ -116,7 +124,7 @@ async function watchClients(
 }
 
 async function readBuffers(owner: pg.Client, clients: readonly pg.Client[]): Promise<number> {
-  for (const client of [owner, ...clients]) await client.query('select pg_stat_force_next_flush()')
+  await tellOpen([owner, ...clients], 'select pg_stat_force_next_flush()')
   const { rows } = await owner.query<{ buffers: string }>(
     `select sum(heap_blks_read + heap_blks_hit + coalesce(idx_blks_read + idx_blks_hit, 0)) as buffers
      from pg_statio_user_tables`,
