@@ -17,6 +17,7 @@ import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { assertSentence, type Played } from './stories.ts'
 import { textOf } from '../../src/platform/lib/words/words.ts'
+import { assertMatchesLog } from '../support/public-log.ts'
 
 // The three months that `npm start` plays, through the same pages and API, with fewer families.
 const FIRST = '2026-10'
@@ -316,3 +317,5 @@ for (const peran of ['publik', ...PERAN_PETUGAS])
     const failed = visits.flatMap(({ url, statusCode }) => (statusCode >= 500 ? url : []))
     assert.deepEqual(failed, [])
   })
+
+test('after three months of lawful acts the register matches the log', () => assertMatchesLog(register.setara))

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -12,6 +13,8 @@ import { createWitnessServer } from '../../src/oversight/log/witness-server.ts'
 import { recordAuditBulk } from '../../src/platform/audit/audit-store.ts'
 import { createOfficeApp } from './office-client.ts'
 import { act, actor, type Regency } from './regency.ts'
+import { compareRegister } from '../../src/oversight/log/compare-register.ts'
+import type { ActDeps } from '../../src/platform/audit/act.ts'
 
 /** A regency's log on a port of its own, with as many witnesses as a test starts. Close it in `after`. */
 export async function openPublicLog(regency: Regency, step = 1) {
@@ -57,4 +60,19 @@ export function entriesFor(count: number) {
 
 export function writeEntries(regency: Regency, count: number): Promise<void> {
   return act(regency, 'sistem', (a) => recordAuditBulk(a, entriesFor(count)))
+}
+
+/** What lawful acts did raises no alarm: a false one would stop a payment list. */
+export async function assertMatchesLog(setara: ActDeps): Promise<void> {
+  const system = { ...actor('sistem'), kabkota: '*' }
+  await runSequencer(setara, system, { alamat: 'http://127.0.0.1', witnesses: [], step: 1 })
+  const results = await compareRegister(setara, Infinity)
+  assert.ok(
+    results.some(({ hal }) => hal === 'audit'),
+    'the history was not compared',
+  )
+  assert.deepEqual(
+    results.filter(({ isUsable }) => !isUsable),
+    [],
+  )
 }

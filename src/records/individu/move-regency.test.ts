@@ -25,6 +25,7 @@ import { joinKeluarga } from './change-keluarga.ts'
 import { recordSekolah } from './life-events.ts'
 import { findPeristiwa } from './peristiwa-penting.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from './move-regency.ts'
+import { assertMatchesLog } from '../../../test/support/public-log.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -313,3 +314,5 @@ test('whoever moves wherever: nobody loses insurance or has it twice, and both l
     { seed: 11, numRuns: 8 },
   )
 })
+
+test('moves raise no alarm in the log', () => assertMatchesLog(regency.setara))

@@ -23,6 +23,7 @@ import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { openRujukan } from '../../rujukan/open-rujukan.ts'
 import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
+import { assertMatchesLog } from '../../../../test/support/public-log.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -339,3 +340,5 @@ test('the next decision knows nobody of a file that was taken back, and whoever 
   assert.match(await takeBack(impor_id, 'ratna', 'joko'), /1 orang tetap[^]*Sulastri Diputus/)
   assert.equal((await personOf('Sulastri Diputus')).terdaftar_sejak, '2026-09')
 })
+
+test('imports that were taken back raise no alarm in the log', () => assertMatchesLog(regency.setara))
