@@ -1,9 +1,8 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
-import { forEachCase } from './client.ts'
+import { forEachCase, idOfAct, MonthBroken } from './client.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
-import { idOfAct } from './client.ts'
 
 const PROGRAMS = ['BPNT', 'PKH', 'PIP']
 const MONTHS_IN: Readonly<Record<string, number>> = { bulan: 1, triwulan: 3, tahun: 12 }
@@ -106,14 +105,23 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
     const { individu_id, keluarga_id = null } = people.get(nik) ?? {}
     if (individu_id === undefined) return
     const perkara_id = uuidFrom('month', 'kartu', individu_id)
-    await team.operator.take(perkara_id, 'openAkses', {
-      individu_id,
-      dikenal: 'KTP-nya dilihat di kantor desa.',
-    })
+    if (!(await handTicket(team, perkara_id, individu_id))) return
     const berguna = isAmong(habits.usable, `usable ${stage.periode}`, nik)
     const answers = { sampai: isPast || isInTime, utuh: isFull, tepat_waktu: isInTime, berguna }
     await rate({ perkara_id, kode_kabkota }, { program, keluarga_id, answers, kanal: 'web' })
   })
+}
+
+/** False for a recipient who has left the regency since: the village no longer finds them. */
+async function handTicket(team: Stage['team'], perkara_id: string, individu_id: string): Promise<boolean> {
+  const dikenal = 'KTP-nya dilihat di kantor desa.'
+  try {
+    await team.operator.take(perkara_id, 'openAkses', { individu_id, dikenal })
+    return true
+  } catch (error) {
+    if (error instanceof MonthBroken && error.message.includes('individu.tidak_ada')) return false
+    throw error
+  }
 }
 
 async function sendPayments({ team, kode_kabkota, hari }: Stage, rows: readonly string[][]): Promise<void> {
