@@ -48,22 +48,9 @@ export async function recordPayments(
       // on the page of the family that she has left behind, news under her NIK would tell of her
       const isApart = one.isSealed && shared.has(meant.keluarga_id ?? '')
       const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
-      const { program, periode, keadaan, tanggal, jumlah, lewat } = said
-      const content = [
-        whose.individu_id ?? whose.keluarga_id,
-        program,
-        periode,
-        keadaan,
-        tanggal,
-        jumlah,
-        lewat,
-        ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
-        // a row without these keeps the id that it had before they existed
-        ...((said.jatuh_tempo ?? said.jumlah_bulan) === null ? [] : [said.jatuh_tempo, said.jumlah_bulan]),
-      ]
-      const pembayaran_id = uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
+      const pembayaran_id = idOf(whose.individu_id ?? whose.keluarga_id, said)
       const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
-      return [{ row, one, isApart, keluarga_id: familyOn(one, tanggal) }]
+      return [{ row, one, isApart, keluarga_id: familyOn(one, said.tanggal) }]
     },
   )
   // others first: whether a member of the family is protected changes no count
@@ -90,6 +77,24 @@ export async function recordPayments(
     }),
   )
   return { dicatat: fresh.filter(({ one }) => !one.isSealed).length, unknown }
+}
+
+/** The same news about the same person or family has the same id. */
+function idOf(pemilik_id: string | null, said: Omit<PaymentRow, 'nik' | 'baris' | 'lembar'>): string {
+  const { program, periode, keadaan, tanggal, jumlah, lewat } = said
+  const content = [
+    pemilik_id,
+    program,
+    periode,
+    keadaan,
+    tanggal,
+    jumlah,
+    lewat,
+    ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
+    // a row without these keeps the id that it had before they existed
+    ...((said.jatuh_tempo ?? said.jumlah_bulan) === null ? [] : [said.jatuh_tempo, said.jumlah_bulan]),
+  ]
+  return uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
 }
 
 type Found = Omit<Payment, 'jumlah' | 'lewat'> & { pembayaran_id: string; kode_kabkota: string }
