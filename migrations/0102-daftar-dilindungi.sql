@@ -7,3 +7,5 @@ alter table penerima_berkas add constraint penerima_berkas_isi check (
 alter policy baca on penerima_berkas using (
   dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra' or pengambil_id = mitra_sesi())
   and (isi_daftar <> 'dilindungi' or segel_tampak(2::smallint)));
+-- The head's home page looks for protected recipients.
+create index if not exists individu_tersegel on individu (kode_kabkota) where protection_level = 'tersegel';

@@ -680,6 +680,7 @@ create index individu_nik on individu (nik_bi) where (nik_bi is not null);
 create index individu_nomor_sementara on individu (nomor_sementara) where (nomor_sementara is not null);
 create index individu_tanpa_nik on individu (kode_kabkota, kode_desa) where ((nomor_sementara is not null)
     and (nik_bi is null));
+create index individu_tersegel on individu (kode_kabkota) where (protection_level = 'tersegel');
 create index individu_tiada on individu (kode_kabkota) where (status_hidup = any (array['meninggal', 'pindah']));
 create policy buat on individu for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and ((not oleh_pendamping()) or (individu_id = any (individu_sesi())))

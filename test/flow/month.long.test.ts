@@ -318,4 +318,5 @@ for (const peran of ['publik', ...PERAN_PETUGAS])
     assert.deepEqual(failed, [])
   })
 
-test('after three months of lawful acts the register matches the log', () => assertMatchesLog(register.setara))
+test('after three months of lawful acts the register matches the log', () =>
+  assertMatchesLog(register.setara))

@@ -1,7 +1,7 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindMitra } from '../mitra/find-mitra.ts'
 import { lookPembayaran } from './look-pembayaran.ts'
-import { lookPenerima } from './look-penerima.ts'
+import { lookPenerima, UNTAKEN_SECTION } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
 import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
@@ -12,7 +12,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
-  menu: [CATATAN_SECTION],
+  menu: [UNTAKEN_SECTION, CATATAN_SECTION],
   routes: async () => {
     const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
     return ({ db, keystore, berkas, findMitra }) => [

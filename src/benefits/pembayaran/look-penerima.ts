@@ -1,14 +1,26 @@
 import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { OfficeSection } from '../../core/petugas/home.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import type { TakenList } from './take-penerima.ts'
+import { findUntaken } from './untaken-lists.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
+
+export const UNTAKEN_SECTION: OfficeSection = {
+  path: `${PENERIMA}#halaman`,
+  nama: 'belum_diambil',
+  keterangan: 'belum_diambil.petunjuk',
+  peran: ['kepala_opd'],
+  count: async (act) => (await findUntaken(act)).length,
+  isRare: true,
+}
 
 interface TakenRow extends TakenList {
   waktu: Date
@@ -20,7 +32,8 @@ interface TakenRow extends TakenList {
 }
 
 /** Who took which list of recipients, newest first: an officer's own ones of the last day have a link. */
-export async function lookPenerima({ tx, actor }: Act): Promise<Look> {
+export async function lookPenerima(act: Act): Promise<Look> {
+  const { tx, actor } = act
   const { rows } = await sql<TakenRow>`
     select b.*, coalesce(g.nama, b.mitra) as nama, w.nama as tempat from (
       select distinct on (berkas_id) berkas_id, kode, mitra, program, periode, wilayah, isi_daftar, bentuk, pengambil_id, jumlah, waktu,
@@ -38,7 +51,21 @@ export async function lookPenerima({ tx, actor }: Act): Promise<Look> {
     columns: ['Daftar', 'Pada', 'Sidik (SHA-256)'],
     rows: hashes,
   }
-  return { sections: [{ title, columns, rows: rows.map(tellTaken) }, ...(hashes.length > 0 ? [folded] : [])] }
+  const taken = { title, columns, rows: rows.map(tellTaken) }
+  return { sections: [...(await lookUntaken(act)), taken, ...(hashes.length > 0 ? [folded] : [])] }
+}
+
+async function lookUntaken(act: Act): Promise<Section[]> {
+  const rows = (await findUntaken(act)).map(({ jumlah, isOutdated, ...ask }): Cell[] => [
+    `${nameOfProgram(ask.program)}, ${formatPeriode(ask.periode)}`,
+    formatAngka('id', jumlah),
+    {
+      text: say(isOutdated ? 'belum_diambil.lagi' : 'belum_diambil.ambil'),
+      href: `${PENERIMA}/takePenerima?${new URLSearchParams(ask)}`,
+    },
+  ])
+  const columns = [say('belum_diambil.daftar'), say('belum_diambil.penerima'), say('label.selanjutnya')]
+  return rows.length > 0 ? [{ title: say('belum_diambil'), columns, rows }] : []
 }
 
 function tellHash({ berkas_id, program, periode, kode, waktu, sidik, isOpen }: TakenRow): Cell[][] {

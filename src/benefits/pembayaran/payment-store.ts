@@ -3,7 +3,14 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
 import { findKepesertaan, type NewKepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { familyOn, findRecipients, findServed, findShared, whoseOf } from './find-recipients.ts'
+import {
+  familyOn,
+  findRecipients,
+  findServed,
+  findShared,
+  type Recipient,
+  whoseOf,
+} from './find-recipients.ts'
 import { KEADAAN } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
@@ -27,6 +34,7 @@ interface Source {
 /**
  * Stores rows of a programme's file, each once, and what they say about who takes part in the programme. `unknown`: rows about nobody
  * whom the sender may know. A protected person is among them, so that no list can be used to find them; their row is stored all the same.
+ * The head, who takes their list, is told of them as of anybody.
  */
 export async function recordPayments(
   act: Act,
@@ -40,7 +48,8 @@ export async function recordPayments(
   })
   const isServed = await findServed(act, named)
   const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
-  const unknown = about.filter(({ one, whose }) => !whose || one?.isSealed !== false).map(({ row }) => row)
+  const isTold = (one?: Recipient) => one?.isSealed === false || act.actor.peran === 'kepala_opd'
+  const unknown = about.filter(({ one, whose }) => !whose || !isTold(one)).map(({ row }) => row)
   const shared = await findShared(act, [...recipients.values()])
   const stored = about.flatMap(
     ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose: meant }) => {
@@ -76,7 +85,7 @@ export async function recordPayments(
       return { ...row, individu_id, keluarga_id, isSealed, pemilik_id }
     }),
   )
-  return { dicatat: fresh.filter(({ one }) => !one.isSealed).length, unknown }
+  return { dicatat: fresh.filter(({ one }) => isTold(one)).length, unknown }
 }
 
 /** The same news about the same person or family has the same id. */

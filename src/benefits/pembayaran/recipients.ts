@@ -9,7 +9,7 @@ import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
-import { findInhabitants, recordedSql } from './recorded-places.ts'
+import { findInhabitants, recordedSql, type Whose } from './recorded-places.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -196,7 +196,9 @@ interface Wanted {
 }
 
 async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
-  return (await findLines(act, wanted, villages))
+  const { isRecorded, kode_kabkota } = wanted.regency
+  const whose = isRecorded && (await findInhabitants(act, kode_kabkota, villages))
+  return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, whose))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
 }
@@ -238,13 +240,16 @@ function monthFor({ periode }: ListAsk, isEnded: boolean): string {
   return isEnded && isCorrection(periode) ? nextPeriode(periode) : monthOf(periode)
 }
 
-/** The places of these villages this month, each with that of the month before; and those that ended since. */
-async function findLines(
+/**
+ * The places `b` of this month that `here` chooses, each with that of the month before; and those that ended since.
+ * `whose`: their people and families, for a recorded list.
+ */
+export async function findLines(
   { tx }: Act,
-  { ask, regency: { kode_kabkota, periode_lalu, isRecorded }, program }: Wanted,
-  villages: readonly string[],
+  { ask, regency: { kode_kabkota, periode_lalu }, program }: Omit<Wanted, 'isRepriced'>,
+  here: RawBuilder<unknown>,
+  whose: Whose | undefined,
 ): Promise<Line[]> {
-  const whose = isRecorded && (await findInhabitants({ tx }, kode_kabkota, villages))
   const linesOf = (periode: string | null, inside: RawBuilder<unknown>) => sql`
     select b.keluarga_id, b.individu_id, b.kode_desa, b.kode_kabkota, n.nilai_enc from penetapan_butir b
     left join penetapan_nilai n on n.kode_kabkota = b.kode_kabkota and n.program = b.program
@@ -255,7 +260,6 @@ async function findLines(
     whose
       ? sql`select * from (${recordedSql({ program: ask.program, periode: periode ?? '', kode_kabkota }, whose)}) b where true ${inside}`
       : linesOf(periode, inside)
-  const here = sql`and b.kode_desa = any (${villages}::text[])`
   const isSame = (one: string, other: string) =>
     sql.raw(
       `${one}.kode_kabkota = ${other}.kode_kabkota and ${one}.keluarga_id = ${other}.keluarga_id` +

@@ -11,7 +11,7 @@ export interface RecordedList {
   kode_kabkota: string
 }
 
-type Whose = Pick<Asked, 'individuIds' | 'keluargaIds' | 'before'>
+export type Whose = Pick<Asked, 'individuIds' | 'keluargaIds' | 'before'>
 
 /**
  * Who receives it at the end of that month, in the shape of an own list's lines: `keluarga_id`, `individu_id`, `kode_desa`,

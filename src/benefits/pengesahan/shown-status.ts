@@ -31,7 +31,6 @@ export async function findShown(
     ...(isUntrue('bpjs') || took('deliverBpjs') ? ['sendBpjs'] : []),
   ]
   const shown = (said: string, hasDue: boolean) => ({ status: said, hasDue, untrue })
-  if (status === 'daftar_akhir' && took('passOn')) return shown('tanpa_musyawarah', true)
   if (jenis === 'pbi' && ['ditetapkan', 'didaftarkan_bpjs'].includes(status) && act.luar.includes('bpjs'))
     return shown(steps.at(-1)?.tindakan === 'deliverBpjs' ? status : 'belum_ke_bpjs', true)
   const batch = Object.values(BATCH_KINDS).find((one) => one.jenis === jenis)

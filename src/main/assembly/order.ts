@@ -15,6 +15,7 @@ export const MENU_ORDER: readonly string[] = [
   'luar', 'kabar',
   'temuan_bukaan', 'kiriman', 'kematian', 'desil#halaman', 'perbaiki', 'bukaan#halaman',
   'daerah', 'pengesahan#halaman', 'izin', 'penyerahan', 'peserta#halaman', 'jawaban', 'catatan_bantuan',
+  'penerima#halaman',
   'tawaran', 'desa', 'rute', 'giliran', 'giliran#halaman', 'individu#halaman', 'mutu', 'panggilan',
   'telaah', 'lintas', 'impor', 'impor/register', 'pendataan',
   'cari', 'penyedia', 'program', 'daftar#halaman',
