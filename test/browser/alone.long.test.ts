@@ -148,7 +148,7 @@ test('the village sends its file and holds its meeting, and Maryam gets her tick
   await rina.go('Urus usulan', 'Usulan desa', 'Maryam')
   await rina.tick('Disepakati')
   await rina.send()
-  await reads(site, maryam, 'Status sekarang Disepakati musyawarah desa', 'Petugas akan datang berkunjung.')
+  await reads(site, maryam, 'Status sekarang Menunggu kunjungan', 'Petugas akan datang berkunjung.')
 })
 
 test('three people propose themselves: one without a NIK, one for the regency’s own rice', async () => {

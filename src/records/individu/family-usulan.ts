@@ -17,6 +17,8 @@ export const FamilyReceipt = Type.Array(
     tanggal: Type.String(),
     tiket: Type.String(),
     pin: Type.Union([Type.String(), Type.Null()]),
+    // asked for in secret: no village meeting follows
+    tersegel: Type.Optional(Type.Literal(true)),
   }),
 )
 export type FamilyTickets = Static<typeof FamilyReceipt>

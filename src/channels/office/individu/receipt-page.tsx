@@ -43,7 +43,8 @@ function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
   const isVillage = officer.peran === 'operator_desa'
   const tanggal = formatTanggal(tickets[0]?.tanggal ?? '')
   const isInsurance = tickets.every(({ program }) => program === 'PBI')
-  const next = isVillage ? 'tanda_terima.lalu_desa' : 'tanda_terima.lalu_dinas'
+  const hasMeeting = isVillage && !tickets.some(({ tersegel }) => tersegel)
+  const next = hasMeeting ? 'tanda_terima.lalu_desa' : 'tanda_terima.lalu_dinas'
   const rows = tickets.map(({ nama_lengkap, program, tiket, pin }) => [
     nama_lengkap,
     program === 'DTKS' ? say('tanda_terima.daftar') : formatProgram(program),

@@ -115,6 +115,7 @@ async function proposeSecretly(act: Act, typed: Typed): Promise<FamilyTickets> {
     tanggal: dateOf(act.now),
     tiket: receipts[n]?.tiket ?? '',
     pin: receipts[n]?.pin ?? null,
+    tersegel: true,
   }))
 }
 
