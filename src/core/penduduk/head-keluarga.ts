@@ -11,7 +11,10 @@ export interface Membership {
 }
 export type FamilyMember = Membership & Relative
 
-/** The members of today: the head first, then the spouse, then by age. */
+/** Orders members `a` with their people `i`: the head first, then the spouse, then by age. */
+export const SUCCESSION = sql`coalesce(a.hubungan_keluarga, 11) > 3, least(a.hubungan_keluarga, 2), i.tanggal_lahir, a.individu_id`
+
+/** The members of today, in the order of `SUCCESSION`. */
 export async function findMembers(
   act: Act,
   keluarga_id: string,
@@ -21,9 +24,7 @@ export async function findMembers(
     select a.individu_id, a.keluarga_id, a.hubungan_keluarga, i.jenis_kelamin from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = ${keluarga_id} and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
-    order by coalesce(a.hubungan_keluarga, 11) > 3, least(a.hubungan_keluarga, 2), i.tanggal_lahir, a.individu_id`.execute(
-    act.tx,
-  )
+    order by ${SUCCESSION}`.execute(act.tx)
   return rows
 }
 

@@ -9,6 +9,7 @@ import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { findPerson, findRecordBulk, mayOpen, type Person } from './open-person.ts'
 import { relationsShown } from '../../core/penduduk/new-head.ts'
+import { withSuccessors } from '../../core/penduduk/with-successors.ts'
 
 export interface Member extends Person {
   fakta: IndividuVersi
@@ -46,7 +47,7 @@ export async function getFamily(act: Act, id: string): Promise<Family> {
   const shown: Person[] = asked ? [asked] : []
   for (const one of found)
     if (one.individu_id !== asked?.individu_id && (await isShown(act, one, asked))) shown.push(one)
-  const all = await readMembers(act, shown, relations)
+  const all = await readMembers(act, shown, keluarga_id, relations)
   const members = all.filter(({ status_hidup }) => status_hidup === 'hidup')
   const person = asked ? all.find(({ individu_id }) => individu_id === asked.individu_id) : members[0]
   if (!person) throw new Problem('individu.tidak_ada')
@@ -85,18 +86,22 @@ async function isShown(act: Act, member: Person, asked: Person | null): Promise<
   return !member.isSealed || (asked?.isSealed === true && (await mayOpen(act, member)))
 }
 
-async function readMembers(act: Act, people: readonly Person[], relations: Relations): Promise<Member[]> {
+async function readMembers(
+  act: Act,
+  people: readonly Person[],
+  keluarga_id: string | null,
+  relations: Relations,
+): Promise<Member[]> {
   const facts = await findFaktaBulk(
     act,
     people.map(({ individu_id }) => individu_id),
   )
   const relationOf = ({ records }: Person): number | null =>
     records.map((one) => relations.get(one)).find((kode) => typeof kode === 'number') ?? null
-  const shown = relationsShown(
-    people
-      .filter(({ records }) => records.some((one) => relations.has(one)))
-      .map((one) => ({ ...one, hubungan_keluarga: relationOf(one) })),
-  )
+  const related = people
+    .filter(({ records }) => records.some((one) => relations.has(one)))
+    .map((one) => ({ ...one, keluarga_id, hubungan_keluarga: relationOf(one) }))
+  const shown = relationsShown(await withSuccessors(act, related))
   const members = people.flatMap((one): Member[] => {
     const fakta = facts.get(one.individu_id)
     return fakta ? [{ ...one, fakta, hubungan_keluarga: shown.get(one.individu_id) ?? null }] : []

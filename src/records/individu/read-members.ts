@@ -11,6 +11,7 @@ import { endOfDate } from '../../core/periode/wib.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from './case-team.ts'
 import { relationsShown } from '../../core/penduduk/new-head.ts'
+import { withSuccessors } from '../../core/penduduk/with-successors.ts'
 
 const PURPOSE: Keperluan = 'keluarga'
 
@@ -67,7 +68,12 @@ export async function readMembers(
   )
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   const listed = perkara_id === null ? shown : members
-  const relations = relationsShown(listed)
+  const relations = relationsShown(
+    await withSuccessors(
+      act,
+      listed.map((one) => ({ ...one, keluarga_id, kode_kabkota })),
+    ),
+  )
   return listed.map((member): Cell[] => {
     const one = { ...member, hubungan_keluarga: relations.get(member.individu_id) ?? null }
     const fakta = facts.get(one.individu_id)

@@ -11,6 +11,7 @@ import type { Person } from '../individu/open-person.ts'
 import { findPeristiwa, isSamePlace } from '../individu/peristiwa-penting.ts'
 import { FACT_NAMES, type FactName, tellFact } from '../individu/tell-facts.ts'
 import type { KolomLaporan } from './kolom.ts'
+import { withSuccessors } from '../../core/penduduk/with-successors.ts'
 
 type Reader = (act: Act, person: Person, since: Date) => Promise<string[]>
 
@@ -73,10 +74,11 @@ async function readFamily(act: Act, person: Person, since: Date): Promise<string
   const { rows } = await sql<{
     individu_id: string
     keluarga_id: string
-    hubungan: number | null
+    hubungan_keluarga: number | null
+    kode_kabkota: string
     isMember: boolean
   }>`
-    select b.individu_id, b.keluarga_id, b.hubungan_keluarga as hubungan,
+    select b.individu_id, b.keluarga_id, b.hubungan_keluarga, b.kode_kabkota,
       b.sampai is null and i.status_hidup = 'hidup' as "isMember"
     from anggota_keluarga b
     join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
@@ -87,12 +89,15 @@ async function readFamily(act: Act, person: Person, since: Date): Promise<string
   const ids = [...records, ...rows.map((row) => row.individu_id)]
   if (!(await hasFamilyEvent(act, { records: ids, kode_kabkota }, since))) return []
   const keluarga_id = await findKeluarga(act, person)
-  const members = rows.filter((row) => row.isMember && row.keluarga_id === keluarga_id)
+  const members = await withSuccessors(
+    act,
+    rows.filter((row) => row.isMember && row.keluarga_id === keluarga_id),
+  )
   const facts = await findFaktaBulk(
     act,
     members.map((row) => row.individu_id),
   )
-  const named = members.map(({ individu_id, hubungan }) =>
+  const named = members.map(({ individu_id, hubungan_keluarga: hubungan }) =>
     [facts.get(individu_id)?.nama_lengkap, hubungan && `(${tellHubungan(hubungan)})`]
       .filter(Boolean)
       .join(' '),

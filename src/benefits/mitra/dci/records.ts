@@ -13,6 +13,7 @@ import { toPseudonym } from '../pseudonym.ts'
 import { recordSight } from '../record-sight.ts'
 import { type Found, monthlyOf } from './find-people.ts'
 import { candidatesSql } from '../../../core/penduduk/penerima.ts'
+import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 
 /** A record of the standard: only what the partner may see. */
 export type DciRecord = Readonly<Record<string, unknown>>
@@ -104,16 +105,17 @@ function alone({ individu_id, keluarga_id, kode_desa }: Found): Person {
 }
 
 /** Living members, the head first. Somebody without a known family is one alone. */
-async function findMembers({ tx }: Act, found: readonly Found[]): Promise<Person[]> {
+async function findMembers(act: Act, found: readonly Found[]): Promise<Person[]> {
   const ids = found.map(({ keluarga_id }) => keluarga_id)
   const { rows } = await sql<Person>`
     select a.individu_id, a.keluarga_id, a.hubungan_keluarga, a.kode_kabkota from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
       and i.status_hidup = 'hidup' and i.digabung_ke is null
-    order by a.keluarga_id, a.hubungan_keluarga, a.individu_id`.execute(tx)
+    order by a.keluarga_id, a.hubungan_keluarga, a.individu_id`.execute(act.tx)
   const known = new Set(rows.map(({ keluarga_id }) => keluarga_id))
-  return [...rows, ...found.filter(({ keluarga_id }) => !known.has(keluarga_id)).map(alone)]
+  const members = await withSuccessors(act, rows)
+  return [...members, ...found.filter(({ keluarga_id }) => !known.has(keluarga_id)).map(alone)]
 }
 
 async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<string, Rank>> {

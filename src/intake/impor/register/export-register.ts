@@ -7,11 +7,13 @@ import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 
 interface Member {
   individu_id: string
   keluarga_id: string | null
   hubungan_keluarga: number | null
+  kode_kabkota: string
   /** `3`, or a range such as `6-10`. */
   desil: string | null
 }
@@ -127,15 +129,15 @@ async function findAid(act: Act, whose: Asked): Promise<ReadonlyMap<string, read
   return Map.groupBy(places, ({ individu_id, keluarga_id }) => individu_id ?? keluarga_id ?? '')
 }
 
-async function findMembers({ tx }: Act, kode_desa: string): Promise<Member[]> {
+async function findMembers(act: Act, kode_desa: string): Promise<Member[]> {
   const { rows } = await sql<Member>`
-    select i.individu_id, a.keluarga_id, a.hubungan_keluarga, (
+    select i.individu_id, a.keluarga_id, a.hubungan_keluarga, i.kode_kabkota, (
       select concat_ws('-', d.desil, d.desil_sampai) from desil d where d.keluarga_id = a.keluarga_id and d.kode_kabkota = a.kode_kabkota
       order by d.tanggal desc, d.versi desc limit 1) as desil
     from individu i
     left join anggota_keluarga a
       on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.kode_desa = ${kode_desa} and i.protection_level = 'biasa' and i.status_hidup = 'hidup' and i.digabung_ke is null
-    order by a.keluarga_id, a.hubungan_keluarga, i.individu_id`.execute(tx)
-  return rows
+    order by a.keluarga_id, a.hubungan_keluarga, i.individu_id`.execute(act.tx)
+  return withSuccessors(act, rows)
 }

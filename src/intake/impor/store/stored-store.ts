@@ -5,6 +5,9 @@ import type { Keystore } from '../../../platform/keys/keys.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { findClaims } from '../../../core/penduduk/nik-store.ts'
 import type { Stored, StoredIndividu, StoredHead } from '../check/stored.ts'
+import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
+import type { Membership } from '../../../core/penduduk/head-keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
 /** Runs one read-only transaction for the officer who imports. */
 export type ReadAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
@@ -88,17 +91,25 @@ async function findCards(act: Act, ids: readonly string[]): Promise<ReadonlyMap<
 }
 
 async function selectHeads(act: Act, hashes: readonly string[]): Promise<(StoredHead & { hash: string })[]> {
-  const { rows } = await sql<StoredHead & { hash: string }>`
+  const { rows } = await sql<StoredHead & Membership & { hash: string; kode_kabkota: string }>`
     select encode(k.no_kk_bi, 'hex') as hash, encode(i.nik_bi, 'hex') as nik_token, i.nama_lengkap,
+      a.individu_id, a.keluarga_id, a.hubungan_keluarga, a.kode_kabkota,
       case when i.presisi_tanggal = 'hari' then to_char(i.tanggal_lahir, 'YYYY-MM-DD') end as tanggal_lahir
     from keluarga k
     join anggota_keluarga a
-      on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null and a.hubungan_keluarga = 1
+      on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where k.no_kk_bi = any(${toBytes(hashes)}::bytea[]) and i.status_hidup = 'hidup' and i.digabung_ke is null
       and ${inRegency(act.tx, 'k')}
   `.execute(act.tx)
-  return rows
+  return (await withSuccessors(act, rows))
+    .filter(({ hubungan_keluarga }) => hubungan_keluarga === HUBUNGAN.kepala_keluarga)
+    .map(({ hash, nik_token, nama_lengkap, tanggal_lahir }) => ({
+      hash,
+      nik_token,
+      nama_lengkap,
+      tanggal_lahir,
+    }))
 }
 
 function toBytes(hashes: readonly string[]): Buffer[] {
