@@ -15,17 +15,34 @@ import { mendProtection } from '../../src/records/individu/mend-protection.ts'
 import { answerPindah, sendPindah } from '../../src/records/individu/move-regency.ts'
 import { sealIndividu, unsealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { runPassOn } from '../../src/records/perubahan/pass-on.ts'
+import { exportVillage } from '../../src/intake/impor/register/export-register.ts'
+import { openCase } from '../support/browser.ts'
+import { caseWeb } from '../support/case-web.ts'
+import { createSampleApp } from '../support/citizen-app.ts'
+import { createPasangan, mergePasangan } from '../support/pasangan.ts'
 import { createCase, readCase, sendOffice, visit } from '../support/cases.ts'
 import { root } from '../support/cluster.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createFive, payFive } from '../support/family-of-five.ts'
 import { createOfficeClient } from '../support/office-client.ts'
-import { actor, appointElsewhere, createRegency, DESA, type OfficerName } from '../support/regency.ts'
+import {
+  act,
+  actor,
+  appointElsewhere,
+  createCitizen,
+  createRegency,
+  DESA,
+  type OfficerName,
+} from '../support/regency.ts'
 import { direct, policyPart, type Sql } from './guard.ts'
 
 const testDb = await createTestDatabase()
-after(() => testDb.close())
 const regency = await createRegency(testDb)
+const web = createSampleApp({ cases: caseWeb(regency.setara) })
+after(async () => {
+  await web.close()
+  await testDb.close()
+})
 const ask = createOfficeClient(regency)
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const said = { mulai: '2026-11-02', bukti: 'Dilihat di loket.' }
@@ -83,6 +100,14 @@ const pageOf = async (who: OfficerName, id: string): Promise<string> => {
   const { statusCode, body } = await ask(who, 'GET', `/petugas/keluarga/${id}?keperluan=dilayani`)
   if (statusCode !== 200) return String(statusCode)
   return (body.split('<main')[1] ?? '').replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+}
+
+/** The village hands somebody a ticket to their data. Returns whether its PIN still opens them. */
+async function handTicket(individu_id: string): Promise<() => Promise<boolean>> {
+  const asked = { peristiwa_id: newId(), ke: 'diserahkan', individu_id, dikenal: said.bukti }
+  const answer = await ask('rina', 'POST', `/api/v1/perkara/${newId()}/openAkses`, asked)
+  assert.equal(answer.statusCode, 200, answer.body)
+  return async () => (await openCase(web, answer.json().hasil)).sesi !== ''
 }
 
 test('no outside role reads a row of hers, whether it was stored before or after she was sealed', async () => {
@@ -171,6 +196,11 @@ test('to the village, a sealed head of a family and one who has moved away look 
   const page = await pageOf('rina', hiding.keluarga_id)
   assert.match(page, /Ibu Nusa kepala keluarga/)
   assert.equal(page, (await pageOf('rina', moved.keluarga_id)).replaceAll('Nusax', 'Nusa'))
+  const lines = (await act(regency, 'agus', (a) => exportVillage(a, DESA, 'dtks'))).split('\n')
+  const exported = (nama: string) =>
+    lines.filter((line) => line.includes(` ${nama}"`)).map((line) => line.replace(nama, ''))
+  assert.match(exported('Nusa')[0] ?? '', /"Ibu ".*"kepala keluarga"/)
+  assert.deepEqual(exported('Nusa').toSorted(), exported('Nusax').toSorted())
   for (const id of [hiding.of('Bapak'), moved.of('Bapak')])
     assert.deepEqual([await pageOf('rina', id), await tablesShown(actor('rina'), [id])], ['404', []])
   assert.ok(
@@ -189,6 +219,39 @@ test('her case does not wait for the village or the university', async () => {
   const statuses = []
   for (const { perkara_id } of cases) statuses.push((await readCase(regency, perkara_id)).status)
   assert.deepEqual(statuses, ['daftar_akhir', 'daftar_akhir', 'lolos', 'daftar_awal'])
+
+  const [passed = assert.fail()] = cases
+  const hers = (await openCase(web, passed)).body
+  assert.match(hers, /Menunggu kunjungan/)
+  const office = (await ask('budi', 'GET', `/petugas/kasus/${passed.perkara_id}`)).body
+  assert.match(office, /Siap dikunjungi/)
+  for (const page of [hers, office, (await ask('asep', 'GET', '/petugas')).body])
+    assert.doesNotMatch(page, /disepakati|(dibahas|lewat) musyawarah/i)
+})
+
+test('sealing ends the PINs that were handed to her and her children, but not that of her open case', async () => {
+  const family = await createFive(regency, 'Pinang')
+  const open = await createCase(regency, 'Bu Menunggu')
+  const tickets = [async () => (await openCase(web, open)).sesi !== '']
+  for (const one of ['Bapak', 'Ibu', 'Tengah'] as const) tickets.push(await handTicket(family.of(one)))
+  const opening = () => Promise.all(tickets.map((opens) => opens()))
+  assert.deepEqual(await opening(), [true, true, true, true])
+  await seal(family.of('Ibu'))
+  await seal(open.warga.individu_id)
+  assert.deepEqual(await opening(), [true, true, false, false])
+})
+
+test('a merge with a sealed record seals the old one and its children, whom an officer can still open', async () => {
+  const family = await createFive(regency, 'Gabung')
+  const all = (['Bapak', 'Ibu', 'Sulung', 'Tengah', 'Bayi'] as const).map((one) => family.of(one))
+  const opens = await handTicket(family.of('Ibu'))
+  const secret = await createCitizen(regency, 'Ibu Gabung Lagi')
+  await seal(secret.individu_id)
+  await mergePasangan(regency, await createPasangan(regency, secret.individu_id, family.of('Ibu')))
+  assert.deepEqual(await sealedOf(all), [false, true, false, true, true])
+  assert.deepEqual(await tablesShown(actor('rina'), [family.of('Ibu'), family.of('Bayi')]), [])
+  assert.match(await pageOf('sri', family.of('Bayi')), /Bayi Gabung/)
+  assert.equal(await opens(), false)
 })
 
 /** As an earlier version left them: no row has a level. */
@@ -196,6 +259,30 @@ async function forgetLevels(): Promise<void> {
   for (const { tabel } of keyed)
     if (tabel !== 'individu') await testDb.owner.query(`update ${tabel} set segel = 0 where segel > 0`)
 }
+
+async function upgrade(): Promise<void> {
+  await forgetLevels()
+  for (const text of splitSql(readFileSync(join(root, 'migrations', '0101-segel-tersimpan.sql'), 'utf8')))
+    await testDb.owner.query(text)
+}
+
+test('the upgrade covers the children of somebody who was sealed before, as sealing does today', async () => {
+  const family = await createFive(regency, 'Lama', { desil: 1 })
+  const all = (['Bapak', 'Ibu', 'Sulung', 'Tengah', 'Bayi'] as const).map((one) => family.of(one))
+  await seal(family.of('Ibu'), { anak_tidak_ikut: all.slice(3) })
+  const erased = await createFive(regency, 'Hapus')
+  await seal(erased.of('Ibu'), { anak_tidak_ikut: [erased.of('Tengah'), erased.of('Bayi')] })
+  await testDb.owner.query('delete from keys.subject_key where subject_id = $1', [erased.of('Ibu')])
+  await upgrade()
+  assert.deepEqual(await sealedOf([...all, erased.of('Bayi')]), [false, true, false, true, true, false])
+  const { rows } = await testDb.db.publik.query(`select cek_status($1, 'bayi lama', '2026-06-05') as ada`, [
+    DESA,
+  ])
+  assert.deepEqual([rows[0].ada, await tablesShown(actor('rina'), all.slice(3))], [false, []])
+  assert.match(await pageOf('budi', family.of('Bayi')), /Bayi Lama/)
+  await unseal(family.of('Ibu'))
+  assert.deepEqual(await sealedOf(all), [false, false, false, false, false])
+})
 
 test('the upgrade seals whom the register first met on the special path, with her household, and nobody else', async () => {
   const first = await createCase(regency, 'Kak Dorce', 'diajukan', 'khusus')
@@ -212,10 +299,7 @@ test('the upgrade seals whom the register first met on the special path, with he
     birth.individu_id,
   ])
   await sendOffice(regency, 'budi', reportKelahiran, birth)
-  await forgetLevels()
-
-  for (const text of splitSql(readFileSync(join(root, 'migrations', '0101-segel-tersimpan.sql'), 'utf8')))
-    await testDb.owner.query(text)
+  await upgrade()
   const child = uuidFrom('kelahiran', birth.peristiwa_id)
   const idsOf = ({ perkara_id, warga }: typeof first) => [perkara_id, warga.individu_id, warga.keluarga_id]
   assert.deepEqual(

@@ -12,7 +12,7 @@ import { lockPasangan, type Pasangan } from './pasangan-store.ts'
 import { PERAN_TELAAH, pickTujuan } from './telaah.ts'
 import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store.ts'
 import { findChildren } from '../../core/penduduk/find-children.ts'
-import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { endHandedPins, protectPeople } from '../individu/protect-people.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 
 /**
@@ -34,7 +34,7 @@ export async function mergeIndividu(
   const individu_id_tujuan = tujuan.individu_id
   const row = {
     ...{ penggabungan_id, pasangan_id, individu_id: lebur.individu_id, individu_id_tujuan },
-    ...{ urutan, ...(await hideOther(act, pasangan)), kode_kabkota },
+    ...{ urutan, ...(await hideOther(act, pasangan, penggabungan_id)), kode_kabkota },
   }
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
@@ -46,13 +46,13 @@ export async function mergeIndividu(
  * A person who is sealed under one record must be sealed under both. Returns who was sealed by this merge, and the
  * version of their facts at that time.
  */
-async function hideOther(act: Act, { orang: [a, b], kode_kabkota }: Pasangan) {
+async function hideOther(act: Act, { orang: [a, b], kode_kabkota }: Pasangan, perlindungan_id: string) {
   if (a.protection_level === b.protection_level) return { ikut_tersegel: null, versi_tersegel: null }
   const { individu_id } = a.protection_level === 'biasa' ? a : b
   // they would lead to her; undoing the merge leaves them sealed, for an officer to decide
   const children = await findChildren(act, { records: [individu_id], kode_kabkota }, dateOf(act.now))
-  for (const one of new Set([...(await findSeorangBulk(act, children)).values()].flat()))
-    await setTersegel(act, one, 'tersegel')
+  await protectPeople(act, children, { perlindungan_id, diminta_oleh: 'petugas' })
+  await endHandedPins(act, { records: [individu_id], kode_kabkota })
   return { ikut_tersegel: individu_id, versi_tersegel: await setTersegel(act, individu_id, 'tersegel') }
 }
 

@@ -34,7 +34,10 @@ export async function protectPeople(act: Act, individuIds: readonly string[], as
 }
 
 /** The village or her household may have read a PIN that was handed to her. Those of open cases stay: she must answer there. */
-async function endHandedPins({ tx }: Act, { records, kode_kabkota }: Person): Promise<void> {
+export async function endHandedPins(
+  { tx }: Act,
+  { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
+): Promise<void> {
   await sql`update tiket t set pin_bi = null from perkara p
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.tenggat is null
       and right(p.jalur, 6) <> 'khusus' and t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
