@@ -211,8 +211,8 @@ test('a regency on its own shows the same to its administrator and its regent', 
   await twins.both((register) => runWithout(register, []))
 })
 
-// Last, because a draft's id is random. The village's queue is not read again: SECURITY.md names that gap.
-test('whoever fills in a form about her gets the same receipt and the same page of the case', async () => {
+// Last, because a draft's id is random.
+test('whoever fills in a form about her gets the same receipt, page of the case, and cases in the offices', async () => {
   await fillForms(twins)
   assertSame()
 })

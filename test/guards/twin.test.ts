@@ -103,10 +103,11 @@ test('when she is protected in another regency, only the case team reads that th
   const { nik, nama_lengkap } = woman('Sekar Jauh', 10)
   const far = orang(nama_lengkap, { nik, kode_desa: '3301012001', protection_level: 'tersegel' })
   await act(register, 'sistem', (a) => createIndividuBulk(a, [far]))
-  await ask('operator_desa', '/api/v1/desa/startUsulan', { kode_desa: DESA, nik, nama_lengkap })
   const marks = (who: 'rina' | 'budi') =>
     act(register, who, (a) => a.tx.selectFrom('anomali').select('kode').execute())
-  assert.deepEqual(await marks('budi'), [{ kode: 'NIK_DI_TEMPAT_LAIN' }])
+  const before = await marks('budi')
+  await ask('operator_desa', '/api/v1/desa/startUsulan', { kode_desa: DESA, nik, nama_lengkap })
+  assert.deepEqual(await marks('budi'), [...before, { kode: 'NIK_DI_TEMPAT_LAIN' }])
   assert.deepEqual(await marks('rina'), [])
 })
 

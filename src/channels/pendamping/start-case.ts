@@ -11,7 +11,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { BAHASA } from '../../platform/lib/words/words.ts'
-import { findSameBulk } from '../../core/penduduk/find-same.ts'
+import { findSameForPublic, type Same } from '../../core/penduduk/find-same.ts'
 import { NOT_ASKED, type IndividuFakta } from '../../core/penduduk/individu.ts'
 import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
@@ -122,11 +122,13 @@ export async function isSent(act: Act, pendamping: Pendamping, id: string): Prom
 async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Promise<Receipt> {
   const { klien, jalur, catatan = '' } = input
   const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien, nama_pilihan: input.nama_pilihan ?? null }
+  const [sama = null] = await findSameForPublic(act, [fakta])
   const [receipt] = await proposeIndividu(act, [
     {
       ...{
         perkara_id: caseOf(pendamping, input.id),
-        jalur,
+        // a protected client who forgot to ask for secrecy gets a sealed record too
+        jalur: sama?.isSealed ? 'khusus' : jalur,
         fakta,
         kanal: 'web',
         sumber_usulan: 'pendamping',
@@ -137,7 +139,7 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
       program: null,
       no_kk: null,
       bukti: [],
-      ...{ kriteria: tickedKriteria([]), kenal: 'tidak', dipilih: await findKlien(act, fakta) },
+      ...{ kriteria: tickedKriteria([]), kenal: 'tidak', dipilih: await findKlien(act, fakta, sama) },
       ...(catatan.trim() && { pesan: catatan.trim() }),
       bahasa: BAHASA.find((one) => one === input.persetujuan.bahasa),
       pernyataan: sayStatement(pendamping, input),
@@ -151,8 +153,7 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
  * The person in the register with the same NIK, name, birth date and village. The companion gets the same answer with
  * or without a match, so this can't be used to look up a NIK.
  */
-async function findKlien(act: Act, fakta: IndividuFakta): Promise<string | undefined> {
-  const [sama] = await findSameBulk(act, [fakta])
+async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Promise<string | undefined> {
   if (sama?.cocok !== 'nik_nama') return undefined
   const { rows } = await sql`
     select from individu where individu_id = ${sama.individu_id} and kode_desa = ${fakta.kode_desa}

@@ -7,6 +7,7 @@ import { isWellFormed } from '../../platform/lib/nik.ts'
 import { findAkarBulk } from './merged-store.ts'
 import type { IndividuFakta } from './individu.ts'
 import { findNikOwners } from './nik-store.ts'
+import { showsSecret } from './shows-secret.ts'
 import { notePlain } from '../../platform/db/follow-protection.ts'
 
 /** The person in the register that somebody's facts identify. */
@@ -37,7 +38,22 @@ interface Candidate {
  * When the matching record was merged into another, the other one is returned.
  */
 export async function findSameBulk(act: Act, list: readonly IndividuFakta[]): Promise<(Same | null)[]> {
-  const byNik = await findByNik(act, list)
+  return findSame(act, list, await findByNik(act, list))
+}
+
+/**
+ * The same for a form that anybody can send. It finds a sealed person only if it shows a secret of hers; otherwise it
+ * finds whom it would find in a register without her. Else a village could send one, and miss the case in its queue.
+ */
+export async function findSameForPublic(act: Act, list: readonly IndividuFakta[]): Promise<(Same | null)[]> {
+  return findSame(act, list, await findByNik(act, list, findInHerPlace))
+}
+
+async function findSame(
+  act: Act,
+  list: readonly IndividuFakta[],
+  byNik: ReadonlyMap<IndividuFakta, Same>,
+): Promise<(Same | null)[]> {
   const byNama = await findByNama(act, list)
   const found = await followAkar(
     act,
@@ -87,7 +103,12 @@ function findRootsOfCandidates(act: Act, rows: readonly Candidate[]): Promise<Re
   return findAkarBulk(act, [NOBODY, ...rows.map(({ individu_id }) => individu_id)])
 }
 
-async function findByNik(act: Act, list: readonly IndividuFakta[]): Promise<Map<IndividuFakta, Same>> {
+/** `findInstead`: who stands for an owner of the NIK who is sealed or out of the session's sight. */
+async function findByNik(
+  act: Act,
+  list: readonly IndividuFakta[],
+  findInstead?: typeof findInHerPlace,
+): Promise<Map<IndividuFakta, Same>> {
   const found = new Map<IndividuFakta, Same>()
   const nikList = list.flatMap(({ nik }) => (nik !== null && isWellFormed(nik) ? [nik] : []))
   if (nikList.length === 0) return found
@@ -97,11 +118,33 @@ async function findByNik(act: Act, list: readonly IndividuFakta[]): Promise<Map<
     where i.individu_id = any(${ids}::uuid[]) and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const candidateOf = new Map(rows.map((row) => [row.individu_id, row]))
   for (const fakta of list) {
-    const calon = candidateOf.get(owners.get(fakta.nik ?? '')?.individu_id ?? '')
+    const owner = owners.get(fakta.nik ?? '')?.individu_id
+    if (owner === undefined) continue
+    const own = candidateOf.get(owner)
+    const calon = findInstead && (!own || own.isSealed) ? await findInstead(act, fakta, owner) : own
     const cocok = calon && meaningOf(calon, fakta)
     if (calon && cocok) found.set(fakta, { ...calon, cocok })
   }
   return found
+}
+
+/**
+ * Among the records with this NIK, a sealed one whose secret the facts show, or else the oldest that is not sealed.
+ * Sealed records that are younger than that one don't count: without her it would own the NIK, and they would not be
+ * looked at. So a sealed record that the sender has made himself behaves the same with and without her.
+ */
+async function findInHerPlace(act: Act, fakta: IndividuFakta, owner: string): Promise<Candidate | undefined> {
+  const { rows } = await sql<Candidate & { created_at: Date }>`select i.created_at, ${CANDIDATES}
+    where i.nik_bi = any (${act.keystore.blindIndexes('nik', fakta.nik ?? '')}::bytea[])
+      and i.kode_kabkota = ${fakta.kode_desa.slice(0, 4)}
+    order by i.created_at, i.individu_id`.execute(act.tx)
+  const plain = rows.find(({ isSealed }) => !isSealed)
+  for (const row of rows) {
+    const counts = !plain || row.individu_id === owner || row.created_at <= plain.created_at
+    if (!counts || !row.isSealed || !meaningOf(row, fakta)) continue
+    if (await showsSecret(act, row.individu_id, fakta)) return row
+  }
+  return plain
 }
 
 /** How these facts match the owner of the NIK, or null when they don't. */

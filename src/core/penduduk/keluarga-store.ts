@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { IS_PUBLIC_FORM } from '../../platform/db/protection.ts'
 import { createSubjectKeys, openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
@@ -134,7 +135,7 @@ export async function findKeluargaOfCards(act: Act, noKkList: readonly string[])
       select distinct on (no_kk_bi, kode_kabkota) encode(no_kk_bi, 'hex') as hash, keluarga_id, kode_kabkota, created_at
       from keluarga
       where no_kk_bi = any(${[...noKkOf.keys()].map((hex) => Buffer.from(hex, 'hex'))}::bytea[])
-        and ${inRegency(act.tx)}
+        and ${inRegency(act.tx)} and not (segel = 2 and ${IS_PUBLIC_FORM})
       order by no_kk_bi, kode_kabkota, created_at, keluarga_id) k
     order by created_at, keluarga_id`.execute(act.tx)
   return rows.map(({ hash, ...row }) => ({ ...row, no_kk: noKkOf.get(hash) ?? '' }))

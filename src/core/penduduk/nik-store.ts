@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { seesProtected } from '../../platform/db/protection.ts'
+import { IS_PUBLIC_FORM, seesProtected } from '../../platform/db/protection.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { findAkarBulk } from './merged-store.ts'
 import { admitSecondHolders, findHolders } from './second-holder.ts'
@@ -58,7 +58,8 @@ async function findTaken(
 
 async function findOwners(tx: Tx, hashes: readonly Buffer[]): Promise<ReadonlyMap<string, string>> {
   const { rows } = await sql<{ nik_bi: Buffer; individu_id: string }>`
-    select nik_bi, individu_id from nik_indeks where nik_bi = any(${hashes}::bytea[])`.execute(tx)
+    select nik_bi, individu_id from nik_indeks where nik_bi = any(${hashes}::bytea[])
+      and not (segel = 2 and ${IS_PUBLIC_FORM})`.execute(tx)
   return new Map(rows.map((row) => [row.nik_bi.toString('hex'), row.individu_id]))
 }
 

@@ -2,11 +2,13 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
+import { IS_PUBLIC_FORM } from '../../platform/db/protection.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { NikClaim } from './nik-store.ts'
 
 // An outside role does not see the claim of a protected person to her NIK, and must not learn that it is taken. So a
 // record that such a role gives that NIK is stored without a claim, and counts as the NIK's owner for outside roles.
+// The same holds for a public form.
 
 /** Job for records that have the NIK of somebody whom their maker can't see. */
 export const SECOND_HOLDER_JOB = 'pemadanan.nik_dilindungi'
@@ -20,7 +22,7 @@ export async function findHolders(
   const { rows } = await sql<NikClaim>`
     select nik_bi, individu_id, kode_kabkota from individu
     where nik_bi = any (${hashes}::bytea[]) and individu_id <> all (${except}::uuid[]) and ${inRegency(tx)}
-      and dalam_kolom('nik')
+      and dalam_kolom('nik') and not (protection_level = 'tersegel' and ${IS_PUBLIC_FORM})
     order by created_at desc, individu_id desc`.execute(tx)
   return [...new Map(rows.map((row) => [row.nik_bi.toString('hex'), row])).values()]
 }

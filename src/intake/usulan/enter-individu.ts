@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
-import { findChosenBulk, findSameBulk, type Same } from '../../core/penduduk/find-same.ts'
+import { findChosenBulk, findSameBulk, findSameForPublic, type Same } from '../../core/penduduk/find-same.ts'
 import { createHunianBulk } from '../../core/penduduk/hunian-store.ts'
 import { type IndividuFakta, NOT_ASKED, type ProtectionLevel } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
@@ -99,7 +99,8 @@ export async function enterIndividu<T extends Described>(
 }
 
 async function place<T extends Described>(act: Act, inputs: readonly T[]): Promise<Entered<T>[]> {
-  const found = await findSameBulk(
+  const findSame = act.actor.peran === 'pembuat' ? findSameForPublic : findSameBulk
+  const found = await findSame(
     act,
     inputs.map(({ fakta }) => fakta),
   )

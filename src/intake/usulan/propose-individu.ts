@@ -116,10 +116,7 @@ async function proposeFirst(
   return verdicts.flatMap(({ perkara_id, hasil }) => (hasil ? [{ perkara_id, ...hasil }] : []))
 }
 
-/**
- * Anybody can type the NIK of somebody who hides. The village then must not get a case without a name, which would tell that the person
- * is protected.
- */
+/** A form that has found a protected person is on the special path, also when she forgot to ask for it. */
 function pathOf({ actor }: Act, { isSealed, tersegel, jalur }: Placed): Placed['jalur'] {
   return tersegel || (isSealed && actor.petugas_id === null) ? 'khusus' : jalur
 }

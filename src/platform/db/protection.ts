@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { setLocal } from './citus.ts'
 import type { Actor, Tx } from './transaction.ts'
 
@@ -21,6 +22,12 @@ export const INSIDE: readonly string[] = [
 
 /** Offices of the village. They see nobody who has moved away either, so that they can't tell who hides. */
 export const NEIGHBOURS: readonly string[] = ['operator_desa', 'camat']
+
+/**
+ * The session of a public form sees protected people, to find her who sends it. Its sender may be anybody, so their NIKs
+ * and cards must count as free: what he enters is read by outside roles.
+ */
+export const IS_PUBLIC_FORM = sql`(peran_sesi() = 'pembuat')`
 
 type Reader = Pick<Actor, 'peran' | 'seesProtected'>
 

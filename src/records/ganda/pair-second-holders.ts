@@ -19,8 +19,8 @@ interface Holder {
 }
 
 /**
- * Job pemadanan.nik_dilindungi: an outside role gave these records the NIK of somebody whom it can't see. In her regency
- * the two records go to the verifiers as a pair. Another regency learns only that the NIK is in use, and only its case team.
+ * Job pemadanan.nik_dilindungi: an outside role or a public form gave these records the NIK of a protected person. Their
+ * proposals get a mark that only the case team reads. In her regency the two records also go to the verifiers as a pair.
  */
 export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
   const ids = Value.Parse(Holders, isi).individu.split(',')
@@ -28,10 +28,9 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
   for (const [kabkota, own] of Map.groupBy(holders, ({ kode_kabkota }) => kode_kabkota))
     await runAct(deps, { ...sistem, kabkota }, async (act) => {
       const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota)
-      const far = own.filter((one) => one.kode_kabkota_pemilik !== kabkota)
       if (near.length > 0)
         await putPasangan(act, await weighPasangan(act, deps.openModel(), near.map(pairOf)))
-      if (far.length > 0) await markCases(act, kabkota, far)
+      await markCases(act, kabkota, own)
     })
 }
 

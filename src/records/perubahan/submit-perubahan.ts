@@ -4,7 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findPerson } from '../individu/open-person.ts'
-import { findNamed, findSameBulk } from '../../core/penduduk/find-same.ts'
+import { findNamed, findSameBulk, findSameForPublic } from '../../core/penduduk/find-same.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
@@ -149,17 +149,27 @@ function matterOf({ kolom, fakta: { kode_desa, nik, telepon }, rincian }: Koreks
 /**
  * The person by the facts that are right, or by what stands there instead of them. A name that only one person of the village has is
  * enough, because an officer makes sure who asks before anything changes. Who has moved is looked for where they lived.
+ * A protected person whose secret the request does not show comes last: the village sees no request about nobody either,
+ * and her case team must get it.
  */
 async function findSubject(
   act: Act,
-  { fakta: told, kolom, salah, rincian }: Koreksi,
+  { fakta: told, kolom, salah, rincian, ...wish }: Koreksi,
 ): Promise<string | null> {
-  const fakta = { ...told, kode_desa: rincian?.asal ?? told.kode_desa }
+  const fakta = {
+    ...told,
+    kode_desa: rincian?.asal ?? told.kode_desa,
+    nama_pilihan: wish.nama_pilihan ?? null,
+  }
   const before = isFakta(kolom) ? readNilai(kolom, salah, dateOf(act.now)) : null
   const known = { ...fakta, ...(salah.trim() !== '' && before) }
-  const [same] = (await findSameBulk(act, [fakta, known])).filter((one) => one !== null)
+  const findBy = async (find: typeof findSameBulk) => (await find(act, [fakta, known])).find(Boolean)
   const { kode_desa, nama_lengkap } = known
-  const found = same ?? (await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir: null }))
+  const isOpen = act.actor.peran === 'pembuat' && !isSecret(wish)
+  const found =
+    (await findBy(isOpen ? findSameForPublic : findSameBulk)) ??
+    (await findNamed(act, { kode_desa, nama_lengkap, tanggal_lahir: null })) ??
+    (isOpen ? await findBy(findSameBulk) : null)
   return found?.individu_id ?? null
 }
 

@@ -1,10 +1,11 @@
+import { sql } from 'kysely'
 import { createNomorFormulir } from '../../../src/channels/citizen/paper/form-words.ts'
 import { createPublicParts } from '../../../src/main/assembly/citizen.ts'
 import { createSmsDesk } from '../../../src/main/assembly/sms.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { type FormAnswers, fillQuestions, openCase, Reader, receiptOf } from '../browser.ts'
 import { messageOf, searchOf } from '../mitra.ts'
-import { DESA } from '../regency.ts'
+import { act, DESA, type Regency } from '../regency.ts'
 import { DOORS, meetAnother, nameOf } from './acts.ts'
 import { paymentsOf, TODAY } from './history.ts'
 import { HUSBAND, NEIGHBOUR, type Sought } from './people.ts'
@@ -136,7 +137,16 @@ function answersOf(her: Sought): FormAnswers {
   }
 }
 
-/** Somebody fills in each form about her, and opens the ticket that it gives. */
+/** The cases that the village and the administrator read, without their ids, which follow from a draft's. */
+async function listCases(register: Regency): Promise<string> {
+  const cases = sql`select p.jenis, p.jalur, p.status, i.nama_lengkap, count(*) as cases, count(a.kode) as marks
+    from perkara p left join individu i using (individu_id) left join anomali a using (perkara_id)
+    group by 1, 2, 3, 4 order by 1, 2, 3, 4`
+  const read = (who: 'rina' | 'agus') => act(register, who, async ({ tx }) => (await cases.execute(tx)).rows)
+  return JSON.stringify([await read('rina'), await read('agus')])
+}
+
+/** Somebody fills in each form about her, opens the ticket that it gives, and looks for the case in an office. */
 export async function fillForms(twins: Twins): Promise<void> {
   for (const [n, her] of twins.hidden.slice(0, 2).entries())
     for (const path of ['/usul', '/sanggah', '/berhenti']) {
@@ -153,6 +163,7 @@ export async function fillForms(twins: Twins): Promise<void> {
         return page.replaceAll(/name="(sesi|perkara_id|peristiwa_id)" value="[^"]*"/g, '')
       })
       twins.compare(`publik ${path} ${her.nama_lengkap}`, ...pages)
+      twins.compare(`cases after ${path} ${her.nama_lengkap}`, ...(await twins.both(listCases)))
     }
 }
 

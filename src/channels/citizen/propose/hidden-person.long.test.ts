@@ -99,11 +99,16 @@ test('a husband who proposed his wife before hears nothing of the case that she 
 
 test('whoever types the NIK of a protected woman into a form learns nothing about her, nor does the village', async () => {
   const cara = { cara: ['lembaga'], cerita: '', tersegel: 'ya' }
-  const hers = await propose(about('Siti Rahmawati', '3201015206900006', { cara }))
+  const tempat = { kode_desa: DESA, alamat_jenis: 'tetap', alamat: 'Rumah Aman 3' }
+  const hers = await propose(about('Siti Rahmawati', '3201015206900006', { cara, tempat }))
   assert.equal((await ask('budi', 'GET', `/petugas/kasus/${await caseOf(hers)}`)).statusCode, 200)
   const his = await propose(about('Siti Rahmawati', '3201015206900006'))
   assert.doesNotMatch((await openCase(app, his)).body, /Pemeriksa di Dinas Sosial|Belum ada petugas/)
-  assert.equal((await ask('rina', 'GET', `/petugas/kasus/${await caseOf(his)}`)).statusCode, 404)
+  assert.equal(
+    (await ask('rina', 'GET', `/petugas/kasus/${await caseOf(his)}`)).statusCode,
+    200,
+    'as for anybody new',
+  )
 })
 
 test('from the telephone that the form names, the lost ticket comes back', async () => {
