@@ -66,7 +66,8 @@ function stepsAt(kind: Kind, jalur: string, status: string): Step[] {
 
 /** All cases of a kind that begin with these parts already taken. */
 function explore(kind: Kind, declared: readonly CaseAct[], histories: readonly State['pelaku'][]): Graph {
-  const acts = withoutWaiting(declared)
+  // only a protected person's case is passed on: all others must end without that
+  const acts = withoutWaiting(declared.filter(({ tindakan }) => tindakan !== 'passOn'))
   const graph: Graph = new Map()
   const add = (state: State) => {
     const key = keyOf(state)

@@ -130,7 +130,11 @@ const CHANGEABLE = [
   'update kiriman_foto', // erased, by setara_pekerja
   'update kunjungan_keluarga', // its result, once
   'update lembaga', // its last day
+  'update log_baris', // the block that holds it, once
   'update log_checkpoint', // the newest one; each earlier one is a beginning of it
+  'update log_daftar', // a list of an earlier version, once its lines were compared
+  'update log_keadaan', // how many rows the blocks hold, by setara_pekerja
+  'update log_selisih', // the rows were restored or changed again; two officers accepted them
   'update log_sequencer', // its cursor and keys
   'update log_tile', // the last one of a level grows
   'update mitra', // the day it was stopped

@@ -18,6 +18,7 @@ const PUBLIC = [
   'public.kantor', // only how to reach the office
   'public.layanan',
   'public.log_checkpoint',
+  'public.log_selisih', // where stored rows differ from the log, without officers and their reasons
   'public.log_tile', // commitments, and what is published anyway
   'public.migrasi',
   'public.perpanjangan',
