@@ -192,7 +192,9 @@ test('a typed name tells nothing about the register, and reaches nobody’s page
   await take(made.perkara_id, 'finishPelayanan', { kata: 'Diantar hari ini.' })
   assert.match(textOf((await openCase(site, own)).body), /Alat bantu .*sudah diberikan .*Diantar hari ini/)
   await act(regency, 'sistem', (a) => eraseIndividu(a, sari.individu_id))
-  assert.equal((await ask('budi', 'GET', `/petugas/kasus/${made.perkara_id}`)).statusCode, 404)
+  const erased = await read('budi', `/petugas/kasus/${made.perkara_id}`)
+  assert.match(erased, /Sudah dihapus/)
+  assert.doesNotMatch(erased, /Sari|Kursi roda|Alat bantu|Gang Mawar|3456|1961|Diantar|Ditelepon/)
 })
 
 test('the family’s page has its facts by date; a shelter stands on no relative’s page, no other ticket, and not in the village', async () => {

@@ -113,8 +113,9 @@ test('the list of reasons is fixed, and each has a law, evidence, a text and a w
     'tidak_ditemukan',
     'upah_di_atas_ump',
   ])
-  // the ten twice, also as reasons for leaving the register, the one of health insurance, and four of a recorded answer
-  assert.equal(Object.keys(ALASAN).length, 10 + Object.keys(ALASAN_PENETAPAN).length + 10 + 1 + 4)
+  // the ten twice, also as reasons for leaving the register, the one of health insurance, four of a recorded answer,
+  // and the one of a stop that the regency recorded
+  assert.equal(Object.keys(ALASAN).length, 10 + Object.keys(ALASAN_PENETAPAN).length + 10 + 1 + 4 + 1)
   for (const { dasar, bukti, kata, ubah } of Object.values(ALASAN))
     for (const text of [dasar, bukti, kata, ubah]) assert.ok(text.length > 10)
 })

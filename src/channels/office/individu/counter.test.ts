@@ -156,6 +156,7 @@ test('a known family is proposed in one go, without its sealed member and withou
     peristiwa_id: randomUUID(),
     individu_id: family.of('Bapak'),
     diminta_oleh: 'diri',
+    anak_tidak_ikut: [family.of('Tengah'), family.of('Bayi')],
   })
   const individu_id = family.of('Bayi')
   const { body } = await ask('budi', 'GET', `/petugas/individu/proposeKeluarga?individu_id=${individu_id}`)

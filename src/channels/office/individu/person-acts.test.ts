@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
@@ -102,12 +103,14 @@ test('“Orang dan keluarga” lists whom the officer opened and who was propose
   assert.equal(entries.at(-1)?.jenis, 'individu.list')
 })
 
-test('members from a file count as active before any quota is known, and hashes are folded away', async () => {
+test('confirmed members from a file count as active before any quota is known, and hashes are folded away', async () => {
   const nikList = ['3201010101610002', '3201010101610003']
   for (const nik of nikList) await createWith(`Peserta ${nik.slice(-1) === '2' ? 'Dua' : 'Tiga'}`, { nik })
   const file = { kode_kabkota: '3201', tanggal: '2026-11-01', peserta_bpjs: `nik\n${nikList.join('\n')}\n` }
   const sent = { ...file, peristiwa_id: uuidFrom('peserta'), dilihat: 'ya' }
   assert.equal((await ask('budi', 'POST', '/petugas/peserta/recordPeserta', sent)).statusCode, 200)
+  assert.doesNotMatch(textOf(await mainOf('budi', '/petugas/peserta')), /Kabupaten Bogor 2 /, 'unconfirmed')
+  await confirmNotes(regency)
   const page = textOf(await mainOf('budi', '/petugas/peserta'))
   assert.match(page, /Daerah Aktif Menunggu BPJS Kabupaten Bogor 2 0 .* Kabupaten Bogor belum ada/)
   const form = await mainOf('budi', '/petugas/peserta/recordBerkasBpjs')
