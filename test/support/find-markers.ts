@@ -40,7 +40,9 @@ export async function findMarkers(
   moreKeys: readonly SubjectKey[] = [],
 ): Promise<Found[]> {
   const spellings = new Map(
-    markers.flatMap((one) => [one.toLowerCase(), Buffer.from(one).toString('hex')].map((text) => [text, one] as const)),
+    markers.flatMap((one) =>
+      [one.toLowerCase(), Buffer.from(one).toString('hex')].map((text) => [text, one] as const),
+    ),
   )
   const pattern = new RegExp([...spellings.keys()].map((one) => RegExp.escape(one)).join('|'), 'gi')
   const found = new Map<string, Found>()
