@@ -1,4 +1,5 @@
 import { createKeystoreForTest } from '../test/support/keystore.ts'
+import { recordLayanan } from '../src/platform/db/layanan.ts'
 import { nextPeriode } from '../src/core/periode/periode.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { appoint, countIndikator, decideMonth, payAll, sealFor } from './bulan-massal.ts'
@@ -23,6 +24,8 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
     await appoint(testDb, 'pusdatin')
     await appoint(testDb, 'menteri')
     const kabkota = await chooseKabkota(testDb, jumlah)
+    // indicators are counted for every served regency, also an empty one
+    await recordLayanan(testDb.owner, kabkota)
     const month = { setara, testDb, kabkota }
     await testDb.setJam(`${FIRST}-01T09:00:00+07:00`)
     await writeOrang(testDb.owner, jumlah, kabkota, sealFor(setara))
