@@ -8,6 +8,7 @@ import {
   agree,
   at,
   check,
+  confirmImport,
   confirmOffice,
   copyReceipt,
   DESA,
@@ -309,12 +310,7 @@ test('a wrong register file lists nobody and is taken back; the right one counts
   const warga = await check(site, SARIYEM)
   await warga.sees(NOT_FOUND)
   await importRegister(site, 'siks.csv', REGISTER)
-  const hendra = await at(site, 'Hendra')
-  await hendra.go('Catatan bantuan')
-  await hendra.sees('1 keluarga atau berkas menunggu Anda')
-  await hendra.go('Periksa 1 baris')
-  await hendra.send()
-  await site.work()
+  await confirmImport(site)
   await (await check(site, { nama_lengkap: 'Karto Wiyono', hari: '2', bulan: '3', tahun: '1965' })).sees(
     LISTED,
   )

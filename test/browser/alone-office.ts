@@ -61,6 +61,16 @@ export async function importRegister(site: Site, name: string, file: string): Pr
   return lilis
 }
 
+/** Hendra confirms what the one file that waits for him says about aid. */
+export async function confirmImport(site: Site): Promise<void> {
+  const hendra = await at(site, 'Hendra')
+  await hendra.go('Catatan bantuan')
+  await hendra.sees('1 keluarga atau berkas menunggu Anda')
+  await hendra.go('Periksa 1 baris')
+  await hendra.send()
+  await site.work()
+}
+
 /** An officer on their home page, signed in again if the session has ended. `peran`: for those who have several. */
 export async function at(site: Site, nama: string, peran?: string): Promise<Clerk> {
   const clerk = await site.browserOf(nama)

@@ -7,6 +7,7 @@ import {
   at,
   check,
   compareAnswer,
+  confirmImport,
   confirmOffice,
   copyReceipt,
   DASAR,
@@ -116,8 +117,9 @@ test('the command line confirms the head, the head everybody else, and the signa
   await confirmOffice(site, ['Nining', 'Budi', 'Sri', 'Rina'])
 })
 
-test('the existing register comes in, and who receives aid by it is found', async () => {
+test('the existing register comes in, the head confirms it, and who receives aid by it is found', async () => {
   await importRegister(site, 'siks.csv', REGISTER)
+  await confirmImport(site)
   await (await check(site, PEOPLE.sariyem)).sees('Nama, desa, dan tanggal lahir ini ada di daftar.')
 })
 

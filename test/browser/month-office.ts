@@ -9,7 +9,7 @@ import { MATCH_JOB } from '../../src/records/padan/enqueue-padan.ts'
 import { drawSamples, keepSeeds } from '../../src/benefits/penetapan/draw-sample.ts'
 import { certificateOf, EXAMPLE_ROOT } from '../../src/demo/simulasi/example-signer.ts'
 import { SEND_JOB } from '../../src/benefits/pengesahan/pengesahan-jobs.ts'
-import { addPetugas, tokenPetugas } from '../../src/core/petugas/petugas-command.ts'
+import { addPetugas, confirmAccount, tokenPetugas } from '../../src/core/petugas/petugas-command.ts'
 import { startDukcapil } from '../../src/demo/simulasi/dukcapil-server.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -109,6 +109,8 @@ export async function openOffice() {
       const [token = ''] = /setara_\S+/.exec(await admin.read()) ?? []
       tokens.set(firstName(nama), token)
     },
+    /** `setara petugas akui`, as whoever runs the machine types it. */
+    confirm: (nama: string) => confirmAccount(whole, nama),
     async close(): Promise<void> {
       await browser.close()
       await app.close()

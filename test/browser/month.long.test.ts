@@ -54,6 +54,17 @@ test('Ratna of the ministry appoints the national officers', async () => {
   await office.appoint('Ratna', 'Menteri Sosial', 'Menteri Sosial', '')
 })
 
+test('The command line confirms the head and the minister, and the head confirms the others', async () => {
+  assert.match(await (await office.at('Siti')).read(), /Akun Anda belum diakui/)
+  for (const nama of ['Asep Suherman', 'Menteri Sosial']) assert.ok(await office.confirm(nama))
+  const asep = await office.at('Asep')
+  await asep.press('Pengelolaan kantor')
+  await asep.press('Akui akun')
+  for (const nama of [/^Dedi/, /^Maria/, /^Nining/, /^Siti/, /^Wahyu/, /^Yusuf/]) await asep.mark(nama)
+  await asep.send()
+  assert.doesNotMatch(await (await office.at('Siti')).read(), /belum diakui/)
+})
+
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
   await ratna.press('Urus bantuan')

@@ -9,6 +9,7 @@ import { createImporDeps } from '../../src/main/assembly/impor-deps.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import { proposeAct } from '../../src/core/perkara/usul-store.ts'
+import { confirmAccount } from '../../src/core/petugas/petugas-command.ts'
 import { createPenugasan, findActor } from '../../src/core/petugas/petugas-store.ts'
 import { inviteOfficer, undanganPath } from '../../src/core/petugas/undangan-store.ts'
 import { addAuthenticator, findPort } from '../support/authenticator.ts'
@@ -55,6 +56,9 @@ test('an invited officer sets a passkey with one press, and signs in with it fro
   await page.waitForURL(`${base}/petugas/keluar`)
   await page.click('text=Masuk dengan kunci sandi')
   await page.waitForURL(`${base}/petugas`)
+  assert.match(await page.innerText('main'), /Akun Anda belum diakui/)
+  await assertFit(page, 'belum diakui')
+  await confirmAccount(whole, petugas_id)
   await page.goto(`${base}/petugas/akun`)
   assert.match(await page.innerText('main'), /Kunci sandi Chrome, Linux/)
   await assertFit(page, page.url())
