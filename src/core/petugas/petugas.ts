@@ -109,3 +109,12 @@ function desaScope(own: readonly Place[]): string {
     .map((prefix) => `[${prefix.padEnd(10, '0')},${prefix.padEnd(10, '9')}]`)
   return `{${ranges.join()}}`
 }
+
+/** Roles that may search for people by name: officers who meet, visit or check them. */
+export const PERAN_CARI: readonly string[] = [
+  'operator_desa',
+  'petugas_lapangan',
+  'verifikator',
+  'kepala_opd',
+  'pusdatin',
+]

@@ -10,7 +10,7 @@ import { countTugasLintas, PERAN_LINTAS, tellLintas } from './lintas-tasks.ts'
 import { countPasangan } from './list-pasangan.ts'
 import { unmergeIndividu } from './merge-individu.ts'
 import { pairSecondHolders } from './pair-second-holders.ts'
-import { PERAN_CARI } from './search/search-fields.ts'
+import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { PERAN_TELAAH } from './telaah.ts'
 
 type WithModel = { openModel: () => OpenModel }

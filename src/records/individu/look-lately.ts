@@ -5,7 +5,7 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { familyHref } from '../../core/penduduk/family-href.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
-import { PERAN_CARI } from '../ganda/search/search-fields.ts'
+import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { lookPindah } from './look-pindah.ts'
 
 /** Neither list can be paged or filtered: nobody browses the register. */

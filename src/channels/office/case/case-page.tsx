@@ -1,7 +1,7 @@
 import { bahasaShown, langOf, findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../frame/in-language.tsx'
-import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Pencatatan } from '../../../core/perkara/read-pencatatan.ts'
 import type { TakenStep } from '../../../core/perkara/read-steps.ts'

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import type { SignedIn } from '../../../platform/http/session.ts'
 import { bahasaShown, langOf, type OfficeBahasa, say } from '../../../platform/lib/language.ts'
 import { OFFICE_SCRIPT } from '../../../platform/web/client/offline.ts'

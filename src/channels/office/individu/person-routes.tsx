@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { lookLembar } from '../../../records/individu/lembar-pindah.ts'
 import { lookPerson } from '../../../records/individu/look-person.ts'
 import {

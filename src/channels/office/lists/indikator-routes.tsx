@@ -8,7 +8,7 @@ import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.t
 import { addPage } from '../frame/add-page.tsx'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
-import { PERAN_CARI } from '../../../records/ganda/search/search-fields.ts'
+import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
 import { type Behind, findCases, isListed, type Side } from '../../../measures/indikator/find-cases.ts'
 import {

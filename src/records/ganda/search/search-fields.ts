@@ -13,15 +13,6 @@ export interface CariIsian {
 
 export type SearchErrors = Partial<Record<keyof CariIsian, OfficeKey>>
 
-/** Roles that may search for people by name: officers who meet, visit or check them. */
-export const PERAN_CARI: readonly string[] = [
-  'operator_desa',
-  'petugas_lapangan',
-  'verifikator',
-  'kepala_opd',
-  'pusdatin',
-]
-
 /**
  * Up to this many villages are searched by village keys. A session with more villages uses the keys of the regency.
  */
