@@ -108,7 +108,9 @@ export async function readAnswer({
 
 async function readBody(bytes: Buffer): Promise<string> {
   const start = bytes.subarray(0, 4).toString('latin1')
-  if (start === '%PDF') return [...readBoldText(bytes), ...readPlainText(bytes)].join('\n')
+  // where a line ends depends on the width of a ticket's random letters
+  if (start === '%PDF')
+    return [...readBoldText(bytes), ...readPlainText(bytes)].join(' ').replaceAll(/\s+/g, ' ')
   if (start !== 'PK\x03\x04') return bytes.toString()
   const rows = []
   for (const sheet of (await openTableFile(sourceOf(bytes), () => 0)).sheets)
