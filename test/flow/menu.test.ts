@@ -76,6 +76,12 @@ test('who has four roles sees the menu of the chosen one only', async () => {
   }
 })
 
+test('the minister’s page has the name that the handbook gives it, also when nothing waits', async () => {
+  const entry = navOf(await read('menteri', '/petugas')).find(({ href }) => href === '/petugas/penetapan')
+  assert.equal(entry?.text, 'Penetapan bulanan')
+  assert.match(await read('menteri', '/petugas/penetapan'), /<h1[^>]*>Penetapan bulanan</)
+})
+
 /** Who, what, the words that are clicked from the home page, and where they lead. */
 // biome-ignore format: one task, one line
 const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], string])[] = [

@@ -18,6 +18,9 @@ const JOINED: Readonly<Record<string, readonly string[]>> = {
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
 }
 
+/** Parts that are nearly always empty. Then only their own address shows them. */
+export const RARE: readonly string[] = ['selisih']
+
 /** A joined page as one role has it. */
 export interface Joined extends Pick<MenuLink, 'href' | 'text'> {
   /** Their names. */
@@ -30,9 +33,15 @@ export function findJoined(href: string, pages: readonly Pick<MenuLink, 'href'>[
     const parts = all.filter((part) => pages.some((page) => page.href === hrefOfPart(part)))
     const [first = ''] = parts
     if (parts.length > 1 && parts.some((part) => hrefOfPart(part) === href))
-      return { href: hrefOfPart(first), text: say(`gabungan.${name}`), parts }
+      return { href: hrefOfPart(first), text: sayJoined(name, parts), parts }
   }
   return undefined
+}
+
+/** A page that is joined only with a rare part keeps its own name. */
+function sayJoined(name: string, parts: readonly string[]): string {
+  const usual = parts.filter((part) => !RARE.includes(part))
+  return usual.length === 1 ? say(`noun.${usual[0]}`) : say(`gabungan.${name}`)
 }
 
 /** A role's pages as the menu has them: the parts of a joined page are one, with the sum of their counts. */

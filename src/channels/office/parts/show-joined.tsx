@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { countSections } from '../../../core/petugas/home.ts'
 import type { Shown } from '../frame/add-page.tsx'
-import { hrefOfPart, type Joined } from '../frame/joined.ts'
+import { hrefOfPart, type Joined, RARE } from '../frame/joined.ts'
 import { type OfficeDeps, sectionsOf } from '../frame/office.ts'
 import { listParts } from './list-parts.ts'
 import type { PartQuery, PartView } from './part.ts'
@@ -14,9 +14,6 @@ const ORDER = ['work', 'waiting', 'overview', undefined] as const
 /** Parts whose tables are long and hold no waiting work. Their own address shows every row. */
 const LONG: readonly string[] = ['petugas', 'hari_libur']
 const FIRST_ROWS = 8
-
-/** Parts that are nearly always empty. Then only their own address shows them. */
-const RARE: readonly string[] = ['selisih']
 
 /** Reads the parts of a joined page, and puts those in which something waits first. */
 export async function showJoined(
