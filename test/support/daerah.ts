@@ -32,12 +32,14 @@ export async function playList(regency: Regency, list: List): Promise<string> {
   return usul_daerah_id
 }
 
-let month = 0
+/** For each register, because files that share a process would use up each other's months. */
+const months = new WeakMap<Regency, number>()
 
 /** The one such programme that comes with Setara ends in 2026: each call takes the next month of that year. */
 async function nextList(regency: Regency): Promise<List> {
   await writeOwnLists(regency)
-  month += 1
+  const month = (months.get(regency) ?? 0) + 1
+  months.set(regency, month)
   const periode = `2026-${String(month).padStart(2, '0')}`
   await regency.testDb.setJam(`${periode}-10T09:00:00+07:00`)
   return { kode_program: 'BLT_DESA', periode }
