@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
-import { sealJob } from '../../platform/keys/sealed-job.ts'
+import { sealJobByNik } from '../../platform/keys/sealed-job.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 /** Job: takes an act of a village or hospital for the protected person whose NIK it named. */
@@ -19,5 +19,6 @@ export function passOn(act: Act, tindakan: string, input: { peristiwa_id: string
     `teruskan ${actor.petugas_id} ${input.peristiwa_id} ${input.nik}`,
   )
   const id = uuidFrom(hash.toString('hex'))
-  act.enqueueAnyway({ nama: PASSED_ON_JOB, isi: sealJob(keystore, id, { actor, tindakan, input }), key: id })
+  const isi = sealJobByNik(keystore, id, input.nik, { actor, tindakan, input })
+  act.enqueueAnyway({ nama: PASSED_ON_JOB, isi, key: id })
 }

@@ -13,6 +13,16 @@ export function sealJob(keystore: Keystore, id: string, isi: object): SealedJob 
   return { id, isi: sealed.toString('base64') }
 }
 
+/** For a job whose sender knows no id of its person. Erasure finds it by the NIK inside. */
+export function sealJobByNik(
+  keystore: Keystore,
+  id: string,
+  nik: string,
+  isi: object,
+): Record<string, string> {
+  return { ...sealJob(keystore, id, { ...isi, nik }), tentang: 'nik' }
+}
+
 /** What `sealJob` was given. Throws for any other job. */
 export function openJob(keystore: Keystore, { id, isi }: SealedJob): unknown {
   const sealed = Buffer.from(isi, 'base64')

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { openJob, type SealedJob } from '../../../platform/keys/sealed-job.ts'
 import {
   type Declarations,
   ERASED,
@@ -38,10 +39,18 @@ function ofRelatives(column: string, id: string): Mentions {
   return { column, id, key: 'perkara_id', rows }
 }
 
-/** Jobs carry ids. One that carries more is sealed under the id of a person or case (`sealJob`). */
-async function deleteSealedJobs({ tx }: Act, { records, cases }: Traces): Promise<void> {
+/** Jobs carry ids. One that carries more is sealed under the id of a person or case (`sealJob`), or by a NIK. */
+async function deleteSealedJobs({ tx, keystore }: Act, { records, cases, marks }: Traces): Promise<void> {
+  const { rows } = await sql<{ payload: SealedJob }>`
+    select payload from graphile_worker._private_jobs where payload ->> 'tentang' = 'nik'`.execute(tx)
+  const named = rows.flatMap(({ payload }) => {
+    const { nik } = openJob(keystore, payload) as { nik: string }
+    return marks.numbers && nik.search(marks.numbers) >= 0 ? payload.id : []
+  })
   await sql`delete from graphile_worker._private_jobs
-    where payload ->> 'id' = any (${[...records, ...cases]}::text[]) and locked_at is null`.execute(tx)
+    where payload ->> 'id' = any (${[...records, ...cases, ...named]}::text[]) and locked_at is null`.execute(
+    tx,
+  )
 }
 
 /** Cases, their history, and what is on its way to become one. */
