@@ -101,7 +101,20 @@ async function protectStored(tx: Tx): Promise<void> {
 
 function actOf(tx: Tx, { keystore }: Setara): Act {
   const actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: 'konversi' }
-  return { tx, actor, now: new Date(), keystore, luar: [], layanan: [], unstaffed: [], duty: new Set() }
+  const enqueueAnyway = () => {
+    throw new Error('the conversion takes no act of an outside role')
+  }
+  return {
+    tx,
+    actor,
+    now: new Date(),
+    keystore,
+    luar: [],
+    layanan: [],
+    unstaffed: [],
+    duty: new Set(),
+    enqueueAnyway,
+  }
 }
 
 async function findReport(tx: Tx): Promise<Report | undefined> {

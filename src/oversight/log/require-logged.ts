@@ -12,14 +12,12 @@ import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './selisih-store.ts'
 
 /** What a door is about to read in one regency. */
-export type Read = {
-  kode_kabkota: string
-} & /** `isRecorded`: what the ministry's answers said, beside any list that was still in force. */
-(
-  | { program: string; months: readonly string[]; isRecorded?: boolean }
-  /** The lists in force, in these villages. Without `ids`, the recorded aid of all who live there. */
-  | { villages: readonly string[]; ids?: readonly string[] }
-)
+export type Read = { kode_kabkota: string } & (OfMonths | OfVillages)
+
+/** `isRecorded`: what the ministry's answers said, beside any list that was still in force. */
+type OfMonths = { program: string; months: readonly string[]; isRecorded?: boolean }
+/** The lists in force, in these villages. Without `ids`, the recorded aid of all who live there. */
+type OfVillages = { villages: readonly string[]; ids?: readonly string[] }
 
 const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 

@@ -167,7 +167,7 @@ export function meetAnother({ real }: Twins): Promise<Sought> {
 }
 
 async function upload(twins: Twins, text: string): Promise<string> {
-  const [name] = await twins.both(({ setara }) => setara.berkas.receive(Buffer.from(text)))
+  const [name] = await twins.both(({ setara }) => setara.berkas.receive(Buffer.from(text), 'expires'))
   return name
 }
 

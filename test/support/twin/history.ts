@@ -207,6 +207,7 @@ export function paymentsOf(people: readonly Sought[], program: string, tanggal: 
 async function pay(register: Register, people: readonly Sought[]): Promise<void> {
   const berkas_pembayaran = await register.setara.berkas.put(
     Buffer.from(paymentsOf(people, 'BPNT', '2026-12-01')),
+    'expires',
   )
   await sendOffice(register, 'agus', recordPembayaran, { peristiwa_id: uuidFrom('bayar'), berkas_pembayaran })
 }
