@@ -84,12 +84,14 @@ async function openRegister() {
 }
 type Register = Awaited<ReturnType<typeof openRegister>>
 
-/** Everybody with family, relation, aid and rank. */
+/** Everybody with family, relation, aid and rank. Each file that waits for the head notes the aid itself, but only once. */
 const PEOPLE = `
   select i.nama_lengkap, i.tanggal_lahir::text, i.kode_desa, encode(i.nik_bi, 'hex') as nik, a.hubungan_keluarga,
     encode(k.no_kk_bi, 'hex') as no_kk, d.desil,
-    (select string_agg(program, ' ' order by program) from kepesertaan p
-      where (p.individu_id = i.individu_id or p.keluarga_id = k.keluarga_id) and p.kode_kabkota = i.kode_kabkota) as bantuan
+    (select string_agg(program, ' ' order by program) from (
+      select distinct p.program, p.kode_kabkota, row_number() over (partition by p.kode_kabkota, c.bundel_id, p.program)
+      from kepesertaan p left join catatan_bantuan c on c.catatan_id = p.catatan_id and c.kode_kabkota = p.kode_kabkota
+      where (p.individu_id = i.individu_id or p.keluarga_id = k.keluarga_id) and p.kode_kabkota = i.kode_kabkota) b) as bantuan
   from individu i
   left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
   left join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = i.kode_kabkota
