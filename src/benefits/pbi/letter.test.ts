@@ -89,7 +89,8 @@ test('nobody who has died is added, and nobody who lives is removed because of a
       await act(regency, who, (a) =>
         recordKematian(a, {
           ...{ keterangan_id: uuidFrom(individu_id, arah, who), individu_id, arah },
-          ...{ sumber: who === 'rina' ? 'keluarga' : 'desa', bukti: 'Disampaikan anaknya di kantor desa.' },
+          sumber: who === 'rina' ? 'keluarga' : 'desa',
+          bukti: 'Disampaikan anaknya di kantor desa.',
         }),
       )
   }

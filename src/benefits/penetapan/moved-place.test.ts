@@ -63,7 +63,8 @@ test('a decision took somebody out as dead who lives: the next one gives back li
     for (const who of arah === 'hidup' ? (['rina'] as const) : (['rina', 'asep'] as const))
       await sendOffice(regency, who, tellKematian, {
         ...{ peristiwa_id: uuidFrom('kabar', String((words += 1))), individu_id, arah },
-        ...{ sumber: who === 'rina' ? 'keluarga' : 'desa', bukti: 'Disampaikan anaknya.' },
+        sumber: who === 'rina' ? 'keluarga' : 'desa',
+        bukti: 'Disampaikan anaknya.',
       })
   }
   const follow = () => oweAlive(regency.setara, actor('sistem'), { kode_kabkota: '3201' })

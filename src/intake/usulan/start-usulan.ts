@@ -84,7 +84,9 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     const [receipt] = await proposeIndividu(act, [
       {
         ...{ perkara_id: uuidFrom('perkara', peristiwa_id), kanal: 'loket', jalur: 'desa' },
-        ...{ jenis_usulan: 'masuk_dtks', sumber_usulan: cover.tersegel ? 'warga' : 'musdes', program: null },
+        jenis_usulan: 'masuk_dtks',
+        sumber_usulan: cover.tersegel ? 'warga' : 'musdes',
+        program: null,
         ...{ fakta, no_kk, kriteria: tickedKriteria([]) },
         ...cover,
         bukti: [],

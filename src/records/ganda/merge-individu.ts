@@ -34,7 +34,9 @@ export async function mergeIndividu(
   const individu_id_tujuan = tujuan.individu_id
   const row = {
     ...{ penggabungan_id, pasangan_id, individu_id: lebur.individu_id, individu_id_tujuan },
-    ...{ urutan, ...(await hideOther(act, pasangan, penggabungan_id)), kode_kabkota },
+    urutan,
+    ...(await hideOther(act, pasangan, penggabungan_id)),
+    kode_kabkota,
   }
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })

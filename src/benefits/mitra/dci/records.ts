@@ -61,7 +61,9 @@ export async function tellPeople(
   const families = found.map(({ keluarga_id }) => keluarga_id)
   const may = (kolom: KolomMitra) => maySee(mitra, { kolom })
   const known: Known = {
-    ...{ act, mitra, facts: await findFaktaPenerima(act, ids) },
+    act,
+    mitra,
+    facts: await findFaktaPenerima(act, ids),
     cards: may('no_kk') ? await findNoKkBulk(act, ids) : new Map(),
     ranks: may('desil') ? await findRanks(act, families) : new Map(),
     aid: may('bantuan') ? await findAidOf(act, mitra, found) : new Map(),

@@ -98,6 +98,10 @@ test('only the person reads it: not the family, a neighbour or a companion who h
   )
 })
 
+function statementOf(who: string) {
+  return { sumber: who === 'rina' ? 'keluarga' : 'desa', bukti: 'Kata anaknya.' }
+}
+
 test('somebody who has never asked for anything gets a ticket of their own, and reads it; it opens nothing else', async () => {
   const { individu_id } = await createCitizen(regency, 'Bu Ningsih')
   const perkara_id = uuidFrom('akses', individu_id)
@@ -132,7 +136,7 @@ test('somebody who has never asked for anything gets a ticket of their own, and 
     await act(regency, who, (a) =>
       tellKematian.call(a, {
         ...{ peristiwa_id: uuidFrom('duka', who), individu_id, arah: 'meninggal' },
-        ...{ sumber: who === 'rina' ? 'keluarga' : 'desa', bukti: 'Kata anaknya.' },
+        ...statementOf(who),
       }),
     )
   assert.match((await openCase(app, ticket)).body, /tercatat sudah meninggal[\s\S]*Jika ini keliru, datang/)

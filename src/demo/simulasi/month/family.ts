@@ -67,7 +67,9 @@ export async function mourn(saga: Saga): Promise<void> {
     ...{ ...said, sumber: 'keluarga', bukti: 'Surat kematian dari desa, dibawa istrinya.' },
   })
   await saga.team.lapangan.act('individu', 'tellKematian', `${dead.individu_id} kunjungan`, {
-    ...{ ...said, sumber: 'kunjungan', bukti: 'Melihat makamnya, dan bertemu ketua RT.' },
+    ...said,
+    sumber: 'kunjungan',
+    bukti: 'Melihat makamnya, dan bertemu ketua RT.',
   })
   await settleCorrections(saga)
 }
