@@ -188,6 +188,7 @@ create table bukaan (
   sebab text,
   penuh_pada timestamptz,
   kode_kabkota text not null,
+  tampil uuid[] default '{}'::uuid[] not null,
   primary key (bukaan_id, petugas_id, kode_kabkota),
   check (((izin = 0) = (sebab is null))),
   check (((izin >= 0) and (izin <= 3))),
@@ -200,7 +201,7 @@ create policy buat on bukaan for insert with check ((petugas_id = petugas_sesi()
 create policy hapus on bukaan for delete using (penuh_pada is null);
 create policy hitung on bukaan for update using ((petugas_id = petugas_sesi()) and (peran = peran_sesi()));
 grant select on bukaan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (orang, jumlah, izin, sebab, penuh_pada) on bukaan to setara_nasional, setara_petugas;
+grant insert, update (orang, jumlah, izin, sebab, penuh_pada, tampil) on bukaan to setara_nasional, setara_petugas;
 grant delete on bukaan to setara_pekerja;
 
 create table bukaan_periksa (

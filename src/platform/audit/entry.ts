@@ -15,6 +15,8 @@ export interface AuditEntry {
   subject_id: string | null
   perkara_id?: string | null
   isi: JsonObject
+  /** Shown on the page of a relative whom the officer asked for. Not stored: it only picks the hour's budget. */
+  isRelative?: boolean
 }
 
 /** Who and when. This comes from the session, so an entry can't claim to be from somebody else. */

@@ -169,6 +169,7 @@ export const COLUMNS = {
     sebab: 'text',
     penuh_pada: 'timestamp with time zone',
     kode_kabkota: 'text',
+    tampil: 'uuid[]',
   },
   bukaan_darurat: {
     darurat_id: 'uuid',

@@ -188,6 +188,7 @@ export interface Bukaan {
   sebab: string | null
   penuh_pada: Date | null
   kode_kabkota: string
+  tampil: Generated<string[]>
 }
 
 export interface BukaanDarurat {

@@ -129,12 +129,18 @@ export function peopleOf({ members, person }: Family): readonly Member[] {
   return members.includes(person) ? members : [...members, person]
 }
 
-/** An entry for each of these people, who can read that they were shown, and why. */
-export async function recordOpened(act: Act, people: readonly Person[], keperluan: Keperluan): Promise<void> {
+/** An entry for each of these people, who can read that they were shown, and why. `asked`: the one whom the officer looked up. */
+export async function recordOpened(
+  act: Act,
+  people: readonly Person[],
+  keperluan: Keperluan,
+  asked?: Person,
+): Promise<void> {
   await recordAuditBulk(
     act,
     people.map(({ individu_id: subject_id, kode_kabkota }) => {
-      return { jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan } }
+      const isRelative = asked !== undefined && asked.individu_id !== subject_id
+      return { jenis: 'individu.open', kode_kabkota, subject_id, isi: { keperluan }, isRelative }
     }),
   )
 }

@@ -62,13 +62,13 @@ test('the data protection officer sees who opened too many and why, and says wha
   assert.match(await read('intan', '/petugas'), /Petugas yang membuka data banyak orang 1 /)
   assert.match(
     await read('intan', '/petugas/bukaan'),
-    /rina operator desa 10 November 2026, 09.00 1200 .*Banyak warga/,
+    /rina operator desa 10 November 2026, 09.00 2000 .*Banyak warga/,
   )
   const { warga } = await createCase(regency, 'Pak Beni', 'diajukan')
   await testDb.owner.query('update bukaan set orang = orang || $1::uuid[] where penuh_pada is not null', [
     [individu_id, warga.individu_id],
   ])
-  assert.match(await read('intan', '/petugas/bukaan'), /1202 1 punya kasus berjalan, 1 desa /)
+  assert.match(await read('intan', '/petugas/bukaan'), /2002 1 punya kasus berjalan, 1 desa /)
   assert.doesNotMatch(await read('budi', '/petugas/bukaan'), /rina/)
   const bukaan_id = (await testDb.owner.query('select bukaan_id from bukaan where penuh_pada is not null'))
     .rows[0]?.bukaan_id

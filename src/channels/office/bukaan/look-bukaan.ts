@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { WIB_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { budgetOf, hourOf } from '../../../platform/audit/opening-budget.ts'
+import { budgetOf, hourOf, MOST_NAMES } from '../../../platform/audit/opening-budget.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
@@ -13,6 +13,7 @@ interface Alarm {
   peran: string
   pukul: Date
   orang: number
+  tampil: number
   jumlah: number
   /** In how many villages these people live, and how many of them have an open case. Auditors see no persons. */
   desa: number
@@ -40,16 +41,17 @@ export async function lookBukaan(act: Act): Promise<Look> {
 }
 
 async function lookOwn(act: Act): Promise<Section> {
-  const { rows } = await sql<{ orang: number; izin: number }>`
-    select cardinality(orang) as orang, izin from bukaan where bukaan_id = ${hourOf(act).bukaan_id}`.execute(
-    act.tx,
-  )
-  const { orang = 0, izin = 0 } = rows[0] ?? {}
+  const { rows } = await sql<{ orang: number; tampil: number; izin: number }>`
+    select cardinality(orang) as orang, cardinality(tampil) as tampil, izin from bukaan
+    where bukaan_id = ${hourOf(act).bukaan_id}`.execute(act.tx)
+  const { orang = 0, tampil = 0, izin = 0 } = rows[0] ?? {}
   return {
     title: say('bukaan.jam_ini'),
     rows: [
       [say('bukaan.dicari'), String(orang)],
       [say('bukaan.batas'), String(budgetOf(act.actor.peran) * (1 + izin))],
+      [say('bukaan.tampil'), String(tampil)],
+      [say('bukaan.batas_tampil'), String(MOST_NAMES * (1 + izin))],
     ],
   }
 }
@@ -63,6 +65,7 @@ async function lookAlarms(act: Act): Promise<Section> {
     'bukaan.pukul',
     'bukaan.dicari',
     ...(isAuditor ? [] : ['bukaan.siapa']),
+    'bukaan.tampil',
     'bukaan.semua',
     'sebab_bukaan',
     'hasil_bukaan',
@@ -78,7 +81,8 @@ async function lookAlarms(act: Act): Promise<Section> {
 /** Not examined first, then the newest. */
 async function findAlarms(act: Act): Promise<Alarm[]> {
   const { rows } = await sql<Omit<Alarm, 'desa' | 'berkasus'> & { ids: string[] }>`
-    select b.bukaan_id, p.nama, b.peran, b.pukul, cardinality(b.orang) as orang, b.jumlah, b.sebab, c.hasil, b.orang as ids
+    select b.bukaan_id, p.nama, b.peran, b.pukul, cardinality(b.orang) as orang, b.jumlah, b.sebab, c.hasil,
+      cardinality(b.tampil) as tampil, gabung(b.orang, b.tampil) as ids
     from bukaan b join petugas p on p.petugas_id = b.petugas_id
     left join bukaan_periksa c on c.bukaan_id = b.bukaan_id and c.kode_kabkota = b.kode_kabkota
     where b.penuh_pada is not null and b.petugas_id <> ${act.actor.petugas_id}
@@ -97,12 +101,12 @@ async function findAlarms(act: Act): Promise<Alarm[]> {
 }
 
 function tellAlarm(alarm: Alarm, by: string): Cell[] {
-  const { bukaan_id, nama, peran, pukul, orang, desa, berkasus, jumlah, sebab, hasil } = alarm
+  const { bukaan_id, nama, peran, pukul, orang, tampil, desa, berkasus, jumlah, sebab, hasil } = alarm
   const check = { text: say('checkBukaan'), href: `/petugas/bukaan/checkBukaan?bukaan_id=${bukaan_id}` }
   const whom = by === 'auditor' ? [] : [say('bukaan.siapa_kata', { desa, berkasus })]
   const open = by === 'auditor' ? say('bukaan.belum_diperiksa') : check
   return [
-    ...[nama, say(`peran.${peran}`), tellHour(pukul), String(orang), ...whom, String(jumlah)],
+    ...[nama, say(`peran.${peran}`), tellHour(pukul), String(orang), ...whom, String(tampil), String(jumlah)],
     sebab === null ? say('bukaan.tanpa_sebab') : say(`sebab_bukaan.${sebab}`),
     hasil === null ? open : say(`hasil_bukaan.${hasil}`),
   ]

@@ -50,7 +50,7 @@ async function showFamily(
   keperluan: KeperluanOrang,
 ): Promise<Shown> {
   const { person, members } = family
-  await recordOpened(act, peopleOf(family), keperluan)
+  await recordOpened(act, peopleOf(family), keperluan, person)
   const aid = await findAid(act, family)
   const bundles = await lookBundles(act, deps, family)
   const personActs = await findPersonActs(act, deps, person)

@@ -110,9 +110,10 @@ test('seven open cases are one line, one visit is one row, and nobody is told to
 test('the purpose is asked once, for family and members, and everybody shown counts toward the hour', async () => {
   const family = await createFive(regency, 'Damai')
   const counted = async () => {
-    const { rows } = await testDb.owner.query('select orang from bukaan where petugas_id = $1', [
-      regency.petugas.dewi,
-    ])
+    const { rows } = await testDb.owner.query(
+      'select orang || tampil as orang from bukaan where petugas_id = $1',
+      [regency.petugas.dewi],
+    )
     return rows[0]?.orang.length ?? 0
   }
   const asked = await ask('dewi', 'GET', `/petugas/keluarga/${family.keluarga_id}`)

@@ -100,7 +100,11 @@ function readSebutan(): Map<string, string[]> {
   return found
 }
 
-function rankFound(padan: OpenModel, calon: readonly SearchCandidate[], { nama, lahir }: CariInput): Found[] {
+export function rankFound(
+  padan: OpenModel,
+  calon: readonly SearchCandidate[],
+  { nama, lahir }: Pick<CariInput, 'nama' | 'lahir'>,
+): Found[] {
   const asked = encodeNama(padan, nama, lahir?.length === 10 ? lahir : null)
   const ranked = rankCandidates(calon, ({ nama_lengkap, tanggal_lahir }) => {
     const record = encodeNama(padan, nama_lengkap, tanggal_lahir)

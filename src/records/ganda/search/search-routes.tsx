@@ -16,8 +16,9 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { findByNumber, findByTicket } from '../../../core/perkara/find-by-number.ts'
+import { findByTicket } from '../../../core/perkara/find-by-number.ts'
 import type { FindTasks } from '../../../core/petugas/home.ts'
+import { findExact, showExact } from './find-exact.ts'
 import { cariIndividu } from './search-individu.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { type CariIsian, readCari } from './search-fields.ts'
@@ -67,10 +68,11 @@ export function cariRoutes(deps: SearchDeps): (app: FastifyInstance) => void {
       if (!PERAN_CARI.includes(actor.peran) && !isJson(request))
         return sendPage(reply, <TasksPage context={officeContext(request)} tasks={tasks} />)
       const props = { ...propsOf(deps, request, { ...EMPTY, ...request.body }), tasks }
-      const only = isJson(request)
-        ? null
-        : await runAct(deps, props.actor, (act) => findOnly(act, props.isian.nama))
-      if (only !== null) return sendAnswer(reply, redirectAnswer(only))
+      const only = await runAct(deps, props.actor, async (act) => {
+        const found = await (isJson(request) ? showExact(act, deps.padan(), nama) : findOnly(act, nama))
+        return typeof found === 'string' ? redirectAnswer(found) : found && jsonAnswer(found)
+      })
+      if (only !== null) return sendAnswer(reply, only)
       const read = readCari(props.isian, {
         kabkota: props.kabkota,
         ownOf: (kode) => listDesa(props.actor, kode, deps.wilayah),
@@ -106,7 +108,7 @@ function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply 
 async function findOnly(act: Act, typed: string): Promise<string | null> {
   const perkara_id = await findByTicket(act, typed)
   if (perkara_id !== null) return `/petugas/kasus/${perkara_id}`
-  const individu_id = await findByNumber(act, typed)
+  const individu_id = await findExact(act, typed)
   return individu_id === null ? null : familyHref(individu_id)
 }
 
