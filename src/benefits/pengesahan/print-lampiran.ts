@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { nameOfKegiatan } from './pengesahan.ts'
+import { findOwnName } from '../../core/petugas/petugas-store.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, startOfDate } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -84,12 +84,6 @@ export async function printLampiran<M extends Member>(
     desa,
   }
   return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, startOfDate(today))
-}
-
-async function findOwnName({ tx, actor }: Act): Promise<string> {
-  const { rows } = await sql<{ nama: string }>`
-    select nama from petugas where petugas_id = ${actor.petugas_id}`.execute(tx)
-  return rows[0]?.nama ?? ''
 }
 
 /** The annex of a batch's letter. Problem pengesahan.tidak_beku: it was dissolved. */

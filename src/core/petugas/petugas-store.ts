@@ -177,3 +177,10 @@ export function chooseActor(petugas_id: string, peran: string | undefined, tugas
   if (!actor) throw new Problem('sesi.peran_salah')
   return actor
 }
+
+/** The name of the officer who acts, for a file that says who took it. */
+export async function findOwnName({ tx, actor }: Act): Promise<string> {
+  const { rows } = await sql<{ nama: string }>`
+    select nama from petugas where petugas_id = ${actor.petugas_id}`.execute(tx)
+  return rows[0]?.nama ?? ''
+}

@@ -63,7 +63,10 @@ export function fillPath(path: string, params: Params): string[] {
 const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^\/petugas\/(individu|keluarga)\/:\w+$/, ['keperluan=dilayani']],
   [/^\/petugas\/individu\/\w+$/, [MOTHER, HUSBAND].map(({ individu_id }) => `individu_id=${individu_id}`)],
-  [/ekspor\.csv$/, ['siks', 'opensid', 'dtks'].map((bentuk) => `kode_desa=${DESA}&bentuk=${bentuk}`)],
+  [
+    /ekspor\.csv$/,
+    ['siks', 'opensid', 'opensid_xlsx', 'dtks'].map((bentuk) => `kode_desa=${DESA}&bentuk=${bentuk}`),
+  ],
   [/^\/mitra\/penerima\/daftar/, ['program=BPNT&periode=2026-11&wilayah=3201']],
   [/agenda\.pdf$/, [`kode_desa=${DESA}`]],
   [/^\/mitra\/penerima$/, ['sejak=2026-01-01T00:00:00Z']],

@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers'
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type Static, Type } from 'typebox'
@@ -8,15 +9,19 @@ import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { IMPOR } from '../../../intake/impor/pages/impor-pages.tsx'
 import { findImpor } from '../../../intake/impor/store/impor-store.ts'
-import { exportVillage } from '../../../intake/impor/register/export-register.ts'
+import { exportVillage, openVillage } from '../../../intake/impor/register/export-register.ts'
+import { writeOpensid } from '../../../intake/impor/register/opensid.ts'
 import { requireHandedOver } from '../../../intake/impor/result-store.ts'
 import { REGISTER_ROLES } from '../../../intake/impor/run-impor.ts'
 import { sidikOf } from '../../../platform/keys/file-store.ts'
+import { XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { openBpjsFile } from '../../../benefits/pbi/bpjs-store.ts'
 import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
+import { findOwnName } from '../../../core/petugas/petugas-store.ts'
 import { askTanda, recordTanda, requireTanda } from '../../../core/petugas/tanda-kunci.ts'
 import { sendPage } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -41,11 +46,14 @@ export const Signature = Type.Object({
 const REGISTER = `${IMPOR}/register`
 const PESERTA = '/petugas/peserta'
 const Result = Type.Object({ impor_id: Uuid, nama: Type.Enum(['hasil.csv', 'hasil.xlsx']) })
-const Village = Type.Object({ kode_desa: KodeDesa, bentuk: Type.Enum(['siks', 'opensid', 'dtks']) })
+const Village = Type.Object({
+  kode_desa: KodeDesa,
+  bentuk: Type.Enum(['siks', 'opensid', 'opensid_xlsx', 'dtks']),
+})
 
 /**
  * GET /petugas/impor/register/ekspor.csv: the people of a village, as SIKS-NG, OpenSID, older lists of the DTKS and this
- * program can read them.
+ * program can read them. OpenSID takes only the workbook, `opensid_xlsx`.
  * GET /petugas/peserta/:berkas_id.csv: a file for BPJS, or BPJS's answer, byte for byte as its SHA-256 says. Officers
  * sign the file's hash with their passkey before they get it.
  * GET /petugas/impor/:impor_id/tanda/:nama: the same for the result of an import that another officer sent.
@@ -57,8 +65,11 @@ export function addExportPages(scope: FastifyInstance, deps: OfficeDeps): void {
     ({ kode_desa, bentuk }: Static<typeof Village>) =>
     async (act: Act) => {
       if (!REGISTER_ROLES.includes(act.actor.peran)) throw new Problem('sesi.peran_salah')
-      const isi = await exportVillage(act, kode_desa, bentuk)
-      return { nama: `${bentuk}-${kode_desa}.csv`, isi, kode_kabkota: kode_desa.slice(0, 4), from: REGISTER }
+      return {
+        ...(await copyVillage(act, kode_desa, bentuk)),
+        kode_kabkota: kode_desa.slice(0, 4),
+        from: REGISTER,
+      }
     }
   routes.get(village.path, { schema: village.schema }, (request, reply) =>
     sendExport(request, reply, deps, readVillage(request.query)),
@@ -87,6 +98,20 @@ export function addExportPages(scope: FastifyInstance, deps: OfficeDeps): void {
   routes.post(result.path, { schema: { ...result.schema, body: Signature } }, (request, reply) =>
     signResult(request, reply, deps, request.params, request.body),
   )
+}
+
+async function copyVillage(
+  act: Act,
+  kode_desa: string,
+  bentuk: Static<typeof Village>['bentuk'],
+): Promise<Pick<ExportFile, 'nama' | 'isi' | 'type'>> {
+  if (bentuk !== 'opensid_xlsx')
+    return { nama: `${bentuk}-${kode_desa}.csv`, isi: await exportVillage(act, kode_desa, bentuk) }
+  const nama = await findOwnName(act)
+  // the day and not the hour: the file must stay the same until it is signed
+  const about = [[say('unduhan.diambil'), `${nama}, ${formatTanggalOf('id', act.now)}`]] as const
+  const isi = await buffer(writeOpensid([await openVillage(act, kode_desa)], about))
+  return { nama: `opensid-${kode_desa}.xlsx`, isi, type: XLSX_TYPE }
 }
 
 /** Sends the file, or asks for a signature over it. Without one nothing is sent, and nothing stays recorded. */

@@ -87,7 +87,8 @@ function ExportForm({ at, villages }: Pick<RegisterProps, 'at' | 'villages'>) {
       <h2 class="govuk-heading-m">Salin penduduk sebuah desa ke berkas</h2>
       <p class="govuk-body">
         Untuk SIKS-NG, OpenSID, atau program yang membaca daftar DTKS lama. Yang dilindungi tidak ikut. Setiap
-        orang di dalamnya bisa membaca bahwa datanya disalin.
+        orang di dalamnya bisa membaca bahwa datanya disalin. Dalam berkas untuk OpenSID, lembar “Kode Data”
+        menyebut baris yang akan ditolak di sana, dan sebabnya.
       </p>
       <form method="get" action={`${at}/register/ekspor.csv`}>
         <VillageField label="Desa atau kelurahan" {...{ villages }} />
@@ -95,12 +96,12 @@ function ExportForm({ at, villages }: Pick<RegisterProps, 'at' | 'villages'>) {
           label={{ children: 'Untuk program' }}
           name="bentuk"
           items={[
-            { value: 'siks', text: 'SIKS-NG' },
-            { value: 'opensid', text: 'OpenSID' },
-            { value: 'dtks', text: 'daftar DTKS lama' },
+            { value: 'siks', text: 'SIKS-NG (CSV)' },
+            { value: 'opensid_xlsx', text: 'OpenSID (XLSX)' },
+            { value: 'dtks', text: 'daftar DTKS lama (CSV)' },
           ]}
         />
-        <Button>Unduh CSV</Button>
+        <Button>Unduh berkas</Button>
       </form>
     </>
   )

@@ -65,6 +65,13 @@ export function isNoNikMark(nik: string): boolean {
   return NO_NIK_YET.test(nik)
 }
 
+const NO_CARD = /^00\d{9}0{5}$/
+
+/** What our file for OpenSID has for a family without a card (register/opensid.ts). */
+export function isNoCardMark(no_kk: string): boolean {
+  return NO_CARD.test(no_kk)
+}
+
 export const SUMBER_USULAN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos'] as const
 type SumberUsulan = (typeof SUMBER_USULAN)[number]
 

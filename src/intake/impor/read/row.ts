@@ -8,7 +8,7 @@ import {
 import { readTanggal } from '../../../platform/lib/date.ts'
 import { readCell, readOptionalCell } from '../../../core/penduduk/cell.ts'
 import type { Header } from './header.ts'
-import { isNoNikMark } from './mark-words.ts'
+import { isNoCardMark, isNoNikMark } from './mark-words.ts'
 import {
   pregnancyReader,
   hubunganReader,
@@ -54,7 +54,7 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
   const readPregnancy = pregnancyReader()
   return (cells) => {
     const nik = readNik(cells[header.nik])
-    const no_kk = readDigits(readOptionalCell(cells[header.no_kk]))
+    const no_kk = readCard(cells[header.no_kk])
     return {
       nik,
       nik_well_formed: isWellFormed(nik),
@@ -78,6 +78,11 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
 function readNik(raw: string | undefined): string {
   const nik = readDigits(readOptionalCell(raw))
   return nik.startsWith('0') && isNoNikMark(nik) ? '' : nik
+}
+
+function readCard(raw: string | undefined): string {
+  const no_kk = readDigits(readOptionalCell(raw))
+  return no_kk.startsWith('0') && isNoCardMark(no_kk) ? '' : no_kk
 }
 
 /** A record with only empty cells, including unknown columns: it counts as a row but is not written. */

@@ -1,7 +1,7 @@
 import { checkLimit } from '../limits.ts'
 import { writeZip } from './zip-write.ts'
 
-/** A spreadsheet: its only sheet, and how wide each column is, in characters. */
+/** A sheet, and how wide each column is, in characters. */
 export interface Sheet {
   nama: string
   widths: readonly number[]
@@ -33,8 +33,17 @@ const STYLES = `<styleSheet ${MAIN}><fonts count="2"><font/><font><b/></font></f
 <cellXfs count="4"><xf/><xf numFmtId="49" applyNumberFormat="1"/><xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1"/><xf numFmtId="3" applyNumberFormat="1"/></cellXfs>
 </styleSheet>`
 
-/** Writes an .xlsx piece by piece; memory use does not grow with its rows. Throws LimitProblem for too many rows, at once if it knows their number. */
-export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
+/**
+ * Writes an .xlsx piece by piece; memory use does not grow with its rows. The rows of a further sheet are asked for when the
+ * sheets before it are written. Throws LimitProblem for too many rows, at once if it knows their number.
+ */
+export function writeXlsx(sheet: Sheet, ...further: readonly Sheet[]): AsyncGenerator<Buffer> {
+  // r2 is the styles
+  const all = [sheet, ...further].map((one, n) => ({
+    one,
+    part: `worksheets/sheet${n + 1}`,
+    id: n === 0 ? 'r1' : `r${n + 2}`,
+  }))
   checkLimit('sheetRows', Array.isArray(sheet.rows) ? sheet.rows.length : (sheet.count ?? 0))
   const relation = (id: string, type: string, target: string) =>
     `<Relationship Id="${id}" Type="${OFFICE}/${type}" Target="${target}"/>`
@@ -45,11 +54,14 @@ export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
   const types = [
     type('workbook', 'sheet.main'),
     type('styles', 'styles'),
-    type('worksheets/sheet1', 'worksheet'),
+    ...all.map(({ part }) => type(part, 'worksheet')),
   ].join('')
   const defaults =
     '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>'
-  const sheets = `<sheets><sheet name="${escape(sheet.nama)}" sheetId="1" r:id="r1"/></sheets>`
+  const tabs = all.map(
+    ({ one, id }, n) => `<sheet name="${escape(one.nama)}" sheetId="${n + 1}" r:id="${id}"/>`,
+  )
+  const sheets = `<sheets>${tabs.join('')}</sheets>`
   const file = (name: string, text: string) => ({ name, pieces: [text] })
   return writeZip([
     file('[Content_Types].xml', `${XML}<Types xmlns="${PACKAGE}/content-types">${defaults}${types}</Types>`),
@@ -57,11 +69,14 @@ export function writeXlsx(sheet: Sheet): AsyncGenerator<Buffer> {
     file('xl/workbook.xml', `${XML}<workbook ${MAIN} xmlns:r="${OFFICE}">${sheets}</workbook>`),
     file(
       'xl/_rels/workbook.xml.rels',
-      relations(relation('r1', 'worksheet', 'worksheets/sheet1.xml'), relation('r2', 'styles', 'styles.xml')),
+      relations(
+        ...all.map(({ id, part }) => relation(id, 'worksheet', `${part}.xml`)),
+        relation('r2', 'styles', 'styles.xml'),
+      ),
     ),
     file('xl/styles.xml', XML + STYLES),
     // some readers look for a sheet at this path only
-    { name: 'xl/worksheets/sheet1.xml', pieces: sheetXml(sheet) },
+    ...all.map(({ one, part }) => ({ name: `xl/${part}.xml`, pieces: sheetXml(one) })),
   ])
 }
 
