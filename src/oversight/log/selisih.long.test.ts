@@ -323,7 +323,7 @@ test('two officers accept a regency’s own list as it is; the log says so, and 
   await assert.rejects(direct(testDb, actor('lestari'), [[alone, regency.petugas.lestari]]), {
     constraint: 'selisih_dua_orang',
   })
-  const forged = `update log_selisih set keadaan = 'diterima', dasar = 'SK', petugas_id = selisih_id, petugas_kedua_id = gen_random_uuid(),
+  const forged = `update log_selisih set keadaan = 'diterima', dasar = 'SK', petugas_id = selisih_id, petugas_kedua_id = '${nextId()}',
     tanda = selisih_id where keadaan = 'berbeda'`
   await query(forged)
   assert.equal((await pay('BLT_DESA', '2026-12')).statusCode, 409)
