@@ -7,10 +7,13 @@ import { createOfficeClient } from '../support/office-client.ts'
 import { createCases, createPengesahanTest, freeze, print } from '../support/pengesahan.ts'
 import type { OfficerName } from '../support/regency.ts'
 
-/** A printed batch of two people, and perhaps two protected ones. Returns a reader of the pages about it. */
-async function createBatch(hasProtected: boolean): Promise<(who: OfficerName) => Promise<string[]>> {
+/** A printed batch of these people, and perhaps two protected ones. Returns a reader of the pages about it. */
+async function createBatch(
+  hasProtected: boolean,
+  names = ['Bu Sariyem', 'Pak Karto'],
+): Promise<(who: OfficerName) => Promise<string[]>> {
   const { regency } = await createPengesahanTest()
-  await createCases(regency, ['Bu Sariyem', 'Pak Karto'])
+  await createCases(regency, names)
   if (hasProtected) {
     await createCase(regency, 'Kak Dorce', 'layak', 'khusus')
     const { individu_id } = (await createCase(regency, 'Bu Ratih', 'layak')).warga
@@ -39,4 +42,11 @@ test('the regent reads the same of a batch with protected people as of one witho
   const pages = await mixed('surya')
   assert.match(pages.join(), /2 orang.*Bu Sariyem/)
   assert.deepEqual(pages, await plain('surya'))
+})
+
+test('no count tells the regent that a batch of only protected people is empty', async () => {
+  const pages = (await (await createBatch(true, []))('surya')).join()
+  const counts = pages.match(/\b0 (keluarga|orang)[^,]*(, \w+ \w+ \w+ \w+ \w+)?/g) ?? []
+  assert.ok(counts.length >= 3, pages)
+  for (const count of counts) assert.match(count, /^0 [\w ()]{5,20}, tanpa menghitung orang yang dilindungi$/)
 })

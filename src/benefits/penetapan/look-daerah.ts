@@ -6,7 +6,7 @@ import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
 import { findAnnexParts } from '../pengesahan/print-lampiran.ts'
-import { countFamilies } from '../verifikasi/families.ts'
+import { countNamed } from '../pengesahan/read-listed.ts'
 import { findProgramsOf, isOfVillage, programsIn } from '../program/daerah.ts'
 import { nameOfProgram, programsOf } from '../program/load-programs.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
@@ -101,11 +101,11 @@ async function linkLampiran(act: Act, list: Daerah): Promise<Cell[][]> {
   if (!calon) return []
   const href = `${DAERAH_PAGE}/${list.usul_daerah_id}/lampiran.pdf`
   const parts = findAnnexParts(calon)
-  if (parts.length === 0) return [['Lampiran nama', { text: countFamilies(calon), href }]]
+  if (parts.length === 0) return [['Lampiran nama', { text: countNamed(calon), href }]]
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah where kode = any (${parts}::text[]) order by nama`.execute(act.tx)
   return rows.map(({ kode, nama }) => {
-    const text = countFamilies(calon.filter(({ kode_desa }) => kode_desa.startsWith(kode)))
+    const text = countNamed(calon.filter(({ kode_desa }) => kode_desa.startsWith(kode)))
     return [`Lampiran nama, ${nama}`, { text, href: `${href}?wilayah=${kode}` }]
   })
 }

@@ -7,7 +7,6 @@ import { lookLeaving } from '../kelayakan/look-leaving.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
-import { countFamilies } from '../verifikasi/families.ts'
 import { isInOffice, nameOfKegiatan, type Penandatangan } from './pengesahan.ts'
 import { formatDissolved } from './dissolved.ts'
 import { findHandOver } from './hand-over-state.ts'
@@ -15,7 +14,7 @@ import { lookHeld } from './look-held.ts'
 import { countReady, lookReady } from './look-ready.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 import { findSentLetter } from './read-batch.ts'
-import { readListed } from './read-listed.ts'
+import { countListed } from './read-listed.ts'
 import { endPenandatangan } from './record-penandatangan.ts'
 
 const MOST = 24
@@ -50,7 +49,7 @@ export async function lookPengesahan(act: Act): Promise<Look> {
   for (const batch of await findBatches(act)) {
     const { pengesahan_id, periode, kegiatan, kode_cek } = batch
     const month = { text: formatPeriode(periode), href: `/petugas/pengesahan/${pengesahan_id}` }
-    const jumlah = countFamilies(await readListed(act, batch))
+    const jumlah = await countListed(act, batch)
     rows.push([
       month,
       nameOfKegiatan(kegiatan),
@@ -104,7 +103,7 @@ export async function choosePengesahan(act: Act): Promise<Choice[]> {
   const choices: Choice[] = []
   for (const batch of open) {
     const { pengesahan_id, periode, kegiatan } = batch
-    const jumlah = countFamilies(await readListed(act, batch))
+    const jumlah = await countListed(act, batch)
     choices.push({
       value: pengesahan_id,
       text: noteEnglish(`${formatPeriode(periode)}: ${say(`nama_kegiatan.${kegiatan}`)}, ${jumlah}`),

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import type { CaseMember } from '../verifikasi/families.ts'
+import { say } from '../../platform/lib/language.ts'
+import { type CaseMember, countFamilies, type Member } from '../verifikasi/families.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 
 /** A case of a batch. */
@@ -46,6 +47,16 @@ export async function readListed(
     where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota}
     order by p.kode_desa, p.perkara_id`.execute(act.tx)
   return isSignatory(act) ? withoutProtected(rows) : rows
+}
+
+/** A count that leaves protected people out says so, in the same words whether or not there are any: it may be 0 of a list that has some. */
+export function countNamed(named: readonly Pick<Member, 'family' | 'individu_id'>[]): string {
+  return say('batch.tanpa_dilindungi', { jumlah: countFamilies(named) })
+}
+
+/** The size of a batch, as far as this officer may know it. */
+export async function countListed(act: Act, batch: PengesahanRow): Promise<string> {
+  return (isSignatory(act) ? countNamed : countFamilies)(await readListed(act, batch))
 }
 
 /** Those whom the letter counts and its annex names. */

@@ -36,7 +36,9 @@ const Batch = Type.Object({
   periode: Text,
   kegiatan: Text,
   status: Text,
-  jumlah: Type.Integer(),
+  jumlah: Type.Integer({
+    description: 'Cases in the batch. For a signatory, protected people are never counted.',
+  }),
   akar: Text,
   kode_cek: Text,
   nomor_surat: TextOrNull,

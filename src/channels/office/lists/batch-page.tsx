@@ -11,7 +11,7 @@ import type {
   SentLetter,
   SomeFamilies,
 } from '../../../benefits/pengesahan/read-batch.ts'
-import { type Listed, withoutProtected } from '../../../benefits/pengesahan/read-listed.ts'
+import { countNamed, type Listed, withoutProtected } from '../../../benefits/pengesahan/read-listed.ts'
 import { countFamilies, linkFamily } from '../../../benefits/verifikasi/families.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
@@ -125,19 +125,20 @@ function Onward({ batch, listed, handOver, isOffice, mayPrepare }: BatchPageProp
     return listed.filter(({ perkara_id }) => wanted.has(perkara_id))
   }
   const waiting = among(menunggu)
+  const count = isOffice ? countFamilies : countNamed
   return (
     <>
       {tanggal !== null && (
         <p class="note good">
           {say('batch.diserahkan', {
-            jumlah: countFamilies(among(diserahkan)),
+            jumlah: count(among(diserahkan)),
             hari: formatTanggal(tanggal),
           })}
         </p>
       )}
       {waiting.length > 0 && (
         <p class="note warn">
-          {say('batch.belum_diserahkan', { jumlah: countFamilies(waiting) })}{' '}
+          {say('batch.belum_diserahkan', { jumlah: count(waiting) })}{' '}
           {mayPrepare && (
             <a class="button" href={`/petugas/penyerahan/preparePenyerahan?kegiatan=${batch.kegiatan}`}>
               {say('batch.siapkan')}
@@ -156,7 +157,8 @@ function summaryOf(props: BatchPageProps): Section {
   const { status, kegiatan, kode_cek, created_at, nomor_surat, tanda_tangan, cap_waktu } = batch
   const frozen = { kapan: formatMinute(created_at), nama: people.dibekukan ?? say('batch.sistem') }
   const gone = listed.filter((one) => status === 'beku' && BATCH_KINDS[kegiatan].keluar.includes(one.status))
-  const count = { jumlah: countFamilies(listed), keluar: new Set(gone.map((one) => one.individu_id)).size }
+  const jumlah = (props.isOffice ? countFamilies : countNamed)(listed)
+  const count = { jumlah, keluar: new Set(gone.map((one) => one.individu_id)).size }
   const isDissolved = status === 'bubar'
   return {
     title: say(isDissolved ? 'batch.ringkas.bubar' : 'batch.ringkas'),
@@ -186,7 +188,7 @@ function linkAnnexes({ batch, listed, placeOf }: BatchPageProps): Cell[][] {
   const named = withoutProtected(listed)
   const href = `/petugas/pengesahan/${batch.pengesahan_id}/lampiran.pdf`
   const parts = findAnnexParts(named)
-  const text = say('batch.lampiran_isi', { jumlah: countFamilies(named) })
+  const text = say('batch.lampiran_isi', { jumlah: countNamed(named) })
   if (parts.length === 0) return [[say('batch.lampiran'), { text, href }]]
   return parts.map((kode) => [
     say('batch.lampiran'),

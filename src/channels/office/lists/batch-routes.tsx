@@ -17,7 +17,7 @@ import {
   findSentLetter,
   noteLook,
 } from '../../../benefits/pengesahan/read-batch.ts'
-import { isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
+import { countNamed, isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
 import { hasDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
@@ -133,5 +133,6 @@ async function openPlace(
     say(`status.${family[0].status}`),
   ])
   const columns = ['batch.keluarga', 'batch.bersama', 'kolom.desa', 'batch.keadaan'].map((key) => say(key))
-  return { title: say('batch.nama', { jumlah: countFamilies(here) }), columns, rows }
+  const jumlah = (isSignatory(act) ? countNamed : countFamilies)(here)
+  return { title: say('batch.nama', { jumlah }), columns, rows }
 }
