@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
+import { withProtected } from '../../platform/db/protection.ts'
 import { findKepesertaan, type NewKepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import {
@@ -11,6 +12,7 @@ import {
   type Recipient,
   whoseOf,
 } from './find-recipients.ts'
+import { findHiddenPayees } from './find-hidden-payees.ts'
 import { KEADAAN } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
@@ -51,6 +53,8 @@ export async function recordPayments(
   const isTold = (one?: Recipient) => one?.isSealed === false || act.actor.peran === 'kepala_opd'
   const unknown = about.filter(({ one, whose }) => !whose || !isTold(one)).map(({ row }) => row)
   const shared = await findShared(act, [...recipients.values()])
+  const families = about.flatMap(({ whose }) => whose?.keluarga_id ?? [])
+  const payeeOf = await findHiddenPayees(act, families)
   const stored = about.flatMap(
     ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose: meant }) => {
       if (!one || !meant) return []
@@ -59,7 +63,7 @@ export async function recordPayments(
       const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
       const pembayaran_id = idOf(whose.individu_id ?? whose.keluarga_id, said)
       const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
-      return [{ row, one, isApart, keluarga_id: familyOn(one, said.tanggal) }]
+      return [{ row, one, isApart, payee: payeeOf(row), keluarga_id: familyOn(one, said.tanggal) }]
     },
   )
   // others first: whether a member of the family is protected changes no count
@@ -67,7 +71,12 @@ export async function recordPayments(
   const written = await insertReturning<{ pembayaran_id: string }>(
     act.tx,
     'pembayaran',
-    found.map(({ row }) => ({ ...row, berkas_id })),
+    // it keeps the id that it has as the family's, so that the sender's counts tell nothing
+    found.map(({ row, payee }) => ({
+      ...row,
+      ...(payee?.isShared && { individu_id: payee.individu_id, keluarga_id: null }),
+      berkas_id,
+    })),
     'pembayaran_id',
     sql`do nothing`,
   )
@@ -78,13 +87,14 @@ export async function recordPayments(
     berkas_id,
     found.filter(({ isApart }) => !isApart).map(({ row }) => row),
   )
-  await tellPayments(
-    act,
-    fresh.map(({ row, one: { individu_id, isSealed }, keluarga_id }) => {
-      const pemilik_id = row.individu_id ?? row.keluarga_id ?? ''
-      return { ...row, individu_id, keluarga_id, isSealed, pemilik_id }
-    }),
-  )
+  const news = fresh.map(({ row, one, payee, keluarga_id }) => ({
+    ...row,
+    keluarga_id,
+    individu_id: (payee ?? one).individu_id,
+    isSealed: one.isSealed || payee !== undefined,
+    pemilik_id: row.individu_id ?? row.keluarga_id ?? '',
+  }))
+  await withProtected(act, () => tellPayments(act, news))
   return { dicatat: fresh.filter(({ one }) => isTold(one)).length, unknown }
 }
 

@@ -64,13 +64,14 @@ interface Reader {
   kode_kabkota: string
 }
 
-/** The people and, head first, the members of the families. */
+/** The people and, head first, the members of the families. A sealed member takes nobody's notice away. */
 async function findReaders({ tx }: Act, news: readonly News[]): Promise<ReadonlyMap<string, Reader[]>> {
   const { rows } = await sql<Reader>`
     select individu_id as id, individu_id, kode_desa, kode_kabkota, 0 as urutan from individu
     where individu_id = any (${news.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
     union all
-    select a.keluarga_id, i.individu_id, i.kode_desa, i.kode_kabkota, a.hubungan_keluarga
+    select a.keluarga_id, i.individu_id, i.kode_desa, i.kode_kabkota,
+      case when i.protection_level = 'biasa' then coalesce(a.hubungan_keluarga, 99) else 100 end
     from anggota_keluarga a join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${news.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[]) and a.sampai is null
     order by urutan, individu_id`.execute(tx)
