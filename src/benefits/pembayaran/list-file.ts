@@ -22,9 +22,13 @@ const COLUMNS = {
   alamat: { ...TEXT, width: 32 },
   jumlah: { type: 'INT32', width: 12 },
   per: { ...TEXT, width: 9 },
+  sudah_keluar: { ...TEXT, width: 80 },
+  jumlah_sudah_keluar: { type: 'INT32', width: 20 },
 } as const satisfies Record<keyof Recipient, object>
 export type Column = keyof Recipient
-export const ALL_COLUMNS = Object.keys(COLUMNS) as Column[]
+/** What the head's list of the protected has after `ALL_COLUMNS`. */
+export const HEADS_COLUMNS: readonly Column[] = ['sudah_keluar', 'jumlah_sudah_keluar']
+export const ALL_COLUMNS = (Object.keys(COLUMNS) as Column[]).filter((name) => !HEADS_COLUMNS.includes(name))
 
 export const TYPES: Readonly<Record<Bentuk, string>> = {
   csv: 'text/csv; charset=utf-8',

@@ -17,7 +17,7 @@ export interface ListAsk {
   periode: string
   /** 0, 2, 4, 6 or 10 digits. */
   wilayah: string
-  /** `dilindungi`: all protected recipients, who are on neither of the other lists. */
+  /** `dilindungi`: the places that the head pays (held-places.ts), which are on neither of the other lists. */
   isi_daftar: 'semua' | 'perubahan' | 'dilindungi'
 }
 
@@ -36,7 +36,21 @@ export interface Recipient {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
+  /** Only on the head's list, for a place that another list of the month had: which one, and the amount in place of `jumlah`. */
+  sudah_keluar: string | null
+  jumlah_sudah_keluar: number | null
 }
+
+/** How a month is divided between the bank and the head, by the ids of places. A sealed payee's place is the head's in any case. */
+export interface Split {
+  held: readonly string[]
+  /** The head's in the month before, and so new to a bank. */
+  returned: ReadonlySet<string>
+  /** What `sudah_keluar` says. */
+  earlier: ReadonlyMap<string, string>
+}
+
+const BY_SEALING: Split = { held: [], returned: new Set(), earlier: new Map() }
 
 export type RunAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
 
@@ -86,8 +100,9 @@ export async function* readRecipients(
   ask: ListAsk,
   written: readonly Written[],
   mark: Mark,
+  split: Split = BY_SEALING,
 ): AsyncGenerator<Recipient[]> {
-  for await (const { wanted, villages } of walkVillages(run, ask, written)) {
+  for await (const { wanted, villages } of walkVillages(run, ask, written, split)) {
     const rows = await run((act) => readVillages(act, wanted, villages, mark))
     yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
   }
@@ -107,7 +122,7 @@ export async function isLongerThan(
   }
   if (bothMonths <= most) return false
   let rows = 0
-  for await (const { wanted, villages } of walkVillages((fn) => fn(act), ask, written)) {
+  for await (const { wanted, villages } of walkVillages((fn) => fn(act), ask, written, BY_SEALING)) {
     rows += (await findListed(act, wanted, villages)).length
     if (rows > most) return true
   }
@@ -118,6 +133,7 @@ async function* walkVillages(
   run: RunAct,
   ask: ListAsk,
   written: readonly Written[],
+  split: Split,
 ): AsyncGenerator<{ wanted: Wanted; villages: string[] }> {
   for (const regency of written) {
     const findProgram = async (periode: string) =>
@@ -130,7 +146,7 @@ async function* walkVillages(
     const isRepriced = before?.file.jumlah?.nilai !== program.file.jumlah?.nilai
     const counted = await run((act) => countVillages(act, ask, regency))
     for (const villages of groupVillages(counted))
-      yield { wanted: { ask, regency, program, isRepriced }, villages }
+      yield { wanted: { ask, regency, program, isRepriced, split }, villages }
   }
 }
 
@@ -176,6 +192,8 @@ function* groupVillages(villages: readonly Village[]): Generator<string[]> {
 }
 
 interface Line {
+  /** The id of the place. */
+  id: string
   keluarga_id: string
   individu_id: string
   kode_desa: string
@@ -193,6 +211,7 @@ interface Wanted {
   program: Program
   /** Everybody gets another amount than in the month before. */
   isRepriced: boolean
+  split: Split
 }
 
 async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
@@ -219,6 +238,8 @@ async function readVillages(
     const fakta = facts.get(individu_id)
     if (!fakta) return []
     const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (file.jumlah?.nilai ?? null)
+    const jumlah = isEnded ? null : full
+    const sudah_keluar = wanted.split.earlier.get(line.id) ?? null
     return [
       {
         ...{
@@ -228,8 +249,10 @@ async function readVillages(
         ...{ program: program.program, periode: monthFor(ask, isEnded), kode_desa },
         ...{ nik: fakta.nik, no_kk: cards.get(individu_id) ?? null },
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
-        jumlah: isEnded ? null : full,
+        jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
+        sudah_keluar,
+        jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
       },
     ]
   })
@@ -244,9 +267,9 @@ function monthFor({ periode }: ListAsk, isEnded: boolean): string {
  * The places `b` of this month that `here` chooses, each with that of the month before; and those that ended since.
  * `whose`: their people and families, for a recorded list.
  */
-export async function findLines(
+async function findLines(
   { tx }: Act,
-  { ask, regency: { kode_kabkota, periode_lalu }, program }: Omit<Wanted, 'isRepriced'>,
+  { ask, regency: { kode_kabkota, periode_lalu }, program, split }: Wanted,
   here: RawBuilder<unknown>,
   whose: Whose | undefined,
 ): Promise<Line[]> {
@@ -265,8 +288,10 @@ export async function findLines(
       `${one}.kode_kabkota = ${other}.kode_kabkota and ${one}.keluarga_id = ${other}.keluarga_id` +
         (program.isPersonal ? ` and ${one}.individu_id = ${other}.individu_id` : ''),
     )
+  const id = sql.ref(program.isPersonal ? 'p.individu_id' : 'p.keluarga_id')
+  const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = any (${split.held}::uuid[]))`
   const { rows } = await sql<Line>`
-    select p.* from (
+    select ${id} as id, p.* from (
       select k.keluarga_id, k.individu_id, k.kode_desa, k.nilai_enc, l.individu_id as individu_lalu,
         l.kode_desa as desa_lalu, l.nilai_enc as nilai_lalu, false as "isEnded", k.kode_kabkota
       from (${placesOf(ask.periode, here)}) k left join (${placesOf(periode_lalu, sql``)}) l on ${isSame('l', 'k')}
@@ -275,7 +300,7 @@ export async function findLines(
       from (${placesOf(periode_lalu, here)}) l
       where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and i.protection_level = ${ask.isi_daftar === 'dilindungi' ? 'tersegel' : 'biasa'}`.execute(
+    where i.kode_kabkota = ${kode_kabkota} and ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`}`.execute(
     tx,
   )
   return rows
@@ -284,7 +309,7 @@ export async function findLines(
 function changeOf(act: Act, wanted: Wanted, line: Line): Recipient['perubahan'] {
   const { individu_id, individu_lalu, kode_desa, desa_lalu, nilai_enc, nilai_lalu, isEnded } = line
   if (isEnded) return 'berakhir'
-  if (individu_lalu === null) return 'baru'
+  if (individu_lalu === null || wanted.split.returned.has(line.id)) return 'baru'
   if (individu_lalu !== individu_id || desa_lalu !== kode_desa) return 'berubah'
   if (!nilai_enc || !nilai_lalu) return wanted.isRepriced ? 'berubah' : 'tetap'
   const before = { ...wanted, ask: { ...wanted.ask, periode: wanted.regency.periode_lalu ?? '' } }

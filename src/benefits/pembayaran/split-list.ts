@@ -1,0 +1,34 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { monthOf } from '../../core/periode/wib.ts'
+import { recordDownload } from './download-store.ts'
+import { findEarlier } from './earlier-lists.ts'
+import { findHeld } from './held-places.ts'
+import type { ListAsk, Split, Written } from './recipients.ts'
+
+/** One regency's part of a list that somebody took. */
+type Part = Written & ListAsk & { berkas_id: string }
+
+/** How a list that is about to be read is divided between the bank and the head. The system asks: it sees who is protected. */
+export async function findSplit(act: Act, part: Part): Promise<Split> {
+  const isHeads = part.isi_daftar === 'dilindungi'
+  const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
+  const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
+  return {
+    held: found.places.map(({ id }) => id),
+    returned: new Set(isHeads ? [] : before.flatMap(({ tempat }) => tempat)),
+    earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
+  }
+}
+
+/** Remembers how a list was divided, once its rows have gone out. */
+export async function recordSplit(act: Act, part: Part, { held }: Split): Promise<void> {
+  const known = new Set(held)
+  const { places } = await findHeld(act, part)
+  const { berkas_id, kode_kabkota } = part
+  await recordDownload(act, {
+    berkas_id,
+    kode_kabkota,
+    tempat: held,
+    pasti: places.every(({ id }) => known.has(id)),
+  })
+}
