@@ -28,12 +28,13 @@ test('programmes that an office wrote in the folder of version 0.9.1 move to its
   symlinkSync(old, link)
   const upgrade = () => {
     // There is no register to back up, so it goes no further.
-    const { status, stderr } = spawnSync(
+    const { status, stdout, stderr } = spawnSync(
       process.execPath,
       [join(root, 'bin', 'setara.mjs'), 'perbarui', '--tautan', link],
       { env: { ...process.env, SETARA_DATA: data }, encoding: 'utf8' },
     )
     assert.equal(status, 1)
+    assert.match(stdout, /tidak bisa dibuka versi lama.*1\. Mencadangkan/s, 'told before anything is changed')
     assert.match(stderr, /Versi lama tetap berjalan dan tidak ada yang hilang/)
   }
   upgrade()

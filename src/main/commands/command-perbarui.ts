@@ -15,6 +15,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { listPrograms, ownPrograms, SHIPPED } from '../../benefits/program/own-programs.ts'
 import type { CommandInput } from './command.ts'
+import { formatRollbackLimits } from './rollback-limits.ts'
 import type { Config } from '../settings/config.ts'
 import { root } from '../assembly/setara.ts'
 
@@ -34,6 +35,8 @@ export async function run({ config, options, arguments: [archive] }: CommandInpu
     console.log(`Yang berjalan sudah versi di folder ini (${VERSI}).`)
     return
   }
+  const limits = formatRollbackLimits(before)
+  if (limits !== '') console.log(`${limits}\nBelum siap? Tekan Ctrl+C sebelum langkah 2.`)
   moveOwnPrograms(join(before, 'program'), ownPrograms(config.data))
   const start = () => runShell(options['mulai-ulang'] ?? '')
   console.log('1. Mencadangkan ...')
@@ -50,6 +53,7 @@ export async function run({ config, options, arguments: [archive] }: CommandInpu
   pointTo(link, before)
   start()
   const isBack = await isServing(config)
+  if (limits !== '') console.log(limits)
   throw new LaunchProblem(
     `Versi ${VERSI} tidak mau melayani, jadi dikembalikan ke versi lama${isBack ? ', yang melayani lagi' : ''}. Tidak ada data yang hilang.`,
     isBack

@@ -1,0 +1,25 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+
+/** What a version without the migration can't do with what this one stores. A new limit is added here and to docs/operasi/perbarui.md. */
+const LIMITS: Readonly<Record<string, string>> = {
+  '0119-berkas.sql':
+    'Berkas, surat, dan impor yang disimpan versi baru tidak bisa dibuka versi lama. Isinya utuh, dan terbuka lagi di versi baru.',
+  '0123-catatan-bantuan.sql':
+    'Versi lama tidak menunggu petugas kedua. Bantuan yang dicatatnya harus dicatat lagi sesudah diperbarui lagi.',
+  '0128-unduhan.sql':
+    'Versi lama tidak menandai orang yang dilindungi yang sudah ada di daftar penerima lain bulan itu.',
+  '0129-pbi-jejak.sql':
+    'Daftar dan perubahan PBI yang ditulis versi lama harus diterima dua petugas sesudah diperbarui lagi.',
+}
+
+/** What the operator must know before leaving the version in this folder; '' when going back to it costs nothing. */
+export function formatRollbackLimits(folder: string): string {
+  const limits = Object.entries(LIMITS).filter(([name]) => !existsSync(join(folder, 'migrations', name)))
+  if (limits.length === 0) return ''
+  return [
+    'Perhatian, bila nanti kembali ke versi lama:',
+    ...limits.map(([, text]) => `- ${text}`),
+    'Lihat "Batas kembali ke versi lama" di docs/operasi/perbarui.md.',
+  ].join('\n')
+}
