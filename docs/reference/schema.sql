@@ -5772,6 +5772,40 @@ grant update (keadaan, selesai_pada, dasar, petugas_id, petugas_kedua_id, tanda)
 grant insert, update (keadaan, waktu, selesai_pada) on log_selisih to setara_pekerja;
 grant select (hal, kode_wilayah, bagian, keadaan, waktu, selesai_pada) on log_selisih to setara_publik;
 
+create table penerima_unduhan (
+  unduhan_id uuid not null,
+  berkas_id uuid not null,
+  tempat uuid[] not null,
+  pasti boolean not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (berkas_id, unduhan_id, kode_kabkota)
+);
+create policy baca on penerima_unduhan for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['kepala_opd', 'sistem'])));
+create policy buat on penerima_unduhan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+grant insert on penerima_unduhan to setara_pekerja;
+grant select on penerima_unduhan to setara_pekerja, setara_petugas;
+
+create table pbi_jejak (
+  jejak_id uuid not null,
+  perkara_id uuid,
+  individu_id uuid,
+  dari text,
+  ke text,
+  kode_kabkota text not null,
+  primary key (jejak_id, kode_kabkota),
+  check (dari ~ '^[a-z_ ]+$'),
+  check (ke ~ '^[a-z_ ]+$')
+);
+create index pbi_jejak_orang on pbi_jejak (kode_kabkota, individu_id);
+create policy baca on pbi_jejak for select to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy buat on pbi_jejak for insert with check dalam_lingkup(kode_kabkota, null);
+grant insert on pbi_jejak to setara_nasional, setara_pekerja, setara_petugas;
+grant select on pbi_jejak to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -2,7 +2,6 @@ import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
 import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
-import { BPJS_JOB } from './judge-pbi.ts'
 import { choosePengganti, countPatients, lookPeserta } from './look-peserta.ts'
 import { runPindah } from './move-insured.ts'
 import { PASSED_ON_JOB } from './pass-on.ts'
@@ -14,7 +13,6 @@ import { runKelahiran } from './record-kelahiran.ts'
 import { recordPerawatan } from './record-perawatan.ts'
 import { recordPeserta } from './record-peserta.ts'
 import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
-import { runBpjs } from './send-bpjs.ts'
 import { takePassedOn } from './take-passed-on.ts'
 
 export const feature: Feature = {
@@ -53,11 +51,6 @@ export const feature: Feature = {
       about: 'Fits each regency’s PBI places to its newest decree.',
       cron: '6 17 * * *',
       run: (isi) => runPlaces(deps, sistem, isi),
-    },
-    [BPJS_JOB]: {
-      about: 'Writes each regency’s next file for BPJS.',
-      cron: '*/10 * * * *',
-      run: (isi) => runBpjs(deps, sistem, isi),
     },
     [ANSWER_JOB]: {
       about: 'Records the answers in a file from BPJS.',

@@ -23,11 +23,11 @@ export const sendBpjs = defineAct(pbi, 'sendBpjs', { ke: { didaftarkan_bpjs: {} 
 /** The same goes only into a file while BPJS is not on the installation: officers deliver it (deliver-bpjs.ts). */
 export const listBpjs = defineAct(pbi, 'listBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
 
-const Regency = Type.Object({ kode_kabkota: Type.String() })
+export const Regency = Type.Object({ kode_kabkota: Type.String() })
 
 /**
  * Job pbi.kirim: writes a regency's next file for BPJS, with everything that is decided and was in no file yet. Without
- * a regency, enqueues one job for each regency that has such cases.
+ * a regency, enqueues one job for each regency that has such cases. The log compares first (src/oversight/log/send-compared.ts).
  */
 export async function runBpjs(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(Regency, isi)) return runAct(setara, sistem, spread)

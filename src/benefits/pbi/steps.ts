@@ -1,6 +1,7 @@
 import { defineKind } from '../../core/perkara/steps.ts'
 import { readPbi, REAKTIVASI } from './details.ts'
 import { citizen } from './citizen.ts'
+import { recordSteps } from './jejak-store.ts'
 
 const SISTEM = { sistem: 'sistem' } as const
 const MAKER = { subjek: 'pengisi', operator_desa: 'pengisi' } as const
@@ -23,6 +24,7 @@ export const pbi = defineKind('pbi', {
     acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],
   },
   details: readPbi,
+  afterSteps: recordSteps,
   passing: ['freezeBatch', 'dissolveBatch', 'rollOver'],
   tempo: {
     calon: 7,

@@ -1,8 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
+import { insertReturning, insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
+import { recordPlaces } from './jejak-store.ts'
 
 /** Somebody who is to be insured, and the case that says so. */
 export interface Insured {
@@ -40,7 +41,8 @@ export async function insureBeside(
   const rows = people.map(({ individu_id, perkara_id, aktif_sejak = null }) => {
     return { tempat_id: uuid7(act.now), kolom, individu_id, perkara_id, aktif_sejak, kode_kabkota }
   })
-  await insertRows(act.tx, 'pbi_tempat', rows, sql`do nothing`)
+  const added = await insertReturning<Insured>(act.tx, 'pbi_tempat', rows, 'individu_id', sql`do nothing`)
+  await recordPlaces(act, kode_kabkota, 'taken', added)
 }
 
 /**
@@ -64,6 +66,8 @@ export async function replaceInsured(
   await sql`
     update pbi_tempat set individu_id = ${added.individu_id}, perkara_id = ${added.perkara_id}, aktif_sejak = null
     where individu_id = ${removed} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await recordPlaces(act, kode_kabkota, 'released', [{ individu_id: removed }])
+  await recordPlaces(act, kode_kabkota, 'taken', [added])
   await insureBeside(act, kode_kabkota, 'di_luar', [{ individu_id: removed, ...old }])
   return true
 }
@@ -77,6 +81,10 @@ export async function releasePlaces(
   kode_kabkota: string,
   individu_ids: readonly string[],
 ): Promise<void> {
+  const { rows: held } = await sql<{ individu_id: string }>`select individu_id from pbi_tempat
+    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota}
+    order by tempat_id for update`.execute(act.tx)
+  await recordPlaces(act, kode_kabkota, 'released', held)
   await sql`delete from pbi_tempat
     where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and kolom <> 'kuota'`.execute(
     act.tx,
@@ -98,6 +106,7 @@ async function seatWaiting(act: Act, kode_kabkota: string): Promise<void> {
     delete from pbi_tempat where kode_kabkota = ${kode_kabkota}
       and tempat_id = any (${waiting.slice(0, free.length).map((row) => row.tempat_id)}::uuid[])
     returning individu_id, perkara_id, aktif_sejak`.execute(act.tx)
+  await recordPlaces(act, kode_kabkota, 'released', rows)
   await seat(act, kode_kabkota, free, rows)
 }
 
@@ -115,11 +124,14 @@ async function seat(
   places: readonly string[],
   people: readonly (Insured & { aktif_sejak?: string | null })[],
 ): Promise<void> {
-  await sql`
+  const { rows } = await sql<{ individu_id: string | null }>`
     update pbi_tempat t set individu_id = n.individu_id, perkara_id = n.perkara_id, aktif_sejak = n.aktif_sejak
     from unnest(${places}::uuid[], ${people.map(idOf)}::uuid[], ${people.map((one) => one.perkara_id)}::uuid[],
       ${people.map((one) => one.aktif_sejak ?? null)}::date[]) as n (tempat_id, individu_id, perkara_id, aktif_sejak)
-    where t.tempat_id = n.tempat_id and t.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    where t.tempat_id = n.tempat_id and t.kode_kabkota = ${kode_kabkota} returning t.individu_id`.execute(
+    act.tx,
+  )
+  await recordPlaces(act, kode_kabkota, 'taken', rows)
 }
 
 /** BPJS has confirmed that these people are insured. */

@@ -95,6 +95,18 @@ interface KindSpec<S extends StepTable, D> {
   citizen: CitizenPage<NoInfer<D>> | null
   /** Reads the data that only this kind has, for all cases at once. */
   details(act: Act, perkara_ids: readonly string[]): Promise<ReadonlyMap<string, D>>
+  /** Runs after the steps of any act, also of the shared ones. */
+  afterSteps?(act: Act, steps: readonly Stepped[]): Promise<void>
+}
+
+/** What a step changed in its case's row. */
+export interface Stepped {
+  perkara_id: string
+  jalur: string
+  kode_kabkota: string
+  /** Null for the first step. */
+  before: { status: string; individu_id: string | null } | null
+  after: { status: string; individu_id: string | null }
 }
 
 export interface Kind<S extends StepTable = StepTable, D = unknown> extends KindSpec<S, D> {

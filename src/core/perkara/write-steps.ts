@@ -17,7 +17,7 @@ import { type DueRule, dueOf, isHourly, isInWorkingDays } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
 import { TAKE_BACK } from './standing.ts'
-import { isOn, type Kind, tanpaOf } from './steps.ts'
+import { isOn, type Kind, type Stepped, tanpaOf } from './steps.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 
 interface Taken
@@ -51,6 +51,7 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
     stepped.filter(({ perkara }) => perkara.urutan > 0),
     holidays,
   )
+  await declared.kind.afterSteps?.(act, stepped.map(describeStep))
   await recordAuditBulk(
     act,
     declared.audit === 'batch' ? sealsOf(stepped) : taken.map(auditOf(declared.kind)),
@@ -233,6 +234,13 @@ async function movePerkara(act: Act, taken: readonly Taken[], holidays: readonly
         as n (perkara_id, status, urutan, periode, tenggat, individu_id)
       where p.perkara_id = n.perkara_id and p.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   }
+}
+
+function describeStep(one: Taken): Stepped {
+  const { perkara_id, jalur, kode_kabkota, status, urutan, individu_id } = one.perkara
+  const before = urutan === 0 ? null : { status, individu_id: one.mengenali ? null : individu_id }
+  const after = { status: one.option.step.ke, individu_id: individuAfter(one) }
+  return { perkara_id, jalur, kode_kabkota, before, after }
 }
 
 function individuAfter({ perkara, option }: Taken): string | null {

@@ -12,6 +12,7 @@ import { findSequencer, unsequencedSql } from './log-store.ts'
 import {
   comparedOf,
   compareWhole,
+  insuredOf,
   runComparison,
   recordedOf,
   type Result,
@@ -75,7 +76,7 @@ function compareOne(deps: ActDeps, compared: Compared): Promise<Result> {
   })
 }
 
-/** Of each regency its recorded aid, the newest lists of each programme, and one older list. */
+/** Of each regency its recorded aid and health insurance, the newest lists of each programme, and one older list. */
 async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compared[]> {
   const tables = ['penetapan_kabkota', 'daftar_daerah', 'log_daftar', ...SIGNED]
   const { rows } = await sql<{ kode_kabkota: string }>`${sql.join(
@@ -91,6 +92,7 @@ async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compa
     const due = older.filter((_, n) => isAll || n === night % older.length)
     chosen.push(
       recordedOf(kode_kabkota),
+      insuredOf(kode_kabkota),
       ...[...byProgram.flatMap((keys) => keys.slice(0, NEWEST)), ...due].map(comparedOf),
     )
   }

@@ -6,8 +6,8 @@ import {
   type Guarded,
   idSql,
   type LedgerEntry,
+  RECORDED,
   REMOVED,
-  SIGNED,
   sidikSql,
   signEntry,
 } from '../../platform/audit/ledger.ts'
@@ -38,20 +38,30 @@ export async function compareSlice(
 }
 
 /** All that a regency has recorded about aid. */
-export async function compareRecorded(
+export function compareRecorded(
   act: Act,
   state: LedgerState | 'belum',
   kode_kabkota: string,
 ): Promise<Differences> {
+  return compareSigned(act, state, kode_kabkota, [...RECORDED, REMOVED])
+}
+
+/** A regency's rows of tables whose writer signs them. */
+export async function compareSigned(
+  act: Act,
+  state: LedgerState | 'belum',
+  kode_kabkota: string,
+  tables: readonly (Guarded | typeof REMOVED)[],
+): Promise<Differences> {
   const found: Differences = []
-  for (const tabel of [...SIGNED, REMOVED]) {
+  for (const tabel of tables) {
     const total = state === 'belum' ? 0 : (state.jumlah[streamOf(tabel, kode_kabkota)] ?? 0)
     found.push(
       ...(await compareBlocks(act, { tabel, kode_kabkota, from: 0, to: Number.MAX_SAFE_INTEGER }, total)),
     )
     found.push(...(await findUnsigned(act, tabel, kode_kabkota)))
   }
-  for (const tabel of SIGNED) {
+  for (const tabel of tables.filter((one) => one !== REMOVED)) {
     found.push(...(await findChanged(act, tabel, kode_kabkota, sql`true`)))
     if (!isBeginning(state))
       found.push(...(await findAdded(act, tabel, sql`t.kode_kabkota = ${kode_kabkota}`)))
@@ -65,26 +75,32 @@ export async function areFactsSigned(
   state: LedgerState | 'belum',
   { kode_kabkota, ids }: { kode_kabkota: string; ids: readonly string[] },
 ): Promise<boolean> {
-  const sign = createSign(act.keystore)
   const theirs = sql`(individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))`
   const { rows: notes } = await sql<{ catatan_id: string }>`
     select distinct catatan_id from kepesertaan where kode_kabkota = ${kode_kabkota} and ${theirs}`.execute(
     act.tx,
   )
   const decided = sql`catatan_id = any (${notes.flatMap(({ catatan_id }) => catatan_id ?? [])}::uuid[])`
-  for (const [tabel, where] of [
-    ['kepesertaan', theirs],
-    ['catatan_putusan', decided],
-  ] as const) {
-    const { rows } = await sql<LedgerEntry & { tanda: string | null; isListed: boolean }>`
-      select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota, l.tanda, l.baris_id is not null as "isListed"
-      from ${sql.table(tabel)} t
-      left join log_baris l on l.baris_id = ${idSql(tabel)} and l.tabel = ${tabel} and l.kode_kabkota = t.kode_kabkota
-      where t.kode_kabkota = ${kode_kabkota} and ${where}`.execute(act.tx)
-    if (!rows.every((row) => (row.isListed ? row.tanda === signEntry(sign, tabel, row) : isBeginning(state))))
-      return false
-  }
-  return true
+  return (
+    (await areRowsSigned(act, state, 'kepesertaan', kode_kabkota, theirs)) &&
+    areRowsSigned(act, state, 'catatan_putusan', kode_kabkota, decided)
+  )
+}
+
+export async function areRowsSigned(
+  act: Act,
+  state: LedgerState | 'belum',
+  tabel: Guarded,
+  kode_kabkota: string,
+  where: RawBuilder<unknown>,
+): Promise<boolean> {
+  const sign = createSign(act.keystore)
+  const { rows } = await sql<LedgerEntry & { tanda: string | null; isListed: boolean }>`
+    select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota, l.tanda, l.baris_id is not null as "isListed"
+    from ${sql.table(tabel)} t
+    left join log_baris l on l.baris_id = ${idSql(tabel)} and l.tabel = ${tabel} and l.kode_kabkota = t.kode_kabkota
+    where t.kode_kabkota = ${kode_kabkota} and ${where}`.execute(act.tx)
+  return rows.every((row) => (row.isListed ? row.tanda === signEntry(sign, tabel, row) : isBeginning(state)))
 }
 
 interface Stream {
@@ -175,7 +191,11 @@ export function findAdded(act: Act, tabel: Guarded, where: RawBuilder<unknown>):
 const NAMED = 20
 
 /** Names the first rows, and hashes all: the text must change with any further change. */
-async function summarise({ tx }: Act, tabel: Guarded, differing: RawBuilder<unknown>): Promise<Differences> {
+export async function summarise(
+  { tx }: Act,
+  tabel: string,
+  differing: RawBuilder<unknown>,
+): Promise<Differences> {
   const { rows } = await sql<{
     baris_id: string
     cara: string

@@ -1,8 +1,10 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { BPJS_JOB } from '../../benefits/pbi/judge-pbi.ts'
 import { acceptSelisih } from './accept-selisih.ts'
 import { COMPARE_JOB, compareRegister } from './compare-register.ts'
 import { LINES_JOB, runLogLines } from './log-lines.ts'
 import { chooseSelisih, lookSelisih } from './look-selisih.ts'
+import { sendCompared } from './send-compared.ts'
 import { LOG_JOB, type LogSettings, runSequencer } from './sequence.ts'
 
 export const feature: Feature<{ logSettings: LogSettings }> = {
@@ -20,8 +22,13 @@ export const feature: Feature<{ logSettings: LogSettings }> = {
       about: 'Logs the lines of a decided list, so that a family can prove its own.',
       run: (isi) => runLogLines(deps, sistem, deps.logSettings.step, isi),
     },
+    [BPJS_JOB]: {
+      about: 'Writes each regency’s next file for BPJS, if its cases match the public log.',
+      cron: '*/10 * * * *',
+      run: (isi) => sendCompared(deps, sistem, isi),
+    },
     [COMPARE_JOB]: {
-      about: 'Compares lists, recorded aid, steps and audit entries with the public log.',
+      about: 'Compares lists, recorded aid, health insurance, steps and audit entries with the public log.',
       cron: '40 19 * * *',
       run: () => compareRegister(deps).then(() => {}),
     },

@@ -19,6 +19,8 @@ export interface LedgerState {
   kursor: number
   /** The month in which the check began. */
   sejak: string
+  /** Health insurance is compared in the regencies up to this code. In the others its earlier rows have still to be signed. */
+  pbi?: string
 }
 
 /** Blocks are numbered for each table and regency. */

@@ -5,6 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import type { ListKey } from '../../benefits/penetapan/sign-list.ts'
+import { areInsuredSigned, compareInsured } from './compare-insured.ts'
 import { arePlacesSigned, compareList, listKeys } from './compare-list.ts'
 import { areFactsSigned, compareRecorded, type Differences } from './compare-rows.ts'
 import { isBeginning, readLedgerState } from './ledger-state.ts'
@@ -12,12 +13,17 @@ import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './selisih-store.ts'
 
 /** What a door is about to read in one regency. */
-export type Read = { kode_kabkota: string } & (OfMonths | OfVillages)
+export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured)
 
 /** `isRecorded`: what the ministry's answers said, beside any list that was still in force. */
 type OfMonths = { program: string; months: readonly string[]; isRecorded?: boolean }
 /** The lists in force, in these villages. Without `ids`, the recorded aid of all who live there. */
 type OfVillages = { villages: readonly string[]; ids?: readonly string[] }
+/** All places and cases of health insurance. */
+type OfInsured = { isInsured: true }
+
+/** The `bagian` of recorded aid that is health insurance. */
+const INSURED = 'pbi'
 
 const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 
@@ -86,6 +92,10 @@ export function recordedOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: '' }
 }
 
+export function insuredOf(kode_wilayah: string): Compared {
+  return { hal: 'catatan', kode_wilayah, bagian: INSURED }
+}
+
 /** Compares a whole list, or all that a regency has recorded about aid, and stores the result. */
 export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
   return runComparison(deps, compared, async (act) => {
@@ -95,13 +105,15 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
     if (hal === 'daftar') return compareList(act, { kode_kabkota, periode, program }, isBeginning(state))
     // without the check's own state nobody can tell whether a fact is gone
     if (state === 'rusak' || (await listOpen(act)).some((one) => one.hal === 'log')) return null
-    return hal === 'log' ? [] : compareRecorded(act, state, kode_kabkota)
+    if (hal === 'log') return []
+    return (bagian === INSURED ? compareInsured : compareRecorded)(act, state, kode_kabkota)
   })
 }
 
 /** What must be compared as a whole. A reader of villages is spared that while their own rows are as they were signed. */
 async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const { kode_kabkota } = read
+  if ('isInsured' in read) return [insuredOf(kode_kabkota)]
   const keys = await listKeys(act, kode_kabkota)
   if ('months' in read && read.isRecorded) {
     const inForce = read.months.flatMap((month) =>
@@ -126,8 +138,12 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const doubted: Compared[] = []
   for (const key of newest)
     if (!(await arePlacesSigned(act, key, read.villages))) doubted.push(comparedOf(key))
-  if (!isRecorded) return doubted
+  if (!isRecorded && !read.ids) return doubted
   const state = await readLedgerState(act)
+  // only a reader that names people tells who is insured
+  if (read.ids && state !== 'rusak' && !(await areInsuredSigned(act, state, { kode_kabkota, ids: read.ids })))
+    doubted.push(insuredOf(kode_kabkota))
+  if (!isRecorded) return doubted
   const ids = read.ids ?? (await findHolders(act, kode_kabkota, read.villages))
   const isSigned = state !== 'rusak' && (await areFactsSigned(act, state, { kode_kabkota, ids }))
   return isSigned ? doubted : [...doubted, recordedOf(kode_kabkota)]

@@ -4,6 +4,7 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { askWitnesses, type Witness } from './ask-witnesses.ts'
+import { ALL_REGENCIES, signEarlierInsured } from './compare-insured.ts'
 import { recordEarlierSteps } from './earlier-steps.ts'
 import { blur, createLeafMaker, type Logged } from './leaves.ts'
 import { findSignedState, saveLedgerState } from './ledger-state.ts'
@@ -42,8 +43,10 @@ export async function runSequencer(deps: ActDeps, sistem: Actor, settings: LogSe
   // A disk that was rolled back shows only in what a witness has seen.
   if ((await askWitnesses(deps, sistem, settings.witnesses)) === 'ahead') throw new Problem('log.tertahan')
   await sequenceAll(deps, sistem, settings)
-  const tahap = (await runAct(deps, sistem, findSignedState))?.tahap ?? 'siap'
-  if (tahap !== 'siap') await logEarlier(tahap, createInTurn(deps, sistem, settings))
+  const { tahap = 'siap', pbi } = (await runAct(deps, sistem, findSignedState)) ?? {}
+  const inTurn = createInTurn(deps, sistem, settings)
+  if (tahap !== 'siap') await logEarlier(tahap, inTurn)
+  if (pbi !== ALL_REGENCIES) await inTurn((act, state) => signEarlierInsured(act, state).then(() => []))
   for (let hasMore = true; hasMore; ) hasMore = await runAct(deps, sistem, (act) => addPublished(act, deps))
   await askWitnesses(deps, sistem, settings.witnesses)
 }

@@ -18,17 +18,21 @@ const GUARDED = {
   catatan_bantuan: 'catatan_id jenis keluarga_id individu_id versi pencatat_id waktu',
   catatan_putusan: 'catatan_id diterima pemutus_id waktu',
   pencatatan_batal: 'pencatatan_id pembatal_id',
+  pbi_jejak: 'jejak_id perkara_id individu_id dari ke',
 } as const
 
 export type Guarded = keyof typeof GUARDED
 
-/** What decides aid where the ministry's list is only recorded. Their writer signs each row, so that none can be added. */
-export const SIGNED = [
+/** What decides aid where the ministry's list is only recorded. */
+export const RECORDED = [
   'kepesertaan',
   'catatan_bantuan',
   'catatan_putusan',
   'pencatatan_batal',
 ] as const satisfies readonly Guarded[]
+
+/** The writer of these signs each row, so that none can be added. */
+export const SIGNED = [...RECORDED, 'pbi_jejak'] as const satisfies readonly Guarded[]
 
 /** In place of a table's name: this fact about aid may be gone, because its import was taken back. */
 export const REMOVED = 'ditarik'

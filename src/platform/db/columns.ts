@@ -1361,6 +1361,14 @@ export const COLUMNS = {
     keinginan_sendiri: 'boolean',
     kode_kabkota: 'text',
   },
+  pbi_jejak: {
+    jejak_id: 'uuid',
+    perkara_id: 'uuid',
+    individu_id: 'uuid',
+    dari: 'text',
+    ke: 'text',
+    kode_kabkota: 'text',
+  },
   pbi_setuju: {
     perkara_id: 'uuid',
     urutan: 'integer',
@@ -1570,6 +1578,14 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     tercatat: 'boolean',
     periode_daftar: 'text',
+  },
+  penerima_unduhan: {
+    unduhan_id: 'uuid',
+    berkas_id: 'uuid',
+    tempat: 'uuid[]',
+    pasti: 'boolean',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
   },
   penetapan: {
     penetapan_id: 'uuid',

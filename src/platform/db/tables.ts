@@ -1479,6 +1479,15 @@ export interface Pbi {
   kode_kabkota: string
 }
 
+export interface PbiJejak {
+  jejak_id: string
+  perkara_id: string | null
+  individu_id: string | null
+  dari: string | null
+  ke: string | null
+  kode_kabkota: string
+}
+
 export interface PbiSetuju {
   perkara_id: string
   urutan: number
@@ -1706,6 +1715,15 @@ export interface PenerimaBerkas {
   kode_kabkota: string
   tercatat: Generated<boolean>
   periode_daftar: GeneratedAlways<string | null>
+}
+
+export interface PenerimaUnduhan {
+  unduhan_id: string
+  berkas_id: string
+  tempat: string[]
+  pasti: boolean
+  waktu: Generated<Date>
+  kode_kabkota: string
 }
 
 export interface Penetapan {
@@ -2962,6 +2980,7 @@ export interface DB {
   paraf: Paraf
   pasangan: Pasangan
   pbi: Pbi
+  pbi_jejak: PbiJejak
   pbi_setuju: PbiSetuju
   pbi_tempat: PbiTempat
   pelaku: Pelaku
@@ -2981,6 +3000,7 @@ export interface DB {
   pendamping_sesi: PendampingSesi
   penelaah_luar: PenelaahLuar
   penerima_berkas: PenerimaBerkas
+  penerima_unduhan: PenerimaUnduhan
   penetapan: Penetapan
   penetapan_butir: PenetapanButir
   penetapan_daerah: PenetapanDaerah
