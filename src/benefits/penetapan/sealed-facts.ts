@@ -24,14 +24,13 @@ const [PERSON, YEAR] = [2 * BLOCK, 2]
  */
 export async function openSealed(
   act: Pick<Act, 'tx' | 'keystore'>,
-  scope: Scope,
+  scope: Pick<Scope, 'kode_kabkota' | 'periode'>,
+  whose: RawBuilder<unknown> = within(scope, 'i'),
 ): Promise<RawBuilder<unknown>> {
   const { rows } = await sql<{ isi: Buffer; lahir: Buffer }>`
     select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi,
       string_agg(int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint), '') as lahir
-    from individu i where ${within(scope, 'i')} and i.rentan_enc is not null group by i.kode_desa`.execute(
-    act.tx,
-  )
+    from individu i where ${whose} and i.rentan_enc is not null group by i.kode_desa`.execute(act.tx)
   const { all, numberOf } = numberCiri(scope)
   const told = new Map<number, Told>()
   const numbers: number[] = []
@@ -54,7 +53,7 @@ export async function openSealed(
 }
 
 /** Numbers what rules ask, worked out once for all who are alike: by what was told, and the year of birth (0: not known). */
-function numberCiri({ periode }: Scope) {
+function numberCiri({ periode }: Pick<Scope, 'periode'>) {
   const awal = `${monthOf(periode)}-01`
   const all: Ciri[] = []
   const known = new Map<Told, Map<number, number>>()

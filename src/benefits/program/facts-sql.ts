@@ -30,18 +30,18 @@ function orangSql(periode: string): RawBuilder<unknown> {
       join individu i on i.individu_id = s.individu_id and i.kode_kabkota = s.kode_kabkota
       join (
         select k.individu_id, min(i.terdaftar_sejak) as terdaftar_sejak, bool_and(i.status_hidup = 'hidup') as hidup,
-          bool_or(i.nik_bi is not null and i.status_padan <> all (${ANSWERS_WITHOUT_NIK}::text[])) as ber_nik
+          bool_or(${HAS_NIK}) as ber_nik
         from catatan k join individu i on i.individu_id = k.catatan_id and i.kode_kabkota = k.kode_kabkota
         group by k.individu_id) c on c.individu_id = s.individu_id
       left join (
         select distinct k.individu_id
         from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
-        where p.jenis = 'usulan' and p.status = 'lolos' and p.periode <= ${periode}) u on u.individu_id = s.individu_id
+        where ${hasPassedSql(periode)}) u on u.individu_id = s.individu_id
       left join (
         select distinct k.individu_id
         from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
         join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
-        where p.jenis = 'kelayakan' and p.jalur = 'keinginan_sendiri' and p.status = 'disahkan' and l.program = 'DTKS') w
+        where ${WANTS_OUT}) w
         on w.individu_id = s.individu_id
       left join anggota_keluarga a on a.individu_id = s.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
       left join (
@@ -51,8 +51,9 @@ function orangSql(periode: string): RawBuilder<unknown> {
 }
 
 function keluargaSql(periode: string): RawBuilder<unknown> {
-  const awal = sql`${`${periode}-01`}::date`
-  const akhir = sql`${`${nextPeriode(periode)}-01`}::date`
+  const own = (table: string, alias: string) =>
+    sql.raw(`(select distinct keluarga_id, kode_kabkota from siapa) s
+      join ${table} ${alias} on ${alias}.keluarga_id = s.keluarga_id and ${alias}.kode_kabkota = s.kode_kabkota`)
   return sql`keluarga as materialized (
       select f.*, d.desil, d.desil_sampai, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
         h.tanpa_tempat_tinggal, h.kepala_tidak_bekerja, h.khawatir_makan, h.pangan_lebih_separuh, h.tanpa_belanja_pakaian,
@@ -63,21 +64,10 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
       from (
         select keluarga_id, kode_kabkota, min(kode_desa) as kode_desa, count(*)::int as jumlah_anggota,
           bool_or(terdaftar) as terdaftar, bool_or(nik_sah) filter (where terdaftar) as nik_sah,
-          coalesce(least(${MAX_WAIT}::int, max((extract(year from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)) * 12
-            + extract(month from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)))::int)), 0) as bulan_menunggu
+          ${waitedSql(periode)} as bulan_menunggu
         from orang where hidup group by keluarga_id, kode_kabkota) f
-      left join (
-        select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.desil_sampai::int, d.sumber, d.tanggal
-        from (select distinct keluarga_id, kode_kabkota from siapa) s
-        join desil d on d.keluarga_id = s.keluarga_id and d.kode_kabkota = s.kode_kabkota
-        where d.tanggal < ${akhir}
-        order by d.keluarga_id, d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C") d
-        on d.keluarga_id = f.keluarga_id
-      left join (
-        select distinct on (h.keluarga_id) h.*
-        from (select distinct keluarga_id, kode_kabkota from siapa) s
-        join hunian h on h.keluarga_id = s.keluarga_id and h.kode_kabkota = s.kode_kabkota
-        order by h.keluarga_id, h.versi desc) h on h.keluarga_id = f.keluarga_id
+      left join (${desilSql(own('desil', 'd'), periode)}) d on d.keluarga_id = f.keluarga_id
+      left join (${hunianSql(own('hunian', 'h'))}) h on h.keluarga_id = f.keluarga_id
       left join (
         select keluarga_id, array_agg(distinct program) filter (where status = 'ikut') as ikut,
           array_agg(distinct program) filter (where status = 'menolak') as menolak
@@ -87,6 +77,46 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
           select s.keluarga_id, b.program, b.status from bantuan_orang b join siapa s on s.individu_id = b.individu_id
           where b.status = 'ikut') b
         group by keluarga_id) b on b.keluarga_id = f.keluarga_id)`
+}
+
+// The lists (src/measures/bnba) derive the same facts for a whole regency from the following parts.
+
+/** Record `i` has a NIK with which somebody can be paid. */
+export const HAS_NIK = sql`(i.nik_bi is not null and i.status_padan <> all (${ANSWERS_WITHOUT_NIK}::text[]))`
+
+/** Case `p` is a proposal that has passed the checks for this month. */
+export function hasPassedSql(periode: string): RawBuilder<unknown> {
+  return sql`p.jenis = 'usulan' and p.status = 'lolos' and p.periode <= ${periode}`
+}
+
+/** Case `p`, with its row `l` of `kelayakan`, is somebody's endorsed wish to leave the register. */
+export const WANTS_OUT = sql`p.jenis = 'kelayakan' and p.jalur = 'keinginan_sendiri' and p.status = 'disahkan' and l.program = 'DTKS'`
+
+/** The same pair took somebody out of `l.program`, and no later proposal has let them in again. */
+export const IS_TAKEN_OUT = sql`p.jenis = 'kelayakan' and p.status = 'dikecualikan' and l.program <> 'DTKS'
+  and not exists (
+    select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
+    where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program
+      and q.status in ('lolos', 'ditetapkan', 'lolos_daerah', 'ditetapkan_daerah') and q.created_at > p.created_at)`
+
+/** An aggregate over a family's living members: its months in the register. */
+export function waitedSql(periode: string): RawBuilder<unknown> {
+  const awal = sql`${`${periode}-01`}::date`
+  return sql`coalesce(least(${MAX_WAIT}::int, max((extract(year from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)) * 12
+    + extract(month from age(${awal}, (left(terdaftar_sejak, 7) || '-01')::date)))::int)), 0)`
+}
+
+/** Each family's rank in a month. `from` gives rows of `desil` as `d`. */
+export function desilSql(from: RawBuilder<unknown>, periode: string): RawBuilder<unknown> {
+  return sql`
+    select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.desil_sampai::int, d.sumber, d.tanggal from ${from}
+    where d.tanggal < ${`${nextPeriode(periode)}-01`}::date
+    order by d.keluarga_id, d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C"`
+}
+
+/** Each family's dwelling as it was last seen. `from` gives rows of `hunian` as `h`. */
+export function hunianSql(from: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`select distinct on (h.keluarga_id) h.* from ${from} order by h.keluarga_id, h.versi desc`
 }
 
 /** A date that is known only by its month or year: the last and the first day that it can mean. */
@@ -145,9 +175,5 @@ function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown
       from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
       join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
       join siapa s on s.individu_id = k.individu_id
-      where p.jenis = 'kelayakan' and p.status = 'dikecualikan' and l.program <> 'DTKS'
-        and not exists (
-          select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
-          where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program
-            and q.status in ('lolos', 'ditetapkan', 'lolos_daerah', 'ditetapkan_daerah') and q.created_at > p.created_at))`
+      where ${IS_TAKEN_OUT})`
 }

@@ -52,7 +52,27 @@ export async function setLocal(tx: Tx, settings: Settings): Promise<void> {
   await sendSettings(tx, settings, null)
 }
 
-/** The same, and returns the columns `also` in the same round trip. They take no parameters. For a pool of `planOnce`. */
+/** Runs `fn` with the first value of each setting, and then sets the second. */
+export async function withSettings<T>(
+  tx: Tx,
+  settings: Readonly<Record<string, readonly [string, string]>>,
+  fn: () => Promise<T>,
+): Promise<T> {
+  const set = (at: 0 | 1): Promise<void> =>
+    setLocal(tx, Object.fromEntries(Object.entries(settings).map(([name, pair]) => [name, pair[at]])))
+  await set(0)
+  try {
+    const result = await fn()
+    await set(1)
+    return result
+  } catch (error) {
+    // After an error of the database this fails too, and the rollback undoes the settings.
+    await set(1).catch(() => undefined)
+    throw error
+  }
+}
+
+/** The same as `setLocal`, and returns the columns `also` in the same round trip. They take no parameters. For a pool of `planOnce`. */
 export async function setLocalAndRead<R>(tx: Tx, settings: Settings, also: RawBuilder<unknown>): Promise<R> {
   const [row] = await sendSettings<R>(tx, settings, also)
   if (!row) throw new Error('the settings gave no row')

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { setLocal } from './citus.ts'
+import { setLocal, withSettings } from './citus.ts'
 import type { Actor, Tx } from './transaction.ts'
 
 /**
@@ -67,6 +67,15 @@ export async function withProtected<T>(
   } finally {
     lifted.delete(tx)
   }
+}
+
+/** Runs `fn` with the rows that a village sees, whatever the role: for lists and totals that count no protected person. */
+export async function withoutProtected<T>(
+  { tx, actor }: { tx: Tx; actor: Reader },
+  fn: () => Promise<T>,
+): Promise<T> {
+  const own = lifted.has(tx) ? '2' : levelOf(actor)
+  return withSettings(tx, { 'app.segel': ['0', own] }, fn)
 }
 
 /**

@@ -20,7 +20,7 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
 import { arrangeLetters } from './arrange-letters.ts'
 import { readDetails } from './letter-details.ts'
-import { comparePlaces, readPlace } from './read-place.ts'
+import { comparePlaces, readPlace } from '../../../core/penduduk/read-place.ts'
 import { countSurat, findSurat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
 

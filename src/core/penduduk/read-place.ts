@@ -17,8 +17,14 @@ const ROMAN = ['i', 'ii', 'iii', 'iv', 'v', 'vi', 'vii', 'viii', 'ix', 'x', 'xi'
 export function readPlace(alamat: string | null): Place {
   const text = (alamat ?? '').replace(/\s+/g, ' ')
   const [, rt = RT.exec(text)?.[1] ?? '', rw = RW.exec(text)?.[1] ?? ''] = BOTH.exec(text) ?? []
-  const name = HAMLET.exec(text)?.[1]?.trim().toLowerCase() ?? ''
-  return { dusun: ROMAN.includes(name) ? String(ROMAN.indexOf(name) + 1) : name, rw, rt }
+  return { dusun: foldHamlet(HAMLET.exec(text)?.[1] ?? ''), rw, rt }
+}
+
+/** One spelling for a hamlet's name: `Dusun II` is `2`. */
+export function foldHamlet(text: string): string {
+  const plain = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
+  const name = plain.toLowerCase().replace(/^(dusun )+/, '')
+  return ROMAN.includes(name) ? String(ROMAN.indexOf(name) + 1) : name
 }
 
 const BY_NUMBER = new Intl.Collator('id', { numeric: true })

@@ -1,0 +1,194 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { birthOf, type IndividuFakta, shownName } from '../../core/penduduk/individu.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { relationsShown } from '../../core/penduduk/new-head.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import type { AskedFact } from '../../benefits/program/facts-in.ts'
+import { type Circle, findAround, findClients } from './circle.ts'
+import { type ColumnKey, listColumns, type Value } from './columns.ts'
+import { HOUSE_FACTS, type Unit } from './conditions.ts'
+import { type Filter, requireReadable } from './filter.ts'
+import { placeOf } from './place.ts'
+import { ask, compile, withListed } from './question.ts'
+
+/** A person, or a family by its head. */
+export interface BnbaRow {
+  individu_id: string
+  /** Null for somebody without a family. */
+  keluarga_id: string | null
+  kode_desa: string
+  kode_kabkota: string
+  /** The family's members who count, its head first. */
+  anggota: readonly string[]
+  values: Readonly<Partial<Record<ColumnKey, Value>>>
+}
+
+type Whose = Pick<Filter, 'unit' | 'dilindungi'>
+
+/**
+ * The columns of a list for given people, by the ids that were given; a merged record gives its person. Whoever is on no list is
+ * missing: protected, dead, moved away, erased or outside the region. Writes no audit entry: who shows the names does.
+ */
+export async function describeBnba(
+  act: Act,
+  individuIds: readonly string[],
+  { columns, unit = 'individu', dilindungi = false }: Partial<Whose> & { columns: readonly ColumnKey[] },
+): Promise<Map<string, BnbaRow>> {
+  const whose = { unit, dilindungi }
+  requireReadable({ ...whose, wilayah: '', conditions: {} }, act.actor)
+  requireColumns(act, columns)
+  return withListed(act, whose, async () => {
+    const roots = await findAkarBulk(act, individuIds)
+    const { rows } = await sql<{ kode_kabkota: string; ids: string[] }>`
+      select kode_kabkota, array_agg(individu_id::text) as ids from individu
+      where individu_id = any (${individuIds.map((id) => roots.get(id) ?? id)}::uuid[]) and ${inRegency(act.tx)}
+      group by kode_kabkota`.execute(act.tx)
+    const found = new Map<string, BnbaRow>()
+    for (const { kode_kabkota, ids } of rows) {
+      const circle = await findCircleOf(act, whose, kode_kabkota, ids)
+      for (const row of await describe(act, circle, ids, { unit, columns })) found.set(row.individu_id, row)
+    }
+    const entries = individuIds.map((id) => [id, found.get(roots.get(id) ?? id)] as const)
+    return new Map(entries.flatMap(([id, row]) => (row ? [[id, row]] : [])))
+  })
+}
+
+/** Problem bnba.tertutup. */
+export function requireColumns({ actor }: Act, columns: readonly ColumnKey[]): void {
+  const open = listColumns(actor)
+  if (columns.some((key) => !open.includes(key))) throw new Problem('bnba.tertutup', { isian: 'kolom' })
+}
+
+/** These people with their families. */
+export function findCircleOf(
+  act: Act,
+  whose: Whose,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Circle> {
+  return whose.dilindungi ? findClients(act, kode_kabkota) : findAround(act, kode_kabkota, ids, true)
+}
+
+/** The columns that are facts, as a filter sees them. */
+function factsOf(unit: Unit): Partial<Record<ColumnKey, AskedFact>> {
+  const person = (name: string): AskedFact => ({ subject: 'individu', name })
+  return {
+    ...Object.fromEntries(HOUSE_FACTS.map((name) => [name, { subject: 'hunian', name }])),
+    umur: person('umur'),
+    terdaftar: { subject: unit, name: 'pernah_terdaftar' },
+    desil: { subject: 'keluarga', name: 'desil' },
+    bantuan: { subject: unit, name: unit === 'individu' ? 'menerima' : 'program' },
+    gagal_bayar: { subject: unit, name: 'gagal_bayar' },
+    pekerjaan: person('pekerjaan'),
+    sekolah: person('jenjang_sekolah'),
+    disabilitas: person('disabilitas'),
+    hamil: person('hamil'),
+  }
+}
+
+const DESIL = sql`case when k.desil_sampai > k.desil then k.desil || '-' || k.desil_sampai else k.desil::text end`
+
+type Person = Partial<Record<ColumnKey, Value>> & {
+  individu_id: string
+  keluarga_id: string
+  kode_desa: string
+  jenis_kelamin: string | null
+  hubungan_keluarga: number | null
+}
+
+/** The rows of these people, in their order. The circle must hold their families. */
+export async function describe(
+  act: Act,
+  circle: Circle,
+  ids: readonly string[],
+  { unit, columns }: { unit: Unit; columns: readonly ColumnKey[] },
+): Promise<BnbaRow[]> {
+  const all = await findPeople(act, circle, unit, columns)
+  const people = new Map(all.map((one) => [one.individu_id, one]))
+  const families = Map.groupBy(all, ({ keluarga_id }) => keluarga_id)
+  const shown = ids.flatMap((id) => people.get(id) ?? [])
+  const familyOf = (one: Person): Person[] => families.get(one.keluarga_id) ?? [one]
+  const headOf = (one: Person): string => familyOf(one)[0]?.individu_id ?? one.individu_id
+  const opened =
+    columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
+  const facts = await findFaktaBulk(act, opened)
+  const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
+  return shown.map((one) => {
+    const { individu_id, keluarga_id, kode_desa } = one
+    const members = familyOf(one)
+    const [fakta, head] = [facts.get(individu_id), facts.get(headOf(one))]
+    // they are in the order of succession already
+    const relations = relationsShown(members.map((member) => ({ ...member, tanggal_lahir: null })))
+    const values: Partial<Record<ColumnKey, Value>> = {
+      ...one,
+      ...placeNames(kode_desa),
+      ...(fakta && toldValues(fakta)),
+      no_kk: cards.get(individu_id) ?? null,
+      hubungan: relations.get(individu_id) ?? null,
+      kepala: head ? shownName(head) : null,
+      jumlah_anggota: members.length,
+    }
+    return {
+      individu_id,
+      keluarga_id: keluarga_id === individu_id ? null : keluarga_id,
+      kode_desa,
+      kode_kabkota: circle.kode_kabkota,
+      anggota: members.map((member) => member.individu_id),
+      values: Object.fromEntries(columns.map((key) => [key, values[key] ?? null])),
+    }
+  })
+}
+
+/** Everybody in the circle, each family's head before its other members. */
+async function findPeople(
+  act: Act,
+  circle: Circle,
+  unit: Unit,
+  columns: readonly ColumnKey[],
+): Promise<Person[]> {
+  const facts = Object.entries(factsOf(unit)).filter(([key]) => columns.some((one) => one === key))
+  const always = ['keluarga_id', 'jenis_kelamin', 'hubungan_keluarga', 'urutan']
+  const question = await compile(
+    act,
+    { unit: 'individu', wilayah: '', dilindungi: circle.dilindungi, conditions: {} },
+    [...always.map((name) => ({ subject: 'individu' as const, name })), ...facts.map(([, fact]) => fact)],
+  )
+  const chosen = facts.map(([key, { subject, name }]) => {
+    const column = sql.ref(`${subject === 'individu' ? 'o' : 'k'}.${name}`)
+    if (key === 'bantuan') return sql`, array(select unnest(${column}) order by 1) as bantuan`
+    return sql`, ${key === 'desil' ? DESIL : column} as ${sql.ref(key)}`
+  })
+  return ask<Person>(
+    act,
+    question,
+    { circle },
+    (rows) => sql`
+      select o.individu_id, o.keluarga_id, o.kode_desa, o.jenis_kelamin, o.hubungan_keluarga ${sql.join(chosen, sql``)}
+      ${rows} order by o.urutan`,
+  )
+}
+
+function placeNames(kode_desa: string): Partial<Record<ColumnKey, Value>> {
+  const nameOf = (digits: number): string => loadWilayah().nama(kode_desa.slice(0, digits))
+  return { desa: nameOf(10), kecamatan: nameOf(6), kabkota: nameOf(4) }
+}
+
+function toldValues(fakta: IndividuFakta): Partial<Record<ColumnKey, Value>> {
+  const { nik, tempat_lahir, alamat, status_kawin, pendidikan } = fakta
+  return {
+    nama: shownName(fakta),
+    nama_ktp: fakta.nama_lengkap,
+    nik,
+    tempat_lahir,
+    tanggal_lahir: birthOf(fakta),
+    alamat,
+    ...placeOf(alamat),
+    status_kawin,
+    pendidikan,
+  }
+}

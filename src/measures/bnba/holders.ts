@@ -1,0 +1,124 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { uuidsIn } from '../../platform/db/insert-rows.ts'
+import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
+import { startOfDate } from '../../core/periode/wib.ts'
+import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
+import { hasPassedSql, IS_TAKEN_OUT, WANTS_OUT } from '../../benefits/program/facts-sql.ts'
+import { CODES, KEADAAN } from '../../benefits/pembayaran/keadaan.ts'
+import { type Circle, inCircle } from './circle.ts'
+import { listByUnit } from './programs.ts'
+
+/**
+ * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
+ * statement as an array: joined there, the row policies would make the planner expect a few rows and loop.
+ */
+export interface Holders {
+  /** '' where it is about no programme. */
+  program: string
+  isFamily: boolean
+  ids: RawBuilder<unknown>
+}
+
+const UUID_BYTES = 16
+const FOR_FAMILIES = listByUnit('keluarga')
+const FOR_PEOPLE = listByUnit('individu')
+
+/** Who receives, by the query behind the payment lists. `only`: one programme is enough. */
+export function findReceiving(act: Act, circle: Circle, periode: string, only?: string): Promise<Holders[]> {
+  // a line of a regency's programme for single people stands under the family, as does the line of somebody without one
+  const isOwn = sql`(program = any (${FOR_PEOPLE}::text[]) or keluarga_id = penerima_id)`
+  return collect(
+    act,
+    circle,
+    sql`select program, coalesce(individu_id, case when ${isOwn} then penerima_id end) as individu_id, keluarga_id
+      from (${receivesSql({ ...askedOf(circle, periode), ...(only && { program: only }) })}) r where status = 'ikut'`,
+  )
+}
+
+/** Who does not want a programme, or was taken out of it. */
+export function findRefusing(act: Act, circle: Circle, periode: string): Promise<Holders[]> {
+  return collect(
+    act,
+    circle,
+    sql`select program, individu_id, keluarga_id from (${refusesSql(askedOf(circle, periode))}) r
+      union all
+      select l.program, p.individu_id, null from ${reviewsSql(circle)} and l.komponen_bi is null and ${IS_TAKEN_OUT}`,
+  )
+}
+
+export function findPassed(act: Act, circle: Circle, periode: string): Promise<Holders[]> {
+  const cases = sql`perkara p where ${inCircle(circle, 'p', 'individu_id')} and ${hasPassedSql(periode)}`
+  return collect(
+    act,
+    circle,
+    sql`select '' as program, p.individu_id, null::uuid as keluarga_id from ${cases}`,
+  )
+}
+
+export function findLeaving(act: Act, circle: Circle): Promise<Holders[]> {
+  const cases = sql`${reviewsSql(circle)} and ${WANTS_OUT}`
+  return collect(
+    act,
+    circle,
+    sql`select '' as program, p.individu_id, null::uuid as keluarga_id from ${cases}`,
+  )
+}
+
+/** The news after which the recipient has to do something. */
+const FAILED = CODES.filter((kode) => KEADAAN[kode].next === 'orangnya')
+
+/** Whose newest news about a programme's payment is that it did not reach them. */
+export function findUnpaid(act: Act, circle: Circle): Promise<Holders[]> {
+  return collect(
+    act,
+    circle,
+    sql`select program, individu_id, keluarga_id from (
+        select distinct on (individu_id, keluarga_id, program) individu_id, keluarga_id, program, keadaan from pembayaran b
+        where ${inCircle(circle, 'b', 'individu_id', 'keluarga_id')}
+        order by individu_id, keluarga_id, program, tanggal desc, periode desc, waktu desc, pembayaran_id) b
+      where keadaan = any (${FAILED}::text[])`,
+  )
+}
+
+/** Whom an officer has met at home on this day or later: on a round of visits, or for a proposal. */
+export function findVisited(act: Act, circle: Circle, since: string): Promise<Holders[]> {
+  return collect(
+    act,
+    circle,
+    sql`select '' as program, null::uuid as individu_id, keluarga_id from kunjungan_keluarga j
+      where ${inCircle(circle, 'j', 'keluarga_id')} and hasil = 'ditemui' and dikunjungi_pada >= ${since}::date
+      union all
+      select '', p.individu_id, null from perkara p
+      join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+      where ${inCircle(circle, 'p', 'individu_id')} and p.jenis = 'usulan' and v.jenis = 'lapangan'
+        and v.hasil <> 'tidak_ditemukan' and v.waktu >= ${startOfDate(since)} and ${verifikasiStandsSql()}`,
+  )
+}
+
+function askedOf({ kode_kabkota, ids }: Circle, periode: string): Asked {
+  return { kode_kabkota, periode, ...(ids && { individuIds: ids.records, keluargaIds: ids.families }) }
+}
+
+function reviewsSql(circle: Circle): RawBuilder<unknown> {
+  return sql`perkara p join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
+    where ${inCircle(circle, 'p', 'individu_id')}`
+}
+
+/**
+ * `rows` has `program`, and `individu_id` or else `keluarga_id`. A record stands for its person, and a person with a programme for
+ * families for the family that they are in now.
+ */
+async function collect({ tx }: Act, circle: Circle, rows: RawBuilder<unknown>): Promise<Holders[]> {
+  const { merged } = circle
+  const person = merged ? sql`coalesce(g.akar_id, h.individu_id)` : sql`h.individu_id`
+  const isFamily = sql`(h.individu_id is null or h.program = any (${FOR_FAMILIES}::text[]))`
+  const family = sql`(select a.keluarga_id from anggota_keluarga a
+    where a.individu_id = ${person} and ${inCircle(circle, 'a')} and a.sampai is null)`
+  const found = await sql<{ program: string; isFamily: boolean; ids: Buffer | null }>`
+    select h.program, ${isFamily} as "isFamily", string_agg(uuid_send(case when h.individu_id is null then h.keluarga_id
+      when ${isFamily} then coalesce(${family}, ${merged ? sql`g.keluarga_id,` : sql``} ${person}) else ${person} end), '') as ids
+    from (${rows}) h ${merged ? sql`left join ${merged} on g.catatan_id = h.individu_id` : sql``}
+    group by 1, 2`.execute(tx)
+  return found.rows.flatMap(({ ids, ...kind }) => (ids ? { ...kind, ids: uuidsIn([ids], UUID_BYTES) } : []))
+}

@@ -1,0 +1,187 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import { agesSql, HAS_NIK } from '../../benefits/program/facts-sql.ts'
+import { openSealed } from '../../benefits/penetapan/sealed-facts.ts'
+import { type Circle, inCircle } from './circle.ts'
+import {
+  findLeaving,
+  findPassed,
+  findReceiving,
+  findRefusing,
+  findUnpaid,
+  findVisited,
+  type Holders,
+} from './holders.ts'
+import { placeOf } from './place.ts'
+
+type Sql = RawBuilder<unknown>
+
+/** What is asked about each person of a circle. */
+export interface Wanted {
+  /** Names of columns; for facts, those of the facts. */
+  columns: ReadonlySet<string>
+  /** Conditions on `i`. Only those who meet `among` have a row, and only of those who also meet `opened` are sealed facts known. */
+  among: Sql
+  opened: Sql
+  /** The only programme whose recipients matter. */
+  program?: string
+  /** The day for `dikunjungi`. */
+  since?: string
+}
+
+export const SEALED_FACTS = [
+  'disabilitas',
+  'disabilitas_berat',
+  'hamil',
+  'pekerjaan',
+  'jenjang_sekolah',
+  'kelas_ujung',
+]
+export const ADDRESS_PARTS = ['dusun', 'rw', 'rt'] as const
+
+/** The columns for which nobody's family is looked up. */
+const OF_ONESELF = [
+  ...SEALED_FACTS,
+  ...ADDRESS_PARTS,
+  'umur',
+  'hidup',
+  'nama',
+  'jenis_kelamin',
+  'terdaftar_sejak',
+  'pernah_terdaftar',
+  'ber_nik',
+]
+
+/**
+ * A `select` with a row for each living person of the circle, once however many records they have. It reads and opens only what the
+ * wanted columns need. `programs`: the codes that its lists can hold.
+ */
+export async function peopleSql(
+  act: Act,
+  circle: Circle,
+  wanted: Wanted,
+): Promise<{ rows: Sql; programs: string[] }> {
+  const { columns, among, opened } = wanted
+  const { kode_kabkota, merged, dilindungi } = circle
+  const periode = periodeOf(act.now)
+  const needs = (names: readonly string[]): boolean => names.some((name) => columns.has(name))
+  const held = await findHeld(act, circle, wanted)
+  const all = { ...ownColumns(circle), ...heldColumns(circle, held) }
+  const chosen = Object.entries(all).flatMap(([name, value]) =>
+    columns.has(name) ? sql`${value} as ${sql.ref(name)}` : [],
+  )
+  if (columns.has('umur')) chosen.push(agesSql(periode))
+  const living = sql`${inCircle(circle, 'i', 'individu_id')} and ${among} and i.status_hidup = 'hidup'
+    and i.digabung_ke is null and i.dihapus_pada is null and i.protection_level = ${dilindungi ? 'tersegel' : 'biasa'}`
+  const joins: Sql[] = merged ? [sql`left join ${merged} on g.catatan_id = i.individu_id`] : []
+  if ([...columns].some((name) => !OF_ONESELF.includes(name)))
+    joins.push(sql`left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+      and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
+  if (needs(SEALED_FACTS))
+    joins.push(await openSealed(act, { kode_kabkota, periode }, sql`${living} and ${opened}`))
+  if (needs(ADDRESS_PARTS)) joins.push(await openAddresses(act, circle))
+  // `offset 0`: each column is worked out once, however often the rules name it
+  const rows = sql`select ${sql.join([sql`i.individu_id, i.kode_desa`, ...chosen])}
+    from individu i ${sql.join(joins, sql` `)}
+    where ${living} ${merged ? sql`and g.meninggal is not true` : sql``} offset 0`
+  return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
+}
+
+type Held = Record<'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited', readonly Holders[]>
+
+async function findHeld(act: Act, circle: Circle, { columns, program, since }: Wanted): Promise<Held> {
+  const periode = periodeOf(act.now)
+  const needs = (...names: string[]): boolean => names.some((name) => columns.has(name))
+  return {
+    receiving: needs('program', 'menerima', 'bantuan')
+      ? await findReceiving(act, circle, periode, program)
+      : [],
+    refusing: needs('menolak', 'ditolak') ? await findRefusing(act, circle, periode) : [],
+    passed: needs('usulan_lolos', 'terdaftar') ? await findPassed(act, circle, periode) : [],
+    leaving: needs('ingin_keluar', 'terdaftar') ? await findLeaving(act, circle) : [],
+    unpaid: needs('gagal_bayar') ? await findUnpaid(act, circle) : [],
+    visited: since === undefined ? [] : await findVisited(act, circle, since),
+  }
+}
+
+/** Somebody without a family is a family of one, under their own id. */
+function familySql({ merged }: Circle): Sql {
+  return sql`coalesce(a.keluarga_id, ${merged ? sql`g.keluarga_id,` : sql``} i.individu_id)`
+}
+
+function listedSql({ merged }: Circle): Sql {
+  return merged ? sql`least(i.terdaftar_sejak, g.terdaftar_sejak)` : sql`i.terdaftar_sejak`
+}
+
+/**
+ * The smallest of a family is its head's, by the order of `SUCCESSION` (head-keluarga.ts). The text also carries what the family
+ * takes from its head, which spares a sort and a join: see `HEAD` in families-sql.ts.
+ */
+const RANK = sql`(case when a.hubungan_keluarga = 1 then 1000000 when a.hubungan_keluarga <= 3 then 2000000 else 3000000 end
+    + coalesce(i.tanggal_lahir - date '0001-01-01', 999999))::text || i.individu_id::text || i.kode_desa
+  || coalesce(i.jenis_kelamin, '-') || case when a.hubungan_keluarga is null then '-' else '+' end`
+
+const NAME = sql`coalesce(i.nama_norm, '')`
+
+function ownColumns(circle: Circle): Record<string, Sql> {
+  const ber_nik = circle.merged ? sql`(${HAS_NIK} or g.ber_nik is true)` : HAS_NIK
+  return {
+    ...Object.fromEntries(SEALED_FACTS.map((name) => [name, sql.ref(`r.${name}`)])),
+    ...Object.fromEntries(ADDRESS_PARTS.map((name) => [name, sql.ref(`t.${name}`)])),
+    hamil: sql`coalesce(r.hamil, false)`,
+    hidup: sql`true`,
+    nama: sql`${NAME} collate "C"`,
+    jenis_kelamin: sql`i.jenis_kelamin`,
+    terdaftar_sejak: listedSql(circle),
+    pernah_terdaftar: sql`${listedSql(circle)} is not null`,
+    ber_nik,
+    nik_sah: sql`case when ${ber_nik} then true end`,
+    keluarga_id: familySql(circle),
+    hubungan_keluarga: sql`a.hubungan_keluarga`,
+    kepala_keluarga: sql`a.hubungan_keluarga = 1`,
+    urutan: sql`(${RANK}) collate "C"`,
+    urutan_nama: sql`(${RANK} || ${NAME}) collate "C"`,
+  }
+}
+
+function heldColumns(circle: Circle, held: Held): Record<string, Sql> {
+  const isAmong = (all: readonly Holders[]): Sql => {
+    const parts = all.map(
+      ({ isFamily, ids }) => sql`${isFamily ? familySql(circle) : sql`i.individu_id`} = any (${ids})`,
+    )
+    return sql`(${sql.join([sql`false`, ...parts], sql` or `)})`
+  }
+  const codesOf = (all: readonly Holders[]): Sql =>
+    codesSql([...Map.groupBy(all, ({ program }) => program)].map(([program, own]) => [program, isAmong(own)]))
+  const personal = (all: readonly Holders[]): Holders[] => all.filter(({ isFamily }) => !isFamily)
+  return {
+    program: codesOf(personal(held.receiving)),
+    menerima: codesOf(held.receiving),
+    bantuan: isAmong(held.receiving),
+    menolak: codesOf(personal(held.refusing)),
+    ditolak: codesOf(held.refusing.filter(({ isFamily }) => isFamily)),
+    usulan_lolos: isAmong(held.passed),
+    ingin_keluar: isAmong(held.leaving),
+    terdaftar: sql`(not ${isAmong(held.leaving)} and (${listedSql(circle)} is not null or ${isAmong(held.passed)}))`,
+    gagal_bayar: isAmong(held.unpaid),
+    dikunjungi: isAmong(held.visited),
+  }
+}
+
+/** An array of those codes whose condition holds. */
+export function codesSql(codes: readonly (readonly [string, Sql])[]): Sql {
+  const parts = codes.map(([kode, holds]) => sql`case when ${holds} then ${kode}::text end`)
+  return sql`array_remove(array[${sql.join(parts)}]::text[], null)`
+}
+
+/** An address is under its person's own key, so it is opened only for people who are looked up: those of one village. */
+async function openAddresses(act: Act, { ids }: Circle): Promise<Sql> {
+  if (!ids) throw new Error('the addresses of a whole regency are not opened')
+  const people = [...(await findFaktaBulk(act, ids.records)).values()]
+  const places = people.map(({ alamat }) => placeOf(alamat))
+  const parts = ADDRESS_PARTS.map((part) => sql`${places.map((place) => place[part])}::text[]`)
+  return sql`left join unnest(${people.map(({ individu_id }) => individu_id)}::uuid[], ${sql.join(parts)})
+    t (individu_id, dusun, rw, rt) on t.individu_id = i.individu_id`
+}

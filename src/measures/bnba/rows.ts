@@ -1,0 +1,183 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { comparePlaces, type Place } from '../../core/penduduk/read-place.ts'
+import type { RunAct } from '../../benefits/pembayaran/recipients.ts'
+import { type Circle, findCircle } from './circle.ts'
+import type { ColumnKey } from './columns.ts'
+import { type BnbaRow, describe, findCircleOf, requireColumns } from './describe.ts'
+import { type Filter, requireReadable } from './filter.ts'
+import { ask, compile, type Question, tableOf, withListed } from './question.ts'
+import { cutStretch, type Stretch, villageAfter, walkStretches } from './stretches.ts'
+
+interface Paging {
+  columns: readonly ColumnKey[]
+  /** The cursor that the previous page or batch gave. It holds no name. */
+  after?: string | undefined
+}
+
+interface Found {
+  individu_id: string
+  kode_desa: string
+}
+
+/** A page first looks among so many records, then among the next so many, and then at all that are left. */
+const FIRST_LOOKS = [300, 3_000]
+
+/**
+ * One page of a list, by village and then by name. `next` is null on the last one. Writes no audit entry: who shows the names does.
+ * Problems: those of `requireReadable`; bnba.tidak_terbaca for a cursor that is none.
+ */
+export async function listBnba(
+  act: Act,
+  filter: Filter,
+  { columns, after, limit }: Paging & { limit: number },
+): Promise<{ rows: BnbaRow[]; next: string | null }> {
+  requireReadable(filter, act.actor)
+  requireColumns(act, columns)
+  return withListed(act, filter, async () => {
+    const found = await findPage(act, filter, after === undefined ? null : readCursor(after), limit + 1)
+    const page = found.slice(0, limit)
+    const rows: BnbaRow[][] = []
+    for (const [kode_kabkota, own] of Map.groupBy(page, ({ kode_desa }) => kode_desa.slice(0, 4))) {
+      const ids = own.map(({ individu_id }) => individu_id)
+      const circle = await findCircleOf(act, filter, kode_kabkota, ids)
+      rows.push(await describe(act, circle, ids, { unit: filter.unit, columns }))
+    }
+    const last = found.length > limit ? page.at(-1) : undefined
+    return { rows: rows.flat(), next: last ? `${last.kode_desa}.${last.individu_id}` : null }
+  })
+}
+
+function readCursor(text: string): Found {
+  const [, kode_desa, individu_id] = /^(\d{10})\.([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/.exec(text) ?? []
+  if (!kode_desa || !individu_id) throw new Problem('bnba.tidak_terbaca', { isian: 'sesudah' })
+  return { kode_desa, individu_id }
+}
+
+async function findPage(act: Act, filter: Filter, after: Found | null, most: number): Promise<Found[]> {
+  const question = await compileRows(act, filter)
+  const behind = after ? await behindSql(act, filter, after) : sql`true`
+  const looks = filter.dilindungi ? [] : [...FIRST_LOOKS]
+  let found: Found[] = []
+  for await (const whole of walkStretches(act, filter, after?.kode_desa)) {
+    for (let rest = whole; rest.from <= rest.to; ) {
+      const records = looks.shift()
+      const stretch = records === undefined ? rest : await cutStretch(act, rest, records)
+      const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
+      found = [...found, ...(await findIn(act, question, { circle, stretch }, behind, most - found.length))]
+      if (found.length >= most) return found
+      rest = { ...rest, from: villageAfter(stretch.to) }
+    }
+  }
+  return found
+}
+
+function compileRows(act: Act, filter: Filter): Promise<Question> {
+  const names = filter.unit === 'keluarga' ? ['nama', 'individu_id'] : ['nama']
+  return compile(
+    act,
+    filter,
+    names.map((name) => ({ subject: filter.unit, name })),
+  )
+}
+
+function orderSql({ unit }: Filter): RawBuilder<unknown> {
+  const table = tableOf(unit)
+  return sql.raw(`${table}.kode_desa collate "C", ${table}.nama collate "C", ${table}.individu_id`)
+}
+
+/** When the cursor's person is no longer there, their village begins again: a name twice is better than one missed. */
+async function behindSql(
+  { tx }: Act,
+  filter: Filter,
+  { kode_desa, individu_id }: Found,
+): Promise<RawBuilder<unknown>> {
+  const { rows } = await sql<{ nama_norm: string | null }>`
+    select nama_norm from individu where individu_id = ${individu_id} and kode_kabkota = ${kode_desa.slice(0, 4)}
+      and kode_desa = ${kode_desa} and protection_level = 'biasa'`.execute(tx)
+  const nama = filter.dilindungi ? '' : (rows[0]?.nama_norm ?? '')
+  return sql`(${orderSql(filter)}) > (${kode_desa}, ${nama}, ${individu_id}::uuid)`
+}
+
+function findIn(
+  act: Act,
+  question: Question,
+  where: { circle: Circle; stretch: Stretch },
+  behind: RawBuilder<unknown> = sql`true`,
+  most: number | null = null,
+): Promise<Found[]> {
+  const table = sql.ref(tableOf(question.filter.unit))
+  return ask<Found>(
+    act,
+    question,
+    where,
+    (rows) => sql`select ${table}.individu_id, ${table}.kode_desa ${rows} and ${behind}
+      order by ${orderSql(question.filter)} limit ${most}::int`,
+  )
+}
+
+/** A batch has whole villages, with about so many records. */
+const BATCH = 2_000
+
+/**
+ * A whole list in batches, each from a transaction of its own; memory use grows only with the largest village. Rows come in the
+ * order of a walk: village, hamlet, RW, RT, family, its head first. A batch may be empty. Writes no audit entry.
+ */
+export async function* readBnba(
+  run: RunAct,
+  filter: Filter,
+  { columns, after }: Paging,
+): AsyncGenerator<{ rows: BnbaRow[]; cursor: string }> {
+  for (let cursor = after; ; ) {
+    const from = cursor === undefined ? '' : villageAfter(cursor)
+    const batch = await run((act) => {
+      requireReadable(filter, act.actor)
+      requireColumns(act, columns)
+      return withListed(act, filter, () => readBatch(act, filter, columns, from))
+    })
+    if (!batch) return
+    yield batch
+    cursor = batch.cursor
+  }
+}
+
+const FOR_WALK: readonly ColumnKey[] = ['dusun', 'rw', 'rt', 'nama']
+
+async function readBatch(
+  act: Act,
+  filter: Filter,
+  columns: readonly ColumnKey[],
+  from: string,
+): Promise<{ rows: BnbaRow[]; cursor: string } | null> {
+  const { unit, dilindungi } = filter
+  const first = await walkStretches(act, filter, from).next()
+  if (first.done) return null
+  const stretch = dilindungi ? first.value : await cutStretch(act, first.value, BATCH)
+  const circle = await findCircle(act, stretch, { dilindungi, hasRelatives: true })
+  const found = await findIn(act, await compileRows(act, filter), { circle, stretch })
+  const ids = found.map(({ individu_id }) => individu_id)
+  if (ids.length === 0) return { rows: [], cursor: stretch.to }
+  const rows = await describe(act, circle, ids, { unit, columns: [...columns, ...FOR_WALK] })
+  const chosen = sortForWalk(rows).map((row) => {
+    return { ...row, values: Object.fromEntries(columns.map((key) => [key, row.values[key] ?? null])) }
+  })
+  return { rows: chosen, cursor: stretch.to }
+}
+
+/** A family stands where the first of its rows lives. */
+function sortForWalk(rows: readonly BnbaRow[]): BnbaRow[] {
+  const rankOf = (row: BnbaRow): number => row.anggota.indexOf(row.individu_id)
+  const groups = Map.groupBy(rows, (row) => `${row.kode_desa} ${row.keluarga_id ?? row.individu_id}`)
+  const families = [...groups].map(([key, own]) => {
+    const members = own.toSorted((a, b) => rankOf(a) - rankOf(b))
+    const text = (column: ColumnKey): string => String(members[0]?.values[column] ?? '')
+    const place: Place = { dusun: text('dusun'), rw: text('rw'), rt: text('rt') }
+    return { members, place, village: key.slice(0, key.indexOf(' ')), nama: text('nama') }
+  })
+  families.sort(
+    (a, b) =>
+      a.village.localeCompare(b.village) || comparePlaces(a.place, b.place) || a.nama.localeCompare(b.nama),
+  )
+  return families.flatMap(({ members }) => members)
+}
