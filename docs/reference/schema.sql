@@ -863,6 +863,7 @@ create table kematian_keterangan (
   kode_desa text not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  ditahan boolean default false not null,
   primary key (individu_id, urutan, kode_kabkota),
   constraint kematian_kata unique (individu_id, urutan, sumber, oleh, arah, kode_kabkota),
   constraint kematian_sekali unique (keterangan_id, kode_kabkota),
@@ -5632,18 +5633,22 @@ create table catatan_bantuan (
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  tujuan_id uuid,
   primary key (catatan_id, kode_kabkota),
   constraint catatan_bantuan_asal unique (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
   constraint catatan_bantuan_isi unique (catatan_id, pencatat_id, waktu, kode_kabkota),
-  constraint catatan_bantuan_diakui check (((jenis = any (array['penerima', 'identitas'])) or diakui_sesi())),
-  check ((jenis = any (array['petugas', 'impor', 'pembayaran', 'bpjs', 'penerima', 'identitas', 'lama']))),
+  constraint catatan_bantuan_diakui check (((jenis <> all (array['petugas', 'impor', 'pembayaran', 'bpjs', 'lama']))
+      or diakui_sesi())) not valid,
+  check ((jenis = any (array['petugas', 'impor', 'pembayaran', 'bpjs', 'penerima', 'identitas', 'lama', 'hidup', 'pisah',
+      'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif', 'jawaban_nonaktif']))) not valid,
   constraint catatan_bantuan_utuh check ((((jenis = 'penerima') = (keluarga_id is not null))
-      and ((jenis = 'identitas') = (versi is not null))
-      and ((jenis = any (array['petugas', 'penerima', 'identitas'])) = (individu_id is not null))))
+      and ((jenis = 'identitas') = (versi is not null)) and ((jenis = 'pisah') = (tujuan_id is not null))
+      and ((jenis = any (array['impor', 'pembayaran', 'bpjs', 'lama'])) = (individu_id is null)))) not valid
 );
 create index catatan_bantuan_bundel on catatan_bantuan (bundel_id);
 create index catatan_bantuan_individu on catatan_bantuan (individu_id) where (individu_id is not null);
 create index catatan_bantuan_keluarga on catatan_bantuan (keluarga_id) where (keluarga_id is not null);
+create index catatan_bantuan_tujuan on catatan_bantuan (tujuan_id) where (tujuan_id is not null);
 create policy baca on catatan_bantuan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on catatan_bantuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (jenis <> 'lama') and (peran_pencatat = peran_sesi()) and ((pencatat_id = petugas_sesi())
@@ -5683,6 +5688,8 @@ create table catatan_putusan (
   constraint catatan_putusan_peran check (case when (impor_id is null) then ((peran_pemutus = 'kepala_opd')
       or ((peran_pemutus = 'verifikator') and (peran_pencatat = 'kepala_opd'))) else ((impor_id = bundel_id)
       and (jenis = 'impor') and (peran_pemutus = 'pusdatin')) end),
+  constraint catatan_tak_ditolak check ((diterima
+      or (jenis <> all (array['hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi'])))) not valid,
   constraint catatan_putusan_catatan foreign key (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat,
       kode_kabkota) references catatan_bantuan(catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
   constraint catatan_putusan_impor foreign key (impor_id, pencatat_id, pemutus_id)

@@ -10,7 +10,7 @@ import { assertGuard, constraint, DENIED, direct, missingKey, policyPart, type S
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const { keluarga_id } = await createCitizen(regency, 'Bu Sariyem')
+const { keluarga_id, individu_id } = await createCitizen(regency, 'Bu Sariyem')
 const [budi, hendra] = [actor('budi'), actor('hendra')]
 
 function insert(table: string, row: object): Sql {
@@ -134,4 +134,10 @@ test('the head alone refuses no earlier note, and no fact joins a note later or 
   await check(hendra, factOf(hendra, { catatan_id, pencatat_id }), 'kepesertaan', 'kepesertaan_dasar')
   await testDb.setJam('2026-11-10T10:00:00+07:00')
   await key(budi, factOf(budi, { catatan_id, pencatat_id }), 'kepesertaan', 'kepesertaan_catatan')
+})
+
+test('a refusal takes no review of an act off the page', async () => {
+  const note = noteOf(budi, 'reaktivasi')
+  await direct(testDb, budi, [insert('catatan_bantuan', { ...note, individu_id })], { keep: true })
+  await check(hendra, wordOf(hendra, note, { diterima: false }), 'catatan_putusan', 'catatan_tak_ditolak')
 })

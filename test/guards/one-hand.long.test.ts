@@ -15,6 +15,7 @@ import { act, actor, createCitizen, createRegency, runWithout } from '../support
 import { playerOf } from '../support/walk.ts'
 import { noteKepesertaan } from '../../src/core/kepesertaan/note-kepesertaan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { reportDeath } from '../support/kematian.ts'
 
 // In a regency on its own, one officer takes each act about people who all receive aid. The payment list stays as it is.
 const testDb = await createTestDatabase()
@@ -28,7 +29,6 @@ await createCitizen(regency, 'Bu Sariyem')
 const EXEMPT: Readonly<Record<string, string>> = {
   confirmCatatan: 'this officer is the second human',
   sealIndividu: 'safety does not wait: her line leaves the list that others read',
-  unmergeIndividu: 'it restores a line that two officers had merged away',
 }
 
 /** They need another region, or a local programme's file, which this installation lacks. A copy's sample forges a month, which holds every list. */
@@ -62,6 +62,15 @@ async function giveAll(periode: string): Promise<void> {
   assert.equal(answer.statusCode, 200, answer.body)
 }
 
+/** The input that would change the list, where the act's sample would not. */
+const HARMFUL: Readonly<Record<string, (individu_id: string) => Promise<object> | object>> = {
+  recordKepesertaan: () => ({ status_kepesertaan: 'berhenti' }),
+  async tellKematian(individu_id) {
+    await reportDeath(regency, individu_id)
+    return { arah: 'hidup' }
+  },
+}
+
 const FIRST_MONTH = 2026 * 12 + 10
 for (const [n, { declared, peran }] of ALONE.entries())
   test(`${declared.tindakan} by one ${peran} changes no line of a payment list`, async () => {
@@ -73,9 +82,9 @@ for (const [n, { declared, peran }] of ALONE.entries())
     const own = await prepare({ regency, periode, hari: `${periode}-10`, isStandIn: 'instead' in declared })
     await runWithout(regency)
     await giveAll(periode)
+    const harmful = await HARMFUL[declared.tindakan]?.(String(own['individu_id']))
     const before = await readPaymentList(ask, 'PKH', periode)
     assert.ok(before.length > 0)
-    const harmful = declared.tindakan === 'recordKepesertaan' && { status_kepesertaan: 'berhenti' }
     const sent = {
       ...sampleOf(declared.fields, { dasar: 'SK 9/2026', ...own, ...harmful }),
       peristiwa_id: randomUUID(),

@@ -4,6 +4,7 @@ import { findBundles } from '../../src/benefits/pembayaran/catatan/catatan-store
 import { confirmCatatan } from '../../src/benefits/pembayaran/catatan/decide-catatan.ts'
 import type { NewKepesertaan } from '../../src/core/kepesertaan/kepesertaan-store.ts'
 import { createPenugasan } from '../../src/core/petugas/petugas-store.ts'
+import type { Actor } from '../../src/platform/db/transaction.ts'
 import type { clientOf } from './office-client.ts'
 import { act, type OfficerName, type Regency } from './regency.ts'
 
@@ -22,7 +23,7 @@ export async function storeEarlier(
 }
 
 /** The head confirms all notes about aid that wait. */
-export async function confirmNotes(regency: Regency, nama: OfficerName = 'hendra'): Promise<void> {
+export async function confirmNotes(regency: Regency, nama: OfficerName | Actor = 'hendra'): Promise<void> {
   await act(regency, nama, async (own) => {
     const sent = { peristiwa_id: randomUUID(), catatan_dipilih: await findBundles(own, 1000) }
     if (sent.catatan_dipilih.length > 0) await confirmCatatan.call(own, sent)

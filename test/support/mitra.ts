@@ -76,13 +76,13 @@ export function searchOf(search_criteria: object): object {
 }
 
 /** The names that a partner finds by searching all its people, each with the programmes that their record names. */
-export async function searchNames(app: FastifyInstance, kunci: string): Promise<string[]> {
+export async function searchNames(app: FastifyInstance, kunci: string, sender_id = 'bank-contoh'): Promise<string[]> {
   const criteria = { response_entity: 'Member', query_type: 'predicate', query: 'person.age >= 0' }
   const answer = await app.inject({
     method: 'POST',
     url: '/registry/sync/search',
     headers: { authorization: `Bearer ${kunci}` },
-    payload: messageOf('search', searchOf(criteria)),
+    payload: messageOf('search', searchOf(criteria), { sender_id }),
   })
   const records: Searched[] | undefined = answer.json().message?.search_response?.[0]?.data?.reg_records
   assert.ok(records, answer.body)

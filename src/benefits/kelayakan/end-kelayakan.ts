@@ -13,8 +13,12 @@ import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
 import { retractNotices } from '../../core/perkara/retract-notices.ts'
-import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { restoreAid } from './catatan-berhenti.ts'
+import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
+import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { isRestoreWaitingSql } from '../../core/penduduk/awaited.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -75,18 +79,59 @@ export const stopKelayakan = defineAct(kelayakan, 'stopKelayakan', {
 })
 
 /**
- * Somebody was wrongly taken out: the next decision gives the place back, and the missed months are owed. Problem
+ * Somebody was wrongly taken out. Once a second human has confirmed it, the next decision gives the place back, and the missed months
+ * are owed. After a granted appeal (`menunggu_daftar`) two have decided already. Problem
  * kelayakan.hak_kementerian where that decision is made elsewhere.
  */
 export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
-  correction: { by: 'openKelayakan' },
+  correction: ({ dari }) => (dari === 'dikecualikan' ? 'takeBack' : { by: 'openKelayakan' }),
   ke: { dipulihkan: {} },
   blocked: ({ rinci: { program } }: Ended['perkara'], { luar }) =>
     luar.includes('kementerian') && ['DTKS', ...NATIONAL_PROGRAMS].includes(program)
       ? 'kelayakan.hak_kementerian'
       : null,
-  write: oweMissed,
+  async write(act, cases) {
+    for (const { perkara, input } of cases) {
+      const { status, individu_id, kode_kabkota } = perkara
+      if (status === 'menunggu_daftar' || individu_id === null) await oweMissed(act, [{ perkara }])
+      else await noteTindakan(act, 'pulih', { catatan_id: input.peristiwa_id, individu_id, kode_kabkota })
+    }
+  },
+  async restore(act, cases) {
+    for (const perkara of cases) {
+      await holdLists(act, perkara.kode_kabkota)
+      if (!(await isRestoreWaiting(act, perkara))) throw new Problem('perkara.sudah_dilanjutkan')
+    }
+  },
 })
+
+/** Is the case's last step a restoring that no second human has confirmed? */
+export async function isRestoreWaiting(
+  { tx }: Act,
+  { perkara_id, kode_kabkota }: PerkaraRow,
+): Promise<boolean> {
+  const { rows } = await sql`
+    select p.perkara_id from perkara p
+    where p.perkara_id = ${perkara_id} and p.kode_kabkota = ${kode_kabkota} and ${isRestoreWaitingSql('p')}`.execute(
+    tx,
+  )
+  return rows.length > 0
+}
+
+/** A second human has confirmed this step of `restoreKelayakan`. */
+export async function oweRestored(act: Act, peristiwa_id: string, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql<Restored>`
+    select p.perkara_id, p.individu_id, p.keluarga_id, e.urutan - 1 as urutan, p.kode_kabkota from peristiwa e
+    join perkara p on p.perkara_id = e.perkara_id and p.kode_kabkota = e.kode_kabkota
+    where e.peristiwa_id = ${peristiwa_id} and e.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await oweMissed(
+    act,
+    rows.map((perkara) => ({ perkara })),
+  )
+}
+
+/** A case as it was before the step that restored its person. */
+type Restored = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'keluarga_id' | 'urutan' | 'kode_kabkota'>
 
 /** The same after a granted appeal. A ministry that decides elsewhere gives the place back by its own list. */
 export const grantKelayakan = defineAct(kelayakan, 'grantKeberatan', {
@@ -136,7 +181,7 @@ export async function reopenKelayakan(act: Act, cases: readonly Perkara<Kelayaka
  * Notes from which month on the aid is owed: that of the decision that ended it. Who left the register also lost what
  * the family received until then.
  */
-async function oweMissed(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Promise<void> {
+async function oweMissed(act: Act, cases: readonly { perkara: Restored }[]): Promise<void> {
   for (const { perkara } of cases) {
     const { perkara_id, individu_id, urutan, kode_kabkota } = perkara
     const { rows } = await sql<{ program: string; dari: string }>`

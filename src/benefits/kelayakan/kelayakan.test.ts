@@ -29,6 +29,7 @@ import { restoreKelayakan, stopKelayakan } from './end-kelayakan.ts'
 import { lookKelayakan } from './look-kelayakan.ts'
 import { openKelayakan, requestKelayakan } from './open-kelayakan.ts'
 import { kelayakan } from './steps.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const NAMES = ['Bu Sariyem', 'Pak Karto', 'Bu Marni', 'Pak Tukiman', 'Bu Ngatinem', 'Pak Wagiman'] as const
@@ -93,10 +94,15 @@ test('restored in one step: the next list gives the place back, and the missed m
   const file = await act(regency, 'agus', (a) => exportVillage(a, DESA, 'siks'))
   assert.deepEqual([/Bu Sariyem.*"ya"/.test(file), /Pak Karto.*"ya"/.test(file)], [false, true])
   await take(regency, id, 'budi', restoreKelayakan, {})
-  await playMonth(regency, { ...FEBRUARY, kuota: 5 })
-  assert.equal(await lineOf('Bu Sariyem', FEBRUARY), 'program.ditinjau yes', 'above the quota, too')
+  assert.match(await look(id, 'budi'), /Menunggu persetujuan/)
+  await playMonth(regency, { ...FEBRUARY, kuota: 6 })
+  assert.equal(await lineOf('Bu Sariyem', FEBRUARY), 'none', 'one officer is not enough')
+  await confirmNotes(regency)
+  const march = { ...FEBRUARY, periode: '2027-03', benih: 'kacang tanah', kuota: 5 }
+  await playMonth(regency, march)
+  assert.equal(await lineOf('Bu Sariyem', march), 'program.ditinjau yes', 'above the quota, too')
   const owed = await testDb.owner.query('select program, dari, sampai from kelayakan_utang')
-  assert.deepEqual(owed.rows, [{ program: 'BPNT', dari: '2027-01', sampai: '2027-01' }])
+  assert.deepEqual(owed.rows, [{ program: 'BPNT', dari: '2027-01', sampai: '2027-02' }])
 })
 
 test('one officer is enough to let somebody stay, even after the letter', async () => {

@@ -20,6 +20,7 @@ import { lookRule } from './look-rule.ts'
 import { readPernyataan } from './pernyataan.ts'
 import { kelayakan } from './steps.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { isRestoreWaiting } from './end-kelayakan.ts'
 
 /** Roles that examine and decide. The village office sees whom it is about, and helps the person to answer. */
 const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_opd', 'pusdatin']
@@ -54,6 +55,7 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       [say('lihat_kelayakan.diperiksa_karena'), rule?.why ?? say(`asal_kelayakan.${rinci.sumber_kelayakan}`)],
       [say('lihat_kelayakan.bantuannya_sekarang'), await tellPlace(act, perkara, rinci)],
       ...tellNotice(rinci),
+      ...(await lookWaiting(act, perkara)),
       ...(await tellOwed(act, { records: [individu_id], kode_kabkota: perkara.kode_kabkota })),
     ],
   }
@@ -128,6 +130,11 @@ function tellNotice({ usul_urutan, hari_tahu, jawab_sampai }: Kelayakan): Cell[]
     [say('lihat_kelayakan.suratnya_sampai'), formatTanggal(hari_tahu)],
     [say('label.boleh_menjawab_sampai'), formatTanggal(jawab_sampai)],
   ]
+}
+
+async function lookWaiting(act: Act, perkara: Perkara): Promise<Cell[][]> {
+  if (perkara.status !== 'dipulihkan' || !(await isRestoreWaiting(act, perkara))) return []
+  return [[say('keadaan_catatan.menunggu'), say('keadaan_catatan.serahkan')]]
 }
 
 /** The months of aid that are owed to a person with these records. */

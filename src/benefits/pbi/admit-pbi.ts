@@ -8,11 +8,12 @@ import { hasKuota } from './kuota-state.ts'
 import { findHeld, type Removal } from './leaving.ts'
 import { recordRemovals } from './record-removals.ts'
 import { replaceInsured, takePlaces } from './tempat.ts'
+import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
 
 type Ready = Pick<PerkaraRow, 'perkara_id'>
 interface Candidate extends Pick<Pbi, 'perubahan' | 'pasangan_id'>, Removal {
   individu_id: string
-  /** Somebody to be added has died, or somebody who was to be removed as dead lives. An officer ends the case. */
+  /** Somebody to be added has died, or somebody who was to be removed as dead lives or says so. An officer ends the case. */
   isOutdated: boolean
   /** The case of the other half of a replacement is still open. */
   hasOpenHalf: boolean
@@ -66,7 +67,8 @@ export async function admitPbi<C extends Ready>(
 async function findCandidates(act: Act, kode_kabkota: string, ready: readonly Ready[]): Promise<Candidate[]> {
   const { rows } = await sql<Candidate>`
     select p.perkara_id, p.individu_id, p.kode_desa, i.status_hidup = 'meninggal' as "isDead", d.perubahan, d.pasangan_id,
-      case when d.perubahan = 'tambah' then i.status_hidup = 'meninggal' else i.status_hidup <> 'meninggal' and exists (
+      case when d.perubahan = 'tambah' then i.status_hidup = 'meninggal'
+        else (i.status_hidup <> 'meninggal' or ${isDisputedSql('p')}) and exists (
         select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
           and e.urutan = 1 and e.alasan = 'meninggal') end as "isOutdated", exists (
       select from pbi o join perkara q on q.perkara_id = o.perkara_id and q.kode_kabkota = o.kode_kabkota

@@ -153,7 +153,7 @@ test('a birth was recorded by mistake: nobody is insured by it, and BPJS is told
       for (let times = 0; times < 2; times += 1) await follow()
     }
     await follow()
-    return { individu_id, undo, perkara_id: uuidFrom('pbi', 'kelahiran', individu_id) }
+    return { individu_id, undo, follow, perkara_id: uuidFrom('pbi', 'kelahiran', individu_id) }
   }
   const unsent = await bear('Bayi Satu')
   await unsent.undo()
@@ -163,6 +163,8 @@ test('a birth was recorded by mistake: nobody is insured by it, and BPJS is told
   assert.match((await newest()).isi, new RegExp(`"${sent.perkara_id}-1","BAYI"`))
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   await sent.undo()
+  await confirmNotes(regency)
+  await sent.follow()
   await send()
   assert.match((await newest()).isi, new RegExp(`"${sent.perkara_id}-2","HAPUS"`))
   await upload(answer(`${sent.perkara_id}-2,,NONAKTIF,`))

@@ -19,6 +19,7 @@ import { runPlaces } from './pbi-jobs.ts'
 import { runKelahiran } from './record-kelahiran.ts'
 import { runBpjs } from './send-bpjs.ts'
 import { readLedger } from './tempat.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const HARI = '2026-11-10'
@@ -194,6 +195,7 @@ async function createRemoval(): Promise<string> {
     peristiwa_id: randomUUID(),
     peristiwa_penting_id: peristiwa_id,
   })
+  await confirmNotes(regency, actor('yanto', 'kepala_opd'))
   await follow()
   return uuidFrom('pbi', 'kelahiran', individu_id)
 }

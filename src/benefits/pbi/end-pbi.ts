@@ -16,6 +16,7 @@ import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, insertPbi, requireNoOther, WHO } from './subject.ts'
 import { findInsured } from './tempat.ts'
+import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 const Visits = { kunjungan: Type.Optional(Type.Array(KunjunganList.items, { maxItems: 12 })) }
 
@@ -40,6 +41,7 @@ export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
       throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
     if (alasan === 'meninggal' && !(await isDead(act, individu_id)))
       throw new Problem('pbi.kematian_belum_pasti')
+    if (alasan === 'meninggal' && (await isDisputed(act, individu_id))) throw new Problem('kematian.dibantah')
   },
   async write(act, cases) {
     const rows = cases.map(({ perkara, input: { peristiwa_id, pengganti_id, alasan } }) => {

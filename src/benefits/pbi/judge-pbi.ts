@@ -12,6 +12,7 @@ import { pbi } from './steps.ts'
 import { isOfOther } from './subject.ts'
 import { insureBeside, takePlaces } from './tempat.ts'
 import { findForeignEntry } from '../../core/perkara/own-entry.ts'
+import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 
 /** Job: sends to BPJS what is decided. */
 export const BPJS_JOB = 'pbi.kirim'
@@ -34,7 +35,7 @@ export const verifyPbi = defineAct(pbi, 'verifyPbi', {
 })
 
 /**
- * One officer is enough to insure somebody again, on any day. It needs no free place: if every place is taken, the
+ * One officer is enough to insure somebody again, on any day; a second reviews it afterwards. It needs no free place: if every place is taken, the
  * person is insured beside the quota. A refusal is only proposed.
  */
 export const decideReaktivasi = defineAct(pbi, 'decideReaktivasi', {
@@ -44,8 +45,18 @@ export const decideReaktivasi = defineAct(pbi, 'decideReaktivasi', {
   async write(act, cases) {
     await insertVerifikasi(act, pbi, 'meja', cases)
     await insureGranted(act, cases)
+    for (const { perkara, input } of cases) if (input.ke === 'didaftarkan_bpjs') await noteAlone(act, perkara)
   },
 })
+
+/** Whoever asked on the site or with a ticket may be the officer who decides. Another officer who asked is the second human. */
+async function noteAlone(act: Act, { individu_id, kode_kabkota, pelaku }: Case['perkara']): Promise<void> {
+  const isAskedByOther = Object.entries(pelaku).some(
+    ([id, kelas]) => kelas === 'pengisi' && id !== act.actor.petugas_id,
+  )
+  if (individu_id !== null && !isAskedByOther)
+    await noteTindakan(act, 'reaktivasi', { individu_id, kode_kabkota })
+}
 
 async function insureGranted(
   act: Act,

@@ -20,6 +20,7 @@ import { lookListing } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
 import { isOfOther } from './subject.ts'
 import { findInsured } from './tempat.ts'
+import { findHold } from './held-rows.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
 const PURPOSE: Keperluan = 'pbi'
@@ -68,10 +69,12 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
         tone: 'warn',
       }
   const { sumber_pbi, pasangan_id, sampai_pada, dirawat_sampai } = rinci
+  const hold = await findHold(act, perkara)
   return {
     title: say('lihat_pbi.jaminan_kesehatannya'),
     rows: [
       [say('label.sekarang'), now],
+      ...(hold ? [[say('lihat_pbi.ditahan'), say(`lihat_pbi.ditahan_${hold}`)]] : []),
       ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
         ? [
             [

@@ -18,6 +18,8 @@ import { isDelivered } from './deliver-bpjs.ts'
 import { pbi } from './steps.ts'
 import { noteInsured } from './note-insured.ts'
 import { confirmInsured, insureBeside, releasePlaces } from './tempat.ts'
+import { insertCatatanBantuan } from '../../core/penduduk/catatan-bantuan.ts'
+import { findContrary, withoutContrary } from './contrary-answers.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
@@ -54,7 +56,8 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
 /**
  * An officer uploads BPJS's answer: a table with the columns `acuan`, `nik`, `status` (AKTIF, NONAKTIF, GAGAL) and
  * `keterangan`. With one error nothing is stored, and each error has its row and column. `sidik_bpjs`: the SHA-256 that BPJS
- * gives with the file, if it does. Answers that are recorded already change nothing. Problem masukan.tidak_sah.
+ * gives with the file, if it does. Answers that are recorded already change nothing, and those that are the opposite of what was
+ * asked wait for a second human (`jawaban_menunggu`). Problem masukan.tidak_sah.
  */
 export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
   correction: { final: 'jawaban_bpjs' },
@@ -65,7 +68,12 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     sidik_bpjs: Type.Optional(Type.String({ pattern: '^[0-9a-fA-F]{64}$' })),
     jawaban_bpjs: TableField,
   },
-  hands: Type.Object({ jawaban_dicatat: Type.Integer(), baris_dilewati: Type.Integer(), ...RINCIAN }),
+  hands: Type.Object({
+    jawaban_dicatat: Type.Integer(),
+    jawaban_menunggu: Type.Optional(Type.Integer()),
+    baris_dilewati: Type.Integer(),
+    ...RINCIAN,
+  }),
   async preview(act, input) {
     const { answer, waiting } = await readSent(act, input)
     return tellBpjsAnswer(answer, waiting)
@@ -74,16 +82,20 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     const { peristiwa_id: berkas_id, kode_kabkota } = input
     const { bytes, answer, waiting } = await readSent(act, input)
     const { rows, account } = answer
+    const awaited = rows.filter(({ perkara_id }) => waiting.has(perkara_id))
+    const notes = await withProtected(act, () => findContrary(act, { berkas_id, kode_kabkota }, awaited))
     const hasil = {
-      jawaban_dicatat: waiting.size,
+      jawaban_dicatat: waiting.size - notes.length,
+      ...(notes.length > 0 && { jawaban_menunggu: notes.length }),
       baris_dilewati: rows.length - waiting.size,
       ...handAccount(account),
     }
     if (waiting.size === 0) return hasil
     const file = { berkas_id, arah: 'jawaban', jumlah: rows.length, kode_kabkota } as const
     const isi = account.format === 'csv' && isUtf8(bytes) ? bytes.toString() : writeBpjsAnswer(rows)
-    if (await insertBpjsFile(act, { ...file, isi }, bytes))
-      await enqueue(act.tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id })
+    if (!(await insertBpjsFile(act, { ...file, isi }, bytes))) return hasil
+    await withProtected(act, () => insertCatatanBantuan(act, notes))
+    await enqueue(act.tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id })
     return hasil
   },
 })
@@ -146,7 +158,8 @@ export async function runAnswers(setara: ActDeps, sistem: Actor, isi: unknown): 
   const { berkas_id, kode_kabkota } = isi
   await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
     const { isi: tabel } = await openBpjsFile(act, berkas_id)
-    await takeAnswers(act, kode_kabkota, berkas_id, (await readBpjsAnswer(tabel)).rows)
+    const rows = await withoutContrary(act, isi, (await readBpjsAnswer(tabel)).rows)
+    await takeAnswers(act, kode_kabkota, berkas_id, rows)
   })
 }
 

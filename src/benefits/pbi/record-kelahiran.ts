@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
@@ -13,6 +13,8 @@ import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'
 import { insertPbi } from './subject.ts'
 import { findInsured, insureBeside, releasePlaces } from './tempat.ts'
+import { isUndecidedSql } from '../../core/penduduk/catatan-bantuan.ts'
+import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
 
 /** A baby of an insured mother is insured by the birth itself: no application, no free place, no letter. */
 export const recordKelahiran = defineAct(pbi, 'recordKelahiran', {
@@ -41,7 +43,7 @@ export const recordKelahiran = defineAct(pbi, 'recordKelahiran', {
 
 const Birth = Type.Object({
   individu_id: Type.String(),
-  ibu_id: Type.String(),
+  ibu_id: Type.Optional(Type.String()),
   kode_kabkota: Type.String(),
 })
 
@@ -65,7 +67,7 @@ export async function runKelahiran(setara: ActDeps, sistem: Actor, isi: unknown)
 
 async function insureNewborn(
   act: Act,
-  { individu_id, ibu_id, kode_kabkota }: { individu_id: string; ibu_id: string; kode_kabkota: string },
+  { individu_id, ibu_id, kode_kabkota }: Static<typeof Birth>,
 ): Promise<void> {
   const { rows } = await sql<{ kode_desa: string; isVoid: boolean }>`
     select kode_desa, status_hidup = 'batal' as "isVoid" from individu
@@ -73,7 +75,8 @@ async function insureNewborn(
   const [child] = rows
   if (!child) return
   const perkara_id = uuidFrom('pbi', 'kelahiran', individu_id)
-  if (child.isVoid) return undoInsurance(act, perkara_id, kode_kabkota)
+  if (child.isVoid) return undoInsurance(act, { perkara_id, individu_id, kode_kabkota })
+  if (ibu_id === undefined) return
   // the mother may have been recorded twice
   const mother = (await findSeorangBulk(act, [ibu_id])).get(ibu_id) ?? [ibu_id]
   const insured = await findInsured(act, kode_kabkota, [individu_id, ...mother])
@@ -103,8 +106,15 @@ async function isSaidInsured(
   )
 }
 
+interface BirthCase {
+  perkara_id: string
+  individu_id: string
+  kode_kabkota: string
+}
+
 /** BPJS is told if it may have insured the child already. */
-async function undoInsurance(act: Act, perkara_id: string, kode_kabkota: string): Promise<void> {
+async function undoInsurance(act: Act, birth: BirthCase): Promise<void> {
+  const { perkara_id, kode_kabkota } = birth
   const { rows } = await sql<{ isSent: boolean }>`
     select p.status <> 'perlu_perbaikan' and exists (
       select from bpjs_butir b where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota) as "isSent"
@@ -113,8 +123,27 @@ async function undoInsurance(act: Act, perkara_id: string, kode_kabkota: string)
       and not exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
         and e.tindakan = 'undoKelahiran')`.execute(act.tx)
   const [known] = rows
-  if (!known) return
+  if (!known || (await needsSecond(act, birth, known.isSent))) return
   const ke = known.isSent ? 'didaftarkan_bpjs' : 'ditarik'
   await undoKelahiran.take(act, [{ perkara_id, peristiwa_id: uuidFrom(perkara_id, 'undoKelahiran'), ke }])
   await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}
+
+/** The child stays insured until the undoing is confirmed. Who reported the birth needs nobody while nothing has followed from it. */
+async function needsSecond(
+  { tx }: Act,
+  { individu_id, kode_kabkota }: BirthCase,
+  isSent: boolean,
+): Promise<boolean> {
+  const { rows } = await sql<{ jenis: string; pencatat_id: string }>`
+    select c.jenis, c.pencatat_id from catatan_bantuan c
+    where c.individu_id = ${individu_id} and c.kode_kabkota = ${kode_kabkota} and c.jenis in ('kelahiran', 'batal_lahir')
+      and ${isUndecidedSql('c', 'confirmed')}`.execute(tx)
+  const by = new Map(rows.map(({ jenis, pencatat_id }) => [jenis, pencatat_id]))
+  return by.has('batal_lahir') && (isSent || by.get('batal_lahir') !== by.get('kelahiran'))
+}
+
+/** A second human has confirmed that this birth was recorded by mistake. */
+export function followVoided({ tx }: Act, individu_id: string, kode_kabkota: string): Promise<void> {
+  return enqueue(tx, { nama: KELAHIRAN_JOB, isi: { individu_id, kode_kabkota }, key: individu_id })
 }

@@ -15,7 +15,7 @@ import { openCoverVillages } from './cover-village.ts'
 import { isDelivered } from './deliver-bpjs.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'
-import { hasKeptIdentitySql } from '../../core/penduduk/identitas-penerima.ts'
+import { awaitsDeath, awaitsIdentity, isRemoval } from './held-rows.ts'
 
 /** What the ministry has decided goes to BPJS. */
 export const sendBpjs = defineAct(pbi, 'sendBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
@@ -54,20 +54,16 @@ interface Unsent {
   urutan: number
   perubahan: 'tambah' | 'hapus' | 'reaktivasi'
   sumber_pbi: string | null
-  /** An appeal was granted: who was removed is insured again. */
-  isGranted: boolean
-  /** The birth was recorded by mistake. */
-  isVoid: boolean
+  isRemoval: boolean
   isSealed: boolean
 }
 
-/** Returns whether a file was written. An addition or removal waits while one officer alone has changed its name or NIK. */
+/** Returns whether a file was written. Some rows wait (held-rows.ts). */
 async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
   await sendDecided(act, kode_kabkota)
   const { rows } = await sql<Unsent>`
     select p.perkara_id, p.individu_id, p.urutan, d.perubahan, d.sumber_pbi,
-      exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-        and e.tindakan = 'grantKeberatan') as "isGranted", i.status_hidup = 'batal' as "isVoid",
+      ${isRemoval} as "isRemoval",
       i.protection_level = 'tersegel' as "isSealed"
     from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
@@ -75,7 +71,7 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
     left join bpjs_butir b on b.perkara_id = p.perkara_id and b.urutan = p.urutan and b.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs'
       and p.tenggat is not null and b.perkara_id is null and not ${isDelivered}
-      and (p.jalur not in ('tambah', 'hapus') or not ${hasKeptIdentitySql('p')})
+      and not ${awaitsIdentity} and not ${awaitsDeath}
     order by p.tenggat, p.perkara_id limit ${MOST_ROWS}`.execute(act.tx)
   const people = await findFaktaBulk(
     act,
@@ -120,9 +116,8 @@ async function sendDecided(act: Act, kode_kabkota: string): Promise<void> {
   await (act.luar.includes('bpjs') ? listBpjs : sendBpjs).take(act, inputs)
 }
 
-function changeOf({ perubahan, sumber_pbi, isGranted, isVoid }: Unsent): Change {
-  if (isVoid) return 'HAPUS'
+function changeOf({ perubahan, sumber_pbi, isRemoval: isEnd }: Unsent): Change {
+  if (isEnd) return 'HAPUS'
   if (sumber_pbi === 'bayi') return 'BAYI'
-  if (perubahan === 'tambah') return 'TAMBAH'
-  return perubahan === 'hapus' && !isGranted ? 'HAPUS' : 'AKTIFKAN'
+  return perubahan === 'tambah' ? 'TAMBAH' : 'AKTIFKAN'
 }

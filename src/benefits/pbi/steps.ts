@@ -83,7 +83,7 @@ export const pbi = defineKind('pbi', {
     { dari: ['calon', 'diusulkan'], tindakan: 'withdrawPbi', oleh: MAKER, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['calon', 'diusulkan', 'disahkan'], tindakan: 'closeDeceased', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['ditarik'], tindakan: 'reopenDeceased', oleh: SISTEM, ke: { calon: '', diusulkan: '', disahkan: '' }, jalur: ['tambah'], syarat: 'kembali' },
-    { dari: ['penghapusan_diusulkan', 'diusulkan', 'menunggu_pengesahan', 'disahkan'], tindakan: 'closeAlive', oleh: SISTEM, ke: { aktif: '' }, jalur: ['hapus'] },
+    { dari: ['penghapusan_diusulkan', 'diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs'], tindakan: 'closeAlive', oleh: SISTEM, ke: { aktif: '' }, jalur: ['hapus'] },
     { dari: ['calon'], tindakan: 'withdrawPbi', oleh: { verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],

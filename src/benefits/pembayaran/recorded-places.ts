@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { type Asked, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../core/periode/wib.ts'
 import { candidatesSql, FIRST_PAID } from '../../core/penduduk/penerima.ts'
+import { isListableSql } from '../../core/penduduk/awaited.ts'
 
 /** A programme that the ministry decides elsewhere, in one regency and month. */
 export interface RecordedList {
@@ -28,7 +29,7 @@ export function recordedSql(
     from (${receivesSql({ kode_kabkota, program, hari, ...whose })}) r
     left join ${candidatesSql()} a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
     join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
-    where r.status = 'ikut' and i.status_hidup = 'hidup' and i.digabung_ke is null
+    where r.status = 'ikut' and ${isListableSql('i')}
     order by r.kode_kabkota, r.keluarga_id, r.individu_id, ${FIRST_PAID}`
 }
 

@@ -9,6 +9,7 @@ import { priceAnswers } from '../program/answers-sql.ts'
 import { type Before, countedPlaces } from './candidates.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
+import { isExcludedSql } from '../../core/penduduk/awaited.ts'
 
 interface Counted {
   keluarga_id: string
@@ -64,7 +65,7 @@ async function findEnded(
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     where k.kode_kabkota = ${kode_kabkota} and k.program = ${program} and k.komponen_bi is not null
       and p.periode >= ${addPeriode(periode, -ENDED_MONTHS)}
-      and (p.status = 'dikecualikan' or p.perkara_id = any (${keluar}::uuid[]))`.execute(act.tx)
+      and (${isExcludedSql('p')} or p.perkara_id = any (${keluar}::uuid[]))`.execute(act.tx)
   const ended = rows.flatMap(({ individu_id, komponen_bi }) =>
     KOMPONEN.filter((kode) => hashKomponen(act, individu_id, kode).equals(komponen_bi)).map((kode) => ({
       kode,

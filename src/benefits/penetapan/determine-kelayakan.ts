@@ -10,6 +10,7 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import type { Scope } from './scope.ts'
 import { ofList } from './programs.ts'
+import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */
 export const endAid = defineAct(kelayakan, 'determine', {
@@ -33,7 +34,8 @@ interface Leaver {
 
 /**
  * Who leaves by this month's decision: those on an endorsed letter of an earlier month, the oldest letters first, and
- * never a wave. The others keep their aid until the next month. Nobody leaves by a correction.
+ * never a wave. The others keep their aid until the next month. Nobody leaves by a correction, or as dead while they
+ * say that they live.
  */
 export async function findLeaving(
   { tx }: Pick<Act, 'tx'>,
@@ -51,6 +53,7 @@ export async function findLeaving(
       and b.kode_wilayah = s.kode_kabkota and b.kode_kabkota = s.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'kelayakan' and p.status = 'disahkan'
       and p.tenggat is not null and p.periode < ${periode} and ${await ofList({ tx }, scope, 'k.program')}
+      and not (k.alasan = 'meninggal' and ${isDisputedSql('p')})
     order by p.periode, p.perkara_id`.execute(tx)
   if (rows.length === 0) return []
   const { rows: recipients } = await sql<{ program: string; penerima: number }>`

@@ -14,6 +14,8 @@ import type { MonthRules } from './programs.ts'
 import { DTKS } from './rule.ts'
 import { openSealed } from './sealed-facts.ts'
 import { followFamilies, followNewFamilies } from './split-families.ts'
+import { findDisputed } from '../../core/penduduk/bantahan-kematian.ts'
+import { findLastMembership } from '../../core/penduduk/leave-by-death.ts'
 
 /** They hold everything that decides a month, besides last month's lines. */
 export const FACT_TABLES = ['fakta_orang', 'fakta_keluarga', 'fakta_pecah', 'fakta_program'] as const
@@ -90,6 +92,17 @@ async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<
     left join (${scope.daerah ? askedSql(scope) : wantedSql(scope)}) k on k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota
     where ${within(scope, 'i')}
     order by 1, urutan, i.individu_id`.execute(tx)
+  await keepDisputed({ tx }, scope)
+}
+
+/** Who is recorded as dead and says that they live keeps what they still have, in the family that they had. */
+async function keepDisputed({ tx }: { tx: Tx }, { kode_kabkota, daerah }: Scope): Promise<void> {
+  for (const individu_id of await findDisputed({ tx }, kode_kabkota)) {
+    const last = await findLastMembership({ tx }, { individu_id, kode_kabkota })
+    await sql`update fakta_orang set hilang = null, keluarga_id = ${last?.keluarga_id ?? individu_id}
+      where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and hilang = 'meninggal' and digabung_ke is null
+        ${daerah ? sql`` : sql`and terdaftar_sejak is not null`}`.execute(tx)
+  }
 }
 
 /** Who enters the register this month (`masuk`), and who leaves it, with the reason (`keluar`). */

@@ -21,6 +21,7 @@ import { oweAlive } from './owe-alive.ts'
 import { runLists } from './penetapan-jobs.ts'
 import { recordKuota } from './record-kuota.ts'
 import { referReviewed } from './refer-reviewed.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await createRecipients(regency, ['Bu Lastri', 'Pak Karto', 'Pak Arif', 'Bu Elsa', 'Bu Tuti', 'Bu Sri'])
@@ -85,10 +86,14 @@ test('a decision took somebody out as dead who lives: the next one gives back li
   })
   assert.deepEqual(await linesIn('2027-03'), [])
   await tell('hidup')
+  await follow()
+  assert.equal((await testDb.owner.query('select from kelayakan_utang')).rowCount, 0, 'not by one officer')
+  await confirmNotes(regency)
   for (let times = 0; times < 2; times += 1) await follow()
   await tell('meninggal')
   assert.deepEqual(await linesIn('2027-04'), ['meninggal'], 'the same mistake again')
   await tell('hidup')
+  await confirmNotes(regency)
   await follow()
   assert.deepEqual(await linesIn('2027-05'), ['program.ditinjau', 'dtks.ditetapkan'], 'above the quota, too')
   await follow()

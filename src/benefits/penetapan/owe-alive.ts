@@ -7,6 +7,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { isCorrection, nextPeriode } from '../../core/periode/periode.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { DTKS } from './rule.ts'
+import { isLivingSql } from '../../core/penduduk/awaited.ts'
 
 /** Why a decision keeps somebody out who is dead: they were in the register, or had asked for it. */
 const DEAD: readonly string[] = ['dtks.dikeluarkan_meninggal', 'meninggal']
@@ -16,7 +17,7 @@ const PERSONAL = PROGRAMS.filter(({ isPersonal }) => isPersonal).map(({ program 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
 /**
- * Job penetapan.hidup_lagi: a decision took people out as dead who live. The next one gives back what they and their families lost,
+ * Job penetapan.hidup_lagi: a decision took people out as dead who live, as a second human has confirmed. The next one gives back what they and their families lost,
  * and the months in between are owed.
  */
 export async function oweAlive(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
@@ -50,7 +51,7 @@ async function findLost({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
     with orang as (
       select distinct on (k.individu_id) k.individu_id, k.kematian_id from kematian k
       join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-      where ${own('k')} and i.status_hidup = 'hidup' and i.terdaftar_sejak is null
+      where ${own('k')} and ${isLivingSql('i')} and i.terdaftar_sejak is null
       order by k.individu_id, k.waktu desc),
     rumah as (
       select individu_id, individu_id as keluarga_id from orang
@@ -98,7 +99,7 @@ async function findLostDaerah({ tx }: Act, kode_kabkota: string): Promise<Lost[]
     join daftar_daerah d on d.kode_kabkota = k.kode_kabkota and d.waktu >= k.waktu
     join penetapan_butir l on l.kode_kabkota = d.kode_kabkota and l.program = d.program and l.periode = d.periode_lalu
       and l.keluarga_id = coalesce(a.keluarga_id, k.individu_id) and l.nomor is not null and ${isTheirs('l')}
-    where k.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'hidup'
+    where k.kode_kabkota = ${kode_kabkota} and ${isLivingSql('i')}
       and exists (select from kematian_keterangan h
         where h.individu_id = k.individu_id and h.kode_kabkota = k.kode_kabkota and h.arah = 'hidup' and h.waktu >= d.waktu)
       and not exists (select from penetapan_butir n

@@ -8,6 +8,7 @@ import { asksNow, type Scope, within } from './scope.ts'
 import { holderSql } from './places.ts'
 import type { Listed } from './programs.ts'
 import { askedPrograms, type Asker } from './recipients.ts'
+import { isExcludedSql } from '../../core/penduduk/awaited.ts'
 
 /**
  * Reads what is known about a programme and those whom it may serve, besides last month's lines: places that come from elsewhere
@@ -131,7 +132,7 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
         select p.perkara_id, p.individu_id, p.created_at, false, true, p.kode_kabkota
         from perkara p join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
         where ${within(scope, 'p')} and p.jenis = 'kelayakan' and k.program = ${program} and k.komponen_bi is null
-          and (p.status = 'dikecualikan' or p.perkara_id = any (${scope.keluar}::uuid[]))) c
+          and (${isExcludedSql('p')} or p.perkara_id = any (${scope.keluar}::uuid[]))) c
       join fakta_orang o on o.individu_id = c.individu_id and o.kode_kabkota = c.kode_kabkota and o.hilang is null
       union all
       select id, kode_kabkota, null, created_at, false, true from (${toldBy(scope, own, refusesSql)}) t) w

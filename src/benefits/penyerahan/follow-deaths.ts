@@ -15,6 +15,7 @@ import {
   reopenDeceasedPbi,
   reopenDeceasedUsulan,
 } from './deceased-acts.ts'
+import { hasLeft, isRemoval } from '../pbi/held-rows.ts'
 
 type Found = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'status' | 'urutan' | 'kode_kabkota'> & {
   ke: string
@@ -84,13 +85,12 @@ async function findClosed({ tx }: Act): Promise<Found[]> {
   return rows
 }
 
-/** The end of somebody's health insurance was proposed because they were dead, and they live. */
+/** The end of somebody's health insurance was proposed because they were dead, they live, and BPJS has not been told. */
 async function findRemovals({ tx }: Act): Promise<Found[]> {
   const { rows } = await sql<Found>`
     select distinct ${COLUMNS}, 'aktif' as ke from ${CASES}
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = 1
-    where i.status_hidup = 'hidup' and p.jenis = 'pbi' and p.tenggat is not null and e.alasan = 'meninggal'`.execute(
-    tx,
-  )
+    where i.status_hidup = 'hidup' and p.jenis = 'pbi' and p.tenggat is not null and e.alasan = 'meninggal'
+      and ${isRemoval} and not ${hasLeft}`.execute(tx)
   return rows
 }

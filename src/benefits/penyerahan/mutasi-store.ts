@@ -4,6 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { findProgramsOf } from '../program/daerah.ts'
+import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
 
 // A mutasi reports that somebody died or moved away. It is a fact and no decision, so it needs no case and no letter. What is due is
 // derived from the register, whichever door changed it and whenever.
@@ -23,11 +24,14 @@ export const LISTING = 'DTKS'
 const isHiding = sql`(i.status_hidup = 'pindah' and (i.protection_level = 'tersegel' or exists (select from perkara k
   where k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota and right(k.jalur, 6) = 'khusus')))`
 
+/** The ministry would stop the aid of person `i`, who says that they live. */
+const isContested = sql`(i.status_hidup = 'meninggal' and ${isDisputedSql('i')})`
+
 /** The reports `m` of a hand-over that are still true, with their people `i`. */
 export function mutasiSql(penyerahan_id: unknown, kode_kabkota: unknown): RawBuilder<unknown> {
   return sql`penyerahan_mutasi m join individu i on i.individu_id = m.individu_id and i.kode_kabkota = m.kode_kabkota
     where m.penyerahan_id = ${penyerahan_id} and m.kode_kabkota = ${kode_kabkota}
-      and m.status_hidup = i.status_hidup and not ${isHiding}`
+      and m.status_hidup = i.status_hidup and not ${isHiding} and not ${isContested}`
 }
 
 /** The family that person `i` belongs to, or belonged to last. */
@@ -84,7 +88,7 @@ async function findChanged({ tx }: Act, kode_kabkota: string): Promise<Changed[]
     from orang o join individu i on i.individu_id = o.individu_id and i.kode_kabkota = ${kode_kabkota}
     left join lalu l on l.individu_id = i.individu_id
     where i.status_hidup <> coalesce(l.status_hidup, 'hidup') and i.status_hidup <> 'batal' and i.digabung_ke is null
-      and not ${isHiding}
+      and not ${isHiding} and not ${isContested}
     order by i.individu_id`.execute(tx)
   return rows
 }

@@ -3,6 +3,7 @@ import { receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
 import { monthOf, nextPeriode } from '../../core/periode/wib.ts'
 import type { Member } from './members.ts'
+import { isExcludedSql } from '../../core/penduduk/awaited.ts'
 
 /** The longest wait that counts, in months. */
 export const MAX_WAIT = 12
@@ -93,7 +94,7 @@ export function hasPassedSql(periode: string): RawBuilder<unknown> {
 export const WANTS_OUT = sql`p.jenis = 'kelayakan' and p.jalur = 'keinginan_sendiri' and p.status = 'disahkan' and l.program = 'DTKS'`
 
 /** The same pair took somebody out of `l.program`, and no later proposal has let them in again. */
-export const IS_TAKEN_OUT = sql`p.jenis = 'kelayakan' and p.status = 'dikecualikan' and l.program <> 'DTKS'
+export const IS_TAKEN_OUT = sql`p.jenis = 'kelayakan' and ${isExcludedSql('p')} and l.program <> 'DTKS'
   and not exists (
     select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
     where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program

@@ -12,6 +12,7 @@ import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
+import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 /**
  * The result of a verifikator's check at the desk. A refusal is only proposed: a second officer confirms it before
@@ -72,12 +73,13 @@ export async function requireGrounds(
     throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
 }
 
-/** Nobody is refused or removed as dead on the household's word alone. */
+/** Nobody is refused or removed as dead on the household's word alone, or while they say that they live. */
 export async function requireOutsideReport(
   act: Act,
   { perkara: { individu_id }, input }: Pick<Case, 'perkara'> & { input: object },
 ): Promise<void> {
   if (!('alasan' in input) || input.alasan !== 'meninggal') return
+  if (await isDisputed(act, individu_id)) throw new Problem('kematian.dibantah', { isian: 'alasan' })
   if (individu_id === null || (await isDead(act, individu_id))) return
   if (!hasOutsideReport(await findKematian(act, individu_id)))
     throw new Problem('kematian.tanpa_sumber_luar', { isian: 'alasan' })

@@ -1,6 +1,22 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertGuarded } from '../../platform/audit/ledger.ts'
+import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
+
+/**
+ * One officer's act that is stored at once. Lists wait for its note: `hidup` (a recorded death was undone), `pisah` (a merge), `pulih`
+ * (a removal), `batal_lahir` (a birth), `jawaban_…` (an uploaded answer of BPJS that is the opposite of what was asked). Medicine can't
+ * wait, so `kelahiran` and `reaktivasi` go to BPJS at once, and are reviewed afterwards.
+ */
+export type JenisTindakan =
+  | 'hidup'
+  | 'pisah'
+  | 'pulih'
+  | 'batal_lahir'
+  | 'jawaban_aktif'
+  | 'jawaban_nonaktif'
+  | 'kelahiran'
+  | 'reaktivasi'
 
 /** Who or what said it. `penerima` and `identitas` are changes in the register (penerima.ts); `lama`: all facts from before the upgrade. */
 export type JenisCatatanBantuan =
@@ -11,6 +27,7 @@ export type JenisCatatanBantuan =
   | 'penerima'
   | 'identitas'
   | 'lama'
+  | JenisTindakan
 
 /** What one sender says about aid. No list follows it before a second human has confirmed it. */
 export interface NewCatatanBantuan {
@@ -21,6 +38,8 @@ export interface NewCatatanBantuan {
   keluarga_id?: string
   individu_id?: string
   versi?: number
+  /** `pisah`: the record that it had been merged into. */
+  tujuan_id?: string
   kode_kabkota: string
 }
 
@@ -36,12 +55,31 @@ export async function insertCatatanBantuan(act: Act, notes: readonly NewCatatanB
     keluarga_id: null,
     individu_id: null,
     versi: null,
+    tujuan_id: null,
     ...note,
     pencatat_id: getPencatat(act),
     peran_pencatat: act.actor.peran,
     waktu: act.now,
   }))
   await insertGuarded(act, 'catatan_bantuan', rows)
+}
+
+/** The system only carries out what two humans decided, and so does whoever confirms a record. */
+export function isOneHand({ actor, pencatatan }: Act): boolean {
+  return actor.petugas_id !== null && pencatatan === undefined
+}
+
+/** Notes what one officer has done about a person. It is decided apart from the family's other notes. */
+export async function noteTindakan(
+  act: Act,
+  jenis: JenisTindakan,
+  about: { individu_id: string; kode_kabkota: string } & Partial<
+    Pick<NewCatatanBantuan, 'catatan_id' | 'tujuan_id'>
+  >,
+): Promise<void> {
+  if (!isOneHand(act)) return
+  const bundel_id = uuidFrom(jenis, about.individu_id)
+  await insertCatatanBantuan(act, [{ catatan_id: uuid7(act.now), jenis, bundel_id, ...about }])
 }
 
 /**

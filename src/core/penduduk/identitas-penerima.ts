@@ -2,10 +2,10 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { countedSql, insertCatatanBantuan, isUndecidedSql } from './catatan-bantuan.ts'
+import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './catatan-bantuan.ts'
 import type { IndividuVersi } from './individu.ts'
 import { findFaktaBulk, findVersionsBulk } from './open-individu.ts'
-import { findAided, findPenerima, isOneHand } from './penerima.ts'
+import { findAided, findPenerima } from './penerima.ts'
 
 /** Somebody whose name or NIK is being replaced, with the version that still has the old ones. */
 interface Renamed {
@@ -34,7 +34,7 @@ export async function keepIdentity(act: Act, renamed: readonly Renamed[]): Promi
   }
 }
 
-/** Those of these people whom a list in force names, or who are on their way to BPJS: each with their family, or their own id. */
+/** Those of these people whom a list in force names, who are insured, or on their way to BPJS: each with their family, or their own id. */
 async function findPaid(act: Act, kode_kabkota: string, ids: string[]): Promise<Map<string, string>> {
   const whose = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${ids}::uuid[])`
   const { rows: lists } = await sql<{ periode: string }>`
@@ -46,8 +46,12 @@ async function findPaid(act: Act, kode_kabkota: string, ids: string[]): Promise<
     union all
     select individu_id from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
     union all
-    select individu_id from perkara where ${whose} and jenis = 'pbi' and jalur in ('tambah', 'hapus')
-      and status in ('menunggu_pengesahan', 'disahkan', 'ditetapkan')`.execute(act.tx)
+    select individu_id from pbi_tempat where ${whose}
+    union all
+    select individu_id from perkara where ${whose} and jenis = 'pbi'
+      and status in ('reaktivasi_diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs', 'perlu_perbaikan')`.execute(
+    act.tx,
+  )
   const isRecorded = act.luar.includes('kementerian')
   const families = isRecorded ? await findAided(act, { keluargaIds: [], individuIds: ids }) : []
   const paid = [...rows, ...(await findPenerima(act, families)).values()].map(
@@ -66,6 +70,14 @@ export function hasKeptIdentitySql(table: string): RawBuilder<unknown> {
   return sql`exists (select c.catatan_id from catatan_bantuan c
     where c.individu_id = ${row}.individu_id and c.kode_kabkota = ${row}.kode_kabkota and c.jenis = 'identitas'
       and ${isUndecidedSql('c', 'confirmed')})`
+}
+
+export async function hasKeptIdentity({ tx }: Pick<Act, 'tx'>, individu_id: string): Promise<boolean> {
+  const { rows } = await sql`
+    select i.individu_id from individu i where i.individu_id = ${individu_id} and ${hasKeptIdentitySql('i')}`.execute(
+    tx,
+  )
+  return rows.length > 0
 }
 
 /** Those whose new name or NIK was confirmed in this time. */

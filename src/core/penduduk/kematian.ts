@@ -13,6 +13,8 @@ export interface KeteranganKematian {
   petugas_id: string | null
   /** One of two statements of the family by which a death took effect when that was still enough. Such a death stays valid. */
   isOldProof?: boolean
+  /** It came while the person disputed their death. It counts once a later report is not held. */
+  ditahan?: boolean
 }
 
 /**
@@ -23,7 +25,12 @@ export interface KeteranganKematian {
 export function findProof<K extends KeteranganKematian>(riwayat: readonly K[]): readonly K[] {
   const stored = sinceAlive(riwayat).filter(({ isOldProof }) => isOldProof)
   const old = findPair(stored, (first, second) => first.petugas_id !== second.petugas_id)
-  return old ?? findPair(listReports(riwayat), isConfirmedBy) ?? []
+  return old ?? findPair(listReports(withoutHeld(riwayat)), isConfirmedBy) ?? []
+}
+
+function withoutHeld<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
+  const last = riwayat.findLastIndex(({ arah, ditahan }) => arah === 'meninggal' && !ditahan)
+  return riwayat.filter(({ ditahan }, n) => !ditahan || n < last)
 }
 
 /**

@@ -60,8 +60,8 @@ export interface LastMembership extends Membership {
 
 /** The newest membership of a person, open or ended. */
 export async function findLastMembership(
-  { tx }: Act,
-  { individu_id, kode_kabkota }: Death,
+  { tx }: Pick<Act, 'tx'>,
+  { individu_id, kode_kabkota }: Omit<Death, 'urutan'>,
 ): Promise<LastMembership | undefined> {
   const { rows } = await sql<LastMembership>`
     select individu_id, keluarga_id, hubungan_keluarga, dari, sampai, (jam() at time zone 'Asia/Jakarta')::date as today

@@ -2,8 +2,9 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { countedSql, insertCatatanBantuan, isUndecidedSql } from './catatan-bantuan.ts'
+import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './catatan-bantuan.ts'
 import { withProtected } from '../../platform/db/protection.ts'
+import { isListableSql } from './awaited.ts'
 
 /** Who is paid for a family. */
 export interface Penerima {
@@ -39,28 +40,23 @@ export function findPenerima(
   keluargaIds: readonly string[],
   assumed: readonly string[] = [],
 ): Promise<Map<string, Penerima>> {
-  return findFirst(act, keluargaIds, candidatesSql(assumed), sql`true`)
+  return findFirst(act, keluargaIds, assumed, sql`true`)
 }
 
 async function findFirst(
   { tx }: Pick<Act, 'tx'>,
   keluargaIds: readonly string[],
-  candidates: RawBuilder<unknown>,
+  assumed: readonly string[],
   condition: RawBuilder<unknown>,
 ): Promise<Map<string, Penerima>> {
   if (keluargaIds.length === 0) return new Map()
   const { rows } = await sql<Penerima>`
-    select distinct on (a.keluarga_id) a.keluarga_id, a.individu_id, i.kode_desa, a.kode_kabkota from ${candidates} a
+    select distinct on (a.keluarga_id) a.keluarga_id, a.individu_id, i.kode_desa, a.kode_kabkota from ${candidatesSql(assumed)} a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = any (${keluargaIds}::uuid[]) and i.status_hidup = 'hidup' and i.digabung_ke is null
+    where a.keluarga_id = any (${keluargaIds}::uuid[]) and ${isListableSql('i', { assumed })}
       and i.dihapus_pada is null and ${condition} and ${inRegency(tx, 'a')}
     order by a.keluarga_id, ${FIRST_PAID}`.execute(tx)
   return new Map(rows.map((row) => [row.keluarga_id, row]))
-}
-
-/** The system only carries out what two humans decided, and so does whoever confirms a record. */
-export function isOneHand({ actor, pencatatan }: Act): boolean {
-  return actor.petugas_id !== null && pencatatan === undefined
 }
 
 /**
@@ -76,8 +72,7 @@ export async function keepPenerima(
   // who is paid may be somebody whom this officer does not see
   const families = await withProtected(act, () => findAided(act, whose))
   if (families.length === 0) return change()
-  const findInRegister = () =>
-    withProtected(act, () => findFirst(act, families, candidatesSql(), sql`a.ditahan is null`))
+  const findInRegister = () => withProtected(act, () => findFirst(act, families, [], sql`a.ditahan is null`))
   const paid = await withProtected(act, () => findPenerima(act, families))
   const before = await findInRegister()
   await change()

@@ -10,6 +10,8 @@ import { findProof, type KeteranganKematian } from './kematian.ts'
 import { leaveByDeath } from './leave-by-death.ts'
 import { type IndividuRow, lockIndividu } from './open-individu.ts'
 import { returnAlive } from './return-alive.ts'
+import { isDisputed } from './bantahan-kematian.ts'
+import { noteTindakan } from './catatan-bantuan.ts'
 
 /** Job: gives back what people lost who were said to have died (src/benefits/penetapan). */
 export const ALIVE_JOB = 'penetapan.hidup_lagi'
@@ -20,11 +22,13 @@ export const DEATHS_JOB = 'kematian.perkara'
  * `keterangan_id` is chosen by the caller: the same statement sent twice counts once. `bukti`: who said it and how
  * they know.
  */
-export interface NewKeterangan extends Omit<KeteranganKematian, 'petugas_id' | 'isOldProof'> {
+export interface NewKeterangan extends Omit<KeteranganKematian, 'petugas_id' | 'isOldProof' | 'ditahan'> {
   keterangan_id: string
   individu_id: string
   tanggal_meninggal?: string
   bukti?: string
+  /** Two officers state it together. */
+  isByTwo?: true
 }
 
 interface Keterangan extends KeteranganKematian {
@@ -50,8 +54,9 @@ export async function recordKematian(act: Act, input: NewKeterangan): Promise<'h
   const riwayat = await findKematian(act, input.individu_id)
   if (riwayat.some(({ keterangan_id }) => keterangan_id === input.keterangan_id)) return statusOf(riwayat)
   const urutan = riwayat.length + 1
-  await insertKeterangan(act, individu, { ...input, urutan })
-  const all = [...riwayat, { ...input, urutan, petugas_id: act.actor.petugas_id }]
+  const ditahan = input.arah === 'meninggal' && urutan > 1 && (await isDisputed(act, input.individu_id))
+  await insertKeterangan(act, individu, { ...input, urutan, ditahan })
+  const all = [...riwayat, { ...input, urutan, ditahan, petugas_id: act.actor.petugas_id }]
   await followProof(act, individu, findProof(all))
   if (statusOf(all) !== statusOf(riwayat)) await followFamily(act, individu, input, riwayat, findProof(all))
   const { arah, sumber, individu_id: subject_id } = input
@@ -61,11 +66,14 @@ export async function recordKematian(act: Act, input: NewKeterangan): Promise<'h
   return statusOf(all)
 }
 
-/** Only the dead person leaves the family. When they turn out to live, everything is as before: also what a month's decision took. */
+/**
+ * Only the dead person leaves the family. When they turn out to live, everything is as before: also what a month's decision took,
+ * once a second human has confirmed it.
+ */
 async function followFamily(
   act: Act,
   { individu_id, kode_kabkota }: IndividuRow,
-  { sumber, bukti }: NewKeterangan,
+  { sumber, bukti, isByTwo }: NewKeterangan,
   earlier: readonly StoredKeterangan[],
   proof: readonly Keterangan[],
 ): Promise<void> {
@@ -73,6 +81,7 @@ async function followFamily(
   await enqueue(act.tx, { nama: DEATHS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   const effective = findEffective(earlier)
   if (effective) {
+    if (!isByTwo) await noteTindakan(act, 'hidup', { individu_id, kode_kabkota })
     await returnAlive(act, { individu_id, urutan: effective.urutan, kode_kabkota }, effective.hari, said)
     await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   } else {
@@ -99,7 +108,7 @@ export async function isDead({ tx }: Pick<Act, 'tx'>, individu_id: string | null
 /** All statements about a person's death, oldest first. */
 export async function findKematian(act: Act, individu_id: string): Promise<StoredKeterangan[]> {
   const { rows } = await sql<StoredKeterangan>`
-    select keterangan_id, urutan, arah, sumber, petugas_id, tanggal_meninggal, waktu, hari, exists (
+    select keterangan_id, urutan, arah, sumber, petugas_id, tanggal_meninggal, waktu, hari, ditahan, exists (
       select from kematian d where d.individu_id = k.individu_id and d.kode_kabkota = k.kode_kabkota
         and d.sumber = d.sumber_kedua and k.urutan in (d.urutan, d.urutan_kedua)) as "isOldProof"
     from kematian_keterangan k
@@ -110,16 +119,28 @@ export async function findKematian(act: Act, individu_id: string): Promise<Store
 async function insertKeterangan(
   act: Act,
   { individu_id, kode_desa, kode_kabkota }: IndividuRow,
-  { urutan, keterangan_id, arah, sumber, tanggal_meninggal, bukti }: NewKeterangan & { urutan: number },
+  said: NewKeterangan & { urutan: number; ditahan: boolean },
 ): Promise<void> {
+  const { urutan, keterangan_id, arah, sumber, tanggal_meninggal, bukti, ditahan } = said
   const { petugas_id, peran } = act.actor
   const tugas = requireTugas(act, kode_desa)
   const cell = { table: 'kematian_keterangan', column: 'bukti_enc', id: `${individu_id}/${urutan}` }
   const key = await getSubjectKey(act, individu_id)
   const bukti_enc = bukti ? act.keystore.encryptField(key, cell, bukti) : null
   const row = {
-    ...{ individu_id, urutan, keterangan_id, arah, sumber, tanggal_meninggal, bukti_enc },
-    ...{ petugas_id, peran, tugas, kode_desa, kode_kabkota },
+    individu_id,
+    urutan,
+    keterangan_id,
+    arah,
+    sumber,
+    tanggal_meninggal,
+    bukti_enc,
+    ditahan,
+    petugas_id,
+    peran,
+    tugas,
+    kode_desa,
+    kode_kabkota,
   }
   await insertRows(act.tx, 'kematian_keterangan', [row])
 }

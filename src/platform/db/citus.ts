@@ -100,6 +100,21 @@ function blockOf(settings: readonly (readonly [string, string])[]): string {
   return `begin ${citus_own} ${set.join(' ')} end`
 }
 
+/** Runs a query that sees every case of the session's regions. Only a yes or no that follows from its rows may reach the caller. */
+export async function readAllCases<R>(tx: Tx, query: RawBuilder<R>): Promise<R[]> {
+  const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '', 'app.segel': '2' }
+  const pairs = Object.keys(wide).map((name) => sql`${sql.lit(name)}, current_setting(${name})`)
+  const settings = await sql<{
+    own: Record<string, string>
+  }>`select json_build_object(${sql.join(pairs)}) as own`.execute(tx)
+  const own = settings.rows[0]?.own
+  if (!own) throw new Error('the settings gave no row')
+  await setLocal(tx, wide)
+  const { rows } = await query.execute(tx)
+  await setLocal(tx, own)
+  return rows
+}
+
 /**
  * Calls a function that looks beyond the session and returns nothing. On PostgreSQL it has the owner's rights. On Citus
  * it has the caller's, so the session sees every region and case for this one statement.

@@ -225,6 +225,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
     segel: 'smallint',
+    tujuan_id: 'uuid',
   },
   catatan_putusan: {
     catatan_id: 'uuid',
@@ -899,6 +900,7 @@ export const COLUMNS = {
     kode_desa: 'text',
     kode_kabkota: 'text',
     segel: 'smallint',
+    ditahan: 'boolean',
   },
   kepesertaan: {
     kepesertaan_id: 'uuid',

@@ -249,6 +249,7 @@ export interface CatatanBantuan {
   waktu: Generated<Date>
   kode_kabkota: string
   segel: Generated<number>
+  tujuan_id: string | null
 }
 
 export interface CatatanPutusan {
@@ -974,6 +975,7 @@ export interface KematianKeterangan {
   kode_desa: string
   kode_kabkota: string
   segel: Generated<number>
+  ditahan: Generated<boolean>
 }
 
 export interface Kepesertaan {

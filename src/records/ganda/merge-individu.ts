@@ -14,6 +14,7 @@ import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store
 import { findChildren } from '../../core/penduduk/find-children.ts'
 import { endHandedPins, protectPeople } from '../individu/protect-people.ts'
 import { dateOf } from '../../core/periode/wib.ts'
+import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and
@@ -60,8 +61,8 @@ async function hideOther(act: Act, { orang: [a, b], kode_kabkota }: Pasangan, pe
 
 /**
  * Undoes a merge completely: removes the pointer, unseals the person whom the merge had sealed (unless there are
- * newer facts since then), and opens the pair again. Changes made meanwhile to the remaining record stay there. One
- * officer is enough, because undoing only restores. Problems: telaah.tidak_ada, penggabungan.lain_dulu (a later merge
+ * newer facts since then), and opens the pair again. Changes made meanwhile to the remaining record stay there. Lists
+ * name the record again once a second human has confirmed it. Problems: telaah.tidak_ada, penggabungan.lain_dulu (a later merge
  * depends on this one).
  */
 export const unmergeIndividu = defineOfficeAct('pasangan', 'unmergeIndividu', {
@@ -78,6 +79,8 @@ export const unmergeIndividu = defineOfficeAct('pasangan', 'unmergeIndividu', {
     if (!lebur || pasangan.orang.some((one) => !isLebur(one) && one.digabung_ke !== null))
       throw new Problem('penggabungan.lain_dulu')
     await pointIndividu(act, lebur, null)
+    const { individu_id, individu_id_tujuan: tujuan_id } = merge
+    await noteTindakan(act, 'pisah', { individu_id, tujuan_id, kode_kabkota: pasangan.kode_kabkota })
     const said = { telaah_id, putusan: 'lepas' as const, petugas_pertama: null, catatan: '' }
     const last = await insertTelaah(act, pasangan, said)
     await sql`update penggabungan set urutan_lepas = ${last.urutan}
@@ -91,6 +94,7 @@ export const unmergeIndividu = defineOfficeAct('pasangan', 'unmergeIndividu', {
 interface Penggabungan {
   penggabungan_id: string
   individu_id: string
+  individu_id_tujuan: string
   ikut_tersegel: string | null
   versi_tersegel: number | null
 }
@@ -98,7 +102,7 @@ interface Penggabungan {
 /** The current merge of a pair. */
 async function getPenggabungan(act: Act, { pasangan_id }: Pasangan): Promise<Penggabungan> {
   const { rows } = await sql<Penggabungan>`
-    select penggabungan_id, individu_id, ikut_tersegel, versi_tersegel from penggabungan
+    select penggabungan_id, individu_id, individu_id_tujuan, ikut_tersegel, versi_tersegel from penggabungan
     where pasangan_id = ${pasangan_id} and berlaku`.execute(act.tx)
   if (!rows[0]) throw new Error('a merged pair without its merge')
   return rows[0]

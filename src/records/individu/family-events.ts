@@ -22,6 +22,7 @@ import { findPerson, findRecord, mayOpen, type Person } from './open-person.ts'
 import { recordPeristiwa } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { findFamily, splitKeluarga } from './split-keluarga.ts'
+import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 
 const OFFICES = ['operator_desa', 'verifikator'] as const
 
@@ -181,6 +182,7 @@ export const reportKelahiran = defineOfficeAct('individu', 'reportKelahiran', {
       const { individu_id: ibu_id, kode_kabkota } = mother
       const place = await findPlaceOfChild(act, mother)
       await addAnggotaBulk(act, [{ ...place, individu_id: child, dari: mulai, kode_kabkota }])
+      await noteTindakan(act, 'kelahiran', { individu_id: child, kode_kabkota })
       await tellKelahiran(act, { individu_id: child, ibu_id, kode_kabkota })
       const said = { sumber: 'petugas', tanggal_sumber: mulai, bukti }
       if (hamil_sampai !== null)

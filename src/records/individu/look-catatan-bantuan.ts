@@ -11,6 +11,7 @@ import { NEIGHBOURS } from './case-team.ts'
 import { findKeluarga } from './enter-keluarga.ts'
 import type { Person } from './open-person.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
+import { findAwaited } from '../../core/penduduk/awaited.ts'
 
 /** The notes about a person and their family that no list follows: those that wait, and refused ones. Not for the village. `withheld`: programmes that the page must not name. */
 export async function lookCatatanBantuan(
@@ -51,6 +52,10 @@ export async function lookCatatanBantuan(
     ...changes.map(({ jenis, isRefused }) => [
       say(`catatan_bantuan.ditahan.${jenis}`),
       formatState(isRefused),
+    ]),
+    ...(await findAwaited(act, person.individu_id)).map((jenis) => [
+      say(`catatan_bantuan.ditahan.${jenis}`),
+      formatState(false),
     ]),
   ]
   if (rows.length === 0) return []

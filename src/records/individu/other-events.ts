@@ -8,6 +8,7 @@ import { RECORDERS } from '../../core/perkara/steps.ts'
 import type { Person } from './open-person.ts'
 import { findPeristiwa, type JenisPeristiwa, type Peristiwa } from './peristiwa-penting.ts'
 import { tellSource } from './tell-facts.ts'
+import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 /** What changes a family changes everybody in it; the event stands with one of them. */
 const SHARED: readonly JenisPeristiwa[] = [
@@ -49,7 +50,11 @@ export async function findWords(act: Act, person: Person, before: Date): Promise
 async function tellDeath(act: Act, { individu_id, status_hidup }: Person, before: Date): Promise<Cell[][]> {
   const words = (await findKematian(act, individu_id)).filter(({ waktu }) => waktu < before)
   const isWaiting = status_hidup === 'hidup' && words.at(-1)?.arah === 'meninggal' && before > act.now
-  const tag = hasOutsideReport(words) ? 'menunggu sumber kedua' : 'menunggu sumber kedua dari luar keluarga'
+  const missing = hasOutsideReport(words)
+    ? 'menunggu sumber kedua'
+    : 'menunggu sumber kedua dari luar keluarga'
+  const afterwards = words.at(-1)?.ditahan ? 'pernah dibantah, perlu dicatat sekali lagi' : missing
+  const tag = isWaiting && (await isDisputed(act, individu_id)) ? 'ditahan karena dibantah' : afterwards
   return words.map(({ arah, sumber, hari }, n): Cell[] => [
     hari,
     arah === 'meninggal' ? 'Kabar meninggal' : 'Kabar masih hidup',

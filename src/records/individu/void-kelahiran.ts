@@ -5,10 +5,11 @@ import { hideRecords } from '../../core/penduduk/hide-records.ts'
 import { lockIndividuBulk } from '../../core/penduduk/open-individu.ts'
 import { tellKelahiran } from '../../core/penduduk/tell-kelahiran.ts'
 import type { Peristiwa } from './peristiwa-penting.ts'
+import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 
 /**
  * A birth was recorded by mistake: this child does not exist. The record stays, is found by nobody and counts nowhere, and the
- * insurance that came with the birth ends. Problem peristiwa.anak_dilayani when there is more about the child than the birth:
+ * insurance that came with the birth ends, unless it needs a second human (src/benefits/pbi). Problem peristiwa.anak_dilayani when there is more about the child than the birth:
  * then the mistake may be another one.
  */
 export async function voidKelahiran(
@@ -22,6 +23,7 @@ export async function voidKelahiran(
   await hideRecords(act, [...rows.values()])
   await sql`update individu set batal_id = ${peristiwa_penting_id}, nomor_sementara = null, rentan_enc = null
     where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await noteTindakan(act, 'batal_lahir', { individu_id, kode_kabkota })
   await tellKelahiran(act, { individu_id, ibu_id, kode_kabkota })
 }
 

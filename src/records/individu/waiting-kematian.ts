@@ -11,6 +11,7 @@ import {
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
 import { tellKematian } from '../padan/settle-kematian.ts'
+import { findDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 const KEMATIAN_PAGE = '/petugas/kematian'
 
@@ -49,6 +50,8 @@ interface WaitingDeath {
   sources: readonly KematianSource[]
   /** They are sealed, and this officer is not of their case team. */
   isClosed: boolean
+  /** The person's own "I am alive" is open. */
+  isHeld: boolean
 }
 
 /** The deaths that this officer can confirm. */
@@ -76,11 +79,14 @@ export async function lookWaitingKematian(act: Act): Promise<Section[]> {
   return [{ title, columns, rows: shown.map(tellWaiting) }]
 }
 
-function tellWaiting({ last, sources, isClosed }: WaitingDeath): Cell[] {
+function tellWaiting({ last, sources, isClosed, isHeld }: WaitingDeath): Cell[] {
   if (isClosed) return [SEALED, '', last.hari, '', 'Menunggu tim kasusnya']
   const href = `/petugas/individu/tellKematian?individu_id=${last.individu_id}`
   const names = sources.map((sumber) => SOURCE_NAMES[sumber]).join(' atau ')
-  const next = sources.length > 0 ? { text: `Catat kata ${names}`, href } : 'Menunggu petugas lain'
+  const other = isHeld
+    ? 'Ditahan: kabar ini dibantah, dan Dinas Sosial memeriksanya'
+    : 'Menunggu petugas lain'
+  const next = sources.length > 0 ? { text: `Catat kata ${names}`, href } : other
   return [last.nama_lengkap ?? SEALED, last.desa ?? '', last.hari, SOURCE_NAMES[last.sumber], next]
 }
 
@@ -97,6 +103,9 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
         where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and p.jenis = 'perbaikan'
           and p.jalur = 'meninggal' and p.tenggat is not null)
     order by k.individu_id, k.urutan`.execute(tx)
+  const disputed = new Set<string>()
+  for (const kode_kabkota of new Set(rows.map((row) => row.kode_kabkota)))
+    for (const id of await findDisputed(act, kode_kabkota)) disputed.add(id)
   const waiting: WaitingDeath[] = []
   for (const said of Map.groupBy(rows, (row) => row.individu_id).values()) {
     const last = findStanding(said)
@@ -105,11 +114,12 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
       last.nama_lengkap === null && !(await mayOpen(act, await findRecord(act, last.individu_id)))
     // who works in a few villages would learn that a sealed person lives there
     if (isClosed && actor.peran !== 'verifikator') continue
+    const isHeld = disputed.has(last.individu_id)
     const sources = KEMATIAN_SOURCES.filter((sumber) => {
       const own = { arah: 'meninggal', sumber, petugas_id: actor.petugas_id } as const
-      return !isClosed && sumber !== 'dukcapil' && findProof([...said, own]).length > 0
+      return !isClosed && !isHeld && sumber !== 'dukcapil' && findProof([...said, own]).length > 0
     })
-    waiting.push({ last, sources, isClosed })
+    waiting.push({ last, sources, isClosed, isHeld })
   }
   return waiting.toSorted((a, b) => a.last.hari.localeCompare(b.last.hari))
 }

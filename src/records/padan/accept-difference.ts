@@ -38,6 +38,7 @@ async function tellAlive(
     if (!dead.has(individu_id)) continue
     await followKematian(act, {
       ...{ keterangan_id: input.peristiwa_id, individu_id, arah: 'hidup', sumber: 'kunjungan' },
+      isByTwo: true,
       bukti: `Dua petugas menyatakan orangnya masih hidup (${perkara.perkara_id}).`,
     })
   }

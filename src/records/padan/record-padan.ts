@@ -22,6 +22,7 @@ import {
 } from './perbaikan-store.ts'
 import { endRujukan } from './record-nik.ts'
 import { DIFFERING_ANSWERS } from './tasks.ts'
+import { hasKeptIdentity } from '../../core/penduduk/identitas-penerima.ts'
 
 /** The registry's answer about one person. `kolom_beda`: names of columns, never values. */
 export interface PadanResult {
@@ -93,6 +94,8 @@ function isNews(hasil: PadanResult, before: CurrentPadan | undefined): boolean {
 async function tellOfDeath(act: Act, hasil: PadanResult, before: CurrentPadan | undefined): Promise<void> {
   const isDead = hasil.status === 'meninggal'
   if (isDead === (before?.status === 'meninggal')) return
+  // one officer may have given the record the NIK of somebody who has died
+  if (isDead && (await hasKeptIdentity(act, hasil.individu_id))) return
   await followKematian(act, {
     keterangan_id: uuidFrom('kematian', hasil.pemadanan_id),
     individu_id: hasil.individu_id,

@@ -10,6 +10,7 @@ import { Kata, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { findTugasKematian } from './perbaikan-store.ts'
 import { perbaikan } from './steps.ts'
+import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 /**
  * The source of the information, and its evidence. The registry is not in this list: it speaks only through its
@@ -25,13 +26,14 @@ const CONDOLENCE = { ...KABAR, tanggal_meninggal: Type.Optional(Tanggal) }
  * Answers the question whether a person has died, as the registry says. A second source confirms it, and the death takes effect;
  * or the person is alive, which counts at once. (Then the task stays open until the registry corrects its record, or two
  * officers accept the difference.) Problem kematian.satu_sumber: somebody said that the person is alive, so the registry's earlier
- * answer no longer counts, and another officer must have said it too.
+ * answer no longer counts, and another officer must have said it too. Problem kematian.dibantah: the person's own "I am alive" is open.
  */
 export const settleKematian = defineAct(perbaikan, 'settleKematian', {
   correction: { by: 'tellKematian' },
   ke: { meninggal: CONDOLENCE, terbuka: KABAR },
   async check(act, { perkara, input: { ke, sumber } }) {
     if (ke === 'terbuka') return
+    if (await isDisputed(act, perkara.individu_id)) throw new Problem('kematian.dibantah')
     const said = await findKematian(act, subjectOf(perbaikan, perkara))
     if (findProof([...said, { arah: 'meninggal', sumber, petugas_id: act.actor.petugas_id }]).length === 0)
       throw new Problem('kematian.satu_sumber')

@@ -45,6 +45,7 @@ import {
   type Regency,
   runWithout,
 } from '../regency.ts'
+import { confirmNotes } from '../catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
@@ -466,6 +467,7 @@ test('a place follows a family that splits, comes back after a wrong death, and 
   await createElder(village, 'Mbah Baru', 1)
   assert.deepEqual(await play('2026-12'), ['Mbah A', 'Mbah B', 'Mbah Ikut'])
   await tell('rina', 'hidup')
+  await confirmNotes(village)
   for (const _ of [1, 2]) await oweAlive(village.setara, actor('sistem'), { kode_kabkota: '3201' })
   assert.deepEqual(await play('2027-01'), ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut'], 'above the quota, too')
   const owed = await owner.query('select program, dari, sampai from kelayakan_utang')

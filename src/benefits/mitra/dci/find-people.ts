@@ -4,6 +4,7 @@ import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { DTKS } from '../../penetapan/rule.ts'
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 import { heldSql, type List, type Sources } from './held-places.ts'
+import { isListableSql, isLivingSql, mergedIntoSql } from '../../../core/penduduk/awaited.ts'
 
 /** Which of a partner's regions and programmes are asked about. */
 export interface Places {
@@ -161,10 +162,12 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
     ...(program.includes('PBI') ? [insuredSql(wanted, regency)] : []),
   ]
   const r = branches.length > 0 ? sql.join(branches, sql` union all `) : NOBODY
+  // A child whose birth was undone is insured until a second human has confirmed that.
   // `offset 0` makes computed ids plain columns: under row-level security no index is searched by a computed value.
   return sql`(select * from (${r}) u offset 0) r
     join ${personSql(sql`r.individu_id`, regency.kode_kabkota)} i on i.kode_kabkota = r.kode_kabkota
-    where i.kode_kabkota = ${regency.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
+    where i.kode_kabkota = ${regency.kode_kabkota} and i.digabung_ke is null
+      and (i.hidup or r.program = 'PBI' and i.status_hidup = 'batal')
       ${branches.length > 1 ? sql`and ${onceSql(program, regency)}` : sql``}
       and ${filter ? sql`(${filter(regency.kode_kabkota)})` : sql`true`}`
 }
@@ -174,8 +177,9 @@ function peopleSql(wanted: Wanted, regency: Regency): RawBuilder<unknown> {
  * plain join, and then reads one table again for each row of the other.
  */
 function personSql(id: RawBuilder<unknown>, kode_kabkota: string): RawBuilder<unknown> {
-  return sql`lateral (select x.individu_id, x.kode_desa, x.tanggal_lahir, x.jenis_kelamin, x.status_hidup, x.digabung_ke,
-      x.terdaftar_sejak, x.kode_kabkota, coalesce(x.digabung_ke, x.individu_id) as merged_id
+  return sql`lateral (select x.individu_id, x.kode_desa, x.tanggal_lahir, x.jenis_kelamin, x.status_hidup,
+      ${isLivingSql('x', { kode_kabkota })} as hidup, ${mergedIntoSql('x', { kode_kabkota })} as digabung_ke, x.terdaftar_sejak,
+      x.kode_kabkota, coalesce(${mergedIntoSql('x', { kode_kabkota })}, x.individu_id) as merged_id
     from individu x where x.individu_id = ${id} and x.kode_kabkota = ${kode_kabkota} offset 0)`
 }
 
@@ -217,11 +221,11 @@ function placesSql(
   const members = sql`
     from anggota_keluarga m join individu h on h.individu_id = m.individu_id and h.kode_kabkota = m.kode_kabkota
     where m.keluarga_id = b.keluarga_id and m.kode_kabkota = ${kode_kabkota} and m.sampai is null
-      and h.status_hidup = 'hidup' and h.digabung_ke is null`
+      and ${isListableSql('h', { kode_kabkota })}`
   const own = sql`(p.individu_id = any (${whom?.individu_ids}::uuid[]) or p.program = any (${shared}::text[]))`
   const holders = sql`
     select b.kode_desa, b.sejak, b.program, b.kode_kabkota, coalesce(o.digabung_ke, o.individu_id) as individu_id,
-      o.status_hidup <> 'hidup' and o.digabung_ke is null and ${isShared} as diganti,
+      not o.hidup and o.digabung_ke is null and ${isShared} as diganti,
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
     from (${heldSql(regency, program, whom)}) b
@@ -251,7 +255,10 @@ function homesSql({ keluarga_ids }: Whom, kode_kabkota: string): RawBuilder<unkn
     union select unnest(array[h.individu_id, g.keluarga_id]) from individu h
     left join anggota_keluarga g on g.individu_id = h.individu_id and g.kode_kabkota = h.kode_kabkota
     where h.kode_kabkota = ${kode_kabkota}
-      and (h.individu_id = any (${keluarga_ids}::uuid[]) or h.digabung_ke = any (${keluarga_ids}::uuid[])))`
+      and (h.individu_id = any (${keluarga_ids}::uuid[]) or h.digabung_ke = any (${keluarga_ids}::uuid[]))
+    union select unnest(array[w.individu_id, g.keluarga_id]) from catatan_bantuan w
+    left join anggota_keluarga g on g.individu_id = w.individu_id and g.kode_kabkota = w.kode_kabkota
+    where w.kode_kabkota = ${kode_kabkota} and w.tujuan_id = any (${keluarga_ids}::uuid[]))`
 }
 
 /** Who is in the register itself. */

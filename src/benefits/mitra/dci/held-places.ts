@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { candidatesSql, FIRST_PAID } from '../../../core/penduduk/penerima.ts'
+import { isLivingSql } from '../../../core/penduduk/awaited.ts'
 
 /** What says who receives in a regency. */
 export interface Sources {
@@ -53,6 +54,6 @@ export function heldSql(
       from (${told}) t
       left join ${candidatesSql()} a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota
       join individu i on i.individu_id = coalesce(t.individu_id, a.individu_id) and i.kode_kabkota = t.kode_kabkota
-      where t.status = 'ikut' and i.status_hidup = 'hidup'
+      where t.status = 'ikut' and ${isLivingSql('i', { kode_kabkota })}
       order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, ${FIRST_PAID})`
 }

@@ -14,6 +14,7 @@ import { recordSight } from '../record-sight.ts'
 import { type Found, monthlyOf } from './find-people.ts'
 import { candidatesSql } from '../../../core/penduduk/penerima.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
+import { isListableSql } from '../../../core/penduduk/awaited.ts'
 
 /** A record of the standard: only what the partner may see. */
 export type DciRecord = Readonly<Record<string, unknown>>
@@ -113,7 +114,7 @@ async function findMembers(act: Act, found: readonly Found[]): Promise<Person[]>
     select a.individu_id, a.keluarga_id, a.hubungan_keluarga, a.kode_kabkota from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
-      and i.status_hidup = 'hidup' and i.digabung_ke is null
+      and ${isListableSql('i')}
     order by a.keluarga_id, a.hubungan_keluarga, a.individu_id`.execute(act.tx)
   const known = new Set(rows.map(({ keluarga_id }) => keluarga_id))
   const members = await withSuccessors(act, rows)

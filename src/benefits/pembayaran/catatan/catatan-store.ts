@@ -1,8 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import type { FirstDue } from '../../../core/petugas/home.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
+import { ACT_KINDS, actStandsSql } from './act-notes.ts'
+import { addDays } from '../../../platform/lib/date.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -20,9 +24,9 @@ export interface Catatan {
 
 /** Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. */
 function waitingSql({ tx }: Act): RawBuilder<unknown> {
-  return sql`${inRegency(tx, 'c')} and ${isUndecidedSql('c')}
-    and (c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
-      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null)`
+  const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
+      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null`
+  return sql`${inRegency(tx, 'c')} and ${isUndecidedSql('c')} and ${actStandsSql(hasMatter)}`
 }
 
 /** The head decides what others have noted, and a verifikator what a head has. */
@@ -38,11 +42,26 @@ export async function countBundles(act: Act): Promise<number> {
   return rows[0]?.jumlah ?? 0
 }
 
-/** The bundles that wait for this officer: files first, then families, each oldest first. */
+/** The days in which a second human looks at one officer's act. */
+const REVIEW_DAYS = 3
+
+/** When the oldest act that waits for this officer is due. */
+export async function findFirstDue(act: Act): Promise<FirstDue | null> {
+  const { rows } = await sql<{ waktu: Date | null }>`
+    select min(c.waktu) as waktu from catatan_bantuan c
+    where c.jenis = any (${ACT_KINDS}::text[]) and ${waitingSql(act)} and ${isMineSql(act)}`.execute(act.tx)
+  const waktu = rows[0]?.waktu
+  if (!waktu) return null
+  const hari = addDays(dateOf(waktu), REVIEW_DAYS)
+  return { hari, isLate: hari < dateOf(act.now) }
+}
+
+/** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */
 export async function findBundles(act: Act, most: number): Promise<string[]> {
   const { rows } = await sql<{ bundel_id: string }>`
     select c.bundel_id from catatan_bantuan c where ${waitingSql(act)} and ${isMineSql(act)}
-    group by c.bundel_id order by bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(
+    group by c.bundel_id
+    order by bool_or(c.jenis = any (${ACT_KINDS}::text[])) desc, bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(
     act.tx,
   )
   return rows.map(({ bundel_id }) => bundel_id)

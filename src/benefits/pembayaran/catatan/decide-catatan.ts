@@ -13,6 +13,7 @@ import { seatPeserta } from '../../pbi/record-peserta.ts'
 import { type Catatan, findDecided, findWaiting, insertPutusan, withRefused } from './catatan-store.ts'
 import { findChanges } from './find-changes.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
+import { findActNote } from './act-notes.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -56,7 +57,7 @@ export const confirmCatatan = defineOfficeAct('catatan_bantuan', 'confirmCatatan
 
 /**
  * The notes never count, and no list changes. Problems: catatan.tidak_menunggu, petugas.belum_diakui; catatan.lama for the notes from
- * before the upgrade, which count already.
+ * before the upgrade, which count already; catatan.perlu_dibetulkan for an act that only its correction ends.
  */
 export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan', {
   correction: { final: 'ditolak' },
@@ -109,6 +110,8 @@ async function lockWaiting(act: Act, input: Decision): Promise<Catatan[]> {
 function requireNew(notes: Catatan[]): Catatan[] {
   if (notes.some(({ jenis }) => jenis === 'lama'))
     throw new Problem('catatan.lama', { isian: 'catatan_dipilih' })
+  if (notes.some((note) => findActNote(note)?.isCorrected))
+    throw new Problem('catatan.perlu_dibetulkan', { isian: 'catatan_dipilih' })
   return notes
 }
 
@@ -120,4 +123,5 @@ async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catat
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
     await enqueueRecipients(act, impor_id, kode_kabkota)
   if (identitas) await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  for (const note of notes) await findActNote(note)?.follow?.(act, note)
 }

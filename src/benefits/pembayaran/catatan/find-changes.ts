@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { findPenerima } from '../../../core/penduduk/penerima.ts'
 import type { Catatan } from './catatan-store.ts'
+import { isListableSql } from '../../../core/penduduk/awaited.ts'
 
 /** A line of a list: who is paid, and for which family; null for a person's own aid. */
 export interface Place {
@@ -62,7 +63,26 @@ async function findHolders({ tx }: Act, kode_kabkota: string, notes: readonly Ca
     where kode_kabkota = ${kode_kabkota} and catatan_id = any (${notes.map((note) => note.catatan_id)}::uuid[])
     order by 1, 2`.execute(tx)
   const families = notes.flatMap(({ keluarga_id }) => (keluarga_id ? { keluarga_id, individu_id: null } : []))
-  return [...new Map([...rows, ...families].map((one) => [idOf(one), one])).values()]
+  const back = await findReturning({ tx }, kode_kabkota, notes)
+  return [...new Map([...rows, ...families, ...back].map((one) => [idOf(one), one])).values()]
+}
+
+/** Those whose death or merge was undone, and their families. */
+async function findReturning(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  notes: readonly Catatan[],
+): Promise<Holder[]> {
+  const ids = notes.flatMap(
+    ({ jenis, individu_id }) => ((jenis === 'hidup' || jenis === 'pisah') && individu_id) || [],
+  )
+  if (ids.length === 0) return []
+  const { rows } = await sql<Holder>`
+    select null as individu_id, keluarga_id from anggota_keluarga
+    where individu_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(
+    tx,
+  )
+  return [...rows, ...ids.map((individu_id) => ({ individu_id, keluarga_id: null }))]
 }
 
 export function idOf({ individu_id, keluarga_id }: Holder): string {
@@ -104,9 +124,9 @@ export async function findPaid(
   const families = holders.flatMap(({ keluarga_id }) => keluarga_id ?? [])
   const paid = new Map<string, Paid>(await findPenerima(act, families, assumed))
   const { rows } = await sql<Paid>`
-    select individu_id, kode_desa from individu
+    select individu_id, kode_desa from individu i
     where individu_id = any (${holders.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
-      and kode_kabkota = ${kode_kabkota} and status_hidup = 'hidup' and digabung_ke is null
+      and kode_kabkota = ${kode_kabkota} and ${isListableSql('i', { assumed })}
       and dihapus_pada is null`.execute(act.tx)
   for (const row of rows) paid.set(row.individu_id, row)
   return paid

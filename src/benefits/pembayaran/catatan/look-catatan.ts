@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
-import { countBundles, findBundles, findWaiting } from './catatan-store.ts'
+import { countBundles, findBundles, findFirstDue, findWaiting } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
@@ -15,6 +15,7 @@ export const CATATAN_SECTION: OfficeSection = {
   keterangan: 'catatan_bantuan.untuk_kepala',
   peran: ['kepala_opd', 'verifikator'],
   count: countBundles,
+  due: findFirstDue,
   isDerived: true,
   isRare: true,
 }

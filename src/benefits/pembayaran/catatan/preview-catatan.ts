@@ -11,6 +11,7 @@ import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts
 import type { Catatan, Said } from './catatan-store.ts'
 import { findChanges, findPaid, type Holder, idOf, type Place } from './find-changes.ts'
 import { describeBundles, findNames } from './tell-catatan.ts'
+import { isAboutAct } from './act-notes.ts'
 
 /** Names in one table of a page. A larger change is told by its counts too. */
 const MOST_NAMED = 200
@@ -31,13 +32,26 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
     if (own.some(({ jenis }) => jenis === 'lama')) earlier.push(await lookEarlier(act, kode_kabkota))
   }
   changes.push(...(await lookIdentities(act, notes)))
+  changes.push(...lookActs(notes, 'disetujui'))
   const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
   return [await lookNotes(act, notes), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
 }
 
 export async function previewRefuse(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
   const effect = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.bila_ditolak')]] }
-  return [await lookNotes(act, notes), effect]
+  const others = notes.some(({ jenis }) => !isAboutAct(jenis)) ? [effect] : []
+  return [await lookNotes(act, notes), ...others, ...lookActs(notes, 'keliru')]
+}
+
+/** What follows from each kind of act among the notes: when it is confirmed, with what to do instead; or when it is wrong. */
+function lookActs(notes: readonly Catatan[], when: 'disetujui' | 'keliru'): Section[] {
+  const kinds = [...new Set(notes.map(({ jenis }) => jenis).filter(isAboutAct))]
+  if (kinds.length === 0) return []
+  const rows = kinds.flatMap((jenis) => [
+    ...(when === 'disetujui' ? [[say(`catatan_bantuan.disetujui.${jenis}`)]] : []),
+    [say(`catatan_bantuan.keliru.${jenis}`)],
+  ])
+  return [{ title: say('catatan_bantuan.akibat'), rows }]
 }
 
 async function lookNotes(act: Act, notes: readonly Catatan[]): Promise<Section> {

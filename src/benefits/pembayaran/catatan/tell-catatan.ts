@@ -9,6 +9,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { type Catatan, countSaid, type Said } from './catatan-store.ts'
+import { isAboutAct } from './act-notes.ts'
 
 /** The waiting notes of a family or a file, in words. */
 export interface Bundle {
@@ -42,15 +43,24 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
     const isEarlier = jenis === 'lama'
     return {
       bundel_id,
-      title:
-        individu_id === null
-          ? say([`catatan_bantuan.jenis.${jenis}`])
-          : say('catatan_bantuan.keluarga', { nama: nameOf(individu_id) }),
-      href: individu_id === null ? null : familyHref(bundel_id, 'diperiksa'),
+      ...formatHeading(first, nameOf(individu_id)),
       lines: [...new Set(lines)],
       by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(dateOf(first.waktu))}`,
     }
   })
+}
+
+function formatHeading(
+  { jenis, bundel_id, individu_id }: Catatan,
+  nama: string,
+): Pick<Bundle, 'title' | 'href'> {
+  if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
+    return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
+  if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href: null }
+  // a child whose birth was undone has no family
+  if (isAboutAct(jenis))
+    return { title: nama, href: jenis === 'batal_lahir' ? null : familyHref(individu_id, 'diperiksa') }
+  return { title: say('catatan_bantuan.keluarga', { nama }), href: familyHref(bundel_id, 'diperiksa') }
 }
 
 /** Names for a page. Each person can read that theirs was shown; a protected one's is not. */
@@ -82,7 +92,8 @@ function formatCounts(facts: readonly Said[]): string[] {
 }
 
 function formatNote({ jenis }: Catatan, nama: string, facts: readonly Said[]): string[] {
-  if (jenis === 'penerima' || jenis === 'identitas') return [say(`catatan_bantuan.${jenis}`, { nama })]
+  if (jenis === 'penerima' || jenis === 'identitas' || isAboutAct(jenis))
+    return [say(`catatan_bantuan.${jenis}`, { nama })]
   return facts.map(({ program, status, tanggal_sumber }) =>
     say('catatan_bantuan.satu', {
       nama,

@@ -18,6 +18,13 @@ interface Props {
 export function AliveSection({ context, own, session, newId }: Props) {
   if (!own.death) return null
   const { hidup } = wordsIn(context.bahasa).kasus
+  if (own.death !== 'dikabarkan' && own.death !== 'tercatat')
+    return (
+      <NotificationBanner title={hidup.judul} titleLevel={2} titleId="kabar-duka">
+        <BannerHeading>{own.death === 'kembali' ? hidup.hidupLagi : hidup.diterima}</BannerHeading>
+        <p class="govuk-body">{hidup[own.death]}</p>
+      </NotificationBanner>
+    )
   return (
     <NotificationBanner title={hidup.judul} titleLevel={2} titleId="kabar-duka">
       <BannerHeading>{hidup[own.death]}</BannerHeading>

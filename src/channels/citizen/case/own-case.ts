@@ -1,4 +1,4 @@
-import type { DeathState } from '../../../core/penduduk/kematian.ts'
+import type { ShownDeath } from './report-matter.ts'
 import { type TProperties, Type } from 'typebox'
 import { Kata } from '../../../core/perkara/fields.ts'
 import type { Option } from '../../../core/perkara/options.ts'
@@ -81,7 +81,7 @@ export interface OwnCase {
   /** The holder is known to be the person or their family, and may report in their name. */
   mayReport?: boolean
   /** Somebody has said that the person has died. */
-  death?: DeathState | null
+  death?: ShownDeath | null
   peringkat?: FamilyRank | null
   /** They are listed without a decile: by when they should have one. */
   rankDue?: Due | null

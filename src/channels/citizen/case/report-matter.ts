@@ -3,7 +3,7 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { takesCases } from '../../../platform/db/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { findDeathState } from '../../../core/penduduk/kematian.ts'
+import { findDeathState, type DeathState } from '../../../core/penduduk/kematian.ts'
 import { findKematian } from '../../../core/penduduk/record-kematian.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
@@ -19,6 +19,8 @@ import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts
 import { type Holder, holderActor } from './holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { isAskerKnown } from './own-surat.ts'
+import { findAwaited } from '../../../core/penduduk/awaited.ts'
+import { isDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
 
 /** What a case page reports with one form. The rank has a form of its own. */
 export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
@@ -52,8 +54,19 @@ export async function readReportPart(
   const peringkat = mayRead ? await findFamilyRank(act, person) : null
   const isAwaited = peringkat && !peringkat.rank?.desil && takesCases(act, person.kode_desa)
   const last = isAwaited ? await findRankDue(act, person) : null
-  const death = findDeathState(await findKematian(act, person.individu_id))
+  const death = await readDeath(act, person.individu_id)
   return { mayReport, peringkat, death, rankDue: last === null ? null : readDue(act.now, endOfDate(last)) }
+}
+
+/** What the page says of a report of the person's death: `…_dibantah` while their "I am alive" is open. */
+export type ShownDeath = DeathState | 'dikabarkan_dibantah' | 'tercatat_dibantah' | 'kembali'
+
+async function readDeath(act: Act, individu_id: string): Promise<ShownDeath | null> {
+  const said = await findKematian(act, individu_id)
+  if (said.length === 0) return null
+  const state = findDeathState(said)
+  if (state === null) return (await findAwaited(act, individu_id)).includes('hidup') ? 'kembali' : null
+  return (await isDisputed(act, individu_id)) ? `${state}_dibantah` : state
 }
 
 /**

@@ -11,6 +11,7 @@ import { getImpor } from '../store/impor-store.ts'
 import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
 import { joinByHash } from './by-hash.ts'
 import { recordJejak } from './jejak-store.ts'
+import { isExcludedSql } from '../../../core/penduduk/awaited.ts'
 
 export const RECIPIENTS_JOB = 'impor.penerima'
 
@@ -84,6 +85,6 @@ async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]
       and not exists (
         select from kelayakan k join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
         where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and k.program = 'DTKS'
-          and p.status in ('dikecualikan', 'dihentikan', 'menunggu_daftar'))`.execute(tx)
+          and (${isExcludedSql('p')} or p.status in ('dihentikan', 'menunggu_daftar')))`.execute(tx)
   return rows.map(({ individu_id }) => individu_id)
 }
