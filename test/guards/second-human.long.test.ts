@@ -151,7 +151,8 @@ test('a newborn goes to BPJS at once, also when renamed, and loses the insurance
   await post('budi', 'individu/correctIndividu', {
     individu_id: baby.individu_id,
     nama_lengkap: 'Aisyah',
-    menurut: 'dokumen', mulai: '2026-11-10',
+    menurut: 'dokumen',
+    mulai: '2026-11-10',
     bukti: 'Akta.',
   })
   const [[acuan, perubahan, , nama] = []] = await sendRows()
@@ -191,7 +192,13 @@ test('a row that BPJS refused is resent under another NIK only with the second h
   assert.equal(await homeOf('hendra'), undefined, 'the hospital’s officer was the second')
   await upload((await sendRows())[0]?.[0], 'GAGAL')
   const nik = nextNik()
-  await post('budi', 'individu/correctIndividu', { individu_id, nik, menurut: 'dokumen', mulai: '2026-11-10', bukti: 'KTP.' })
+  await post('budi', 'individu/correctIndividu', {
+    individu_id,
+    nik,
+    menurut: 'dokumen',
+    mulai: '2026-11-10',
+    bukti: 'KTP.',
+  })
   await post('budi', `perkara/${perkara_id}/repairPbi`, { ke: 'didaftarkan_bpjs' })
   assert.deepEqual(await sendRows(), [])
   assert.match(await read('budi', `/petugas/kasus/${perkara_id}`), /Belum masuk berkas untuk BPJS/)
@@ -220,7 +227,16 @@ test('an uploaded answer that is the opposite of what was asked waits for the se
 test('an emergency from the public form goes out at once, and stands on the head’s page until it is reviewed', async () => {
   const individu_id = await createByNik(regency, 'Wagiman', nextNik())
   const perkara_id = randomUUID()
-  const asked = { perkara_id, peristiwa_id: perkara_id, ke: 'reaktivasi_diusulkan', individu_id, kode_desa: DESA, keperluan_reaktivasi: 'darurat', pengusul: 'diri', bukti: 'Di IGD.' } as const
+  const asked = {
+    perkara_id,
+    peristiwa_id: perkara_id,
+    ke: 'reaktivasi_diusulkan',
+    individu_id,
+    kode_desa: DESA,
+    keperluan_reaktivasi: 'darurat',
+    pengusul: 'diri',
+    bukti: 'Di IGD.',
+  } as const
   const citizen = { ...actor('warga'), perkara: [perkara_id] }
   await act(regency, citizen, (a) => requestReaktivasi.take(a, [asked]))
   await grant(perkara_id)

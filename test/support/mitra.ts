@@ -76,7 +76,11 @@ export function searchOf(search_criteria: object): object {
 }
 
 /** The names that a partner finds by searching all its people, each with the programmes that their record names. */
-export async function searchNames(app: FastifyInstance, kunci: string, sender_id = 'bank-contoh'): Promise<string[]> {
+export async function searchNames(
+  app: FastifyInstance,
+  kunci: string,
+  sender_id = 'bank-contoh',
+): Promise<string[]> {
   const criteria = { response_entity: 'Member', query_type: 'predicate', query: 'person.age >= 0' }
   const answer = await app.inject({
     method: 'POST',
