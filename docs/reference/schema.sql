@@ -5813,6 +5813,31 @@ create policy buat on pbi_jejak for insert with check dalam_lingkup(kode_kabkota
 grant insert on pbi_jejak to setara_nasional, setara_pekerja, setara_petugas;
 grant select on pbi_jejak to setara_pekerja;
 
+create table unduhan (
+  unduhan_id uuid not null,
+  urutan integer not null,
+  pengambil_id uuid not null,
+  peran text not null,
+  jumlah integer not null,
+  terakhir boolean not null,
+  isi_enc bytea not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (unduhan_id, urutan, kode_kabkota),
+  check (jumlah >= 0),
+  constraint unduhan_peran check ((peran = any (array['operator_desa', 'verifikator', 'kepala_opd', 'pusdatin']))),
+  check (urutan >= 0)
+);
+create index unduhan_pengambil on unduhan (pengambil_id, kode_kabkota);
+create policy baca on unduhan for select using (dalam_lingkup(kode_kabkota, null) and ((peran_sesi() = 'sistem')
+    or ((pengambil_id = petugas_sesi()) and (peran = peran_sesi()))));
+create policy buat on unduhan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (pengambil_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
+create policy hapus on unduhan for delete to setara_pekerja using (peran_sesi() = 'sistem');
+grant select on unduhan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on unduhan to setara_nasional, setara_petugas;
+grant delete on unduhan to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -177,6 +177,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // only who took a list downloads it
   'GET /petugas/penerima/:berkas_id/daftar.:bentuk': { open: [] },
   'GET /petugas/penerima/:berkas_id/sidik': { open: [] },
+  'GET /petugas/unduhan': { open: ['operator_desa', 'verifikator', 'kepala_opd', 'pusdatin'] },
+  'GET /petugas/unduhan/:unduhan_id/berkas': { open: [] },
   'GET /petugas/salinan/:salinan_id/berkas': { open: [] },
   'GET /petugas/pemadanan/:daftar_id/daftar.:bentuk': { open: [] },
   'GET /petugas/kematian': { open: ['operator_desa', 'petugas_lapangan', 'verifikator'] },

@@ -94,6 +94,7 @@ const CHANGEABLE = [
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
   'delete tantangan', // used once
+  'delete unduhan', // a day after the file was ready, by setara_pekerja
   'update anggota_kelompok', // the day on which a person left; another group on the same day
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected

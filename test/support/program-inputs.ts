@@ -37,6 +37,7 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { program: 'BLT_DESA', periode }
   },
+  takeBnba: () => ({ saringan_bnba: 'unit=keluarga', kolom_bnba: ['nama', 'nik'] }),
   confirmCatatan: (at) => noteOf(at, 'disetujui'),
   refuseCatatan: (at) => noteOf(at, 'ditolak'),
   ...DAERAH_INPUTS,

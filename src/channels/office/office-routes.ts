@@ -31,6 +31,7 @@ import { addProgressPages } from './progress/progress-routes.tsx'
 import { addQueuePages } from './queue/queue-routes.tsx'
 import { addBoardPages } from './rencana/board-routes.tsx'
 import { addRencanaPages } from './rencana/rencana-routes.tsx'
+import { addUnduhanPages } from './bnba/unduhan-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
 
 /**
@@ -56,6 +57,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addPartPages(scope, deps)
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
+      addUnduhanPages(scope, deps)
       addBatchPage(scope, deps)
       addLampiranRoutes(scope, deps)
       addPenyerahanPages(scope, deps)

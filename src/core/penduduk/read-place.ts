@@ -1,3 +1,5 @@
+import { splitAddress } from './split-address.ts'
+
 /** Where in a village an address lies. What it does not say is ''. */
 export interface Place {
   dusun: string
@@ -5,19 +7,12 @@ export interface Place {
   rt: string
 }
 
-const HAMLET =
-  /\b(?:dusun|dsn|kampung|kp|kmp|lingkungan|lingk|dukuh|dk|banjar|br|jorong)\b[ .:]*(.+?)(?=[,;(]|\s+(?:rt|rw|no|nomor|jl|jalan|gg|gang)(?![a-z])|$)/i
-/** "RT 02/05", "RT/RW 02/05", "RT.2/RW.5" */
-const BOTH = /\brt(?: ?\/ ?rw)?[ .:]*(\d+) ?\/ ?(?:rw[ .:]*)?(\d+)/i
-const RT = /\brt[ .:]*(\d+)/i
-const RW = /\brw[ .:]*(\d+)/i
 const ROMAN = ['i', 'ii', 'iii', 'iv', 'v', 'vi', 'vii', 'viii', 'ix', 'x', 'xi', 'xii']
 
 /** The register keeps an address as one text. */
 export function readPlace(alamat: string | null): Place {
-  const text = (alamat ?? '').replace(/\s+/g, ' ')
-  const [, rt = RT.exec(text)?.[1] ?? '', rw = RW.exec(text)?.[1] ?? ''] = BOTH.exec(text) ?? []
-  return { dusun: foldHamlet(HAMLET.exec(text)?.[1] ?? ''), rw, rt }
+  const { dusun, rw, rt } = splitAddress(alamat)
+  return { dusun: foldHamlet(dusun), rw, rt }
 }
 
 /** One spelling for a hamlet's name: `Dusun II` is `2`. */

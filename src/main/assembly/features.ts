@@ -25,6 +25,7 @@ import { feature as sanggahan } from '../../oversight/sanggahan/feature.ts'
 import { feature as keberatan } from '../../oversight/keberatan/feature.ts'
 import { feature as log } from '../../oversight/log/feature.ts'
 import { feature as salinan } from '../../oversight/salinan/feature.ts'
+import { feature as bnba } from '../../measures/bnba/feature.ts'
 import { feature as survei } from '../../measures/survei/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
@@ -65,6 +66,7 @@ export const FEATURES = [
   keberatan,
   log,
   salinan,
+  bnba,
   survei,
   indikator,
   rencana,

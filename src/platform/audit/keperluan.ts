@@ -27,6 +27,11 @@ export type Keperluan =
   | 'pengawasan'
   // a file of a village's people for another program
   | 'ekspor'
+  // a list by name and address as a file, by what the officer took it for
+  | 'berkas_musyawarah'
+  | 'berkas_kunjungan'
+  | 'berkas_bantuan'
+  | 'berkas_laporan'
   // a list for the civil registry office to check
   | 'pemadanan'
   // the files for a ministry that is not on this installation

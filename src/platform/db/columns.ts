@@ -2547,6 +2547,17 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
+  unduhan: {
+    unduhan_id: 'uuid',
+    urutan: 'integer',
+    pengambil_id: 'uuid',
+    peran: 'text',
+    jumlah: 'integer',
+    terakhir: 'boolean',
+    isi_enc: 'bytea',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   usul_daerah: {
     usul_daerah_id: 'uuid',
     program: 'text',

@@ -2768,6 +2768,18 @@ export interface TugasLintas {
   kode_kabkota: string
 }
 
+export interface Unduhan {
+  unduhan_id: string
+  urutan: number
+  pengambil_id: string
+  peran: string
+  jumlah: number
+  terakhir: boolean
+  isi_enc: Buffer
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface UsulDaerah {
   usul_daerah_id: string
   program: string
@@ -3085,6 +3097,7 @@ export interface DB {
   tiket: Tiket
   tiket_gagal: TiketGagal
   tugas_lintas: TugasLintas
+  unduhan: Unduhan
   usul_daerah: UsulDaerah
   usul_tindakan: UsulTindakan
   usulan: Usulan

@@ -257,6 +257,7 @@ const NEUTRAL: readonly string[] = [
   'bulan_survei',
   'berkas_bpjs_id',
   'penyerahan_id',
+  'saringan_bnba',
 ]
 
 function Control({ schema, name, field, form, hint }: FieldProps & { hint: string | undefined }) {

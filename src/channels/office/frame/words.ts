@@ -2,9 +2,12 @@ import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { describeProblem, isProblemCode, Problem } from '../../../platform/lib/problem.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { COLUMNS, type ColumnKey } from '../../../measures/bnba/columns.ts'
+import { sayColumn } from '../../../measures/bnba/words.ts'
 
-/** The text of a field's option. A programme is named by its own file, not by the catalogue. */
+/** The text of a field's option. A programme is named by its own file, not by the catalogue, and a list's column by its heading. */
 export function findOption(name: string, value: string): string | undefined {
+  if (name === 'kolom_bnba' && Object.hasOwn(COLUMNS, value)) return sayColumn(value as ColumnKey, 'individu')
   const file = name === 'program' ? PROGRAMS.findLast(({ program }) => program === value) : undefined
   return findWords(`${name}.${value}`) ?? file?.nama
 }

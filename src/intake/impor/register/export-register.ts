@@ -4,7 +4,7 @@ import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { OPENSID } from './opensid.ts'
-import { type Batches, type Columns, type Person, readPeople } from './read-people.ts'
+import { type Columns, type Person, readPeople } from './read-people.ts'
 
 const gets = (program: string) => (person: Person) => (person.programs.has(program) ? 'ya' : '')
 
@@ -49,12 +49,16 @@ export const EXPORTS = {
   },
 } as const satisfies Record<string, Columns>
 
-export type ExportFormat = keyof typeof EXPORTS
-
 /** The people of a village as CSV. */
-export async function exportVillage(act: Act, kode_desa: string, format: ExportFormat): Promise<string> {
+export async function exportVillage(
+  act: Act,
+  kode_desa: string,
+  format: keyof typeof EXPORTS,
+): Promise<string> {
   const people = await openVillage(act, kode_desa)
-  return (await Array.fromAsync(writeExport(format, [people]))).join('')
+  const columns: Columns = EXPORTS[format]
+  const lines = people.map((one) => csvLine(Object.values(columns).map((read) => String(read(one) ?? ''))))
+  return `\ufeff${csvLine(Object.keys(columns))}${lines.join('')}`
 }
 
 /** The people of a village, for a file. Every person gets an entry that they can read. */
@@ -70,12 +74,4 @@ export async function openVillage(act: Act, kode_desa: string): Promise<Person[]
     })),
   )
   return people
-}
-
-/** The CSV of a format, piece by piece. */
-export async function* writeExport(format: ExportFormat, batches: Batches): AsyncGenerator<string> {
-  const columns: Columns = EXPORTS[format]
-  yield `\ufeff${csvLine(Object.keys(columns))}`
-  for await (const people of batches)
-    yield people.map((one) => csvLine(Object.values(columns).map((read) => String(read(one) ?? '')))).join('')
 }

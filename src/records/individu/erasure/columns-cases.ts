@@ -138,6 +138,15 @@ export const CASES: Declarations = {
   sms_dialog: {
     expires: { columns: 'pengirim_bi wrapped isi_enc', job: 'sms.bersih', days: 1, what: 'percakapan SMS' },
   },
+  // a filter and ids: its names are read when it is downloaded, so an erased person is not in the file
+  unduhan: {
+    expires: {
+      columns: 'isi_enc',
+      job: 'unduhan.hapus',
+      days: 1,
+      what: 'daftar yang diambil sebagai berkas, tanpa nama',
+    },
+  },
   mitra_pesan: {
     expires: {
       columns: 'message_id transaction_id reference_ids alamat_balik isi_enc',

@@ -1,0 +1,105 @@
+import { Readable } from 'node:stream'
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance } from 'fastify'
+import type { VNode } from 'preact'
+import { Type } from 'typebox'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { sendDownload } from '../../../platform/http/download.ts'
+import { requireRole } from '../../../platform/http/session.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import type { Filter } from '../../../measures/bnba/filter.ts'
+import { filterOf, TAKERS, UNDUHAN_PAGE } from '../../../measures/bnba/unduhan/unduhan.ts'
+import { listUnduhan, type Unduhan } from '../../../measures/bnba/unduhan/unduhan-store.ts'
+import { writeUnduhan } from '../../../measures/bnba/unduhan/write-unduhan.ts'
+import { sayFilter } from '../../../measures/bnba/words.ts'
+import { addPage } from '../frame/add-page.tsx'
+import { formatMinute } from '../frame/clock.ts'
+import { Marked } from '../frame/in-language.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+
+const schema = { params: Type.Object({ unduhan_id: Uuid }) }
+
+/**
+ * GET /petugas/unduhan: the lists that this officer took within the last day, with their progress.
+ * GET /petugas/unduhan/:unduhan_id/berkas: one of them, written while it is sent.
+ */
+export function addUnduhanPages(scope: FastifyInstance, deps: OfficeDeps): void {
+  addPage(scope, deps, {
+    path: UNDUHAN_PAGE,
+    peran: TAKERS,
+    show: async (act) => ({ title: say('noun.unduhan'), body: <Files files={await readFiles(act)} /> }),
+  })
+  const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
+  routes.get(`${UNDUHAN_PAGE}/:unduhan_id/berkas`, { schema }, async (request, reply) => {
+    const actor = requireRole(request, TAKERS)
+    const { name, type, pieces } = await writeUnduhan(
+      (fn) => runAct(deps, actor, fn),
+      request.params.unduhan_id,
+    )
+    return sendDownload(reply, { name, type, body: Readable.from(pieces, { objectMode: false }) })
+  })
+}
+
+type OwnFile = Unduhan & { filter: Filter }
+
+/** A list of a region that is no longer the officer's is left out: it is neither continued nor sent. */
+async function readFiles(act: Act): Promise<OwnFile[]> {
+  return (await listUnduhan(act)).flatMap((unduhan) => {
+    try {
+      return { ...unduhan, filter: filterOf(unduhan.saringan, act.actor) }
+    } catch (error) {
+      if (error instanceof Problem) return []
+      throw error
+    }
+  })
+}
+
+/** A script reads `plain-page` again while something in it has `data-follow`. */
+function Files({ files }: { files: readonly OwnFile[] }): VNode {
+  return (
+    <div class="plain-page">
+      <h1>{say('noun.unduhan')}</h1>
+      <p class="dim">{say('unduhan.petunjuk')}</p>
+      {files.length === 0 && <p>{say('belum_ada')}</p>}
+      {files.map((file) => (
+        <File file={file} />
+      ))}
+      <p>
+        <a href="/petugas/bnba">{say('unduhan.ke_daftar')}</a>
+      </p>
+    </div>
+  )
+}
+
+function File({ file }: { file: OwnFile }): VNode {
+  const { unduhan_id, filter, bentuk, isReady, selesai, waktu, sampai } = file
+  // people may be added while it is collected
+  const jumlah = isReady ? selesai : Math.max(file.jumlah, selesai)
+  return (
+    <section class="card">
+      <h2>
+        <Marked text={sayFilter(filter).join('; ')} />
+      </h2>
+      <p>{say('unduhan.isi', { jumlah, kapan: formatMinute(waktu) })}</p>
+      {isReady ? (
+        <>
+          {bentuk === 'opensid' && <p class="note warn">{say('unduhan.baca_dulu')}</p>}
+          <p>
+            <a class="button" href={`${UNDUHAN_PAGE}/${unduhan_id}/berkas`}>
+              {say(`unduhan.unduh.${bentuk}`)}
+            </a>{' '}
+            <span class="dim">{say('unduhan.sampai', { kapan: formatMinute(sampai) })}</span>
+          </p>
+        </>
+      ) : (
+        <p data-follow="">
+          <progress value={selesai} max={jumlah} aria-label={say('unduhan.kemajuan')} />{' '}
+          {say('unduhan.berjalan', { selesai, jumlah })}{' '}
+          <a href={UNDUHAN_PAGE}>{say('unduhan.lihat_lagi')}</a>
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,34 @@
+import { runAct } from '../../platform/audit/act.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { UNDUHAN_CHOICES } from './unduhan/choices.ts'
+import { continueUnduhan } from './unduhan/collect.ts'
+import { takeBnba } from './unduhan/take-bnba.ts'
+import { EXPIRY_JOB, TAKERS, UNDUHAN_JOB, UNDUHAN_PAGE } from './unduhan/unduhan.ts'
+import { deleteExpired } from './unduhan/unduhan-store.ts'
+
+export const feature: Feature = {
+  acts: [takeBnba],
+  choices: UNDUHAN_CHOICES,
+  menu: [
+    {
+      path: UNDUHAN_PAGE,
+      nama: 'noun.unduhan',
+      keterangan: 'unduhan.petunjuk',
+      peran: TAKERS,
+      count: null,
+      isRare: true,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [UNDUHAN_JOB]: {
+      about: 'Collects the next part of a list that an officer takes as a file, or resumes interrupted ones.',
+      atStart: true,
+      run: (isi) => continueUnduhan(deps, sistem, isi),
+    },
+    [EXPIRY_JOB]: {
+      about: 'Deletes the lists that officers took as files, a day after they were ready.',
+      cron: '23 * * * *',
+      run: () => runAct(deps, sistem, deleteExpired),
+    },
+  }),
+}

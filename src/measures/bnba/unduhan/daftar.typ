@@ -1,0 +1,39 @@
+// A list by name and address. All changing text comes in as data (print-daftar.ts), never as markup.
+#let isi = json(bytes(sys.inputs.isi))
+
+#set document(title: isi.judul, author: isi.kop.last(), date: none)
+#set page(paper: "a4", flipped: isi.kolom.len() > 5, margin: (x: 1.5cm, top: 1.6cm, bottom: 1.9cm), footer: context align(right, text(size: 8.5pt)[
+  #isi.diambil Halaman #counter(page).display() dari #counter(page).final().first()
+]))
+#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#show heading.where(level: 1): set text(size: 14pt)
+
+#align(center)[
+  #text(size: 14pt, weight: "bold", upper(isi.kop.join(linebreak())))
+  #if isi.alamat != "" [\ #isi.alamat]
+  #pdf.artifact(line(length: 100%, stroke: 1.2pt))
+  = #isi.judul
+]
+
+#for (nama, nilai) in isi.tentang [#strong(nama): #nilai \ ]
+
+#{
+  set text(size: 9pt)
+  table(
+    stroke: 0.5pt,
+    inset: 4pt,
+    columns: isi.kolom.map(((_, lebar)) => lebar * 1fr),
+    table.header(..isi.kolom.map(((nama, _)) => strong(nama))),
+    ..isi.baris.flatten().map(sel => table.cell(breakable: false, sel)),
+  )
+}
+
+#v(1em)
+#block(breakable: false, width: 100%, grid(
+  columns: (1fr, 7cm, 1fr, 7cm, 1fr),
+  ..isi.tanda.map(satu => ([], if satu != none [
+    #satu.atas \ #satu.jabatan
+    #v(1.8cm)
+    #strong(satu.nama)
+  ])).flatten(),
+))
