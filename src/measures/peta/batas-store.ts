@@ -54,6 +54,14 @@ export async function findBatas({ tx }: Act, kode: string): Promise<Batas | null
   return rows[0] ?? null
 }
 
+/** The coarse shapes of those of these regions that have one. */
+export async function findBatasBulk({ tx }: Act, codes: readonly string[]): Promise<Batas[]> {
+  const { rows } = await sql<Batas>`
+    select kode, bentuk_kasar as bentuk, sumber, buatan from batas_wilayah
+    where kode = any (${codes}::text[]) order by kode`.execute(tx)
+  return rows
+}
+
 /** Rounding moves a point, and boundaries are rough. */
 const NEAR_M = 300
 

@@ -1,11 +1,12 @@
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { formatPeriode } from '../../../platform/lib/words/format.ts'
+import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { FigureTable } from '../../office/figures/charts.tsx'
+import type { Area } from '../../office/figures/draw-peta.tsx'
 import { Figures } from '../../office/figures/lima-t.tsx'
+import { ShadedPeta } from '../../office/figures/shaded-peta.tsx'
 import { type AngkaProps, type Names, pathOf, pathOfPeta } from './angka-words.ts'
-import { type Area, drawPeta, HIDDEN_FILL, shadesOf, UNCOUNTED_FILL } from './draw-peta.tsx'
 import type { Measure } from './peta-measures.ts'
 import type { Peta } from './read-peta.ts'
 import { InventedNote } from './invented-note.tsx'
@@ -94,45 +95,9 @@ function Choose({ context, peta, measures, measure }: PetaProps) {
 }
 
 function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
-  const { peta: kata } = wordsIn(bahasa)
-  const say = (value: number) => formatAngka(bahasa, value) + (measure.isPercent ? '%' : '')
-  const drawn = areas.filter(({ bentuk }) => bentuk !== null)
-  const keys = [
-    ...shadesOf(areas).map(({ least, most, fill: colour }) => [
-      colour,
-      [...new Set([least, most])].map(say).join(' - '),
-    ]),
-    ...(drawn.some(({ value, href }) => value === null && href) ? [[HIDDEN_FILL, kata.tertutup]] : []),
-    ...(drawn.some(({ href }) => href === null) ? [[UNCOUNTED_FILL, kata.tidakDihitung]] : []),
-  ]
-  const shapes = peta.regions.flatMap(({ batas }) => batas ?? [])
-  const sumber = [...new Set(shapes.flatMap((one) => (one.buatan ? [] : one.sumber)))].join('; ')
-  const lacking = areas.filter(({ bentuk, href }) => bentuk === null && href !== null).length
-  return (
-    <figure class="peta-warna">
-      {drawPeta(areas)}
-      <figcaption>
-        <ul class="peta__kunci">
-          {keys.map(([colour, text]) => (
-            <li>
-              <svg width="24" height="16" aria-hidden="true">
-                <rect width="24" height="16" fill={colour} stroke="#39424e" />
-              </svg>
-              {text}
-            </li>
-          ))}
-        </ul>
-        {shapes.some(({ buatan }) => buatan) && (
-          <p>
-            <strong>{kata.buatan}</strong>
-          </p>
-        )}
-        {sumber !== '' && <p class="redup">{fill(kata.sumber, { sumber })}</p>}
-        <p class="redup">{kata.lihatTabel}</p>
-        {lacking > 0 && <p>{fill(kata.tanpaBentuk, { jumlah: formatAngka(bahasa, lacking) })}</p>}
-      </figcaption>
-    </figure>
-  )
+  const origins = peta.regions.flatMap(({ batas }) => batas ?? [])
+  const note = wordsIn(bahasa).peta.lihatTabel
+  return <ShadedPeta bahasa={bahasa} areas={areas} origins={origins} unit={measure.isPercent ? '%' : ''} note={note} />
 }
 
 /** A picture of the map that leads to it. It is a file of its own, so that the page stays light. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { type Bentuk, boxOf, thinOut } from '../../../measures/peta/bentuk.ts'
 
-/** A region on a map. `value` is a published number; null where it is too small to show. */
+/** A region on a map. `value` is null where it is too small to show. */
 export interface Area {
   nama: string
   text: string
